@@ -45,7 +45,7 @@ fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
 }
 
 #[test]
-fn no_module_uses_one_below_it() {
+fn a_module_uses_only_modules_listed_before_it() {
     let mut found = Vec::new();
     for (path, text) in files("src", ".rs") {
         let module = path.split(['/', '.']).nth(1).unwrap();
@@ -68,7 +68,7 @@ fn no_module_uses_one_below_it() {
 }
 
 #[test]
-fn a_file_has_one_job() {
+fn no_rust_file_exceeds_the_line_limit() {
     let folders = [
         "src",
         "crates/command/src",
@@ -94,7 +94,7 @@ fn a_file_has_one_job() {
 }
 
 #[test]
-fn a_statement_says_what_it_does_and_has_short_lines() {
+fn every_sql_file_starts_with_a_comment_and_has_short_lines() {
     for (path, text) in files("src/db", ".sql") {
         // The lines are joined, so such a comment would swallow the rest of the statement.
         let has_comment_after_code = |line: &str| line.trim_start().find("--").is_some_and(|column| column > 0);

@@ -104,12 +104,12 @@ impl BodyReader {
             // Where no handler would look at the body, it counts as empty.
             _ => {}
         }
-        let goes_on = part.len() <= self.seen_bytes_left;
+        let should_continue = part.len() <= self.seen_bytes_left;
         self.seen_bytes_left = self.seen_bytes_left.saturating_sub(part.len());
-        if !goes_on || self.text.as_ref().is_some_and(|text| text.len() > self.text_bytes_max) {
+        if !should_continue || self.text.as_ref().is_some_and(|text| text.len() > self.text_bytes_max) {
             (self.text, self.extractor) = (None, None);
         }
-        goes_on
+        should_continue
     }
 
     /// The body, once all of it has arrived.
@@ -124,19 +124,19 @@ impl BodyReader {
 /// Returns the size limit of the body without its files. It is 0 if the endpoint ignores the body or will refuse the
 /// caller.
 fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_>) -> usize {
-    let is_producer = auth::app(&config.producers, request).is_ok();
+    let is_app = auth::app(&config.producers, request).is_ok();
     let is_operator = auth::operator(&config.operators, request).is_ok();
     match endpoint {
-        Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake | Endpoint::Flow(_) if is_producer => {
+        Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake | Endpoint::Flow(_) if is_app => {
             BODY_BYTES_MAX
         }
-        Endpoint::Emails(_) | Endpoint::PassOn(_) if is_producer => emails::BODY_BYTES_MAX,
+        Endpoint::Emails(_) | Endpoint::ResendProxy(_) if is_app => emails::BODY_BYTES_MAX,
         // These callers have no token: forms are checked by origin, events by signature, and the dashboard by its cookie.
         Endpoint::Flow(_) | Endpoint::ProviderEvents(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
             SMALL_BYTES_MAX
         }
-        Endpoint::Operation(operation, _) if is_operator || (is_producer && operation.for_producers) => SMALL_BYTES_MAX,
-        Endpoint::Resubscribe if is_producer => SMALL_BYTES_MAX,
+        Endpoint::Operation(operation, _) if is_operator || (is_app && operation.for_apps) => SMALL_BYTES_MAX,
+        Endpoint::Resubscribe if is_app => SMALL_BYTES_MAX,
         Endpoint::Mcp if is_operator => SMALL_BYTES_MAX,
         Endpoint::Backup(_) if is_operator => backup::BODY_BYTES_MAX,
         Endpoint::Backup(_)
@@ -145,7 +145,7 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
         | Endpoint::Mcp
         | Endpoint::Metrics
         | Endpoint::Operation(..)
-        | Endpoint::PassOn(_)
+        | Endpoint::ResendProxy(_)
         | Endpoint::Preflight
         | Endpoint::RecordIntents
         | Endpoint::RecordReplay

@@ -27,7 +27,7 @@ pub(super) enum Endpoint<'a> {
     Mcp,
     Metrics,
     /// A request that is proxied to Resend, for example one about contacts or domains.
-    PassOn(Target<'a>),
+    ResendProxy(Target<'a>),
     Preflight,
     /// Signed events of this provider.
     ProviderEvents(&'static dyn Provider),
@@ -44,7 +44,7 @@ impl Endpoint<'_> {
     pub(super) const fn is_for_apps(&self, access: Access) -> bool {
         matches!(access, Producer | Form)
             || matches!(self, Self::Health)
-            || matches!(self, Self::Operation(operation, _) if operation.for_producers)
+            || matches!(self, Self::Operation(operation, _) if operation.for_apps)
     }
 }
 
@@ -220,7 +220,7 @@ impl Route {
 /// Finds the endpoint of a method and a path, and what the router has to check before it calls the handler.
 pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>, Access)> {
     if let Some(target) = Target::of(path) {
-        return Some((Endpoint::PassOn(target), Producer));
+        return Some((Endpoint::ResendProxy(target), Producer));
     }
     // Resend's SDKs append their path to a base URL that may end in a slash.
     let path = path

@@ -12,7 +12,7 @@ use crate::flows::applications::{Outcome, apply, decide_application};
 use crate::flows::demo_requests::request_demo;
 use crate::flows::invitations::{Item, invite_colleagues};
 use crate::flows::pledges::pledge;
-use crate::flows::renewals::owe_notices;
+use crate::flows::renewals::record_notices;
 use crate::flows::{Done, OwedMail};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response, is_json};
@@ -107,13 +107,13 @@ async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Re
 }
 
 async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
-    let accepted = owe_notices(world, config, body).await?;
+    let accepted = record_notices(world, config, body).await?;
     Ok(Response {
         to_publish: accepted.to_publish,
         ..Response::json(
             202,
             NoticesRecorded {
-                notices: &accepted.provider_events,
+                notices: &accepted.mails,
             },
         )
     })

@@ -74,7 +74,7 @@ pub(crate) fn for_browser(request: &Request<'_>, response: Response) -> Response
         Some(RefusalCode::FormKnownWithOtherWords) => ARRIVED_BEFORE,
         Some(RefusalCode::TooManyForms) => WAIT_A_MINUTE,
         Some(RefusalCode::TooManyForAddress) => WAIT_AN_HOUR,
-        Some(RefusalCode::PersonNotShown) => NOT_A_PERSON,
+        Some(RefusalCode::TurnstileFailed) => NOT_A_PERSON,
         _ => NOT_SET_UP,
     };
 

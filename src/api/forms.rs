@@ -10,8 +10,8 @@
 use serde_json::{Map, Value, json};
 
 use super::endpoints::is_public_form;
+use super::form_abuse::check_sender;
 use super::form_pages::{RECEIVED, for_browser};
-use super::form_users::check_sender;
 use crate::config::Config;
 use crate::flows::request::PageMembers;
 use crate::flows::{Done, OwedMail};
@@ -27,7 +27,7 @@ use crate::ports::{Field, Level, Log as _, World};
 /// The size limit of a form. The longest allowed fields fit into it several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
 /// The query parameters that a redirect adds.
-const RESPONSES: [&str; 3] = ["submitted", "problem", "fields"];
+const RESULT_PARAMETERS: [&str; 3] = ["submitted", "problem", "fields"];
 /// How long a browser may cache the preflight, in seconds.
 const PREFLIGHT_SECONDS: &str = "600";
 
@@ -233,7 +233,7 @@ impl Form {
                     },
                 )
             }
-            Reply::Redirect(url) => back_to(&url, &[("submitted", &done.id)]),
+            Reply::Redirect(url) => redirect_back(&url, &[("submitted", &done.id)]),
             Reply::Page => Response::page(200, RECEIVED),
         };
         Response {
@@ -249,7 +249,7 @@ impl Form {
             Reply::Redirect(url) if response.status < 500 => {
                 let code = response.code().map_or("", RefusalCode::as_str);
                 let fields: Vec<&str> = fields.iter().map(|path| path.trim_start_matches('/')).collect();
-                back_to(url, &[("problem", code), ("fields", &fields.join(" "))])
+                redirect_back(url, &[("problem", code), ("fields", &fields.join(" "))])
             }
             Reply::Redirect(_) | Reply::Page | Reply::Data { .. } => response,
         }
@@ -257,14 +257,20 @@ impl Form {
 }
 
 /// Redirects to the page, so that going back or reloading does not submit the form again.
-fn back_to(url: &str, parameters: &[(&str, &str)]) -> Response {
+fn redirect_back(url: &str, parameters: &[(&str, &str)]) -> Response {
     // The fragment stays at the end of the URL.
     let (page, place) = url.find('#').map_or((url, ""), |at| url.split_at(at));
     // If `redirectTo` is the form's own URL, it may still contain the parameters of an earlier redirect. Remove them.
     let (path, query) = page.split_once('?').unwrap_or((page, ""));
-    let is_response = |pair: &str| pair.split_once('=').is_some_and(|(name, _)| RESPONSES.contains(&name));
+    let is_result_parameter = |pair: &str| {
+        pair.split_once('=')
+            .is_some_and(|(name, _)| RESULT_PARAMETERS.contains(&name))
+    };
     let mut location = path.to_owned();
-    for pair in query.split('&').filter(|pair| !pair.is_empty() && !is_response(pair)) {
+    for pair in query
+        .split('&')
+        .filter(|pair| !pair.is_empty() && !is_result_parameter(pair))
+    {
         location.push(if location.contains('?') { '&' } else { '?' });
         location.push_str(pair);
     }
@@ -320,7 +326,7 @@ mod tests {
     #[test]
     fn the_result_goes_into_the_query() {
         let location = |url: &str, parameters: &[(&str, &str)]| {
-            let response = back_to(url, parameters);
+            let response = redirect_back(url, parameters);
             let header = response.headers.iter().find(|(name, _)| *name == "location");
             header.map(|(_, value)| value.clone()).unwrap()
         };

@@ -23,7 +23,7 @@ use crate::ports::database::DatabaseError;
 
 /// The most rounds of adoption in one wake. Several may be needed, because rows are read in batches, and a row with the
 /// same key as an earlier row waits for the next round.
-const PARTS_MAX: usize = 8;
+const ROUNDS_MAX: usize = 8;
 
 /// The letterbox rows to record as mails.
 #[derive(Deserialize)]
@@ -50,7 +50,7 @@ pub(crate) async fn wake<W: World>(
     }
     let mut to_publish = Vec::new();
     let mut left: Vec<&str> = ids.clone();
-    for _ in 0..PARTS_MAX {
+    for _ in 0..ROUNDS_MAX {
         let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&left)).await?;
         to_publish.extend(adopted.to_publish);
         left.retain(|id| !adopted.closed.iter().any(|closed| closed == id));
@@ -61,7 +61,7 @@ pub(crate) async fn wake<W: World>(
     let rows = states(world.database(), &ids, None).await?;
     Ok(Response {
         to_publish,
-        ..shown(&rows)
+        ..states_response(&rows)
     })
 }
 
@@ -76,7 +76,9 @@ pub(crate) async fn list<W: World>(
     if !are_ids(&ids) {
         return Ok(ids_invalid());
     }
-    Ok(shown(&states(world.database(), &ids, config.owner().as_deref()).await?))
+    Ok(states_response(
+        &states(world.database(), &ids, config.owner().as_deref()).await?,
+    ))
 }
 
 fn are_ids(ids: &[&str]) -> bool {
@@ -90,7 +92,7 @@ fn ids_invalid() -> Response {
     )
 }
 
-fn shown(rows: &[KnownStatus]) -> Response {
+fn states_response(rows: &[KnownStatus]) -> Response {
     let intents = rows
         .iter()
         .map(|row| IntentState {

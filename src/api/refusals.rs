@@ -19,7 +19,7 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The longest time for which counting may delay the response. Other mails of the batch may be recorded, and an app
 /// that times out might send them again.
-const PATIENCE: Duration = Duration::from_secs(1);
+const COUNT_TIMEOUT: Duration = Duration::from_secs(1);
 /// The most recipients of one request for whom the refusal is stored.
 const NOTED_RECIPIENTS_MAX: usize = 10 * INTENTS_MAX;
 
@@ -33,7 +33,7 @@ pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str 
 }
 
 /// Describes how to find the mails and their families in a body, which differs between `/v1/intents` and `/emails`.
-pub(super) struct Shape {
+pub(super) struct BodyLayout {
     pub(super) body_bytes_max: usize,
     /// The JSON pointer of the mail, or of the list of mails.
     pub(super) list: &'static str,
@@ -48,16 +48,16 @@ pub(super) async fn count_refused_mails<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    shape: Shape,
+    shape: BodyLayout,
     response: &Response,
     left_out: &[(usize, &'static str)],
 ) {
     // A server error is not counted: the mails may have been recorded, or the app may retry.
-    let of_all = response
+    let request_code = response
         .code()
         .filter(|code| code.status() < 500)
         .map(|code| code_of(code, response.errors()));
-    if of_all.is_none() && left_out.is_empty() {
+    if request_code.is_none() && left_out.is_empty() {
         return;
     }
     let document = read_document(request.body.unwrap_or_default(), shape.body_bytes_max).unwrap_or_default();
@@ -67,7 +67,7 @@ pub(super) async fn count_refused_mails<W: World>(
     let (mut refused, mut capacity) = (Vec::new(), NOTED_RECIPIENTS_MAX);
     for (position, mail) in mails.iter().enumerate() {
         let own = left_out.iter().find(|(at, _)| *at == position).map(|(_, code)| *code);
-        let Some(code) = own.or(of_all) else { continue };
+        let Some(code) = own.or(request_code) else { continue };
         let recipients = recipients_of(mail).into_iter().take(capacity);
         let hashes = Vec::from_iter(recipients.map(|address| recipient_hash(&config.recipient_secret, &address)));
         capacity = capacity.saturating_sub(hashes.len());
@@ -98,7 +98,7 @@ pub(super) async fn count_refusals<W: World>(world: &W, config: &Config, refused
         refused,
         world.clock().now()
     ));
-    if let Either::Left((Err(error), _)) = select(counting, pin!(world.clock().sleep(PATIENCE))).await {
+    if let Either::Left((Err(error), _)) = select(counting, pin!(world.clock().sleep(COUNT_TIMEOUT))).await {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }
 }

@@ -55,13 +55,13 @@ pub(crate) async fn respond<W: World>(
             family: &body.family,
         }),
     };
-    let kept_by = resubscribe(world.database(), subscriber, world.clock().now()).await?;
+    let remaining_suppression = resubscribe(world.database(), subscriber, world.clock().now()).await?;
     Ok(Response::json(
         200,
         Resubscribed {
             family: &body.family,
-            subscribed: kept_by.is_none(),
-            suppressed_for: kept_by.as_deref(),
+            subscribed: remaining_suppression.is_none(),
+            suppressed_for: remaining_suppression.as_deref(),
         },
     ))
 }

@@ -4,7 +4,7 @@
 use serde_json::Value;
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
-use super::refusals::{Shape, count_refused_mails};
+use super::refusals::{BodyLayout, count_refused_mails};
 use super::{backup, emails, events, flows, forms, letterbox, mcp, provider_events, replays, resubscribe, unsubscribe};
 use crate::config::{Config, Forms, Lookup, Role, SettingError};
 use crate::dashboard;
@@ -16,7 +16,7 @@ use crate::operate::failure::database_failed;
 use crate::operate::handler::Failure;
 use crate::operate::health;
 use crate::operate::metrics;
-use crate::operate::run::{for_producer, operate, to_response};
+use crate::operate::run::{operate, run_for_app, to_response};
 use crate::operate::story::no_such_intent;
 use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;
@@ -42,8 +42,8 @@ pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>
 
 /// Adapts a response to the caller: Resend's clients get errors in Resend's format, and a HEAD request gets no body.
 pub(super) fn for_caller(request: &Request<'_>, response: Response) -> Response {
-    let response = if emails::is_resends(request) {
-        emails::in_resends_shape(request, response)
+    let response = if emails::expects_resend_errors(request) {
+        emails::to_resend_error(request, response)
     } else {
         response
     };
@@ -67,18 +67,18 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         );
         return Ok(refusal.with_header("allow", allowed));
     };
-    let producer = || auth::app(&config.producers, request).map(drop);
+    let require_app = || auth::app(&config.producers, request).map(drop);
     let operator = || auth::operator(&config.operators, request);
     // `bound_app` is set if the request came through a service binding, which offers only the apps' endpoints.
     if request.bound_app.is_some() {
-        producer()?;
+        require_app()?;
         if !endpoint.is_for_apps(access) {
             let detail = "The binding offers only what an app may do. Use Sealpost's public address for this.";
             return Ok(Response::problem(RefusalCode::NotAllowed, detail));
         }
     }
     match access {
-        Access::Producer => producer()?,
+        Access::Producer => require_app()?,
         Access::Operator => drop(operator()?),
         Access::Form | Access::ByHandler => {}
     }
@@ -89,16 +89,16 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     }
     // An app's request is handled with a configuration that carries the app's name and rules.
     let app = auth::app(&config.producers, request).ok();
-    let of_app = app.map(|name| config.for_app(name));
-    let of_app = of_app.as_ref().unwrap_or(config);
+    let app_config = app.map(|name| config.for_app(name));
+    let app_config = app_config.as_ref().unwrap_or(config);
     Ok(match endpoint {
         // Both apps and operators may call these operations. If the caller is neither, the app's refusal is returned,
         // unless the operators' tokens are misconfigured.
-        Endpoint::Operation(operation, id) if operation.for_producers => match (producer(), operator()) {
+        Endpoint::Operation(operation, id) if operation.for_apps => match (require_app(), operator()) {
             (Err(_), Err(refusal)) if refusal.code() == Some(RefusalCode::SettingInvalid) => refusal,
             (Err(refusal), Err(_)) => refusal,
             (Ok(()), _) if !is_outbox_id(id) => no_such_intent(),
-            (Ok(()), _) => for_producer(world, of_app, request, operation, id).await?,
+            (Ok(()), _) => run_for_app(world, app_config, request, operation, id).await?,
             (Err(_), Ok(operator)) => {
                 to_response(operate(world, config, request, &operator, operation, id).await, None)
             }
@@ -111,26 +111,26 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
             backup::respond(world, config, request, operator()?.require(Role::Admin)?, step).await?
         }
         Endpoint::Dashboard(rest) => dashboard::respond(world, config, request, &rest).await,
-        Endpoint::Emails(endpoint) => emails::respond(world, of_app, request, endpoint).await?,
-        Endpoint::Events => events::respond(world, of_app, request).await?,
-        Endpoint::Flow(flow) => flows::respond(world, of_app, request, flow).await,
+        Endpoint::Emails(endpoint) => emails::respond(world, app_config, request, endpoint).await?,
+        Endpoint::Events => events::respond(world, app_config, request).await?,
+        Endpoint::Flow(flow) => flows::respond(world, app_config, request, flow).await,
         Endpoint::Health => health::respond(world, config, request).await,
         Endpoint::Mcp => mcp::respond(world, config, request, &operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
-        Endpoint::PassOn(target) => emails::pass_on(world, of_app, request, target).await,
+        Endpoint::ResendProxy(target) => emails::proxy_to_resend(world, app_config, request, target).await,
         Endpoint::Preflight => forms::preflight(config, request),
         Endpoint::ProviderEvents(provider) => provider_events::respond(world, config, provider, request).await,
-        Endpoint::RecordIntents => intents(world, of_app, request).await,
-        Endpoint::RecordReplay => replays::respond(world, of_app, request).await,
-        Endpoint::Resubscribe => resubscribe::respond(world, of_app, request).await?,
-        Endpoint::Statuses => letterbox::list(world, of_app, request).await?,
+        Endpoint::RecordIntents => intents(world, app_config, request).await,
+        Endpoint::RecordReplay => replays::respond(world, app_config, request).await,
+        Endpoint::Resubscribe => resubscribe::respond(world, app_config, request).await?,
+        Endpoint::Statuses => letterbox::list(world, app_config, request).await?,
         Endpoint::Unsubscribe(token) => unsubscribe::respond(world, config, request, token).await,
         Endpoint::Wake if config.database_url.is_none() => Response::problem(
             RefusalCode::NoLetterbox,
             "The letterbox needs Turso: no app can write into a Durable Object. Send the intents to /v1/intents.",
         ),
         // The letterbox table is shared by all apps, so an isolated app, which sees only its own mails, may not use it.
-        Endpoint::Wake if of_app.owner().is_some() => Response::not_allowed(),
+        Endpoint::Wake if app_config.owner().is_some() => Response::not_allowed(),
         Endpoint::Wake => letterbox::wake(world, config, request).await?,
     })
 }
@@ -157,7 +157,7 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
 /// `POST /v1/intents`: records the mails, and counts a refusal for the operators.
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let response = record(world, config, request).await;
-    let shape = Shape {
+    let shape = BodyLayout {
         body_bytes_max: BODY_BYTES_MAX,
         list: "/intents",
         family_of: |intent| {
@@ -188,7 +188,7 @@ async fn record<W: World>(world: &W, config: &Config, request: &Request<'_>) -> 
             ..Response::json(
                 202,
                 letterbox::Recorded {
-                    intents: &accepted.provider_events,
+                    intents: &accepted.mails,
                 },
             )
         },

@@ -21,7 +21,7 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         "POST /v1/intents" => json::<letterbox::Recorded>().takes::<intent::IntentsRequest>(),
         "GET /v1/intents" => json::<letterbox::IntentStates>(),
         "GET /v1/events" => json::<events::EventPage>(),
-        "POST /v1/replays" => json::<replays::ReplayResponse>().also(200).takes::<intent::replay::ReplayBody>(),
+        "POST /v1/replays" => json::<replays::ReplayResponse>().or_status(200).takes::<intent::replay::ReplayBody>(),
         "POST /v1/wake" => json::<letterbox::IntentStates>().takes::<letterbox::WakeRequest>(),
         "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().takes::<resubscribe::ResubscribeRequest>(),
 
@@ -44,8 +44,8 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().takes::<renewals::NoticesRequest>(),
 
         "POST /v1/receipts/{provider}" => json::<provider_events::Received>().takes::<Foreign>(),
-        "POST /mcp" => json::<Foreign>().also(202).also(400).also(403).also(404).takes::<Foreign>(),
-        "GET /health" => json::<health::Health>().also(503),
+        "POST /mcp" => json::<Foreign>().or_status(202).or_status(400).or_status(403).or_status(404).takes::<Foreign>(),
+        "GET /health" => json::<health::Health>().or_status(503),
         "GET /metrics" => text("text/plain"),
         "GET /v1/unsubscribe/{token}" | "POST /v1/unsubscribe/{token}" => text(HTML),
         "GET /dashboard" | "POST /dashboard" | "GET /dashboard/{page}" | "POST /dashboard/{page}" => text(HTML),
@@ -55,7 +55,7 @@ pub fn bodies(name: &str) -> Option<Bodies> {
             let (operation, _) = Operation::at(method, path)?;
             let bodies = Bodies { response: response_schema(operation)?, ..json::<Foreign>() };
             // These may record a new mail.
-            if matches!(operation.name, "send_again" | "resolve") { bodies.also(202) } else { bodies }
+            if matches!(operation.name, "send_again" | "resolve") { bodies.or_status(202) } else { bodies }
         }
     })
 }
@@ -107,7 +107,7 @@ impl Bodies {
         self
     }
 
-    fn also(mut self, status: u16) -> Self {
+    fn or_status(mut self, status: u16) -> Self {
         self.other_statuses.push(status);
         self
     }

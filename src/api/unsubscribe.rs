@@ -45,7 +45,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     }
     if request.body == Some(AGAIN.as_bytes()) {
         return match resubscribe(world.database(), subscriber, world.clock().now()).await {
-            Ok(None) => page(Step::Back),
+            Ok(None) => page(Step::Resubscribed),
             Ok(Some(_)) => page(Step::Blocked),
             Err(error) => {
                 database_failed(world, &error);

@@ -20,7 +20,7 @@ pub(super) enum Step {
     /// The recipient is unsubscribed.
     Done,
     /// The recipient is subscribed again.
-    Back,
+    Resubscribed,
     /// The recipient wanted to resubscribe, but another suppression still blocks their mail.
     Blocked,
     /// The link is not valid.
@@ -42,7 +42,7 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
     let (status, name, button) = match step {
         Step::Ask => (200, "ask", Button::Unsubscribe),
         Step::Done => (200, "done", Button::Resubscribe),
-        Step::Back => (200, "back", Button::None),
+        Step::Resubscribed => (200, "back", Button::None),
         Step::Blocked => (200, "blocked", Button::None),
         Step::Invalid => (404, "invalid", Button::None),
         Step::Failed => (503, "failed", Button::Unsubscribe),

@@ -24,7 +24,7 @@ const UNSHARED_BYTES_MAX: usize = 256 * 1024;
 /// How often text is copied on its way into the database.
 const COPIES: usize = 5;
 /// How long a body waits for a share.
-const PATIENCE: Duration = Duration::from_secs(60);
+const WAIT_MAX: Duration = Duration::from_secs(60);
 /// The interval at which a waiting request checks for a free share.
 const POLL: Duration = Duration::from_millis(50);
 /// The interval at which an upload's speed is checked.
@@ -161,7 +161,7 @@ impl<W: World> Upload<'_, W> {
         };
         let (clock, app) = (self.world.clock(), self.app().to_owned());
         let holder = self.holder.get_or_insert_with(|| memory.holder(&app));
-        let gives_up_at = clock.now().plus(PATIENCE);
+        let gives_up_at = clock.now().plus(WAIT_MAX);
         while !holder.ask(budget, bytes, clock.now()) {
             let is_in_the_way = needed_by_others.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
             if is_in_the_way || clock.now() >= gives_up_at {

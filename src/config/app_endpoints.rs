@@ -132,7 +132,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     for handler in &handlers {
         let own = types_of(&types, &handler.name);
         // If an app's handler also serves the shared endpoint, it defaults to that endpoint's event types.
-        let is_common = handlers
+        let is_shared = handlers
             .iter()
             .any(|one| one.name.is_empty() && one.binding == handler.binding);
         endpoints.push(AppEndpoint {
@@ -141,7 +141,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
             binding: Some(handler.binding.clone()),
             is_handler: true,
             keys: None,
-            types: checked(if own.is_empty() && is_common {
+            types: checked(if own.is_empty() && is_shared {
                 types_of(&types, "")
             } else {
                 own
@@ -166,9 +166,9 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     }
     if forwards {
         // A forwarded event belongs to no app, so it must not reach an isolated app (`mails=own`).
-        let is_apart = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
+        let is_isolated = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
         let is_alone = endpoints.len() == 1;
-        let takes = |one: &&mut AppEndpoint| one.name.is_empty() || (is_alone && !is_apart(&one.name));
+        let takes = |one: &&mut AppEndpoint| one.name.is_empty() || (is_alone && !is_isolated(&one.name));
         let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
         let endpoint = endpoints.iter_mut().find(takes);
         let endpoint = endpoint.ok_or(SettingError::invalid(FORWARD, rule))?;

@@ -114,7 +114,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
     let app_of = |name: &str, rules: &str, is_in_settings| {
         parse(rules).map(|app| App {
             name: name.to_owned(),
-            tokens: producers.unnamed_of(name),
+            tokens: producers.token_ids_of(name),
             is_in_settings,
             ..app
         })

@@ -33,10 +33,10 @@ impl core::fmt::Debug for Forms {
 
 impl Forms {
     pub(super) fn read(lookup: &dyn Lookup, sender: &Sender) -> Result<Self, SettingError> {
-        let responses = sender.reply_to.as_ref().unwrap_or(&sender.from);
+        let reply_address = sender.reply_to.as_ref().unwrap_or(&sender.from);
         Ok(Self {
             origins: Self::origins(lookup)?,
-            team: read::mailbox(lookup, "TEAM_MAIL")?.unwrap_or_else(|| responses.clone()),
+            team: read::mailbox(lookup, "TEAM_MAIL")?.unwrap_or_else(|| reply_address.clone()),
             turnstile_secret: read::optional(lookup, "TURNSTILE_SECRET"),
             turnstile_url: match read::optional(lookup, "TURNSTILE_URL") {
                 Some(_) => read::address(lookup, "TURNSTILE_URL")?,

@@ -13,7 +13,7 @@ use super::{
     App, Config, Forms, Operators, Policy, TokenList, WebhookSecrets, allowed, app_endpoints, app_handlers, apps,
     names, operators, providers,
 };
-use crate::mail::meant;
+use crate::mail::suggest;
 
 /// The settings that a tool passes in, by name. A name with a null value is hidden, and so is every secret that is not
 /// listed.
@@ -125,7 +125,7 @@ pub fn name(name: &str) -> Value {
     json!({
         "isKnown": names::is_known(name),
         "isSecret": names::is_secret(name),
-        "nearest": meant::nearest(name, names::all()),
+        "nearest": suggest::nearest(name, names::all()),
     })
 }
 
@@ -138,7 +138,7 @@ pub fn dropped(before: &str, after: &str) -> Vec<String> {
 
 /// Returns the entry of `names` that `name` probably misspells.
 pub fn nearest<'a>(name: &str, names: &'a [String]) -> Option<&'a str> {
-    meant::nearest(name, names.iter().map(String::as_str))
+    suggest::nearest(name, names.iter().map(String::as_str))
 }
 
 #[cfg(test)]

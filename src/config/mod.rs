@@ -42,7 +42,7 @@ use crate::mail::message::recipients::AllowList;
 use crate::mail::message::secrets::Secrets;
 use crate::mail::proof::keys::{KeyRing, Secret};
 use crate::mail::providers::Providers;
-use crate::provider::webhook::EventWays;
+use crate::provider::webhook::EventChannels;
 use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::provider::{self, Access};
 use crate::render::Sender;
@@ -223,7 +223,7 @@ impl Config {
         let ruled = self.apps.iter().find(|app| app.name == name).cloned();
         let mut app = ruled.unwrap_or_default();
         name.clone_into(&mut app.name);
-        app.tokens = self.producers.unnamed_of(name);
+        app.tokens = self.producers.token_ids_of(name);
         Self {
             caller: Some(app),
             ..self.clone()
@@ -299,16 +299,16 @@ impl Config {
 
     /// Whether events can arrive from every provider in use.
     pub fn gets_events(&self) -> bool {
-        let ways = EventWays {
+        let ways = EventChannels {
             has_webhook_secrets: !matches!(self.webhooks, WebhookSecrets::Closed),
             has_queue: self.events_queue_name.is_some(),
         };
-        let is_heard = |name| {
+        let has_events_configured = |name| {
             let provider = provider::named(name).zip(self.credentials.providers.get(name));
-            provider.is_some_and(|(provider, access)| provider.is_heard(access, ways))
+            provider.is_some_and(|(provider, access)| provider.has_events_configured(access, ways))
         };
         let mut families = self.policy.families();
-        families.all(|family| self.providers.ways_of(family.name).all(is_heard))
+        families.all(|family| self.providers.candidates_for(family.name).all(has_events_configured))
     }
 
     /// JSON array of the families whose mails go out in batch calls.

@@ -43,7 +43,7 @@ impl Policy {
     pub fn of(kinds: Vec<FamilyVersion>) -> Self {
         let known: Vec<_> = kinds
             .iter()
-            .filter(|kind| kind.can_be_written())
+            .filter(|kind| kind.can_be_rendered())
             .map(|kind| {
                 json!({
                     "family": kind.family.name,

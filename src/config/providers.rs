@@ -77,7 +77,7 @@ pub(super) fn read(
         providers.accounts.push(Account {
             provider: name,
             is_open: access.is_some(),
-            window: timing.window_of(provider.honours_keys_for()),
+            window: timing.window_of(provider.idempotency_key_lifetime()),
             takes_batches: provider.takes_batches(),
             reports_delivery: provider.reports_delivery(),
             has_dialogue: provider.has_dialogue(),

@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn a_plain_address_is_one_of_this_machine() {
+    fn plain_http_is_allowed_only_on_loopback() {
         for local in ["http://127.0.0.1:8080", "http://localhost", "http://[::1]:9/"] {
             assert!(read(local).is_ok(), "{local}");
         }

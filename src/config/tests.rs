@@ -146,7 +146,7 @@ fn an_app_without_a_token_is_reported_and_its_mails_stay_apart() {
 }
 
 #[test]
-fn a_rule_for_no_operator_stops_only_tokens_that_it_could_leave_admins() {
+fn a_misspelt_rule_blocks_only_tokens_that_default_to_admin() {
     let [a, b, c, d] = ["a", "b", "c", "d"].map(|digit| digit.repeat(64));
     let tokens = format!("{a},{b},helpdesk:{c},ada:{d}");
     let in_doubt = |rules| {
@@ -241,7 +241,7 @@ fn debug_of_the_whole_configuration_shows_no_secret() {
 }
 
 #[test]
-fn a_link_leads_to_an_address_that_is_set() {
+fn public_url_is_required_and_validated() {
     assert_eq!(refused(&[("PUBLIC_URL", "")]), "PUBLIC_URL is not set");
     assert_eq!(
         read(&[]).unwrap().public_url.as_deref(),
@@ -331,7 +331,7 @@ fn the_placeholder_of_the_shipped_file_is_refused_before_it_is_frozen_into_a_mai
 }
 
 #[test]
-fn a_provider_that_knows_keys_for_a_short_time_is_used_for_most_of_it() {
+fn a_short_key_lifetime_gets_a_proportionally_short_margin() {
     let timing = read(&[]).unwrap().timing;
     let minutes = |length: u64| timing.window_of(Duration::from_secs(length * 60)).usable().as_secs() / 60;
     assert_eq!([0, 60, 24 * 60, 48 * 60].map(minutes), [0, 57, 23 * 60, 23 * 60]);

@@ -121,7 +121,7 @@ impl TokenList {
     }
 
     /// The ids of the tokens with this name, except ids that are themselves in use as a name.
-    pub fn unnamed_of(&self, name: &str) -> Vec<String> {
+    pub fn token_ids_of(&self, name: &str) -> Vec<String> {
         let own = self.tokens.iter().filter(|token| token.name == name);
         let unnamed = own.map(|token| unnamed(&token.hash));
         unnamed.filter(|one| self.names().all(|taken| taken != one)).collect()
@@ -129,7 +129,7 @@ impl TokenList {
 
     /// This name, followed by the ids of its tokens.
     pub fn names_of(&self, name: &str) -> Vec<String> {
-        [name.to_owned()].into_iter().chain(self.unnamed_of(name)).collect()
+        [name.to_owned()].into_iter().chain(self.token_ids_of(name)).collect()
     }
 
     /// The names and ids of all usable tokens and bound apps. It skips the placeholders that `sealpost token remove`

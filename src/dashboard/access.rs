@@ -49,20 +49,20 @@ pub(super) async fn person<W: World>(
         .email(application, world.clock().now())
         .ok_or(NotSignedIn::Invalid)?;
     let url = format!("{}/cdn-cgi/access/certs", application.issuer);
-    let is_its = |key: &Value| key.get("kid") == token.header.get("kid");
+    let matches_key_id = |key: &Value| key.get("kid") == token.header.get("kid");
     let (cache, now) = (world.key_cache(), world.clock().now());
     let mut keys = cache.get(&url, now);
-    if !keys.iter().any(is_its) {
-        keys = published(world, &url).await.ok_or(NotSignedIn::NoKeys)?;
+    if !keys.iter().any(matches_key_id) {
+        keys = fetch_keys(world, &url).await.ok_or(NotSignedIn::NoKeys)?;
         cache.put(url, keys.clone(), now);
     }
-    let key = keys.into_iter().find(is_its);
+    let key = keys.into_iter().find(matches_key_id);
     key.and_then(|key| token.is_signed_by(&key))
         .ok_or(NotSignedIn::Invalid)?;
     Ok(email.to_ascii_lowercase())
 }
 
-async fn published<W: World>(world: &W, url: &str) -> Option<Vec<Value>> {
+async fn fetch_keys<W: World>(world: &W, url: &str) -> Option<Vec<Value>> {
     let CallResult::Response {
         status: 200,
         body: Some(body),

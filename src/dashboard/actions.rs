@@ -196,10 +196,10 @@ const ACTIONS: [Action; 29] = [
 impl Action {
     /// Returns the first action of this operation that matches the request's fields.
     pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
-        let is_meant = |action: &&Self| {
+        let is_match = |action: &&Self| {
             let is_given = |(field, value)| given.get(field) == value || (value == "*" && given.has(field));
             action.only.is_none_or(is_given)
         };
-        ACTIONS.iter().filter(|action| action.name == name).find(is_meant)
+        ACTIONS.iter().filter(|action| action.name == name).find(is_match)
     }
 }

@@ -6,15 +6,15 @@ use futures_util::future::join3;
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
+use super::format::{counted, grouped, or_empty, phrase, size, when};
 use super::frame::PageContext;
-use super::lists::Listed;
+use super::lists::ListContext;
 use super::mails::{MailRow, mail_table};
 use super::parts::{
     Tone, badge, buttons, facts, family_filter, hidden, input, link, mail_link, mail_url, plain, switch, table, tile,
 };
-use super::words::{counted, grouped, or_empty, phrase, size, when};
 use super::{personal, troubles};
-use crate::db::operate::unreadable::State;
+use crate::db::operate::quarantine::State;
 use crate::http::message::Response;
 use crate::http::responses::{Paged, Time};
 use crate::mail::app_event::AppEventType;
@@ -23,9 +23,9 @@ use crate::mail::wait::can_be_tried_now;
 use crate::operate::catalogue::Need;
 use crate::operate::mails::Mail;
 use crate::operate::monitoring::UndeliveredMail;
+use crate::operate::quarantine::{Quarantined, QuarantinedWithBody};
 use crate::operate::queues::{DeadMail, QueueStats};
 use crate::operate::unknown::UnknownMail;
-use crate::operate::unreadable::{Quarantined, QuarantinedWithBody};
 use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
 
@@ -95,7 +95,7 @@ pub(super) fn tiles(
 }
 
 /// Renders a table of mails, below the form that reveals their recipients. `time` is the heading of the time column.
-fn mails(listed: &Listed<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
+fn mails(listed: &ListContext<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
     html! {
         @if !rows.is_empty() {
             (personal::offer(listed.visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
@@ -106,7 +106,7 @@ fn mails(listed: &Listed<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
 
 /// Renders a list's toolbar: the family filter, the extra filters in `more`, and the buttons that act on the whole
 /// list. An empty, unfiltered list has no toolbar.
-fn filters(listed: &Listed<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
+fn filters(listed: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
     let (config, given) = (listed.visit.config, &listed.visit.given);
     let is_set = ["family", "settledFrom", "settledUntil"]
         .iter()
@@ -126,7 +126,7 @@ fn filters(listed: &Listed<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup,
     }
 }
 
-pub(super) fn waiting(listed: &Listed<'_>, items: &[Mail]) -> Markup {
+pub(super) fn waiting(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
     let (visit, rows): (_, Vec<_>) = (listed.visit, items.iter().map(MailRow::from).collect());
     let (family, cause) = (visit.given.get("family"), visit.given.get("cause"));
     let has_failed = |mail: &Mail| {
@@ -143,7 +143,7 @@ pub(super) fn waiting(listed: &Listed<'_>, items: &[Mail]) -> Markup {
     }
     // A purge cannot filter by cause, so it would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
-        actions.push(listed.tried("purge", Fields::of(&[("family", family)]), "Cancel all these"));
+        actions.push(listed.button_if_effective("purge", Fields::of(&[("family", family)]), "Cancel all these"));
     }
     html! {
         @if !cause.is_empty() {
@@ -156,7 +156,7 @@ pub(super) fn waiting(listed: &Listed<'_>, items: &[Mail]) -> Markup {
 }
 
 /// Renders the list of sent mails, or of mails that did not arrive.
-pub(super) fn ended(listed: &Listed<'_>, items: &[Mail]) -> Markup {
+pub(super) fn ended(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         time: mail.settled_at,
         ..mail.into()
@@ -170,7 +170,7 @@ pub(super) fn ended(listed: &Listed<'_>, items: &[Mail]) -> Markup {
     html! { (filters(listed, &rows, "mails", &period, &[])) (mails(listed, "When", &rows)) }
 }
 
-pub(super) fn unknown(listed: &Listed<'_>, items: &[UnknownMail]) -> Markup {
+pub(super) fn unknown(listed: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
@@ -191,18 +191,18 @@ pub(super) fn unknown(listed: &Listed<'_>, items: &[UnknownMail]) -> Markup {
     mails(listed, "Since", &rows.collect::<Vec<_>>())
 }
 
-pub(super) fn dead_letters(listed: &Listed<'_>, items: &[DeadMail]) -> Markup {
+pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Markup {
     let visit = listed.visit;
-    let may_go = |mail: &DeadMail| {
+    let can_retry = |mail: &DeadMail| {
         visit.config.policy.family(&mail.family).is_some() && !INVALID_DATA_CAUSES.contains(&mail.cause.as_str())
     };
     let chosen = Fields::of(&["class", "family"].map(|name| (name, visit.given.get(name))));
     let mut actions = Vec::new();
-    if items.iter().any(may_go) {
+    if items.iter().any(can_retry) {
         actions.push(listed.visit.button(&chosen.url("retry_dead"), "Retry all these"));
     }
     if !items.is_empty() {
-        actions.push(listed.tried("purge", chosen.with("scope", "dead"), "Cancel all these"));
+        actions.push(listed.button_if_effective("purge", chosen.with("scope", "dead"), "Cancel all these"));
     }
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
@@ -211,7 +211,7 @@ pub(super) fn dead_letters(listed: &Listed<'_>, items: &[DeadMail]) -> Markup {
         cause: &mail.cause,
         time: Some(mail.since),
         buttons: html! {
-            @if may_go(mail) { (listed.visit.button(&url("retry_dead", &[("ids", &mail.id)]), "Retry")) }
+            @if can_retry(mail) { (listed.visit.button(&url("retry_dead", &[("ids", &mail.id)]), "Retry")) }
             (listed.visit.button(&url("cancel", &[("id", &mail.id)]), "Cancel"))
         },
         ..MailRow::default()
@@ -224,7 +224,7 @@ pub(super) fn dead_letters(listed: &Listed<'_>, items: &[DeadMail]) -> Markup {
     }
 }
 
-pub(super) fn undelivered(listed: &Listed<'_>, items: &[UndeliveredMail]) -> Markup {
+pub(super) fn undelivered(listed: &ListContext<'_>, items: &[UndeliveredMail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
         family: &mail.family,
@@ -257,19 +257,19 @@ fn source(entry: &Quarantined) -> &str {
 
 /// Renders the buttons of a quarantined input. A dead letter (source `outbox`) only links to its mail's page, which has
 /// the actions.
-fn quarantined_actions(listed: &Listed<'_>, entry: &Quarantined) -> Markup {
+fn quarantined_actions(listed: &ListContext<'_>, entry: &Quarantined) -> Markup {
     let hash = [("hash", entry.hash.as_str())];
     html! {
         @if entry.source == "outbox" {
             (listed.visit.button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
         } @else if entry.state == State::Quarantined {
-            (listed.tried("replay_parked", Fields::of(&hash), "Read again"))
+            (listed.button_if_effective("replay_parked", Fields::of(&hash), "Read again"))
             (listed.visit.button(&url("discard_parked", &hash), "Discard"))
         }
     }
 }
 
-pub(super) fn quarantine(listed: &Listed<'_>, items: &[Quarantined]) -> Markup {
+pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Markup {
     let visit = listed.visit;
     let states = [
         ("parked", "Open"),
@@ -296,7 +296,7 @@ pub(super) fn quarantine(listed: &Listed<'_>, items: &[Quarantined]) -> Markup {
     }
 }
 
-pub(super) fn quarantined(listed: &Listed<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
+pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
     let visit = listed.visit;
     html! {
         (personal::offer(visit, "The input is hidden, because it may hold personal data.", "Show the input"))
@@ -319,7 +319,7 @@ pub(super) fn quarantined(listed: &Listed<'_>, input: Option<&QuarantinedWithBod
     }
 }
 
-pub(super) fn events(listed: &Listed<'_>, items: &[UndeliveredEvent]) -> Markup {
+pub(super) fn events(listed: &ListContext<'_>, items: &[UndeliveredEvent]) -> Markup {
     let now = listed.visit.now;
     let cells = |event: &UndeliveredEvent| {
         let error = &event.last_error;

@@ -5,14 +5,14 @@ use az::SaturatingAs;
 use maud::{Markup, html};
 
 use super::fields::url;
+use super::format::{duration, grouped, or_empty, phrase, refusal, scope, short, when};
 use super::frame::Visit;
-use super::lists::Listed;
+use super::lists::ListContext;
 use super::parts::{
-    Tone, alert, badge, buttons, facts, foreign, link, mail_link, mail_url, plain, recipient_link, split_mailbox,
-    switch, table,
+    Tone, alert, badge, buttons, facts, link, mail_link, mail_url, plain, recipient_link, split_mailbox, switch, table,
+    untrusted,
 };
 use super::personal;
-use super::words::{duration, grouped, or_empty, phrase, refusal, scope, short, when};
 use crate::http::message::Response;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
@@ -29,10 +29,10 @@ use crate::operate::tokens::{ListedToken, Tokens};
 pub(super) fn address_of(visit: &Visit<'_>, revealed: &[RevealedMail], hash: &str) -> Option<Markup> {
     let mailboxes = revealed.iter().flat_map(|mail| mail.to.iter().chain(&mail.left_out));
     let mut addresses = mailboxes.map(|mailbox| split_mailbox(mailbox).1);
-    let is_meant = |text: &&str| {
+    let is_match = |text: &&str| {
         address::parse(text).is_ok_and(|address| recipient_hash(&visit.config.recipient_secret, &address) == hash)
     };
-    addresses.find(is_meant).map(foreign)
+    addresses.find(is_match).map(untrusted)
 }
 
 /// The button that lifts exactly this suppression, and not another family's or a newer one.
@@ -46,7 +46,7 @@ fn lift(visit: &Visit<'_>, entry: &Suppression) -> Markup {
     html! { @if entry.in_force { (visit.button(&url("lift_suppression", &chosen), "Lift")) } }
 }
 
-pub(super) fn suppressions(listed: &Listed<'_>, items: &[Suppression]) -> Markup {
+pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> Markup {
     let visit = listed.visit;
     let cells = |entry: &Suppression| {
         let (hash, mail) = (&entry.recipient_hash, or_empty(&entry.outbox_id));
@@ -136,7 +136,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
     }
 }
 
-pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
+pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
     let (visit, now) = (listed.visit, listed.visit.now);
     let cells = |pause: &ShownPause| {
         // `holds` is true if the pause still has an effect, and can therefore be lifted.

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::fields::Fields;
 use super::frame::PageContext;
-use super::mail::{Again, again};
+use super::mail::{CanSendAgain, can_send_again};
 use super::parts::{buttons, mailboxes};
 use super::states::state_badge;
 use crate::operate::catalogue::OperationResponse;
@@ -28,7 +28,7 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
     {
         each = message.course.recipients;
     }
-    let may_be_redirected = matches!(again(context, &copy.resend_of).await, Again::ToAnybody);
+    let may_be_redirected = matches!(can_send_again(context, &copy.resend_of).await, CanSendAgain::ToAnybody);
     let named = copy.recipients.as_deref().unwrap_or_default();
     html! {
         ol.copies {

@@ -1,9 +1,9 @@
 //! `/dashboard/file`: downloads an attachment of a mail. Attachments count as personal data, so the operator must first
 //! have chosen to see such data, and the download is logged.
 
+use super::format::refusal;
 use super::frame::{PageContext, redirect};
 use super::parts::{alert, mail_url, plain};
-use super::words::refusal;
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
 use crate::operate::download::download;

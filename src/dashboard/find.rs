@@ -4,13 +4,13 @@
 
 use maud::html;
 
+use super::format::{moment, refusal};
 use super::frame::{PageContext, redirect};
 use super::mails::{MailRow, mail_table};
-use super::parts::{alert, buttons, foreign};
+use super::parts::{alert, buttons, untrusted};
 use super::personal::{self, Revealed};
 use super::search::filters;
 use super::troubles::refused_mails;
-use super::words::{moment, refusal};
 use crate::http::message::Response;
 use crate::http::responses::Time;
 use crate::operate::find::FoundByParts;
@@ -25,7 +25,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let Some(words) = &words else {
         return redirect("/dashboard/mails");
     };
-    let title = html! { "Mails with “" (foreign(words)) "”" };
+    let title = html! { "Mails with “" (untrusted(words)) "”" };
     let asked = given
         .with("q", words)
         .with("note", visit.reveals.as_deref().unwrap_or_default());

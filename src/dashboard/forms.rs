@@ -11,12 +11,12 @@ use maud::{Markup, html};
 use super::actions::{Action, Field, Input};
 use super::controls::address_of;
 use super::fields::{Fields, url};
+use super::format::refusal;
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
 use super::outcomes::{Tense, describe, has_effect, has_more, has_warning};
 use super::parts::{alert, families, hidden, input, link, mail_url, plain, select};
 use super::personal::Revealed;
-use super::words::refusal;
 use crate::http::lists::{note, query_invalid, required_note};
 use crate::http::message::Response;
 use crate::http::responses::OrNull;
@@ -29,7 +29,7 @@ use crate::ports::World;
 const NOTE: &str = "note";
 const KEEP_PLEDGES: &str = "keepPledges";
 /// A placeholder for dry runs of operations that require a note. The operator enters the real note when confirming.
-pub(super) const TRIAL_NOTE: &str = "dry run";
+pub(super) const DRY_RUN_NOTE: &str = "dry run";
 /// The most dead letters that are retried in one step.
 const RETRIES_MAX: &str = "100";
 /// The durations of a pause or a suppression that are offered, in hours.
@@ -66,15 +66,15 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         mail: html! {},
         recipients: html! {},
     };
-    let refused = if is_posted { 422 } else { 200 };
-    let lacks = action
+    let refusal_status = if is_posted { 422 } else { 200 };
+    let lacks_required_field = action
         .fields
         .iter()
         .any(|field| field.need == Need::Required && !given.has(field.name));
     let mut chosen = given.with(
         NOTE,
         if form.note() == Some(Need::Required) {
-            TRIAL_NOTE
+            DRY_RUN_NOTE
         } else {
             ""
         },
@@ -85,7 +85,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
     let is_confirmed = is_posted && given.has(CONFIRM);
     let wrong_note = form.check_note().filter(|_| is_confirmed);
     let proof = Some(given.get(CONFIRM)).filter(|_| is_confirmed && wrong_note.is_none());
-    let stepped = if lacks {
+    let stepped = if lacks_required_field {
         None
     } else {
         let (operator, arguments) = (&context.session.operator, chosen.arguments(operation));
@@ -121,7 +121,10 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         form.recipients = super::copy::recipients(context, copy).await;
     }
     match stepped {
-        None => form.page(refused, &form.ask(is_posted.then_some("Fill in the fields below."))),
+        None => form.page(
+            refusal_status,
+            &form.ask(is_posted.then_some("Fill in the fields below.")),
+        ),
         // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
         // runs at most once.
         Some(Step::Refused(failed)) if failed.status == 503 && proof.is_some() => {
@@ -129,7 +132,11 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
             form.page(503, &body)
         }
         Some(Step::Refused(failed)) => {
-            let status = if failed.status >= 500 { failed.status } else { refused };
+            let status = if failed.status >= 500 {
+                failed.status
+            } else {
+                refusal_status
+            };
             form.page(status, &form.ask(Some(refusal(&failed))))
         }
         Some(Step::Done(done)) => Response {
@@ -144,7 +151,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         }
         Some(Step::DryRun(dry_run, proof)) => {
             let warning = wrong_note.as_ref().map(refusal);
-            let status = if warning.is_some() { refused } else { 200 };
+            let status = if warning.is_some() { refusal_status } else { 200 };
             form.page(status, &form.review(&dry_run.response, &proof, warning))
         }
     }
@@ -187,14 +194,14 @@ impl Form<'_> {
     }
 
     /// The fields that a person fills in.
-    fn asked(&self) -> Vec<&Field> {
+    fn visible_fields(&self) -> Vec<&Field> {
         let is_known = |field: &Field| matches!(field.input, Input::Reference) && self.visit.given.has(field.name);
         self.action.fields.iter().filter(|field| !is_known(field)).collect()
     }
 
     /// Renders the given arguments as hidden inputs, so that they reach the next step. The fields in `shown` are left
     /// out.
-    fn carried(&self, shown: &[&str]) -> Markup {
+    fn hidden_fields(&self, shown: &[&str]) -> Markup {
         let arguments = self.operation.arguments.iter().map(|argument| argument.name);
         // This operation has no argument `id`, but the link back to the mail needs it.
         let mail = (self.action.name == "lift_suppression").then_some("id");
@@ -207,11 +214,11 @@ impl Form<'_> {
 
     /// The form that leads to a dry run.
     fn fields(&self) -> Markup {
-        let asked = self.asked();
-        let names: Vec<&str> = asked.iter().map(|field| field.name).collect();
+        let visible_fields = self.visible_fields();
+        let names: Vec<&str> = visible_fields.iter().map(|field| field.name).collect();
         let content = html! {
-            (self.carried(&names))
-            @for field in asked { (self.field(field)) }
+            (self.hidden_fields(&names))
+            @for field in visible_fields { (self.field(field)) }
             p.buttons { button { "Preview" } small { "Nothing is changed before you confirm the preview." } }
         };
         self.visit.form(self.action.name, "stack", &content)
@@ -235,7 +242,7 @@ impl Form<'_> {
             Input::End(first) => {
                 let end = |hours: u64| self.visit.now.plus(Duration::from_secs(hours.saturating_mul(3_600)));
                 let ends = DURATIONS.map(|(hours, text)| (end(hours).to_string(), text));
-                let chosen = format!("Until {}", super::words::moment(value));
+                let chosen = format!("Until {}", super::format::moment(value));
                 let mut choices = vec![("", first)];
                 choices.extend(Some((value, chosen.as_str())).filter(|_| !value.is_empty()));
                 choices.extend(ends.iter().map(|(end, text)| (end.as_str(), *text)));
@@ -248,7 +255,7 @@ impl Form<'_> {
     fn ask(&self, problem: Option<&str>) -> Markup {
         html! {
             @if let Some(problem) = problem { (alert(problem)) }
-            @if self.asked().is_empty() { p { (link(&self.back(), "Go back")) } } @else { (self.fields()) }
+            @if self.visible_fields().is_empty() { p { (link(&self.back(), "Go back")) } } @else { (self.fields()) }
         }
     }
 
@@ -265,9 +272,9 @@ impl Form<'_> {
                 (self.pledges(response))
                 (self.confirmation(proof))
             } @else {
-                (self.onward(response))
+                (self.next_links(response))
             }
-            @if !self.asked().is_empty() { details { summary { "Change the details" } (self.fields()) } }
+            @if !self.visible_fields().is_empty() { details { summary { "Change the details" } (self.fields()) } }
         }
     }
 
@@ -286,7 +293,7 @@ impl Form<'_> {
             return html! {};
         };
         let content = html! {
-            (self.carried(&[NOTE, KEEP_PLEDGES])) (hidden(KEEP_PLEDGES, value)) span { (text) } button.quiet { (button) }
+            (self.hidden_fields(&[NOTE, KEEP_PLEDGES])) (hidden(KEEP_PLEDGES, value)) span { (text) } button.quiet { (button) }
         };
         self.visit.form(self.action.name, "note info line", &content)
     }
@@ -295,7 +302,7 @@ impl Form<'_> {
     fn confirmation(&self, proof: &str) -> Markup {
         let content = html! {
             (hidden(CONFIRM, proof))
-            (self.carried(&[NOTE]))
+            (self.hidden_fields(&[NOTE]))
             @if let Some(need) = self.note() {
                 @let label = if need == Need::Required {
                     "Reason, for the operator log"
@@ -311,12 +318,12 @@ impl Form<'_> {
         let tone = if has_warning(response) { "warn" } else { "good" };
         html! {
             p.note.(tone) role="status" { (describe(&self.visit.given, response, Tense::Past)) }
-            (self.onward(response))
+            (self.next_links(response))
         }
     }
 
     /// Renders the link back and, if more rows match than one step handles, a button that continues with the rest.
-    fn onward(&self, response: &OperationResponse) -> Markup {
+    fn next_links(&self, response: &OperationResponse) -> Markup {
         let mut next = Fields::default();
         for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {
             next = next.with(argument.name, self.visit.given.get(argument.name));

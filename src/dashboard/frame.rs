@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::access::SIGN_OUT;
 use super::fields::Fields;
-use super::forms::TRIAL_NOTE;
+use super::forms::DRY_RUN_NOTE;
 use super::menu::{MENU, SET_UP, role_for_url};
 use super::outcomes::has_effect;
 use super::parts::{hidden, link};
@@ -46,7 +46,7 @@ pub(super) struct Visit<'a> {
     /// The request's `Cookie` header, from which the words of recent searches are read.
     pub(super) cookies: &'a str,
     /// Whether a button was omitted because the operator's role is too low. The page then ends with a notice.
-    pub(super) has_withheld: Cell<bool>,
+    pub(super) has_omitted_buttons: Cell<bool>,
 }
 
 /// A `Visit`, together with the access to the outside world that running operations requires.
@@ -79,7 +79,7 @@ impl<W: World> PageContext<'_, W> {
 
     /// Uses a dry run to check whether an operation would succeed and change something.
     pub(super) async fn would_work(&self, name: &str, fields: &Fields) -> bool {
-        let response = self.run(name, &fields.with("note", TRIAL_NOTE)).await;
+        let response = self.run(name, &fields.with("note", DRY_RUN_NOTE)).await;
         response.is_ok_and(|response| has_effect(&response))
     }
 }
@@ -93,7 +93,7 @@ impl Visit<'_> {
     /// A link that leads to an action, or to a page, and looks like a button. It is left out if the role does not allow it.
     pub(super) fn button(&self, url: &str, text: &str) -> Markup {
         if !self.may_open(url) {
-            self.has_withheld.set(true);
+            self.has_omitted_buttons.set(true);
             return html! {};
         }
         html! { a.button href=(url) { (text) } }
@@ -125,7 +125,7 @@ impl Visit<'_> {
             @if self.may_open("/dashboard/search") { (self.search_box()) }
             div.out {
                 small { span title=(operator.name) { (operator.name) } " " span { (operator.role.as_str()) } }
-                @if self.session.is_of_access() {
+                @if self.session.uses_cloudflare_access() {
                     (link(SIGN_OUT, "Sign out"))
                 } @else {
                     (self.form("sign-out", "", &html! { button.quiet { "Sign out" } }))
@@ -156,7 +156,7 @@ impl Visit<'_> {
             }
             h1 { (title) }
             (body)
-            @if self.has_withheld.get() { p { small { "Some actions are not offered here, because they need a higher role than yours." } } }
+            @if self.has_omitted_buttons.get() { p { small { "Some actions are not offered here, because they need a higher role than yours." } } }
         };
         // The window's title goes into the browser's history, so it never holds a subject.
         let name = tabs.iter().find(|(path, name)| *path == tab && !name.is_empty());

@@ -4,8 +4,8 @@
 use percent_encoding::percent_decode_str;
 
 use super::fields::Fields;
+use super::format::or_empty;
 use super::frame::PageContext;
-use super::words::or_empty;
 use crate::mail::message::attachment::{DATABASE_BYTES_MAX, FileContent};
 use crate::operate::file::MailFile;
 use crate::operate::message::ShownMessage;
@@ -22,20 +22,20 @@ const SCHEME: &str = "cid:";
 
 /// A mail's HTML with its images embedded.
 #[derive(Default)]
-pub(super) struct Illustrated {
+pub(super) struct HtmlWithImages {
     pub(super) html: String,
     /// Whether some `cid:` reference could not be replaced.
     pub(super) lacks_images: bool,
 }
 
 /// Reads and embeds the images. They are read through the operation `file`, so that access is checked and logged.
-pub(super) async fn illustrated<W: World>(
+pub(super) async fn with_embedded_images<W: World>(
     context: &PageContext<'_, W>,
     message: Option<&ShownMessage>,
     mail: &Fields,
-) -> Illustrated {
+) -> HtmlWithImages {
     let Some(message) = message else {
-        return Illustrated::default();
+        return HtmlWithImages::default();
     };
     let html = or_empty(&message.html);
     let has_links = html.to_ascii_lowercase().contains(SCHEME);
@@ -72,8 +72,8 @@ pub(super) async fn illustrated<W: World>(
 }
 
 /// Replaces each `cid:` link in an attribute or a style by the URL of the image with that id.
-fn with_images(html: &str, images: &[(String, String)]) -> Illustrated {
-    let (mut page, mut done, mut capacity) = (Illustrated::default(), 0, URLS_BYTES_MAX);
+fn with_images(html: &str, images: &[(String, String)]) -> HtmlWithImages {
+    let (mut page, mut done, mut capacity) = (HtmlWithImages::default(), 0, URLS_BYTES_MAX);
     for (at, _) in html.to_ascii_lowercase().match_indices(SCHEME) {
         let Some(before) = html.get(done..at) else { continue };
         // The character before the link determines which characters can end it.
@@ -92,10 +92,10 @@ fn with_images(html: &str, images: &[(String, String)]) -> Illustrated {
             .unwrap_or_default();
         let written = link.get(SCHEME.len()..).unwrap_or_default();
         let written = written.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
-        let names = [&*percent_decode_str(&written).decode_utf8_lossy(), &written].map(plain);
+        let names = [&*percent_decode_str(&written).decode_utf8_lossy(), &written].map(normalised_id);
         let image = images
             .iter()
-            .find(|(id, url)| names.contains(&plain(id)) && url.len() <= capacity);
+            .find(|(id, url)| names.contains(&normalised_id(id)) && url.len() <= capacity);
         capacity = capacity.saturating_sub(image.map_or(0, |(_, url)| url.len()));
         page.lacks_images |= image.is_none();
         page.html.extend([before, image.map_or(link, |(_, url)| url)]);
@@ -105,7 +105,7 @@ fn with_images(html: &str, images: &[(String, String)]) -> Illustrated {
     page
 }
 
-fn plain(id: &str) -> String {
+fn normalised_id(id: &str) -> String {
     id.trim_matches(['<', '>', ' ']).to_ascii_lowercase()
 }
 

@@ -9,20 +9,20 @@ use core::cell::RefCell;
 use maud::{Markup, html};
 
 use super::fields::Fields;
+use super::format::refusal;
 use super::frame::{PageContext, Visit};
 use super::parts::{alert, link, paging, plain, switch};
 use super::personal::Revealed;
-use super::words::refusal;
 use super::{attention, controls, logs, rates};
 use crate::http::message::Response;
 use crate::operate::catalogue::OperationResponse;
 use crate::ports::World;
 
 /// The most dry runs for the buttons of one page. Each costs a round trip or two.
-const TRIALS_MAX: usize = 10;
+const DRY_RUNS_MAX: usize = 10;
 
 /// The context for rendering a list.
-pub(super) struct Listed<'a> {
+pub(super) struct ListContext<'a> {
     pub(super) visit: &'a Visit<'a>,
     pub(super) revealed: Revealed,
     /// The buttons that need a dry run, as operation and fields.
@@ -31,9 +31,9 @@ pub(super) struct Listed<'a> {
     working: Vec<String>,
 }
 
-impl Listed<'_> {
+impl ListContext<'_> {
     /// Registers a button for a dry run. Renders it only in the second pass, and only if the dry run had an effect.
-    pub(super) fn tried(&self, name: &'static str, fields: Fields, text: &str) -> Markup {
+    pub(super) fn button_if_effective(&self, name: &'static str, fields: Fields, text: &str) -> Markup {
         let url = fields.url(name);
         self.wanted.borrow_mut().push((name, fields));
         html! { @if self.working.contains(&url) { (self.visit.button(&url, text)) } }
@@ -112,7 +112,7 @@ const LISTS: [List; 20] = [
 
 impl List {
     pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
-        let is_meant = |list: &&Self| list.only.is_none_or(|(field, value)| given.get(field) == value);
+        let is_match = |list: &&Self| list.only.is_none_or(|(field, value)| given.get(field) == value);
         // A page about one entry shows the whole list if the URL names none.
         let name = match name {
             "parked" if !given.has("hash") => "parking",
@@ -120,7 +120,7 @@ impl List {
             "replay" if !given.has("batch") => "replays",
             other => other,
         };
-        LISTS.iter().filter(|list| list.name == name).find(is_meant)
+        LISTS.iter().filter(|list| list.name == name).find(is_match)
     }
 }
 
@@ -149,14 +149,14 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         }
         _ => Vec::new(),
     };
-    let mut listed = Listed {
+    let mut listed = ListContext {
         visit,
         revealed: Revealed::of(context, &ids).await,
         wanted: RefCell::default(),
         working: Vec::new(),
     };
     let mut shown = render(&listed, response.as_ref());
-    for (name, fields) in listed.wanted.take().into_iter().take(TRIALS_MAX) {
+    for (name, fields) in listed.wanted.take().into_iter().take(DRY_RUNS_MAX) {
         // Limit a purge's dry run to one mail. Otherwise it would cancel up to a thousand, only to roll that back.
         let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
         if context.would_work(name, &trial).await {
@@ -176,7 +176,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
 
 /// Returns the content of a list, and the cursor of its next page. `response` is `None` for a quarantined input while
 /// personal data is hidden.
-fn render<'a>(listed: &Listed<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
+fn render<'a>(listed: &ListContext<'_>, response: Option<&'a OperationResponse>) -> (Markup, &'a Option<String>) {
     let has_ended = matches!(listed.visit.given.get("which"), "sent" | "unreached");
     match response {
         Some(OperationResponse::Mails(page)) if has_ended => (attention::ended(listed, &page.items), &page.next),

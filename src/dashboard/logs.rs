@@ -5,21 +5,21 @@ use maud::{Markup, html};
 use serde_json::Value;
 
 use super::fields::{Fields, url};
-use super::lists::Listed;
+use super::format::{counted, date, grouped, or_empty, phrase, scope, short, when};
+use super::lists::ListContext;
 use super::mails::{MailRow, mail_table};
-use super::parts::{Tone, badge, buttons, foreign, link, mail_link, plain, recipient_link, switch, table};
-use super::words::{counted, date, grouped, or_empty, phrase, scope, short, when};
+use super::parts::{Tone, badge, buttons, link, mail_link, plain, recipient_link, switch, table, untrusted};
 use crate::operate::monitoring::{Differences, LogEntry, ReconciledDay, StrayEvent};
 use crate::operate::replays::ReplayTotals;
 
-pub(super) fn audit(listed: &Listed<'_>, items: &[LogEntry]) -> Markup {
+pub(super) fn audit(listed: &ListContext<'_>, items: &[LogEntry]) -> Markup {
     let visit = listed.visit;
     let cells = |entry: &LogEntry| {
-        let (deed, subject) = deed(entry);
+        let (action_text, subject) = action_text(entry);
         vec![
-            plain(&deed),
+            plain(&action_text),
             subject,
-            html! { @if let Some(note) = &entry.note { (foreign(note)) } },
+            html! { @if let Some(note) = &entry.note { (untrusted(note)) } },
             plain(&entry.operator),
             when(entry.at, visit.now),
         ]
@@ -35,7 +35,7 @@ pub(super) fn audit(listed: &Listed<'_>, items: &[LogEntry]) -> Markup {
 }
 
 /// Returns the description of a logged action, and a link to or label for its target.
-fn deed(entry: &LogEntry) -> (String, Markup) {
+fn action_text(entry: &LogEntry) -> (String, Markup) {
     let (subject, result) = (entry.subject.as_str(), entry.result.as_str());
     let (mail, recipient) = (|| mail_link(subject), || recipient_link(subject));
     let suppression = || html! { (recipient()) small { (scope(result)) } };
@@ -97,7 +97,7 @@ fn revealed(entry: &LogEntry) -> Markup {
     }
 }
 
-pub(super) fn days(listed: &Listed<'_>, items: &[ReconciledDay]) -> Markup {
+pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup {
     let cells = |day: &ReconciledDay| {
         let chosen = [("day", day.day.as_str())];
         let missing = day.missing;
@@ -126,12 +126,12 @@ pub(super) fn days(listed: &Listed<'_>, items: &[ReconciledDay]) -> Markup {
     table(&columns, items, empty, &cells)
 }
 
-pub(super) fn differences(listed: &Listed<'_>, day: &Differences) -> Markup {
+pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup {
     let visit = listed.visit;
     let stray = |event_type: &StrayEvent| {
         vec![
             plain(&phrase(&event_type.event_type)),
-            foreign(or_empty(&event_type.message_id)),
+            untrusted(or_empty(&event_type.message_id)),
             when(event_type.at, visit.now),
         ]
     };
@@ -153,7 +153,7 @@ pub(super) fn differences(listed: &Listed<'_>, day: &Differences) -> Markup {
                 }
                 "."
             }
-            (buttons(&[listed.tried("accept_missing", Fields::of(&[("day", &day.day)]), "Accept the loss")]))
+            (buttons(&[listed.button_if_effective("accept_missing", Fields::of(&[("day", &day.day)]), "Accept the loss")]))
         }
         @for (part, title) in [(&day.owed, "Mails that were not finished"), (&day.not_heard_of, "Mails without a report from the provider")] {
             @let rows: Vec<_> = part.iter().map(MailRow::from).collect();
@@ -168,9 +168,9 @@ pub(super) fn differences(listed: &Listed<'_>, day: &Differences) -> Markup {
 }
 
 /// Shows the latest replays, or one.
-pub(super) fn replays(listed: &Listed<'_>, entries: &[(&String, &ReplayTotals)]) -> Markup {
+pub(super) fn replays(listed: &ListContext<'_>, entries: &[(&String, &ReplayTotals)]) -> Markup {
     let cells = |(batch, totals): &(&String, &ReplayTotals)| {
-        let mut cells = vec![foreign(batch), plain(&phrase(&totals.mode))];
+        let mut cells = vec![untrusted(batch), plain(&phrase(&totals.mode))];
         cells.extend([totals.new, totals.known, totals.changed].map(|count| plain(&grouped(count))));
         cells.push(when(totals.last_at, listed.visit.now));
         cells

@@ -4,11 +4,11 @@ use futures_util::future::join3;
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
+use super::format::{moment, or_empty, phrase, refusal, when};
 use super::frame::{PageContext, Visit, redirect};
-use super::images::{Illustrated, illustrated};
-use super::parts::{Tone, alert, badge, buttons, facts, foreign, link, mail_link, mailboxes, plain};
+use super::images::{HtmlWithImages, with_embedded_images};
+use super::parts::{Tone, alert, badge, buttons, facts, link, mail_link, mailboxes, plain, untrusted};
 use super::states::{UNCLEAR, state_badge, state_text, step_tone};
-use super::words::{moment, or_empty, phrase, refusal, when};
 use super::{message, personal};
 use crate::db::operate::send_again::original;
 use crate::http::message::Response;
@@ -29,7 +29,7 @@ use crate::provider::{self, Access};
 
 /// To whom a mail can be sent again. Suppressions are not considered here.
 #[derive(Clone, Copy)]
-pub(super) enum Again {
+pub(super) enum CanSendAgain {
     ToAnybody,
     /// Not to another address, because the mail has a one-time code or its family is sensitive.
     ToItsRecipients,
@@ -38,14 +38,16 @@ pub(super) enum Again {
 }
 
 /// Checks whether `send_again` would accept the mail. A dry run would also show that, but would copy the mail's files.
-pub(super) async fn again<W: World>(context: &PageContext<'_, W>, id: &str) -> Again {
+pub(super) async fn can_send_again<W: World>(context: &PageContext<'_, W>, id: &str) -> CanSendAgain {
     let Ok(Some((mail, _))) = original(context.world.database(), id).await else {
-        return Again::No("");
+        return CanSendAgain::No("");
     };
     match sendable(context.world, context.visit.config, &mail, context.visit.now) {
-        Ok((family, content)) if !context.visit.config.policy.has_secrets(family.name, &content) => Again::ToAnybody,
-        Ok(_) => Again::ToItsRecipients,
-        Err((_, why)) => Again::No(why),
+        Ok((family, content)) if !context.visit.config.policy.has_secrets(family.name, &content) => {
+            CanSendAgain::ToAnybody
+        }
+        Ok(_) => CanSendAgain::ToItsRecipients,
+        Err((_, why)) => CanSendAgain::No(why),
     }
 }
 
@@ -60,8 +62,13 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     }
     let fields = Fields::of(&[("id", id), ("note", visit.reveals.as_deref().unwrap_or_default())]);
     // Both operations return the timeline. `message` adds the content, and logs the view.
-    let told = if visit.reveals.is_some() { "message" } else { "timeline" };
-    let responses = join3(context.read(&fields), context.read(&fields), context.run(told, &fields)).await;
+    let operation = if visit.reveals.is_some() { "message" } else { "timeline" };
+    let responses = join3(
+        context.read(&fields),
+        context.read(&fields),
+        context.run(operation, &fields),
+    )
+    .await;
     let (explained, story, course, message) = match &responses {
         (Ok(explained), Ok(story), Ok(OperationResponse::Message(message))) => {
             (explained, story, &message.course, Some(message))
@@ -73,23 +80,23 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         }
         _ => return super::not_found(),
     };
-    let again = again(context, id).await;
+    let can_send_again = can_send_again(context, id).await;
     let mut actions = Vec::new();
-    for (name, fields, text) in candidates(visit, explained, story, again) {
+    for (name, fields, text) in candidates(visit, explained, story, can_send_again) {
         // Only a dry run can show whether these two operations would work.
-        let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
-        if !is_doubtful || context.would_work(name, &fields).await {
+        let needs_dry_run = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
+        if !needs_dry_run || context.would_work(name, &fields).await {
             actions.push(visit.button(&fields.url(name), text));
         }
     }
-    let page = illustrated(context, message, &fields).await;
+    let page = with_embedded_images(context, message, &fields).await;
     render(
         visit,
         explained,
         story,
         course,
         message.zip(Some(&page)),
-        again,
+        can_send_again,
         &actions,
     )
 }
@@ -99,7 +106,7 @@ fn candidates(
     visit: &Visit<'_>,
     explained: &Explained,
     story: &Story,
-    again: Again,
+    can_send_again: CanSendAgain,
 ) -> Vec<(&'static str, Fields, &'static str)> {
     let id = explained.id.as_str();
     let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
@@ -110,10 +117,10 @@ fn candidates(
     let is_futile = explained.status == Status::DeadLetter
         || explained.state_of.is_some()
         || explained.cause == "recipient_not_allowed";
-    if !matches!(again, Again::No(_)) && suppressed.is_empty() && !is_futile {
+    if !matches!(can_send_again, CanSendAgain::No(_)) && suppressed.is_empty() && !is_futile {
         all.push(("send_again", mail.clone(), "Send again"));
     }
-    if matches!(again, Again::ToAnybody) {
+    if matches!(can_send_again, CanSendAgain::ToAnybody) {
         all.push(("send_again", mail.with("elsewhere", "true"), "Send to another address"));
     }
     for may in &explained.may {
@@ -121,7 +128,7 @@ fn candidates(
             May::Cancel => all.push(("cancel", mail.clone(), "Cancel the mail")),
             May::TryNow => all.push(("try_now", mails.clone(), "Try now")),
             May::RetryDead => all.push(("retry_dead", mails.clone(), "Retry")),
-            May::LookUp if can_be_asked(visit, story) => {
+            May::LookUp if can_be_looked_up(visit, story) => {
                 all.push(("look_up", mail.clone(), "Ask the provider"));
             }
             May::Resolve => all.extend(
@@ -147,7 +154,7 @@ fn candidates(
 }
 
 /// Whether any provider that may have accepted the mail has an API for looking it up.
-fn can_be_asked(visit: &Visit<'_>, story: &Story) -> bool {
+fn can_be_looked_up(visit: &Visit<'_>, story: &Story) -> bool {
     let provider = visit.config.providers.of_mail(&story.family, story.provider.as_deref());
     let unclear = story
         .attempts
@@ -156,7 +163,7 @@ fn can_be_asked(visit: &Visit<'_>, story: &Story) -> bool {
     let names = unclear.filter_map(|one| one.provider.as_deref()).chain([provider]);
     names.filter_map(provider::named).any(|provider| {
         let any = LookUp::Page { after: None };
-        provider.looking_up(&Access::default(), &any).is_some()
+        provider.look_up_call(&Access::default(), &any).is_some()
     })
 }
 
@@ -165,18 +172,18 @@ fn render(
     explained: &Explained,
     story: &Story,
     course: &Timeline,
-    content: Option<(&ShownMessage, &Illustrated)>,
-    again: Again,
+    content: Option<(&ShownMessage, &HtmlWithImages)>,
+    can_send_again: CanSendAgain,
     actions: &[Markup],
 ) -> Response {
     let (id, state, family) = (&explained.id, &course.state, &explained.family);
     let message = content.map(|(message, _)| message);
     let title = match message.map_or("", |message| or_empty(&message.subject)) {
         "" => html! { "Mail " span.id { (id) } },
-        subject => foreign(subject),
+        subject => untrusted(subject),
     };
-    let kept_by = explained.stop.or(explained.pause_reason.as_deref());
-    let reason = match kept_by.unwrap_or(&explained.cause) {
+    let blocked_by = explained.stop.or(explained.pause_reason.as_deref());
+    let reason = match blocked_by.unwrap_or(&explained.cause) {
         _ if state == "bounced" && course.recipients.is_empty() && !or_empty(&story.delivery_detail).is_empty() => {
             format!("{} bounce", phrase(or_empty(&story.delivery_detail)))
         }
@@ -203,7 +210,7 @@ fn render(
                 (if explained.why == Why::WillExpire { "Expires" } else if explained.attempts.is_empty() { "Goes out" } else { "Next try" }, goes_out(visit, explained)),
                 ("Wrong data", html! {
                     @for error in &explained.errors {
-                        div { code { (foreign(&error.path)) } " " (error.detail) }
+                        div { code { (untrusted(&error.path)) } " " (error.detail) }
                     }
                 }),
                 ("Repeats", mail_link(or_empty(&course.resend_of))),
@@ -212,7 +219,7 @@ fn render(
             @if let Some(message) = message { (message::reports(message, visit.now)) }
             @if let Some(advice) = explained.advice { p.advice { (advice) } }
             (buttons(actions))
-            @if let (Again::No(why), Some(_), None) = (again, story.settled_at, &story.state_of) {
+            @if let (CanSendAgain::No(why), Some(_), None) = (can_send_again, story.settled_at, &story.state_of) {
                 p { small { "It cannot be sent again. " (why) } }
             }
         }

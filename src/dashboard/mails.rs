@@ -3,13 +3,13 @@
 
 use maud::{Markup, html};
 
+use super::format::{or_empty, phrase, when};
 use super::frame::Visit;
-use super::parts::{foreign, mail_link, mail_url, plain, split_mailbox, table};
+use super::parts::{mail_link, mail_url, plain, split_mailbox, table, untrusted};
 use super::personal::Revealed;
 use super::states::{UNCLEAR, state_badge};
-use super::words::{or_empty, phrase, when};
 use crate::http::responses::Time;
-use crate::mail::reach::state_of;
+use crate::mail::recipient_results::state_of;
 use crate::operate::mails::Mail;
 use crate::operate::search::FoundMail;
 
@@ -86,7 +86,7 @@ pub(super) fn mail_table(
                         (mail_link(mail.id))
                         @if is_revealed && to.is_empty() { small { "Its text is not stored any more." } }
                     }
-                    subject => a href=(mail_url(mail.id)) { (foreign(subject)) },
+                    subject => a href=(mail_url(mail.id)) { (untrusted(subject)) },
                 }
                 @if mail.is_repeat { small { "Repeats an earlier mail" } }
             },
@@ -105,13 +105,13 @@ fn recipients(mailboxes: &[String]) -> Markup {
         @for (place, mailbox) in mailboxes.iter().take(RECIPIENTS_SHOWN).enumerate() {
             @if place > 0 { " " }
             span {
-                (foreign(split_mailbox(mailbox).1))
+                (untrusted(split_mailbox(mailbox).1))
                 @if place.saturating_add(1) < mailboxes.len().min(RECIPIENTS_SHOWN) { "," }
             }
         }
         @if mailboxes.len() > RECIPIENTS_SHOWN { " and " (mailboxes.len().saturating_sub(RECIPIENTS_SHOWN)) " more" }
         @if let Some((name, _)) = mailboxes.first().map(|first| split_mailbox(first)).filter(|(name, _)| !name.is_empty()) {
-            small { (foreign(name.trim_matches('"'))) }
+            small { (untrusted(name.trim_matches('"'))) }
         }
     }
 }

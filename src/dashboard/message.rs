@@ -4,9 +4,9 @@
 use maud::{Markup, html};
 
 use super::fields::url;
-use super::images::Illustrated;
-use super::parts::{facts, foreign, mailboxes};
-use super::words::{or_empty, size, when};
+use super::format::{or_empty, size, when};
+use super::images::HtmlWithImages;
+use super::parts::{facts, mailboxes, untrusted};
 use crate::mail::time::Millis;
 use crate::operate::message::ShownMessage;
 
@@ -19,14 +19,14 @@ const FRAME_HEAD: &str = "<!doctype html><meta http-equiv=\"Content-Security-Pol
     <style>body{font-family:system-ui,sans-serif;overflow-wrap:anywhere}</style>";
 
 /// Shows the response of the operation `message`.
-pub(super) fn show(message: &ShownMessage, illustrated: &Illustrated) -> Markup {
-    let (page, text) = (&illustrated.html, or_empty(&message.text));
+pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages) -> Markup {
+    let (page, text) = (&with_embedded_images.html, or_empty(&message.text));
     let files = html! {
         @for file in &message.files {
             div {
                 @if file.can_be_downloaded {
-                    a href=(url("file", &[("id", &message.course.id), ("position", &file.position.to_string())])) { (foreign(&file.name)) }
-                } @else { (foreign(&file.name)) }
+                    a href=(url("file", &[("id", &message.course.id), ("position", &file.position.to_string())])) { (untrusted(&file.name)) }
+                } @else { (untrusted(&file.name)) }
                 @if let Some(bytes) = file.bytes { " " small { (size(bytes)) } }
             }
         }
@@ -41,11 +41,11 @@ pub(super) fn show(message: &ShownMessage, illustrated: &Illustrated) -> Markup 
             ("Left out", mailboxes(&message.left_out)),
             ("Reply to", mailboxes(&message.reply_to)),
             ("Files", files),
-            ("Tags", html! { @for (name, value) in &message.tags { div { (foreign(name)) ": " (foreign(value)) } } }),
+            ("Tags", html! { @for (name, value) in &message.tags { div { (untrusted(name)) ": " (untrusted(value)) } } }),
         ]))
         @if !page.is_empty() {
             iframe title="The mail" sandbox="" referrerpolicy="no-referrer" srcdoc={ (FRAME_HEAD) (page) } {}
-            p { small { "Links, scripts and images from the web are turned off." @if illustrated.lacks_images { " Some of the mail's own images are too large, hidden or not stored." } } }
+            p { small { "Links, scripts and images from the web are turned off." @if with_embedded_images.lacks_images { " Some of the mail's own images are too large, hidden or not stored." } } }
             @if !text.is_empty() { details { summary { "Plain text" } pre dir="auto" { (text) } } }
         } @else if !text.is_empty() {
             pre dir="auto" { (text) }
@@ -69,7 +69,7 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
                     @if let Some(provider) = &report.provider { " · " (provider) }
                     " · " small { (when(report.at, now)) }
                 }
-                pre { (foreign(&report.text)) }
+                pre { (untrusted(&report.text)) }
                 @if let Some(explanation) = explanation(&report.text) { p { (explanation) } }
             }
         }
@@ -79,7 +79,7 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
 /// Explains the enhanced status code (RFC 3463) in a bounce message. If there are several codes, as for several
 /// recipients, they must all have the same explanation.
 fn explanation(text: &str) -> Option<&'static str> {
-    let words = text.split(|content: char| !content.is_ascii_digit() && content != '.');
+    let words = text.split(|character: char| !character.is_ascii_digit() && character != '.');
     let mut explanations = words.filter_map(|word| {
         Some(Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
             ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",
@@ -102,7 +102,7 @@ mod tests {
     use super::explanation;
 
     #[test]
-    fn a_meaning_is_given_only_if_it_fits_every_code() {
+    fn an_explanation_is_given_only_if_it_fits_every_code() {
         assert!(explanation("5.0.0 smtp; 550 5.1.1 User unknown at 5.6.7.8").is_some());
         assert_eq!(
             explanation("a: 550 5.4.1 Access denied\nb: 550 5.1.1 User unknown"),

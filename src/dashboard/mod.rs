@@ -13,6 +13,7 @@ mod copy;
 mod download;
 mod fields;
 mod find;
+mod format;
 mod forms;
 mod frame;
 mod images;
@@ -32,7 +33,6 @@ mod session;
 mod sign_in;
 mod states;
 mod troubles;
-mod words;
 
 use core::cell::Cell;
 
@@ -100,7 +100,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             .or_else(is_shown)
             .filter(|_| may_read),
         cookies: request.cookie.unwrap_or_default(),
-        has_withheld: Cell::default(),
+        has_omitted_buttons: Cell::default(),
         given,
         is_posted,
     };
@@ -130,9 +130,9 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
     let PageContext { session, visit, .. } = context;
     match name {
-        "sign-out" if session.is_of_access() => redirect(access::SIGN_OUT),
+        "sign-out" if session.uses_cloudflare_access() => redirect(access::SIGN_OUT),
         "sign-out" if visit.is_posted => {
-            match once::end(context.world.database(), &session.end_id(), visit.now).await {
+            match once::end(context.world.database(), &session.sign_out_id(), visit.now).await {
                 Ok(()) => redirect("/dashboard")
                     .with_header("set-cookie", Session::forget_words(visit.config))
                     .with_header("set-cookie", Session::end(visit.config)),
@@ -147,7 +147,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
         "hide" if visit.is_posted => personal::hide(visit),
         "" | "alarms" | "causes" | "stats" => overview::show(context).await,
         "attention" => attention::summary(context).await,
-        "search" | "recipient" | "reveal_mails" => search::from_box(context).await,
+        "search" | "recipient" | "reveal_mails" => search::handle_search_box(context).await,
         "find" => find::show(context).await,
         "file" => download::respond(context).await,
         "mails" if !visit.given.has("which") && !visit.given.has("cause") => search::show(context).await,

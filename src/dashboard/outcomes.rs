@@ -5,8 +5,8 @@ use az::SaturatingAs;
 use maud::{Markup, html};
 
 use super::fields::Fields;
-use super::parts::{foreign, link, mail_url, recipient_link};
-use super::words::{counted, grouped, moment, or_empty, phrase};
+use super::format::{counted, grouped, moment, or_empty, phrase};
+use super::parts::{link, mail_url, recipient_link, untrusted};
 use crate::db::operate::forget::Removed;
 use crate::http::responses::{OrNull, Time};
 use crate::mail::status::Phase;
@@ -99,9 +99,9 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
         (Tense::Past, 1) => "was",
         (Tense::Past, _) => "were",
     };
-    let some = |count: i64, thing: &str, deed: &str| match count {
-        0 => format!("There is no {thing} to be {deed}."),
-        _ => format!("{} {} {deed}.", counted(count, thing), be(count)),
+    let count_sentence = |count: i64, thing: &str, participle: &str| match count {
+        0 => format!("There is no {thing} to be {participle}."),
+        _ => format!("{} {} {participle}.", counted(count, thing), be(count)),
     };
     let covered = |scope: &str| match scope {
         "*" => "all mails".to_owned(),
@@ -111,7 +111,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
         html! { @if tense == Tense::Past { " " (link(&mail_url(or_empty(id)), "Open the new mail")) } }
     };
     let recipient = |hash: &str| {
-        html! { @if given.has("address") { b { (foreign(given.get("address"))) } } @else { (recipient_link(hash)) } }
+        html! { @if given.has("address") { b { (untrusted(given.get("address"))) } } @else { (recipient_link(hash)) } }
     };
     let until = |Time(end): Time| format!(", until {}", moment(&end.to_string()));
     let be = be(1);
@@ -122,7 +122,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 @let named = copy.recipients.as_deref().unwrap_or_default();
                 @let reached = named.iter().filter(|one| !one.left_out).count();
                 @match named.len() {
-                    _ if given.has("to") => b { (foreign(given.get("to"))) },
+                    _ if given.has("to") => b { (untrusted(given.get("to"))) },
                     _ if given.has("recipientHash") => "one recipient",
                     0 | 1 => "the same recipient",
                     all => b { (reached) " of its " (all) " recipients" },
@@ -135,9 +135,9 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             OperationResponse::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
             OperationResponse::Cancel(done) if done.status.phase() == Phase::Open => { "Its copy goes on. Cancel that by its own id." }
             OperationResponse::Cancel(_) => { "The mail " (be) " stopped, but it may have gone out already." }
-            OperationResponse::TryNow(done) => (some(done.woken.saturating_as(), "mail", "queued for a retry")),
+            OperationResponse::TryNow(done) => (count_sentence(done.woken.saturating_as(), "mail", "queued for a retry")),
             OperationResponse::Purge(done) => {
-                (some(done.purged.saturating_as(), "mail", "canceled"))
+                (count_sentence(done.purged.saturating_as(), "mail", "canceled"))
                 @for (place, kind) in done.items.iter().enumerate() {
                     (if place == 0 { " By family: " } else { ", " })
                     (grouped(kind.count)) " " (kind.family)
@@ -151,8 +151,8 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             }
             OperationResponse::RetryDead(done) => {
                 @let [retried, ended, stay] = retried(done);
-                (some(retried, "mail", "retried"))
-                @if ended > 0 { " " (some(ended, "expired, suppressed or replaced mail", "closed")) }
+                (count_sentence(retried, "mail", "retried"))
+                @if ended > 0 { " " (count_sentence(ended, "expired, suppressed or replaced mail", "closed")) }
                 @if stay > 0 { " This version still cannot send " (counted(stay, "mail")) "." }
             }
             OperationResponse::LookUp(found) => @match found.result {
@@ -171,7 +171,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 (entry.until.map(until).unwrap_or_default()) "."
             }
             OperationResponse::ImportSuppressions(done) => {
-                (some(done.suppressed, "new recipient", "suppressed"))
+                (count_sentence(done.suppressed, "new recipient", "suppressed"))
                 " This applies to " (done.families.iter().map(|name| covered(name)).collect::<Vec<_>>().join(", ")) "."
                 @if given.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
                 @for place in &done.invalid { " Entry " (place.saturating_add(1)) " is not an address." }
@@ -183,11 +183,11 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             }
             OperationResponse::Forget(done) => {
                 @let kinds = erased(&done.removed);
-                @if done.canceled > 0 { (some(done.canceled.saturating_as(), "waiting mail", "canceled")) " " }
+                @if done.canceled > 0 { (count_sentence(done.canceled.saturating_as(), "waiting mail", "canceled")) " " }
                 "Of the data about "
                 @match given.get("address") {
                     "" => "this person",
-                    address => b { (foreign(address)) },
+                    address => b { (untrusted(address)) },
                 }
                 ", "
                 @if kinds.is_empty() {
@@ -199,7 +199,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             }
             OperationResponse::ReplayQuarantined(_) => { "This version understands the input. It " (be) " processed." }
             OperationResponse::DiscardQuarantined(_) => { "The input " (be) " discarded." }
-            OperationResponse::DiscardMany(done) => (some(done.discarded.saturating_as(), "input", "discarded")),
+            OperationResponse::DiscardMany(done) => (count_sentence(done.discarded.saturating_as(), "input", "discarded")),
             OperationResponse::Pause(set) => {
                 "Sending " (be) " paused for " (covered(&set.pause.scope)) (until(set.pause.until)) "."
                 @if set.longer_one_stays { " That is the end of a longer pause, which stays. To shorten it, lift it first." }
@@ -208,9 +208,9 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             OperationResponse::LiftPause(done) => {
                 "The pause for " (covered(&done.scope)) " " (be) " lifted."
                 @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
-                @if waiting > 0 { " " (some(waiting, "waiting mail", "released")) }
+                @if waiting > 0 { " " (count_sentence(waiting, "waiting mail", "released")) }
             }
-            OperationResponse::RetryEvents(done) => (some(done.retried.saturating_as(), "event", "queued for a retry")),
+            OperationResponse::RetryEvents(done) => (count_sentence(done.retried.saturating_as(), "event", "queued for a retry")),
             OperationResponse::AcceptMissing(done) => { "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted." }
             // These change nothing.
             OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Queues(_) | OperationResponse::Stats(_) | OperationResponse::Mails(_)

@@ -7,9 +7,9 @@ use maud::{Markup, html};
 
 use super::chart::Chart;
 use super::fields::{Fields, url};
+use super::format::{counted, date, duration, grouped, moment};
 use super::frame::PageContext;
 use super::parts::{Tone, link, plain, table, tile};
-use super::words::{counted, date, duration, grouped, moment};
 use super::{attention, rates, troubles};
 use crate::db::monitoring::samples::{SAMPLE_MS, Sample};
 use crate::http::message::Response;

@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
-use super::words::short;
+use super::format::short;
 use crate::config::Config;
 use crate::mail::message::invisible::is_direction_control;
 use crate::operate::catalogue::Need;
@@ -43,7 +43,7 @@ pub(super) fn plain(text: &str) -> Markup {
 }
 
 /// Renders untrusted text in isolation, so that right-to-left characters cannot reorder the text around it.
-pub(super) fn foreign(text: &str) -> Markup {
+pub(super) fn untrusted(text: &str) -> Markup {
     html! { bdi { (text.replace(is_direction_control, "")) } }
 }
 
@@ -59,8 +59,8 @@ pub(super) fn mailboxes(list: &[String]) -> Markup {
         @for (place, mailbox) in list.iter().enumerate() {
             @if place > 0 { ", " }
             @match split_mailbox(mailbox) {
-                ("", address) => (foreign(address)),
-                (name, address) => { (foreign(name)) " <" (foreign(address)) ">" }
+                ("", address) => (untrusted(address)),
+                (name, address) => { (untrusted(name)) " <" (untrusted(address)) ">" }
             }
         }
     }

@@ -4,10 +4,10 @@
 use maud::{Markup, html};
 
 use super::fields::Fields;
+use super::format::refusal;
 use super::frame::{PageContext, Visit, redirect};
 use super::parts::{alert, hidden, link, plain};
 use super::session::{REVEAL, Session};
-use super::words::refusal;
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::http::responses::Items;

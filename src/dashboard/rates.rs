@@ -4,9 +4,9 @@ use maud::{Markup, html};
 
 use super::chart::Chart;
 use super::fields::url;
+use super::format::{counted, date, day, duration, grouped, percent};
 use super::frame::Visit;
 use super::parts::{Tone, badge, family_filter, hidden, link, plain, switch, table, tile};
-use super::words::{counted, date, day, duration, grouped, percent};
 use crate::operate::rates::{DayRates, FamilyRates, RateCounts, RateLimits, Rates};
 
 /// Shown in place of a rate if no mail was sent.

@@ -10,14 +10,14 @@ use maud::{Markup, html};
 
 use super::controls;
 use super::fields::{Fields, url};
+use super::format::{or_empty, refusal, short};
 use super::frame::{PageContext, Visit, redirect};
-use super::mail::{Again, again};
+use super::mail::{CanSendAgain, can_send_again};
 use super::mails::{MailRow, mail_table};
 use super::parts::{alert, buttons, family_filter, hidden, input, link, mail_url, paging, plain, select};
 use super::personal::{self, Revealed};
 use super::states::STATES;
 use super::troubles;
-use super::words::{or_empty, refusal, short};
 use crate::http::message::Response;
 use crate::mail::search::query::bare;
 use crate::mail::sorting::Gather as _;
@@ -37,7 +37,7 @@ const UNFILTERED_ROWS_MAX: usize = 10;
 const SEND_AGAIN_ROWS_MAX: usize = 10;
 
 /// Handles the search box. If its checkbox is ticked, this also sets the cookie that reveals personal data.
-pub(super) async fn from_box<W: World>(context: &PageContext<'_, W>) -> Response {
+pub(super) async fn handle_search_box<W: World>(context: &PageContext<'_, W>) -> Response {
     let PageContext { session, visit, .. } = context;
     let response = find(context).await;
     if response.status == 303 && visit.is_posted && visit.given.has("reveal") {
@@ -72,11 +72,11 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     // The hash is empty unless the text was recognised as a recipient.
     let address = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
         ("", []) => return by_parts(visit, text),
-        ("", _) if !is_key_alone && is_also_a_part(context, text, &found).await => return by_parts(visit, text),
+        ("", _) if !is_key_alone && finds_more_by_parts(context, text, &found).await => return by_parts(visit, text),
         // Open a single result directly. Do the same if the key may contain an address, which must stay out of the URL.
         ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
         ("", _) => url("mails", &[("q", text)]),
-        _ if text.contains(' ') && is_also_a_part(context, text, &found).await => return by_parts(visit, text),
+        _ if text.contains(' ') && finds_more_by_parts(context, text, &found).await => return by_parts(visit, text),
         (hash, []) if text.contains('@') && is_part_of_an_address(context, text, hash).await => {
             return by_parts(visit, text);
         }
@@ -87,7 +87,7 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
 
 /// Whether the search by parts finds mails that the exact search did not, as when the key `4711` also occurs in other
 /// mails' subjects.
-async fn is_also_a_part<W: World>(context: &PageContext<'_, W>, text: &str, named: &FoundMails) -> bool {
+async fn finds_more_by_parts<W: World>(context: &PageContext<'_, W>, text: &str, named: &FoundMails) -> bool {
     if named.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;
     }
@@ -147,7 +147,8 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     if recipient.is_some() && !is_suppressed {
         for row in rows.iter_mut().take(SEND_AGAIN_ROWS_MAX) {
             let is_shown = revealed.mail(row.id).is_some_and(|mail| !mail.to.is_empty());
-            if row.status == "sent" && is_shown && !matches!(again(context, row.id).await, Again::No(_)) {
+            if row.status == "sent" && is_shown && !matches!(can_send_again(context, row.id).await, CanSendAgain::No(_))
+            {
                 row.buttons = visit.button(
                     &url("send_again", &[("id", row.id), ("recipientHash", hash)]),
                     "Send again",

@@ -65,7 +65,7 @@ impl Session {
     }
 
     /// Whether Cloudflare Access manages this session, so that signing out must happen there.
-    pub(super) const fn is_of_access(&self) -> bool {
+    pub(super) const fn uses_cloudflare_access(&self) -> bool {
         self.proof.is_empty()
     }
 
@@ -77,10 +77,10 @@ impl Session {
     /// Returns the session of a request that has a valid cookie.
     pub(super) fn of(config: &Config, request: &Request<'_>, now: Millis) -> Option<Self> {
         let (name, proof) = sent_cookie(request.cookie?, COOKIE)?.split_once('.')?;
-        let is_its = |token: &&Token| {
+        let matches_cookie = |token: &&Token| {
             token.name == name && is_confirmed(&config.recipient_secret, &session(name, &token.hash()), proof, now)
         };
-        let token = config.operators.tokens.all().iter().find(is_its)?;
+        let token = config.operators.tokens.all().iter().find(matches_cookie)?;
         (!config.operators.is_in_doubt(token)).then(|| Self {
             operator: Operator::of(&config.operators, token),
             proof: proof.to_owned(),
@@ -88,7 +88,7 @@ impl Session {
     }
 
     /// The id under which the database records this session's sign-out.
-    pub(super) fn end_id(&self) -> String {
+    pub(super) fn sign_out_id(&self) -> String {
         format!("session-{}", self.proof)
     }
 

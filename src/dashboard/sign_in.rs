@@ -51,7 +51,7 @@ pub(super) async fn session<W: World>(
     }
     let ask = || page(trouble.0, here, trouble.1);
     let session = Session::of(config, request, world.clock().now()).ok_or_else(ask)?;
-    match once::is_over(world.database(), &session.end_id()).await {
+    match once::is_over(world.database(), &session.sign_out_id()).await {
         Ok(false) => Ok(session),
         Ok(true) => Err(ask()),
         // Without the database, it is unknown whether this session was signed out.

@@ -11,14 +11,14 @@ use futures_util::future::join3;
 use maud::{Markup, html};
 
 use super::fields::{Fields, url};
+use super::format::{counted, duration, or_empty, phrase, when};
 use super::frame::{PageContext, Visit};
 use super::parts::{Tone, alert, badge, buttons, link, mail_url};
-use super::words::{counted, duration, or_empty, phrase, when};
 use crate::db::monitoring::causes::CAUSE_ROWS_MAX;
 use crate::db::monitoring::figures::Counted;
 use crate::db::monitoring::samples::{self, Sample};
 use crate::http::responses::{Items, Time};
-use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
+use crate::mail::alarm::{ALARM_URL_FAILS, ALARM_URL_FAILS_TEXT, Alarm};
 use crate::mail::explain::May;
 use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::rates::is_rate_reason;
@@ -80,7 +80,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let (stats, samples) = (stats.ok(), samples.unwrap_or_default());
     // The cause "alarms reach nobody" concerns no mails, so it is shown among the troubles of `/health` instead.
     let mut causes = holdups.map(|all| all.items).unwrap_or_default();
-    causes.retain(|cause| cause.cause != UNHEARD);
+    causes.retain(|cause| cause.cause != ALARM_URL_FAILS);
     let mails = causes
         .iter()
         .filter(|cause| cause.example.is_some())
@@ -258,7 +258,7 @@ fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
     let is_one = group.len() == 1 && first.mails == 1;
     // A retry cannot help these mails. Those with a missing family or a broken template resume by themselves once a
     // deployed version can render them.
-    let is_strange = |cause: &Holdup| {
+    let cannot_be_retried = |cause: &Holdup| {
         let code = cause.cause.as_str();
         cause.may.is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
     };
@@ -271,7 +271,9 @@ fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
         // The group covers several pauses, such as one for each family of a provider.
         May::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
         May::LiftPause => (url("lift_pause", &[("scope", scope)]), "Lift the pause"),
-        May::RetryDead if !group.iter().all(is_strange) => (url("retry_dead", &[("class", class)]), "Retry the mails"),
+        May::RetryDead if !group.iter().all(cannot_be_retried) => {
+            (url("retry_dead", &[("class", class)]), "Retry the mails")
+        }
         May::TryNow => (url("try_now", &[]), "Try the mails now"),
         May::RetryEvents => (url("retry_events", &[]), "Retry the events"),
         May::Cancel | May::RetryDead | May::LookUp | May::LiftSuppression => return None,
@@ -318,7 +320,7 @@ fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
             "Urgent mails are held back",
             "People are waiting for them. The list of waiting mails says what holds each.",
         ),
-        UNHEARD => ("Alarms reach nobody", UNHEARD_TEXT),
+        ALARM_URL_FAILS => ("Alarms reach nobody", ALARM_URL_FAILS_TEXT),
         "schema_mismatch" => (
             "The database does not fit this version",
             "Run sealpost migrate, or deploy the newer Worker. Nothing is written meanwhile.",

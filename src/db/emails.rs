@@ -12,7 +12,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
 /// Refuses to reschedule a mail to a time at which its recipient is over `max_per_recipient`.
-pub const HAS_ROOM: Guard = Guard("has_room");
+pub const WITHIN_RECIPIENT_LIMIT: Guard = Guard("has_room");
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
@@ -95,7 +95,10 @@ pub async fn reschedule(
             limits = json(limits),
             now = now
         ));
-        transaction.guard(HAS_ROOM, query!("emails/refuse_limited", id = id, at = at, now = now));
+        transaction.guard(
+            WITHIN_RECIPIENT_LIMIT,
+            query!("emails/refuse_limited", id = id, at = at, now = now),
+        );
     }
     Ok(transaction.run(database).await?.affected(&moved)? > 0)
 }

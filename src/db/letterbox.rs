@@ -120,7 +120,7 @@ pub async fn adopt(
     let recording = Recording::new(intents, now, Options::default());
     recording.insert(&mut transaction);
     transaction.add(query!(
-        "letterbox/contradicted_rows",
+        "letterbox/refuse_conflicting_rows",
         intents = &list,
         letters = &letterbox_rows,
         now = now

@@ -85,7 +85,7 @@ pub async fn mark_published(
             now = now,
             relay_at = now.plus(patience)
         ));
-        transaction.add(query!("publish/queue_takes"));
+        transaction.add(query!("publish/clear_queue_error"));
         transaction.run(world.database()).await.map(drop)
     };
     let lane = may_share.then(|| "publications".to_owned());
@@ -205,7 +205,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         daily::release(&mut transaction, release, now);
     }
     let moved = transaction.fetch(query!(
-        "publish/drive_again",
+        "publish/retry_renderable",
         known_templates = request.known_templates,
         now = now,
         dead_since = now.get().saturating_sub(DRIVE_AGAIN_AFTER_MS),

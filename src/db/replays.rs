@@ -49,7 +49,7 @@ pub async fn record_replay(
             also_claimed = false
         ));
         transaction.add(query!(
-            "replays/ended_elsewhere",
+            "replays/mark_external",
             intents = recording.identities(),
             now = now
         ));
@@ -88,7 +88,7 @@ pub async fn foresee(
     now: Millis,
 ) -> Result<Vec<Foreseen>, DatabaseError> {
     let statement = query!(
-        "replays/foresee",
+        "replays/dry_run",
         intents = sought(intents),
         owners = owners(intents),
         now = now

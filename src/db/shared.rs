@@ -76,7 +76,9 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
             Some(Outcome {
                 result: Err(error),
                 firsts,
-            }) if firsts.len() > 1 && may_be_one_callers(error) => may_be_written = *error == DatabaseError::Shape,
+            }) if firsts.len() > 1 && may_be_caused_by_one_caller(error) => {
+                may_be_written = *error == DatabaseError::Shape
+            }
             Some(Outcome { result, firsts }) => {
                 return Ok(Shared {
                     result: result.clone()?,
@@ -116,7 +118,7 @@ async fn run_all<T: Item, R: 'static>(
 
 /// Whether one caller's items may have caused the error, so that the others would succeed alone. If the database is
 /// down or overloaded, separate retries would only add load.
-const fn may_be_one_callers(error: &DatabaseError) -> bool {
+const fn may_be_caused_by_one_caller(error: &DatabaseError) -> bool {
     match error {
         DatabaseError::Constraint { .. }
         | DatabaseError::Failed { .. }

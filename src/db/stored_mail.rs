@@ -3,7 +3,7 @@
 use crate::db::query::json;
 use crate::db::row::{derive_with, json_lists, parts, row};
 use crate::db::transaction::read_first;
-use crate::mail::reach::{Reach, RecipientEvent};
+use crate::mail::recipient_results::{Reach, RecipientEvent};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
 

@@ -11,7 +11,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds};
-use super::{Done, OwedMail, intents_of, mails_of, present, record_form, text};
+use super::{Done, OwedMail, intents_of, mails_of, record_form, text, without_nulls};
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decided, Decision, application, decide};
 use crate::db::flows::forms::{Fact, Submission};
@@ -31,7 +31,7 @@ const DECISION_INVALID: Fault = Fault::new(FieldCode::DecisionInvalid, "Send acc
 const FAMILY: &str = "application_decision";
 
 /// How often a decision reads the application again after a concurrent change.
-const LOOKS_MAX: u32 = 3;
+const READS_MAX: u32 = 3;
 
 flow_request! {
     /// Somebody applies for a programme.
@@ -116,7 +116,7 @@ pub async fn decide_application<W: World>(
     request: &Value,
 ) -> Result<Outcome, IntakeError> {
     let request = DecisionRequest::parse(request)?;
-    for _ in 0..LOOKS_MAX {
+    for _ in 0..READS_MAX {
         let Some(seen) = application(world.database(), id).await? else {
             return Ok(Outcome::Unknown);
         };
@@ -126,7 +126,7 @@ pub async fn decide_application<W: World>(
                 if before == request.decision
                     && status.reached_nobody()
                     && request.replaces.as_ref() == Some(&mail) => {}
-            (Some(before), Some(mail)) if before == request.decision => return Ok(stands(before, mail)),
+            (Some(before), Some(mail)) if before == request.decision => return Ok(repeated_decision(before, mail)),
             (Some(before), _) if request.replaces != seen.outbox_id => {
                 return Ok(Outcome::Otherwise(before, seen.outbox_id));
             }
@@ -140,7 +140,7 @@ pub async fn decide_application<W: World>(
 }
 
 /// The outcome of a repeated decision: nothing is written, and the earlier mail is returned.
-fn stands(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outcome {
+fn repeated_decision(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outcome {
     Outcome::Decided {
         decision,
         mail: OwedMail {
@@ -179,7 +179,7 @@ async fn decide_once<W: World>(
         // A decision that is made again after another one needs a new mail.
         "revision": seen.round,
         "to": { "email": seen.email, "name": seen.name },
-        "data": present(json!({
+        "data": without_nulls(json!({
             "applicantName": seen.name,
             "programme": seen.programme,
             "decision": request.decision.as_str(),

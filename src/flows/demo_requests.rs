@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Line, Message, flow_request};
-use super::{Done, intents_of, present, record_form, text};
+use super::{Done, intents_of, record_form, text, without_nulls};
 use crate::config::Config;
 use crate::db::flows::forms::{Fact, Submission};
 use crate::mail::id::request_id;
@@ -35,7 +35,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
     let request = DemoRequest::parse(form)?;
     let Form { id, name, email, .. } = request.form;
     let values = |line: fn(&str) -> String, submitted_at: Option<String>| {
-        present(json!({
+        without_nulls(json!({
             "name": line(&name),
             "email": email.email,
             "organisation": request.organisation.as_deref().map(line),

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::request::{Id, Kind, Line, Message, flow_request, kinds};
-use super::{intents_of, mails_of, present, text};
+use super::{intents_of, mails_of, text, without_nulls};
 use crate::config::{Config, Owners};
 use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::NewIntent;
@@ -40,7 +40,7 @@ const FAMILY: &str = "invitation";
 /// The only field of its key.
 const KEY_FIELD: &str = "invitationId";
 /// The placeholder in `acceptUrl` for the invitation's id.
-const PLACE: &str = "{invitation}";
+const ID_PLACEHOLDER: &str = "{invitation}";
 /// A stand-in as long as an invitation's id, used while the link is checked.
 const SAMPLE_ID: &str = "00000000000000000000000000000000";
 /// How often one person may be reminded of one invitation.
@@ -262,11 +262,11 @@ fn former_invitations(
 
 fn accept_url(value: &Value) -> Result<String, Fault> {
     let url = fields::text(value)?;
-    if !url.contains(PLACE) {
+    if !url.contains(ID_PLACEHOLDER) {
         return Err(PLACE_MISSING);
     }
     // The link is checked at the length that it will have in the mail.
-    text::link(&url.replace(PLACE, SAMPLE_ID).into()).map(|_| url.to_owned())
+    text::link(&url.replace(ID_PLACEHOLDER, SAMPLE_ID).into()).map(|_| url.to_owned())
 }
 
 fn reminder(value: &Value) -> Result<u32, Fault> {
@@ -291,10 +291,10 @@ fn draft(request: &InvitationsRequest, colleague: &Colleague) -> Value {
         "key": { KEY_FIELD: colleague.invitation_id },
         "revision": request.revision.unwrap_or(0),
         "to": { "email": colleague.email, "name": colleague.name.as_deref().unwrap_or_default() },
-        "data": present(json!({
+        "data": without_nulls(json!({
             "inviterName": request.inviter_name,
             "programme": request.programme,
-            "acceptUrl": request.accept_url.replace(PLACE, &colleague.invitation_id),
+            "acceptUrl": request.accept_url.replace(ID_PLACEHOLDER, &colleague.invitation_id),
             "recipientName": colleague.name,
             "note": request.note,
             "expiresOn": request.expires_on,

@@ -62,7 +62,7 @@ pub struct Done {
 }
 
 /// An object without the members that are null.
-fn present(mut object: Value) -> Value {
+fn without_nulls(mut object: Value) -> Value {
     if let Value::Object(members) = &mut object {
         members.retain(|_, value| !value.is_null());
     }
@@ -86,7 +86,7 @@ fn mails_of(
     let accepted = build_response(new, new, &first_of, recorded, config, now).ok_or(DatabaseError::Shape)?;
     let families = new.iter().map(|intent| intent.family.clone());
     let mails = families
-        .zip(accepted.provider_events)
+        .zip(accepted.mails)
         .map(|(family, accepted_intent)| OwedMail {
             family,
             accepted_intent,
@@ -96,7 +96,7 @@ fn mails_of(
 }
 
 /// The key hashes that this mail would have if any app or public page had submitted it.
-fn anybodys_keys(config: &Config, intent: &Intent) -> Vec<String> {
+fn other_submitters_keys(config: &Config, intent: &Intent) -> Vec<String> {
     let mut keys = Vec::new();
     for space in Owners::all_key_spaces(config, &intent.family) {
         for secret in config.keys.accepted() {
@@ -124,8 +124,11 @@ async fn record_form<W: World>(
         return Err(problem.into());
     }
     let new = new_intents(world, config, intents, now);
-    let anybodys: Vec<_> = intents.iter().map(|intent| anybodys_keys(config, intent)).collect();
-    let submitted = submit(world.database(), submission, fact, &new, &anybodys, now).await?;
+    let all_keys: Vec<_> = intents
+        .iter()
+        .map(|intent| other_submitters_keys(config, intent))
+        .collect();
+    let submitted = submit(world.database(), submission, fact, &new, &all_keys, now).await?;
     match submitted {
         Submitted::Committed { duplicate, mails } => {
             let (mails, to_publish) = mails_of(&new, &mails, config, now)?;

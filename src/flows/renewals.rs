@@ -8,7 +8,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Kind, Line, Link, Person, flow_request, kinds};
-use super::{intents_of, present, text};
+use super::{intents_of, text, without_nulls};
 use crate::config::{Config, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::codes::FieldCode;
@@ -85,12 +85,12 @@ kinds! {
 
 /// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request, because a
 /// correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
-pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
+pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
     let NoticesRequest { notices } = NoticesRequest::parse(request)?;
     let mut intents = Vec::with_capacity(notices.len());
     for (index, notice) in notices.iter().enumerate() {
         let (at, written) = &notice.charge_at;
-        let day = text::day(on_their_clock(world.zones(), notice.time_zone.as_deref(), written, *at));
+        let day = text::day(to_local_time(world.zones(), notice.time_zone.as_deref(), written, *at));
         let read = intents_of(world, config, &[draft(notice)]);
         let read = read.map_err(|problem| with_paths_of_notices(problem, Some(index)))?;
         for mut intent in read {
@@ -190,7 +190,7 @@ fn on_day(mut intent: Intent, day: &str) -> Intent {
 }
 
 /// Shifts an instant to the recipient's local time: by their zone, or else by the offset that it was written with.
-fn on_their_clock(zones: &impl Zones, zone: Option<&str>, written: &str, at: Millis) -> Millis {
+fn to_local_time(zones: &impl Zones, zone: Option<&str>, written: &str, at: Millis) -> Millis {
     let zone = zone.filter(|zone| is_zone(zones, zone));
     let ahead_ms = zone
         .and_then(|zone| zones.offset(zone, at))
@@ -213,7 +213,7 @@ fn draft(notice: &Notice) -> Value {
         "to": { "email": notice.email.email, "name": text::compared(&notice.name) },
         "businessAt": charge_at.to_string(),
         "timeZone": notice.time_zone,
-        "data": present(json!({
+        "data": without_nulls(json!({
             "customerName": notice.name,
             "plan": notice.plan,
             "amount": notice.amount,

@@ -80,7 +80,7 @@ pub(super) fn line(value: &Value) -> Result<String, Fault> {
     if text.is_empty() {
         return Err(EMPTY);
     }
-    if text.contains(breaks_a_header) || is_pile(text) {
+    if text.contains(breaks_a_header) || has_stacked_marks(text) {
         return Err(CONTROL);
     }
     // A line without a letter or digit counts as empty.
@@ -100,7 +100,7 @@ pub(super) fn compared(line: &str) -> String {
 }
 
 /// Whether a letter has more combining marks than any script needs. They would be drawn over the neighbouring lines.
-fn is_pile(text: &str) -> bool {
+fn has_stacked_marks(text: &str) -> bool {
     let is_mark = |c: char| matches!(c, '\u{300}'..='\u{36f}' | '\u{1ab0}'..='\u{1aff}' | '\u{1dc0}'..='\u{1dff}' | '\u{20d0}'..='\u{20ff}' | '\u{fe20}'..='\u{fe2f}');
     text.split(|c| !is_mark(c))
         .any(|marks| marks.chars().count() > MARKS_MAX)
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_no_way_to_write_to_strangers() {
+    fn a_name_may_contain_no_link_or_telephone_number() {
         for right in [
             "Ada",
             " Zo\u{eb} O'Neill-M\u{fc}ller ",
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_are_long_enough_to_be_ones_own() {
+    fn ids_need_a_valid_length_and_alphabet() {
         assert!(id(&json!("0f8fad5b-d9cb-469f-a165-70867728950e")).is_ok());
         for wrong in ["", "1234567", "with space", &"x".repeat(65), "\u{fc}berlang"] {
             assert!(id(&json!(wrong)).is_err(), "{wrong}");

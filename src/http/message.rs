@@ -11,7 +11,7 @@ use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::{Attachment, FileContent, Upload};
 use crate::mail::problem::{FieldError, Problem};
-use crate::pipeline::after_intake::all_wait;
+use crate::pipeline::after_intake::are_all_left_to_queue;
 
 /// The size limit of a body that `Request::json_body` parses.
 const JSON_BODY_BYTES_MAX: usize = 64 * 1024;
@@ -260,7 +260,7 @@ impl Response {
     /// Whether to start delivering events to the app after this response. A successful POST may have written events,
     /// but if it only queued mails, the queue consumer starts the delivery instead.
     pub fn starts_webhook(&self, method: &str) -> bool {
-        method == "POST" && self.status < 400 && !all_wait(&self.to_publish)
+        method == "POST" && self.status < 400 && !are_all_left_to_queue(&self.to_publish)
     }
 
     pub(crate) fn with_header(mut self, name: &'static str, value: impl Into<String>) -> Self {

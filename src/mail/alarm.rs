@@ -10,9 +10,9 @@ pub const LATE_MAX: Duration = Duration::from_secs(600);
 
 /// The code that `/health` reports when posting to `ALARM_URL` fails. It is not an alarm, which could not be posted
 /// either.
-pub const UNHEARD: &str = Trouble::AlarmsUnheard.as_str();
+pub const ALARM_URL_FAILS: &str = Trouble::AlarmsNotDelivered.as_str();
 /// The advice for a failing `ALARM_URL`.
-pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not respond within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
+pub const ALARM_URL_FAILS_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not respond within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
 
 /// Returns the link to a mail in the dashboard, or only its path without `PUBLIC_URL`. Alarms link there instead of
 /// including the provider's response, which may quote the mail.

@@ -16,9 +16,9 @@ use super::time::backoff::backoff;
 /// The longest wait after the first failure. It doubles up to an hour.
 const FIRST_WAIT: Duration = Duration::from_secs(10);
 /// How long the webhook retries an event: a whole day, plus a margin for the last wait.
-pub const TRIED_FOR: Duration = Duration::from_secs(26 * 3_600);
+pub const RETRY_PERIOD: Duration = Duration::from_secs(26 * 3_600);
 /// How long an undelivered event counts for the alarm: while it is retried, and for a day after that.
-pub const FAILING_FOR: Duration = TRIED_FOR.saturating_add(Duration::from_secs(24 * 3_600));
+pub const FAILING_FOR: Duration = RETRY_PERIOD.saturating_add(Duration::from_secs(24 * 3_600));
 
 codes! {
     /// What became of a mail. The types that begin with `email.` are Resend's.
@@ -235,5 +235,5 @@ pub fn parse_event_id(id: &str) -> Option<(&str, i64)> {
 
 /// Returns when to retry an event that has failed `tries` times since `since`; `None` if it is given up.
 pub fn next_try(since: Millis, tries: u32, now: Millis, random: u64) -> Option<Millis> {
-    (now.since(since) < TRIED_FOR).then(|| now.plus(backoff(FIRST_WAIT, tries, random)))
+    (now.since(since) < RETRY_PERIOD).then(|| now.plus(backoff(FIRST_WAIT, tries, random)))
 }

@@ -71,7 +71,7 @@ impl Outcome {
 /// Why a mail's frozen (stored) provider request is discarded, so that the next attempt builds a new one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum GivesUp {
+pub enum DiscardReason {
     /// The provider, account, sender, recipients or set of mails may be different next time.
     Outdated,
     /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_triggers_keep_the_same_list_of_doubts() {
+    fn the_triggers_list_the_same_ambiguous_outcomes() {
         let schema = include_str!("../../migrations/0002_hearing_back.sql");
         let doubts: Vec<String> = Outcome::ALL
             .iter()

@@ -35,7 +35,7 @@ pub enum EventKind {
 }
 
 /// Events of this rank and above are failures.
-const WORSE_FROM: u8 = 4;
+const FIRST_FAILURE_RANK: u8 = 4;
 
 impl EventKind {
     /// All of them, by rank.
@@ -94,7 +94,7 @@ impl EventKind {
             Self::Sent => 1,
             Self::Delayed => 2,
             Self::Delivered | Self::Opened | Self::Clicked => 3,
-            Self::Failed => WORSE_FROM,
+            Self::Failed => FIRST_FAILURE_RANK,
             Self::Suppressed => 5,
             Self::Bounced => 6,
             Self::Complained => 7,
@@ -103,8 +103,8 @@ impl EventKind {
 
     /// Whether the event is a failure. A failure overrides even later successes, except that a non-permanent bounce can
     /// be superseded (`provider_events/delivery.sql`).
-    pub const fn is_worse(self) -> bool {
-        self.rank() >= WORSE_FROM
+    pub const fn is_failure(self) -> bool {
+        self.rank() >= FIRST_FAILURE_RANK
     }
 }
 

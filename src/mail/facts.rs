@@ -120,7 +120,7 @@ impl Pause {
     /// Whether the pause blocks only bulk mail and retries. Such a pause follows refusals that a few bad addresses
     /// could explain, which is too little evidence to stop all mail.
     pub fn is_partial(&self) -> bool {
-        ProviderCode::pauses_in_part(&self.reason)
+        ProviderCode::is_partial_pause(&self.reason)
     }
 
     /// Whether an operator has lifted it, so that any mail may probe.
@@ -273,9 +273,11 @@ impl Program<'_> {
     }
 
     /// Whether the deployed version has the family and the template to render this mail.
-    pub(super) fn can_write(&self, mail: &Mail) -> bool {
+    pub(super) fn can_render(&self, mail: &Mail) -> bool {
         self.kinds.iter().any(|kind| {
-            kind.family.name == mail.family && kind.family.template == mail.template.as_deref() && kind.can_be_written()
+            kind.family.name == mail.family
+                && kind.family.template == mail.template.as_deref()
+                && kind.can_be_rendered()
         })
     }
 
@@ -305,7 +307,7 @@ impl Program<'_> {
         !is_known
             || self
                 .providers
-                .ways_of(&mail.family)
+                .candidates_for(&mail.family)
                 .any(|way| mail.provider.as_deref() == Some(way))
     }
 
@@ -313,7 +315,7 @@ impl Program<'_> {
     /// `at_least_once` and a fallback provider, and is allowed only once.
     pub fn may_go_twice(&self, mail: &Mail) -> bool {
         let allows_it = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.at_least_once;
-        let has_fallback = self.providers.ways_of(&mail.family).count() > 1;
+        let has_fallback = self.providers.candidates_for(&mail.family).count() > 1;
         has_fallback && self.kinds.iter().any(allows_it) && mail.first_copy_provider.is_none() && !mail.is_in_a_batch()
     }
 

@@ -7,8 +7,8 @@ use std::sync::OnceLock;
 
 use serde::Deserialize;
 
-use crate::mail::constants;
 use crate::mail::message::{address, locale};
+use crate::mail::static_strings;
 use crate::mail::time::Millis;
 
 /// What a family does with a mail that is due.
@@ -47,16 +47,16 @@ pub struct RecipientLimit {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub struct Family {
     /// The name callers use, in snake_case.
-    #[serde(deserialize_with = "constants::text")]
+    #[serde(deserialize_with = "static_strings::text")]
     pub name: &'static str,
     /// 3 to 8 lower-case letters; an outbox id is this prefix, `_` and random characters.
-    #[serde(deserialize_with = "constants::text")]
+    #[serde(deserialize_with = "static_strings::text")]
     pub prefix: &'static str,
     /// The folder of the template; `None` where callers bring ready content.
-    #[serde(deserialize_with = "constants::maybe_text")]
+    #[serde(deserialize_with = "static_strings::maybe_text")]
     pub template: Option<&'static str>,
     /// The fields, such as `orderId`, by which a repeated request is recognised, in the order in which they are hashed.
-    #[serde(deserialize_with = "constants::texts")]
+    #[serde(deserialize_with = "static_strings::texts")]
     pub key_fields: &'static [&'static str],
     /// How many attempts a mail gets before it becomes a dead letter, 1 to 100.
     pub retry_limit: u32,
@@ -72,7 +72,7 @@ pub struct Family {
     /// recipient's time zone. A start after the end spans midnight. The two are never equal.
     pub quiet_hours: Option<(u16, u16)>,
     /// The IANA name of the zone for recipients whose own is unknown.
-    #[serde(deserialize_with = "constants::text")]
+    #[serde(deserialize_with = "static_strings::text")]
     pub time_zone: &'static str,
     /// The start and end of the period in which a mail may be sent, in hours relative to the request's `businessAt`.
     pub window_hours: Option<(i32, i32)>,
@@ -92,10 +92,10 @@ pub struct Family {
     /// Whether mails may carry attachments.
     pub attachments: bool,
     /// The sender of mails that name none, in place of `MAIL_FROM`.
-    #[serde(default, deserialize_with = "constants::maybe_text")]
+    #[serde(default, deserialize_with = "static_strings::maybe_text")]
     pub from: Option<&'static str>,
     /// The reply addresses of mails that name none, in place of `MAIL_REPLY_TO`.
-    #[serde(default, deserialize_with = "constants::texts")]
+    #[serde(default, deserialize_with = "static_strings::texts")]
     pub reply_to: &'static [&'static str],
     /// Whether people ask for its mails, as for a password reset. A complaint about another family does not stop them.
     #[serde(default)]
@@ -112,13 +112,13 @@ pub struct Family {
     #[serde(default)]
     pub sensitive: bool,
     /// The language of its mails where an intent names none, or one that the template lacks.
-    #[serde(default, deserialize_with = "constants::maybe_text")]
+    #[serde(default, deserialize_with = "static_strings::maybe_text")]
     pub locale: Option<&'static str>,
     /// The name of these mails on the unsubscribe page.
-    #[serde(default, deserialize_with = "constants::maybe_text")]
+    #[serde(default, deserialize_with = "static_strings::maybe_text")]
     pub title: Option<&'static str>,
     /// The schemes that its links may have beside `http`, `https`, `mailto` and `tel`.
-    #[serde(default, deserialize_with = "constants::texts")]
+    #[serde(default, deserialize_with = "static_strings::texts")]
     pub link_schemes: &'static [&'static str],
 }
 
@@ -173,7 +173,7 @@ pub struct FamilyVersion {
 
 impl FamilyVersion {
     /// Whether this program can render the family's mails.
-    pub fn can_be_written(&self) -> bool {
+    pub fn can_be_rendered(&self) -> bool {
         self.family.template.is_none() || self.version.is_some()
     }
 }

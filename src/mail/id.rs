@@ -34,7 +34,7 @@ pub fn outbox_id(prefix: &str, now: Millis, random: &impl Random) -> String {
     if prefix == UUID {
         return uuid(now, random);
     }
-    named_in_order::<OUTBOX_BYTES>(prefix, now, random)
+    time_ordered_id::<OUTBOX_BYTES>(prefix, now, random)
 }
 
 /// Whether an id is a UUID.
@@ -76,7 +76,7 @@ pub fn claim_token(random: &impl Random) -> String {
 
 /// A new attempt's id.
 pub fn attempt_id(now: Millis, random: &impl Random) -> String {
-    named_in_order::<TOKEN_RANDOM_BYTES>("att", now, random)
+    time_ordered_id::<TOKEN_RANDOM_BYTES>("att", now, random)
 }
 
 /// A new batch request's id, which is its idempotency key at the provider. It never equals the key of a single mail.
@@ -102,8 +102,8 @@ pub fn is_outbox_id(text: &str) -> bool {
 pub fn is_message_id(text: &str) -> bool {
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
     // An id of only dots would change the meaning of a URL path.
-    let leads_somewhere = text.bytes().any(|byte| byte.is_ascii_alphanumeric());
-    (1..=MESSAGE_ID_CHARS_MAX).contains(&text.len()) && text.bytes().all(legal) && leads_somewhere
+    let has_alphanumeric = text.bytes().any(|byte| byte.is_ascii_alphanumeric());
+    (1..=MESSAGE_ID_CHARS_MAX).contains(&text.len()) && text.bytes().all(legal) && has_alphanumeric
 }
 
 /// A provider's id as the database keeps it. Cloudflare's is the mail's `Message-ID`, so `<a@b.example>` becomes
@@ -123,7 +123,7 @@ pub fn stored_message_id(text: &str) -> Option<String> {
 /// The header alone proves nothing: a copy of a database has the same ids, and a recipient can write the same header.
 ///
 /// `None` for a header that is not of this form. The angle brackets may be left out; the host is not looked at.
-pub fn message_id_names(header: &str) -> Option<(&str, &str)> {
+pub fn parse_message_id(header: &str) -> Option<(&str, &str)> {
     let text = header.trim();
     let text = match (text.strip_prefix('<'), text.strip_suffix('>')) {
         (Some(open), Some(_)) => open.strip_suffix('>')?,
@@ -140,7 +140,7 @@ pub fn message_id_names(header: &str) -> Option<(&str, &str)> {
 
 /// Makes an id that begins with the current second. Ids of the same time are then neighbours in an index, so a batch of
 /// mails changes a few pages instead of one for each mail.
-fn named_in_order<const BYTES: usize>(prefix: &str, now: Millis, random: &impl Random) -> String {
+fn time_ordered_id<const BYTES: usize>(prefix: &str, now: Millis, random: &impl Random) -> String {
     let mut bytes = [0; BYTES];
     random.fill(&mut bytes);
     let seconds = now.get().div_euclid(1_000).saturating_as::<u32>();
@@ -244,7 +244,7 @@ mod tests {
                 format!(" <{id}.{environment}@mail.example>\r\n"),
                 format!("{id}.{environment}@x"),
             ] {
-                let names = message_id_names(&header);
+                let names = parse_message_id(&header);
                 assert_eq!(names, Some((id.as_str(), environment)), "{header:?}");
             }
         }
@@ -268,10 +268,10 @@ mod tests {
             "inv_12345678.test@x>",
             "<inv_12345678@x.test>",
         ] {
-            assert_eq!(message_id_names(header), None, "{header:?}");
+            assert_eq!(parse_message_id(header), None, "{header:?}");
         }
-        assert_eq!(message_id_names("<<inv_12345678.test@x>>"), None);
+        assert_eq!(parse_message_id("<<inv_12345678.test@x>>"), None);
         let long = "x".repeat(OUTBOX_ID_BYTES_MAX + 1);
-        assert_eq!(message_id_names(&format!("<{long}.test@x>")), None);
+        assert_eq!(parse_message_id(&format!("<{long}.test@x>")), None);
     }
 }

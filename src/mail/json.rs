@@ -79,7 +79,7 @@ pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
 pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
     let bytes = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes);
     match read_as_written(bytes) {
-        Err(ReadError::Syntax { line, column }) => match without_halves(bytes) {
+        Err(ReadError::Syntax { line, column }) => match replace_lone_surrogates(bytes) {
             Some(normalised) => read_as_written(&normalised),
             None => Err(ReadError::Syntax { line, column }),
         },
@@ -88,7 +88,7 @@ pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
 }
 
 /// Replaces each escaped unpaired surrogate with U+FFFD; `None` if there is none.
-fn without_halves(bytes: &[u8]) -> Option<Vec<u8>> {
+fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
     const ESCAPE_BYTES: usize = 6;
     let unit = |at: usize| {
         let escape = bytes.get(at..at.saturating_add(ESCAPE_BYTES))?;
@@ -297,13 +297,13 @@ mod tests {
     }
 
     #[test]
-    fn a_compressed_text_is_called_so() {
+    fn the_advice_recognises_a_gzip_body() {
         assert!(advice(b"\x1f\x8b\x08", 1, 1).contains("compressed"));
         assert!(advice(b"{", 1, 1).ends_with("Line 1, column 1 is wrong."));
     }
 
     #[test]
-    fn half_a_character_and_a_byte_order_mark_refuse_no_document() {
+    fn lone_surrogates_and_a_byte_order_mark_are_accepted() {
         for (text, value) in [
             (r#""Hi \ud83d""#, "Hi \u{fffd}"),
             (r#""\ude00 \ud83d\ude00""#, "\u{fffd} \u{1f600}"),
@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_twice_is_refused_where_it_stands() {
+    fn a_duplicate_name_is_refused_with_its_path() {
         assert_eq!(refused(r#"{"a":1,"a":1}"#), (String::new(), "name_twice"));
         assert_eq!(
             refused(r#"{"intents":[{},{"to":1,"to":2}]}"#),

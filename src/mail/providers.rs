@@ -57,14 +57,14 @@ impl Providers {
     }
 
     /// Returns the providers that a family can use: its own, and then the fallback if that is a different one.
-    pub fn ways_of(&self, family: &str) -> impl Iterator<Item = &'static str> + use<> {
+    pub fn candidates_for(&self, family: &str) -> impl Iterator<Item = &'static str> + use<> {
         let own = self.of_family(family);
         core::iter::once(own).chain(self.fallback.filter(|fallback| *fallback != own))
     }
 
     /// Whether this provider sends this family's mails only as the fallback.
     pub fn is_fallback_of(&self, family: &str, provider: &str) -> bool {
-        self.ways_of(family).nth(1) == Some(provider)
+        self.candidates_for(family).nth(1) == Some(provider)
     }
 
     /// Whether a provider has events about deliveries.

@@ -63,7 +63,7 @@ pub enum Phase {
     /// The mail is finished.
     Settled,
     /// A person has to decide.
-    AsksForAPerson,
+    NeedsOperator,
 }
 
 impl Status {
@@ -124,7 +124,7 @@ impl Status {
             | Self::Canceled
             | Self::External
             | Self::Shadowed => Phase::Settled,
-            Self::DeadLetter | Self::Unknown => Phase::AsksForAPerson,
+            Self::DeadLetter | Self::Unknown => Phase::NeedsOperator,
         }
     }
 }

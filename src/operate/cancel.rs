@@ -6,7 +6,7 @@
 
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
-use crate::db::operate::cancel::{cancel as cancel_rows, is_called_off};
+use crate::db::operate::cancel::{cancel as cancel_rows, is_canceled_on_request};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::lists::note;
 use crate::http::responses::{ProblemDocument, responses};
@@ -44,7 +44,8 @@ pub(crate) async fn cancel<W: World>(
     // If the provider may have accepted an earlier attempt, canceling leaves the mail `unknown`. It is not retried
     // either, so the request succeeds. The field `canceled` is true only if neither the mail nor a copy can have gone
     // out.
-    if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_called_off(&newest.cause)) {
+    if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_canceled_on_request(&newest.cause))
+    {
         return Ok(Canceled {
             id: id.to_owned(),
             canceled: newest.id_status.phase() == Phase::Settled
@@ -57,7 +58,7 @@ pub(crate) async fn cancel<W: World>(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
-        Phase::Open | Phase::Settled | Phase::AsksForAPerson => ProblemDocument::new(
+        Phase::Open | Phase::Settled | Phase::NeedsOperator => ProblemDocument::new(
             RefusalCode::TooLate,
             "The mail has come to its end, or is frozen in one request with others; see its status.",
         ),

@@ -4,8 +4,8 @@
 
 use crate::config::Config;
 use crate::db::facts;
+use crate::db::operate::dead_letters::{Retried, retry_dead};
 use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::queues::{Retried, retry_dead};
 use crate::mail::codes::Cause;
 use crate::mail::facts::{Conditions, Mail};
 use crate::mail::next_step::{NextStep, next_step};

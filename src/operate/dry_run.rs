@@ -20,7 +20,7 @@ use crate::ports::file_store::FileStore;
 use crate::ports::{Clock as _, Field, Level, Log, World};
 
 /// The allowed length of an operation's id.
-const ORDER_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
+const OPERATION_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
 
 /// The Worker's `World`, with a database and a log that honour the request's options.
 pub(crate) struct OperationWorld<'a, W: World> {
@@ -170,11 +170,11 @@ impl Options {
 /// The refusal, if one of them is invalid.
 pub(crate) fn options(request: &Request<'_>) -> Result<Options, Response> {
     // The endpoint refuses a body that is not a JSON object.
-    let order = request
+    let parsed = request
         .body
         .filter(|_| request.method == "POST" && is_json(request.content_type))
         .and_then(|body| json::read(body).ok());
-    let Some(Value::Object(mut members)) = order else {
+    let Some(Value::Object(mut members)) = parsed else {
         return Ok(Options::default());
     };
     let (dry, id) = (members.remove(DRY_RUN), members.remove(ORDER_ID));
@@ -201,7 +201,7 @@ pub(crate) fn options(request: &Request<'_>) -> Result<Options, Response> {
 /// Whether a text is a valid operation id.
 pub(crate) fn is_operation_id(text: &str) -> bool {
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
-    ORDER_ID_CHARS.contains(&text.len()) && text.bytes().all(legal)
+    OPERATION_ID_CHARS.contains(&text.len()) && text.bytes().all(legal)
 }
 
 fn invalid() -> Response {

@@ -4,7 +4,7 @@
 use super::handler::{Context, Failure};
 use super::story::{SecondCopy, intent_id, no_such_intent, second_copy, time};
 use crate::db::operate::explain::known;
-use crate::db::operate::inspect::in_its_place;
+use crate::db::operate::inspect::effective_row;
 use crate::http::responses::{Time, responses};
 use crate::mail::attempt::Outcome;
 use crate::mail::explain::{May, SOME_LIMITED, Why, explain};
@@ -60,14 +60,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
             .then_some(NOT_ADMITTED),
     };
     // If the mail was sent again as a new one, the response reports the state of that replacement.
-    let told = in_its_place(world.database(), &known.row).await?;
+    let effective = effective_row(world.database(), &known.row).await?;
     Ok(Explained {
         id: mail.id.clone(),
         family: mail.family.clone(),
-        status: told.status,
-        cause: told.cause,
+        status: effective.status,
+        cause: effective.cause,
         state_of: known.row.state_of.clone(),
-        delivery: told.delivery,
+        delivery: effective.delivery,
         why: explanation.why,
         text: known
             .row

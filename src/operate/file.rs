@@ -27,12 +27,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFil
     let FileArguments { position, note: text } = context.request.json_body()?;
     let note = note(text)?;
     let by = context.operator.attribution(note.as_deref(), world.clock().now());
-    let gone = || {
-        Failure::refused(
-            RefusalCode::NoSuchLetterboxRow,
-            "This file is not stored, or not any more.",
-        )
-    };
+    let gone = || Failure::refused(RefusalCode::NoSuchContent, "This file is not stored, or not any more.");
     let (mail, json) = file(world.database(), id, position, &by).await?.ok_or_else(gone)?;
     if MailView::of(&mail, config).ok_or_else(gone)?.has_secrets() {
         let detail = "This mail has one-time codes or links, which its files may contain. Send it again instead.";

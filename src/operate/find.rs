@@ -9,7 +9,7 @@
 
 use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
-use super::search::{FoundMail, SearchArguments, filter, named, shown};
+use super::search::{FoundMail, SearchArguments, exact_matches, filter, shown};
 use super::story::time;
 use crate::db::monitoring::refusals;
 use crate::db::operate::find::{Candidate, begin, candidates, found, keep};
@@ -50,7 +50,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     let lowest_seq = begin(world.database(), filter.before, &by).await?;
     // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
     let rows_max = 2 * i64::from(ROUND_ROWS);
-    let (whole, hash) = named(world, config, text, Filter { rows_max, ..filter }).await?;
+    let (exact, hash) = exact_matches(world, config, text, Filter { rows_max, ..filter }).await?;
     let mut seqs = Vec::new();
     for _ in 0..ROUNDS_MAX {
         let rows = candidates(
@@ -66,7 +66,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
             let text = MailView::of(mail, config)
                 .map(|view| view.search_text())
                 .unwrap_or_default();
-            if (*is_match || text.has_all(&words)) && whole.iter().all(|row| row.seq != *seq) {
+            if (*is_match || text.has_all(&words)) && exact.iter().all(|row| row.seq != *seq) {
                 seqs.push(*seq);
             }
             texts.extend(text.into_stored().map(|text| (*seq, text)));
@@ -84,8 +84,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     // The first page also lists exact matches that are older than its scanned range, so that a pasted id is found at
     // once. Later pages list only those within their own range that the first page has not shown.
     let lowest = if page.after.is_some() { filter.before } else { 0 };
-    let due = lowest..listed_from.unwrap_or(i64::MAX);
-    seqs.extend(whole.iter().map(|row| row.seq).filter(|seq| due.contains(seq)));
+    let exact_range = lowest..listed_from.unwrap_or(i64::MAX);
+    seqs.extend(exact.iter().map(|row| row.seq).filter(|seq| exact_range.contains(seq)));
     seqs.order_by_key(|seq| core::cmp::Reverse(*seq));
     let has_more = seqs.len() > page.limit;
     seqs.truncate(page.limit);
@@ -96,7 +96,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     arguments.refuse_unknown(config, rows.len(), reached <= 1)?;
     let items = rows
         .iter()
-        .map(|row| match whole.iter().find(|one| one.seq == row.seq) {
+        .map(|row| match exact.iter().find(|one| one.seq == row.seq) {
             Some(row) => shown(row, hash.as_deref()),
             None => shown(row, None),
         });

@@ -72,7 +72,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         }
         (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {
             Failure::refused(
-                RefusalCode::NoSuchLetterboxRow,
+                RefusalCode::NoSuchContent,
                 "No mail to this person is stored, or they are erased already. To look for their other data, give their address.",
             )
         })?,

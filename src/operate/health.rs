@@ -43,14 +43,14 @@ fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> 
             .any(|other| other.scope == pause_scope(provider) && other.strikes > 0)
     };
     let is_wide = if let Some(paused) = pause.scope.strip_prefix(PAUSE_PREFIX) {
-        let ways = |family| config.providers.ways_of(family);
+        let ways = |family| config.providers.candidates_for(family);
         let mut families = config.policy.families();
         config.providers.fallback.is_some()
             && families.any(|family| ways(family.name).any(|way| way == paused) && ways(family.name).all(is_paused))
     } else {
         pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str()
     };
-    let is_grave = alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
+    let is_serious = alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
     // A provider's pause is active until a probe succeeds. Other automatic pauses count as active a little past their
     // end, because the next probe may renew them.
     let probe_time = if pause.set_by == "system" {
@@ -58,8 +58,8 @@ fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> 
     } else {
         Duration::ZERO
     };
-    let holds = Millis::new(pause.until).plus(probe_time) > now || pause.scope.starts_with(PAUSE_PREFIX);
-    is_wide && is_grave && pause.strikes > 0 && holds
+    let is_active = Millis::new(pause.until).plus(probe_time) > now || pause.scope.starts_with(PAUSE_PREFIX);
+    is_wide && is_serious && pause.strikes > 0 && is_active
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {
@@ -137,10 +137,10 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         }
         // Without `ALARM_URL`, alarms go only to the log and cannot fail to be posted.
         if config.alarm_url.is_some() && health.alarms_unheard > 0 {
-            troubles.push(Trouble::AlarmsUnheard);
+            troubles.push(Trouble::AlarmsNotDelivered);
         }
         if config.producers.names().next().is_none() {
-            troubles.push(Trouble::ProducerEndpointClosed);
+            troubles.push(Trouble::AppEndpointClosed);
         }
         if config.names_an_app_without_token() {
             troubles.push(Trouble::AppWithoutToken);

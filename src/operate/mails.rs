@@ -2,7 +2,7 @@
 
 use super::handler::{Context, Failure};
 use super::story::time;
-use crate::db::operate::mails::{ListedMail, Of, Which, beginning, mails};
+use crate::db::operate::mails::{ListedMail, MailFilter, MailList, beginning, mails};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
 use crate::http::responses::{Paged, Time, responses};
 use crate::mail::codes::RefusalCode;
@@ -16,9 +16,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     } = context;
     let page = Page::of(request)?;
     let which = match request.parameter("which").as_deref() {
-        None | Some("waiting") => Which::Waiting,
-        Some("sent") => Which::Sent,
-        Some("unreached") => Which::Unreached,
+        None | Some("waiting") => MailList::Waiting,
+        Some("sent") => MailList::Sent,
+        Some("unreached") => MailList::Unreached,
         Some(_) => return Err(query_invalid().into()),
     };
     let after = page.after_place(beginning(which)).ok_or_else(query_invalid)?;
@@ -32,7 +32,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     let (from, until) = match (time("settledFrom"), time("settledUntil")) {
         (Ok(None), Ok(None)) => (None, None),
         // A waiting mail has not finished (settled) yet, so these filters cannot apply to it.
-        (Ok(from), Ok(until)) if which != Which::Waiting => (from, until),
+        (Ok(from), Ok(until)) if which != MailList::Waiting => (from, until),
         _ => {
             return Err(Failure::refused(
                 RefusalCode::QueryInvalid,
@@ -42,13 +42,13 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     };
     let family = request.parameter("family");
     let cause = request.parameter("cause").filter(|cause| !cause.is_empty());
-    if cause.is_some() && which != Which::Waiting {
+    if cause.is_some() && which != MailList::Waiting {
         return Err(Failure::refused(
             RefusalCode::QueryInvalid,
             "Send cause with which=waiting alone.",
         ));
     }
-    let of = Of {
+    let of = MailFilter {
         family: family.as_deref(),
         cause: cause.as_deref(),
         from,

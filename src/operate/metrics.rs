@@ -47,7 +47,7 @@ fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bul
         "Intents that were told again and made no mail, by what found the first one.",
     );
     text.counters("sealpost_duplicates_suppressed_total", "by", &DUPLICATES, counters);
-    for (metric, name, help) in KEPT_BACK {
+    for (metric, name, help) in UNSENT {
         text.metric(metric, "counter", help);
         text.families(metric, name, None, counters);
     }
@@ -176,7 +176,7 @@ const SHADOW: [(&str, &str); 3] = [
 ];
 
 /// The metrics for mails that ended unsent, as (metric name, stored counter, help text).
-const KEPT_BACK: [(&str, &str, &str); 2] = [
+const UNSENT: [(&str, &str, &str); 2] = [
     (
         "sealpost_expired_total",
         "expired",

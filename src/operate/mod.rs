@@ -24,6 +24,7 @@ pub(crate) mod metrics;
 pub(crate) mod monitoring;
 pub(crate) mod pauses;
 pub(crate) mod purge;
+pub(crate) mod quarantine;
 mod quarantined_body;
 pub(crate) mod queues;
 pub(crate) mod rates;
@@ -40,7 +41,6 @@ pub(crate) mod tokens;
 pub(crate) mod try_now;
 mod undo;
 pub(crate) mod unknown;
-pub(crate) mod unreadable;
 pub(crate) mod webhook;
 
 pub use tokens::parse_settings;

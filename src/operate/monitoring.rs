@@ -46,7 +46,7 @@ fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
         figure: alarm.figure,
         since: time(alarm.since),
         told_at: alarm.told_at.filter(|_| !(posts && alarm.is_to_be_posted())).map(time),
-        unheard: posts && alarm.reached_nobody(),
+        unheard: posts && alarm.has_post_failed(),
         text: alarm.text(
             config.public_url.as_deref(),
             lowest_tolerance(config.providers.in_use()),

@@ -9,12 +9,12 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::handler::{Context, Failure};
-use super::queues::is_main;
+use super::queues::require_main_queue;
 use super::story::time;
 use crate::config::is_name;
+use crate::db::operate::dead_letters::DeadClass;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
-use crate::db::operate::queues::DeadClass;
 use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
 use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
@@ -25,7 +25,7 @@ use crate::ports::{Clock as _, World};
 const PURGES_MAX: i64 = 1_000;
 
 /// The warning if some matching mails could not be canceled.
-const GOES_ON: &str = "Those passed over are being sent, or may have gone out. They go on as soon as nothing keeps them, also when a pause ends.";
+const SOME_SKIPPED: &str = "Those passed over are being sent, or may have gone out. They go on as soon as nothing keeps them, also when a pause ends.";
 
 /// An unknown app is only a warning, because a removed app cannot be distinguished from a misspelt name.
 const NO_SUCH_APP: &str = "No mail matches, and no app has this name now. If you expected mails, check its spelling.";
@@ -47,7 +47,7 @@ struct PurgeArguments {
 /// Cancels the mails that the request selects.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged, Failure> {
     let Context { world, config, .. } = context;
-    is_main(config, context.value)?;
+    require_main_queue(config, context.value)?;
     let arguments: PurgeArguments = context.request.json_body()?;
     let (scope, family, class) = (arguments.scope, arguments.family, arguments.class);
     let rows_max = arguments.limit.unwrap_or(PURGES_MAX);
@@ -108,7 +108,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         remaining: purged.remaining,
         passed_over: purged.passed_over,
         warning: (purged.passed_over > 0)
-            .then_some(GOES_ON)
+            .then_some(SOME_SKIPPED)
             .or(is_unknown.then_some(NO_SUCH_APP)),
         items: purged.kinds.iter().map(kind).collect(),
         mark: mark(purged.ids),

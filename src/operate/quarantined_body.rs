@@ -26,7 +26,7 @@ pub(super) async fn without_secrets(
     body: &str,
 ) -> Result<String, DatabaseError> {
     if body.is_empty() || source == "outbox" || Envelope::read(Some(body)).is_ok() {
-        return Ok(of_intent(body));
+        return Ok(redact_intent(body));
     }
     // Input whose family cannot be determined is treated as sensitive if any family is.
     let may_be_sensitive = config.policy.families().any(|family| family.sensitive);
@@ -34,7 +34,11 @@ pub(super) async fn without_secrets(
         let intent: Value = serde_json::from_str(body).unwrap_or_default();
         let family = intent.get("family").and_then(Value::as_str);
         let is_sensitive = family.map_or(may_be_sensitive, |family| config.policy.is_sensitive(family));
-        return Ok(if is_sensitive { outline(body) } else { of_intent(body) });
+        return Ok(if is_sensitive {
+            outline(body)
+        } else {
+            redact_intent(body)
+        });
     }
     // The event could not be parsed, so any string in it may be the id of its mail. Message ids are stored with `_` in
     // place of `@`.
@@ -65,7 +69,7 @@ fn outline(body: &str) -> String {
 
 /// Masks every occurrence of the values in an intent's `secret` field, whatever their JSON type. If the field cannot be
 /// parsed, the text is cut off where it begins.
-fn of_intent(body: &str) -> String {
+fn redact_intent(body: &str) -> String {
     let Some((before, _)) = body.split_once(&format!("\"{SECRET}\"")) else {
         return body.to_owned();
     };
@@ -97,7 +101,7 @@ mod tests {
             ),
             (r#"{"to":1,"secret":{"a":"482913"#, r#"{"to":1,"secret"******"#),
         ] {
-            assert_eq!(of_intent(body), wanted);
+            assert_eq!(redact_intent(body), wanted);
         }
     }
 }

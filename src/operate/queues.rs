@@ -9,7 +9,7 @@ use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
 use crate::db::monitoring::figures::{self, COUNT_MAX, Counted};
-use crate::db::operate::queues::{self, DeadClass, DeadLetter, Filter};
+use crate::db::operate::dead_letters::{self, DeadClass, DeadLetter, Filter};
 use crate::http::lists::{self, Page, query_invalid};
 use crate::http::message::Response;
 use crate::http::responses::{Items, Paged, Time, responses};
@@ -25,7 +25,7 @@ const MAIN: &str = "main";
 ///
 /// # Errors
 /// The error response for any other name.
-pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
+pub(crate) fn require_main_queue(config: &Config, name: &str) -> Result<(), Response> {
     if name == MAIN || name == config.queue_name {
         return Ok(());
     }
@@ -71,7 +71,7 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
 }
 
 pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStats, Failure> {
-    is_main(context.config, context.value)?;
+    require_main_queue(context.config, context.value)?;
     count(context.world, Counted::Everything).await
 }
 
@@ -118,7 +118,7 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
 
 pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Paged<DeadMail>, Failure> {
     let Context { config, request, .. } = context;
-    is_main(config, context.value)?;
+    require_main_queue(config, context.value)?;
     let page = Page::of(request)?;
     let after = page.after.as_deref().map_or(Ok(0), str::parse::<i64>);
     let class = match request.parameter("class").as_deref() {
@@ -135,7 +135,7 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Pa
         class,
         family: family.as_deref(),
     };
-    let dead_letters = queues::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
+    let dead_letters = dead_letters::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
     lists::refuse_unknown_family(config, family.as_deref(), dead_letters.len())?;
     Ok(page.respond(&dead_letters, |dead_letter| dead_letter.seq.to_string(), shown))
 }

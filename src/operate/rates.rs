@@ -51,7 +51,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
         period: period(&by_day),
     };
     let tolerance = match &family {
-        Some(family) => lowest_tolerance(config.providers.ways_of(family)),
+        Some(family) => lowest_tolerance(config.providers.candidates_for(family)),
         None => lowest_tolerance(config.providers.in_use()),
     };
     Ok(Rates {

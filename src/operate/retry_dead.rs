@@ -10,10 +10,10 @@ use serde_json::json;
 
 use super::dead_letters::retry;
 use super::handler::{Context, Failure};
-use super::queues::is_main;
-use super::undo::bring_back;
+use super::queues::require_main_queue;
+use super::undo::retry_ended;
+use crate::db::operate::dead_letters::{self, Chosen, DeadClass, Filter, Retried};
 use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::queues::{self, Chosen, DeadClass, Filter, Retried};
 use crate::http::lists::{self, note};
 use crate::http::responses::{OrNull, responses};
 use crate::mail::codes::RefusalCode;
@@ -100,7 +100,7 @@ impl RetryArguments {
 
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = context;
-    is_main(config, context.value)?;
+    require_main_queue(config, context.value)?;
     let mut arguments: RetryArguments = context.request.json_body()?;
     let note = note(arguments.note.take())?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
@@ -116,7 +116,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
         }
     };
     if let Some(status) = ended {
-        return bring_back(&context, status, &arguments, attribution).await;
+        return retry_ended(&context, status, &arguments, attribution).await;
     }
     let Some(selection) = arguments.selection() else {
         return Err(Failure::refused(
@@ -128,7 +128,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
     // `next` is the cursor for the next page, and `chosen_by` is the filter as the operator log records it.
     let (seq, ids, next, chosen_by) = match selection {
         Selection::Seq(seq) => {
-            let id = queues::id_of(world.database(), seq).await?;
+            let id = dead_letters::id_of(world.database(), seq).await?;
             (Some(seq), id.into_iter().collect(), None, None)
         }
         Selection::Ids(ids) => (None, ids, None, None),
@@ -145,7 +145,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
             // Read one extra row to detect another page.
             let rows_max = limit.saturating_add(1).saturating_as::<i64>();
             let known = config.policy.known_templates();
-            let mut chosen = queues::next_dead(world.database(), filter, after, rows_max, known).await?;
+            let mut chosen = dead_letters::next_dead(world.database(), filter, after, rows_max, known).await?;
             let more = chosen.len() > limit;
             chosen.truncate(limit);
             let next = chosen.last().filter(|_| more).map(|last| last.seq);

@@ -29,7 +29,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Reveale
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let mail = reveal(world.database(), id, &attribution).await?;
     let gone = "There is no content of such an intent, or it was removed after the retention.";
-    let mail = mail.ok_or_else(|| Failure::refused(RefusalCode::NoSuchLetterboxRow, gone))?;
+    let mail = mail.ok_or_else(|| Failure::refused(RefusalCode::NoSuchContent, gone))?;
     let unreadable = "The stored content is not what it should be.";
     let view =
         MailView::of(&mail, config).ok_or_else(|| Failure::refused(RefusalCode::ContentUnreadable, unreadable))?;

@@ -52,7 +52,7 @@ pub(crate) fn to_response(outcome: Outcome, accept: Option<&str>) -> Response {
 }
 
 /// Runs an operation for an app, which may only read a mail's history or cancel a mail.
-pub(crate) async fn for_producer<W: World>(
+pub(crate) async fn run_for_app<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -67,7 +67,7 @@ pub(crate) async fn for_producer<W: World>(
     }
     match operation.name {
         "intent" => Ok(Response::json(200, story(world, id).await?)),
-        "cancel" => cancel_for_producer(world, request, operation, id).await,
+        "cancel" => cancel_for_app(world, request, operation, id).await,
         _ => Ok(Response::no_such_endpoint()),
     }
 }
@@ -78,7 +78,7 @@ pub(crate) async fn for_producer<W: World>(
 struct NoArguments {}
 
 /// Cancels a mail for an app. Like an operator, the app may request a dry run.
-async fn cancel_for_producer<W: World>(
+async fn cancel_for_app<W: World>(
     world: &W,
     request: &Request<'_>,
     operation: &Operation,

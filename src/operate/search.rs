@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
-use crate::db::operate::search::{Filter, FoundRow, Sought, find, newest};
+use crate::db::operate::search::{Filter, FoundRow, SearchTerms, find, newest};
 use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};
 use crate::http::message::Response;
 use crate::http::responses::{Time, responses};
@@ -101,7 +101,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
         let (rows, rest) = newest(world.database(), filter).await?;
         (rows, rest, None)
     } else {
-        let (rows, hash) = named(world, config, text, filter).await?;
+        let (rows, hash) = exact_matches(world, config, text, filter).await?;
         (rows, None, hash)
     };
     arguments.refuse_unknown(config, rows.len(), rest.is_none())?;
@@ -119,7 +119,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
 
 /// Returns the mails whose address, id or key is exactly this text, and the recipient's hash if the text identifies
 /// one.
-pub(super) async fn named<W: World>(
+pub(super) async fn exact_matches<W: World>(
     world: &W,
     config: &Config,
     text: &str,
@@ -135,7 +135,7 @@ pub(super) async fn named<W: World>(
     // A `Message-ID` may stand alone, or in angle brackets within a header's line.
     let message_ids = text.split(['<', '>']).nth(1).into_iter().chain(forms.iter().copied());
     let message_ids = message_ids.filter(|id| id.contains('@')).filter_map(stored_message_id);
-    let sought = Sought {
+    let terms = SearchTerms {
         ids: &ids,
         texts: &Vec::from_iter(forms.iter().copied().map(as_stored).chain(message_ids)),
         readable: &config.policy.readable_families(),
@@ -146,7 +146,7 @@ pub(super) async fn named<W: World>(
             .flat_map(|form| keys(config, form, filter.family))
             .collect(),
     };
-    let rows = find(world.database(), &sought, filter).await?;
+    let rows = find(world.database(), &terms, filter).await?;
     // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
     let is_id = !rows.is_empty() && rows.iter().all(|row| row.reach.of(hash.as_deref()).hash.is_empty());
     Ok((rows, hash.filter(|_| !is_id)))

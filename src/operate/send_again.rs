@@ -123,12 +123,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
             replaces_dead_letter: first.status == Status::DeadLetter || Cause::ReplacedByCopy == first.cause.as_str(),
         }
     };
-    let order = context
+    let operation_id = context
         .order_id
         .map_or_else(|| request_id(world.random()), str::to_owned);
     // The copy's deduplication key is made of the original's id and the operation's id, so a repeated request finds the
     // same copy. It cannot collide with an app's key, because their field names never contain a space.
-    let identity = Identity::Tuple(vec![(format!("again {id}"), KeyValue::Text(order))]);
+    let identity = Identity::Tuple(vec![(format!("again {id}"), KeyValue::Text(operation_id))]);
     let hash_of = |address: &Address| recipient_hash(&config.recipient_secret, address);
     // `hash` is set if the copy goes to a single chosen recipient.
     let hash = match (&to, arguments.recipient_hash) {
@@ -157,10 +157,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         let obstacle = if to.is_some() { HAS_SECRET } else { NO_RECIPIENT };
         // A mail with secrets goes only to the stored address, because another spelling with the same hash could be
         // another mailbox.
-        let alone = to.filter(|_| !config.policy.has_secrets(family.name, &content)).or(own);
-        content.recipients = alone.ok_or_else(|| refused(obstacle))?.into();
+        let only_recipient = to.filter(|_| !config.policy.has_secrets(family.name, &content)).or(own);
+        content.recipients = only_recipient.ok_or_else(|| refused(obstacle))?.into();
     }
-    let recipients = who_gets_it(world, config, id, &content, now).await?;
+    let recipients = predict_recipients(world, config, id, &content, now).await?;
     let new = new_row(
         world,
         config,
@@ -179,7 +179,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     };
     let new = [new];
     let accepted = build_response(&new, &new, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
-    let mail = accepted.provider_events.first().ok_or(DatabaseError::Shape)?;
+    let mail = accepted.mails.first().ok_or(DatabaseError::Shape)?;
     let named = (!world.is_dry_run()).then(|| (mail.id.clone(), mail.seq));
     Ok(Done {
         status: 202,
@@ -231,7 +231,7 @@ pub(crate) fn sendable<'a, W: World>(
 }
 
 /// Predicts which recipients of the copy will be left out because of a suppression or `ALLOWED_RECIPIENTS`.
-async fn who_gets_it<W: World>(
+async fn predict_recipients<W: World>(
     world: &W,
     config: &Config,
     id: &str,

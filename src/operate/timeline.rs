@@ -4,12 +4,12 @@ use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent, second_copy, time};
 use crate::config::{AppEndpoint, Config};
 use crate::db::operate::inspect::{AttemptRow, Story};
-use crate::db::operate::message::{AppEventRow, Course, course};
+use crate::db::operate::message::{AppEventRow, TimelineData, course};
 use crate::http::responses::{Time, responses};
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
-use crate::mail::reach::Reach;
+use crate::mail::recipient_results::Reach;
 use crate::mail::sorting::StableSort;
 use crate::mail::status::{Phase, Status};
 use crate::mail::wait::Wait;
@@ -28,7 +28,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timelin
 /// Merges a mail's attempts, state changes, provider events and events for the app into one chronological list.
 ///
 /// The sort is stable, and causes are added before their effects, so steps with the same time keep a logical order.
-pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
+pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
     let (story, row) = (&course.story, &course.story.intent);
     let recorded = match &row.resend_of {
         Some(first) => format!("An operator had the mail {first} sent again as this one."),
@@ -109,9 +109,9 @@ fn about(position: usize, text: &str) -> String {
 fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> Option<&'a AppEndpoint> {
     let is_renamed = config.producers.names().all(|name| Some(name) != app);
     let is_its = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
-    let is_apart = config.apps_kept_apart().iter().any(is_its);
+    let is_isolated = config.apps_kept_apart().iter().any(is_its);
     let named = |name: &str| config.app_endpoints.iter().find(|endpoint| endpoint.name == name);
-    app.and_then(named).or_else(|| named("").filter(|_| !is_apart))
+    app.and_then(named).or_else(|| named("").filter(|_| !is_isolated))
 }
 
 fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timed {
@@ -205,7 +205,7 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
     let row = &story.intent;
     let provider_events = story.provider_events.iter();
-    let mut told: Vec<_> = provider_events
+    let mut reported: Vec<_> = provider_events
         .map(|one| {
             (
                 one.at.min(one.received_at),
@@ -215,41 +215,45 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
             )
         })
         .collect();
-    if let (true, Some(at), Some(delivery)) = (told.is_empty(), row.delivery_at, &row.delivery) {
-        told.push((at, delivery, row.delivery_detail.as_deref(), None));
+    if let (true, Some(at), Some(delivery)) = (reported.is_empty(), row.delivery_at, &row.delivery) {
+        reported.push((at, delivery, row.delivery_detail.as_deref(), None));
     }
-    let steps = told.into_iter().filter_map(|(at, event_type, detail, provider_event)| {
-        let kind = EventKind::of(event_type)?;
-        let position = provider_event.and_then(|one| one.position);
-        let text = match (kind, detail) {
-            (EventKind::Scheduled | EventKind::Sent, _) => return None,
-            (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
-            (EventKind::Delivered, _) => "It was delivered to the recipient's mail server.",
-            (EventKind::Opened, _) => "It was opened.",
-            (EventKind::Clicked, _) => "A link in it was clicked.",
-            (EventKind::Failed, _) => "The provider could not send it after all.",
-            (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
-            (EventKind::Bounced, _) if position.is_some_and(|position| left_out.contains(&position)) => {
-                "It bounced: the mail server refused this recipient."
-            }
-            (EventKind::Bounced, Some("permanent")) => "It bounced: the recipient's mail server refused it for good.",
-            (EventKind::Bounced, Some("transient")) if provider_event.is_some_and(|one| one.is_refusal) => {
-                "It bounced for a passing reason, such as a full mailbox."
-            }
-            (EventKind::Bounced, Some("transient")) => {
-                "It bounced for a passing reason, such as a full mailbox or an out-of-office reply."
-            }
-            (EventKind::Bounced, _) => "It bounced, and the provider does not know why.",
-            (EventKind::Complained, _) => "The recipient marked it as spam.",
-        };
-        let text = match position {
-            Some(position) => about(position, text),
-            None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
-            None => text.to_owned(),
-        };
-        // The provider's clock may be behind ours, so never show a delivery before the mail's acceptance.
-        Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), &text, detail))
-    });
+    let steps = reported
+        .into_iter()
+        .filter_map(|(at, event_type, detail, provider_event)| {
+            let kind = EventKind::of(event_type)?;
+            let position = provider_event.and_then(|one| one.position);
+            let text = match (kind, detail) {
+                (EventKind::Scheduled | EventKind::Sent, _) => return None,
+                (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
+                (EventKind::Delivered, _) => "It was delivered to the recipient's mail server.",
+                (EventKind::Opened, _) => "It was opened.",
+                (EventKind::Clicked, _) => "A link in it was clicked.",
+                (EventKind::Failed, _) => "The provider could not send it after all.",
+                (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
+                (EventKind::Bounced, _) if position.is_some_and(|position| left_out.contains(&position)) => {
+                    "It bounced: the mail server refused this recipient."
+                }
+                (EventKind::Bounced, Some("permanent")) => {
+                    "It bounced: the recipient's mail server refused it for good."
+                }
+                (EventKind::Bounced, Some("transient")) if provider_event.is_some_and(|one| one.is_refusal) => {
+                    "It bounced for a passing reason, such as a full mailbox."
+                }
+                (EventKind::Bounced, Some("transient")) => {
+                    "It bounced for a passing reason, such as a full mailbox or an out-of-office reply."
+                }
+                (EventKind::Bounced, _) => "It bounced, and the provider does not know why.",
+                (EventKind::Complained, _) => "The recipient marked it as spam.",
+            };
+            let text = match position {
+                Some(position) => about(position, text),
+                None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
+                None => text.to_owned(),
+            };
+            // The provider's clock may be behind ours, so never show a delivery before the mail's acceptance.
+            Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), &text, detail))
+        });
     let unsubscribed = "The recipient used its link to unsubscribe.";
     let unsubscribed = row
         .unsubscribed_at

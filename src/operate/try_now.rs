@@ -5,7 +5,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::handler::{Context, Done, Failure};
-use super::queues::is_main;
+use super::queues::require_main_queue;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::try_now::try_now;
 use crate::http::lists::{note, refuse_unknown_family, selection};
@@ -28,7 +28,7 @@ struct TryNowArguments {
 /// Makes mails due.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
     let Context { world, config, .. } = context;
-    is_main(config, context.value)?;
+    require_main_queue(config, context.value)?;
     let TryNowArguments {
         family,
         ids,

@@ -12,8 +12,8 @@ use super::handler::{Context, Failure};
 use super::retry_dead::{RETRIES_MAX, RetriedMail, RetriedMails, RetryArguments, item};
 use super::story::time;
 use crate::config::{Role, is_name};
+use crate::db::operate::dead_letters::{Ended, next_ended};
 use crate::db::operate::operator_log::Attribution;
-use crate::db::operate::queues::{Ended, next_ended};
 use crate::http::lists::{refuse_unknown_family, selection};
 use crate::http::responses::OrNull;
 use crate::mail::codes::RefusalCode;
@@ -31,22 +31,24 @@ const REASONS: [&str; 5] = [
 ];
 
 /// Retries the next page of matching mails. `status` is `Canceled` for purged mails, or `Failed`.
-pub(super) async fn bring_back<W: World>(
+pub(super) async fn retry_ended<W: World>(
     context: &Context<'_, W>,
     status: Status,
-    asked: &RetryArguments,
+    arguments: &RetryArguments,
     by: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = *context;
     // Purging needs an admin, so undoing it does too, although `retry-dead` otherwise needs a lower role.
     context.operator.require(Role::Admin)?;
-    let (family, app) = (asked.family.as_deref(), asked.app.as_deref());
-    let limit = asked.limit.unwrap_or(RETRIES_MAX);
+    let (family, app) = (arguments.family.as_deref(), arguments.app.as_deref());
+    let limit = arguments.limit.unwrap_or(RETRIES_MAX);
     // All four times must parse, the arguments that only dead letters take must be absent, and limit and app must be
     // valid.
     let ([Ok(recorded_from), Ok(recorded_until), Ok(ended_from), Ok(ended_until)], (None, None, None), true) = (
-        asked.times().map(|text| text.map(Millis::parse_rfc3339).transpose()),
-        (asked.seq, &asked.ids, asked.class),
+        arguments
+            .times()
+            .map(|text| text.map(Millis::parse_rfc3339).transpose()),
+        (arguments.seq, &arguments.ids, arguments.class),
         (1..=RETRIES_MAX).contains(&limit) && app.is_none_or(is_name),
     ) else {
         return Err(Failure::refused(
@@ -65,16 +67,16 @@ pub(super) async fn bring_back<W: World>(
     let chosen = next_ended(
         world.database(),
         &ended,
-        asked.after.unwrap_or(0),
+        arguments.after.unwrap_or(0),
         limit.saturating_as(),
     )
     .await?;
-    if asked.after.is_none() {
+    if arguments.after.is_none() {
         refuse_unknown_family(config, family, chosen.len())?;
     }
     let shown = |at: Option<Millis>| at.map(|at| time(at.get()));
     let selection = selection(json!({
-        "scope": asked.scope, "family": family, "app": app, "recordedFrom": shown(recorded_from),
+        "scope": arguments.scope, "family": family, "app": app, "recordedFrom": shown(recorded_from),
         "recordedUntil": shown(recorded_until), "endedFrom": shown(ended_from), "endedUntil": shown(ended_until),
     }));
     let by = Attribution {

@@ -19,7 +19,7 @@ use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::http::responses::{Paged, ProblemDocument, Time, responses};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::{UUID, is_message_id, message_id_names, outbox_id, stored_message_id};
+use crate::mail::id::{UUID, is_message_id, outbox_id, parse_message_id, stored_message_id};
 use crate::mail::status::Status;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::subrequests::CONSUMER;
@@ -105,7 +105,7 @@ impl Verdict {
         if let Some(id) = &mut verdict.message_id
             && id.starts_with('<')
             && id.contains('@')
-            && message_id_names(id).is_none()
+            && parse_message_id(id).is_none()
         {
             *id = stored_message_id(id).unwrap_or_default();
         }
@@ -211,10 +211,10 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
         return Resolved::Closed(closed).into();
     };
     // A dry run returns no id, because its new mail was rolled back.
-    let is_named = applied != Applied::InDryRun;
+    let shows_id = applied != Applied::InDryRun;
     let response = SentAgain {
-        id: is_named.then(|| resend.id.clone()),
-        seq: is_named.then_some(resend.seq),
+        id: shows_id.then(|| resend.id.clone()),
+        seq: shows_id.then_some(resend.seq),
         status: resend.status,
         duplicate,
         may_duplicate: true,

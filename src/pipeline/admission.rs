@@ -40,7 +40,7 @@ const BATCH_BURST_MS_MAX: i64 = 5_000;
 pub(super) struct Admission {
     pub(super) mails: Vec<Reservation>,
     /// Whether more could be admitted once earlier ones are settled.
-    pub(super) waits_for_slot: bool,
+    pub(super) waits_for_capacity: bool,
 }
 
 /// Chooses at most `mails_max` bulk mails to publish now.
@@ -59,7 +59,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         program: config.program(),
         is_dequeued: false,
     };
-    let ask = |family: &str| {
+    let route_of = |family: &str| {
         // Route a stand-in mail of this family. The high `claim_count` keeps it from being chosen to probe a paused
         // provider: only one mail would do that, and we need the route of all the others.
         let mail = Mail {
@@ -73,9 +73,9 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let routes: BTreeMap<_, _> = config
         .policy
         .families()
-        .map(|family| (family.name, ask(family.name)))
+        .map(|family| (family.name, route_of(family.name)))
         .gather();
-    let routed = |family: &str| routes.get(family).copied().unwrap_or_else(|| ask(family));
+    let routed = |family: &str| routes.get(family).copied().unwrap_or_else(|| route_of(family));
     let provider_of = |family: &str| routed(family).unwrap_or(config.providers.of_family(family));
     let interval_ms = |family: &str| config.timing_of(provider_of(family)).call_interval_ms();
     // The cost of one mail, in hundredths of a provider call.
@@ -150,7 +150,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     next.order_by_key(|(wait, _)| *wait);
     let unsettled: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
     let capacity = ADMITTED_MAX.saturating_sub(unsettled).saturating_as::<usize>();
-    let waits_for_slot = next.len() > capacity;
+    let waits_for_capacity = next.len() > capacity;
     let reservations = next.into_iter().take(capacity.min(mails_max)).map(|(wait, mail)| {
         let at = now.get().saturating_add(wait);
         let burst = match calls(&mail.family, mail.goes_alone) {
@@ -175,7 +175,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     });
     Admission {
         mails: reservations.collect(),
-        waits_for_slot,
+        waits_for_capacity,
     }
 }
 

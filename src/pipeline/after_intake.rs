@@ -6,7 +6,7 @@
 
 use futures_util::future::join;
 
-use super::consume::send_at_once;
+use super::consume::send_inline;
 use super::publish::{publish_again, publish_new};
 use crate::config::Config;
 use crate::db::publish::{InlineSend, Reservation};
@@ -19,7 +19,7 @@ pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config:
     if world.database_object().is_some_and(|object| object.has_taken()) {
         return publication.await;
     }
-    let (retried, ()) = join(send_at_once(world, config, mails), publication).await;
+    let (retried, ()) = join(send_inline(world, config, mails), publication).await;
     publish_again(world, broker, &retried).await;
 }
 
@@ -38,11 +38,11 @@ pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Co
             InlineSend::IfSlotFree
         },
     };
-    publish_again(world, broker, &send_at_once(world, config, &[mail]).await).await;
+    publish_again(world, broker, &send_inline(world, config, &[mail]).await).await;
 }
 
 /// Whether there are mails and all of them are left to the queue, whose consumer then starts delivering events to the
 /// app.
-pub fn all_wait(mails: &[Reservation]) -> bool {
+pub fn are_all_left_to_queue(mails: &[Reservation]) -> bool {
     !mails.is_empty() && mails.iter().all(|mail| mail.inline_send == InlineSend::None)
 }

@@ -78,7 +78,7 @@ pub(crate) async fn delete_duplicates<W: World>(world: &W, intents: &[NewIntent]
 
 /// Deletes the given objects unless a row still refers to them. Returns false on an error.
 pub(crate) async fn delete_unnamed<W: World>(world: &W, keys: &[String]) -> bool {
-    keys.is_empty() || ask_and_delete(world, keys, None).await
+    keys.is_empty() || delete_if_unreferenced(world, keys, None).await
 }
 
 /// Deletes the unreferenced objects in the next page of the store.
@@ -112,12 +112,12 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     let keys: Vec<String> = old.map(|object| object.key).collect();
     if !keys.is_empty() || has_pages {
         subrequests.take(FILE_SWEEP);
-        ask_and_delete(world, &keys, has_pages.then(|| last.unwrap_or_default()).as_deref()).await;
+        delete_if_unreferenced(world, &keys, has_pages.then(|| last.unwrap_or_default()).as_deref()).await;
     }
 }
 
 /// Deletes the unreferenced objects among `keys`. If `sweep_after` is given, it is saved as the sweep's position.
-async fn ask_and_delete<W: World>(world: &W, keys: &[String], sweep_after: Option<&str>) -> bool {
+async fn delete_if_unreferenced<W: World>(world: &W, keys: &[String], sweep_after: Option<&str>) -> bool {
     match unnamed(world.database(), keys, sweep_after).await {
         Ok(keys) => delete(world, &keys).await,
         Err(error) => {

@@ -44,10 +44,10 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
     let is_single = intent.via_emails && mails == 1;
     let is_due = intent.not_before.is_none_or(|at| at <= now.get());
     let has_time = timing.provider_timeout.saturating_add(timing.skew) <= CLAIM_TIME_MAX.saturating_sub(SPARE_TIME_MIN);
-    let has_a_call = timing.subrequests().has(INTAKE + CONSUMER + REQUEST);
+    let has_subrequests = timing.subrequests().has(INTAKE + CONSUMER + REQUEST);
     if !(is_urgent || is_single) || !is_due || intent.content_bytes > BYTES_MAX {
         InlineSend::None
-    } else if !has_time || !has_a_call {
+    } else if !has_time || !has_subrequests {
         InlineSend::OverLimits
     } else if is_urgent {
         InlineSend::Urgent

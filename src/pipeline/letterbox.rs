@@ -87,8 +87,8 @@ pub async fn adopt_letterbox_rows<W: World>(
         match parse_row(letterbox_row, &families) {
             Ok(intent) => {
                 intents.push(intent);
-                let is_believed = (CREATED_AT_MIN_MS..now.get()).contains(&letterbox_row.created_at);
-                asked_at.push(if is_believed {
+                let is_plausible = (CREATED_AT_MIN_MS..now.get()).contains(&letterbox_row.created_at);
+                asked_at.push(if is_plausible {
                     Millis::new(letterbox_row.created_at)
                 } else {
                     now

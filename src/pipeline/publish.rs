@@ -24,7 +24,7 @@ use crate::mail::time::Millis;
 use crate::ports::{Broker, BrokerError, Clock as _, Log as _, QueueMessage, World};
 
 /// How often an API request attempts to publish a chunk. The relay attempts it once, since it runs again soon.
-const INTAKE_TRIES: u32 = 3;
+const INTAKE_ATTEMPTS: u32 = 3;
 /// The wait before the second attempt; it doubles after that.
 const INTAKE_PAUSE: Duration = Duration::from_millis(200);
 
@@ -82,7 +82,7 @@ async fn publish<W: World>(
     // `may_share` lets concurrent invocations mark their mails in one transaction. The relay opts out, because it
     // budgets every subrequest and a failed shared transaction costs an extra one.
     let (tries, may_share) = match publisher {
-        Publisher::Intake => (INTAKE_TRIES, true),
+        Publisher::Intake => (INTAKE_ATTEMPTS, true),
         Publisher::Relay => (1, false),
     };
     let mut published = Published::default();

@@ -317,31 +317,26 @@ impl Work {
 
     /// Builds the result from the recorded rows; `None` if the database did not return a row for every intent.
     fn done(&self, config: &Config, recorded: &[RecordedIntent]) -> Option<Done> {
-        let Accepted {
-            provider_events,
-            to_publish,
-        } = build_response(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
-        let items = provider_events
-            .into_iter()
-            .enumerate()
-            .map(|(position, accepted_intent)| {
-                let place = self.place(position);
-                let is_changed = recorded.iter().any(|row| row.changed && Some(row.position) == place);
-                let outcome = match (is_changed, accepted_intent.duplicate) {
-                    (true, _) => Outcome::Changed,
-                    (false, true) => Outcome::Known,
-                    (false, false) => Outcome::New,
-                };
-                Item {
-                    outcome,
-                    id: accepted_intent.id,
-                    seq: accepted_intent.seq,
-                    status: accepted_intent.status,
-                    cause: accepted_intent.cause,
-                    duplicate_of: accepted_intent.duplicate_of.filter(|_| outcome == Outcome::Known),
-                    secret: accepted_intent.secret,
-                }
-            });
+        let Accepted { mails, to_publish } =
+            build_response(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
+        let items = mails.into_iter().enumerate().map(|(position, accepted_intent)| {
+            let place = self.place(position);
+            let is_changed = recorded.iter().any(|row| row.changed && Some(row.position) == place);
+            let outcome = match (is_changed, accepted_intent.duplicate) {
+                (true, _) => Outcome::Changed,
+                (false, true) => Outcome::Known,
+                (false, false) => Outcome::New,
+            };
+            Item {
+                outcome,
+                id: accepted_intent.id,
+                seq: accepted_intent.seq,
+                status: accepted_intent.status,
+                cause: accepted_intent.cause,
+                duplicate_of: accepted_intent.duplicate_of.filter(|_| outcome == Outcome::Known),
+                secret: accepted_intent.secret,
+            }
+        });
         Some(Done {
             items: items.collect(),
             to_publish,

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use sha2::{Digest, Sha256};
 
-use crate::db::operate::unreadable::{UnreadableInput, quarantine};
+use crate::db::operate::quarantine::{UnreadableInput, quarantine};
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::{Envelope, EnvelopeError};
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};

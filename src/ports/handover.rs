@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_wait_ends_before_the_deadline_and_few_tries_do_not_end_the_longest() {
+    fn a_wait_is_classified_by_attempts_duration_and_deadline() {
         for (tries, time, left, is_last_try, wanted) in [
             (0, 0, Some(5), false, Waited::Briefly),
             (2, 30, None, false, Waited::Briefly),

@@ -50,7 +50,7 @@ impl Budget {
         }
     }
 
-    const fn has_room_for(self, bytes: usize) -> bool {
+    const fn fits(self, bytes: usize) -> bool {
         bytes <= self.share_bytes_max().saturating_add(SPARE_BYTES)
     }
 }
@@ -135,11 +135,11 @@ impl Ledger {
         for (at, entry) in self.alive(budget, now).rev() {
             if entry.waits_since.is_none() {
                 behind = behind.saturating_add(entry.bytes);
-            } else if at < place && !budget.has_room_for(behind.saturating_add(entry.bytes)) {
+            } else if at < place && !budget.fits(behind.saturating_add(entry.bytes)) {
                 return false;
             }
         }
-        budget.has_room_for(behind)
+        budget.fits(behind)
     }
 
     /// Joins the line or renews the place in it, and returns the entry if it is granted now.
@@ -282,7 +282,7 @@ impl Holder {
             .filter(|bytes| *bytes <= own.bytes)
             .sum();
         alive()
-            .filter(|entry| entry.waits_since.is_some() && !budget.has_room_for(held.saturating_add(entry.bytes)))
+            .filter(|entry| entry.waits_since.is_some() && !budget.fits(held.saturating_add(entry.bytes)))
             .map(|entry| {
                 if entry.app == own.app {
                     Waiter::SameApp
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn small_shares_pass_a_large_waiter_only_in_the_room_that_it_does_not_need() {
+    fn small_shares_overtake_a_large_waiter_without_delaying_it() {
         let memory = Memory::default();
         let (first, _) = asks(&memory, "a", 10);
         let (large, is_granted) = asks(&memory, "b", 20);

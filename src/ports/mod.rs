@@ -314,7 +314,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_field_takes_the_place_of_what_every_line_has() {
+    fn fields_cannot_overwrite_code_and_level() {
         let fields = [
             ("code", Field::Code("letter_missing")),
             ("level", Field::Number(3)),

@@ -6,7 +6,7 @@
 
 use core::time::Duration;
 
-use crate::mail::id::message_id_names;
+use crate::mail::id::parse_message_id;
 use crate::mail::message::address;
 use crate::mail::message::tags::restore;
 use crate::mail::time::Millis;
@@ -98,7 +98,7 @@ impl ProviderRecord {
     /// In a list that is only a reason to read the record in full: anybody who got the mail, or a copy of the database,
     /// could write the same header.
     pub fn is_named(&self, outbox_id: &str, environment: &str) -> bool {
-        self.message_id.as_deref().and_then(message_id_names) == Some((outbox_id, environment))
+        self.message_id.as_deref().and_then(parse_message_id) == Some((outbox_id, environment))
     }
 
     /// Whether recipient and subject are those of a request.

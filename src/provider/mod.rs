@@ -6,6 +6,7 @@
 
 pub mod cloudflare;
 mod file_types;
+mod keywords;
 pub mod look_up;
 pub mod mime;
 pub mod outline;
@@ -18,7 +19,6 @@ pub mod smtp;
 pub mod summary;
 pub mod webhook;
 pub mod webhook_secrets;
-mod words;
 
 use core::fmt::Debug;
 use core::time::Duration;
@@ -29,7 +29,7 @@ use self::response::{ProviderResponse, RefusedRecipient};
 pub use self::settings::Access;
 use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
-use self::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
+use self::webhook::{EventChannels, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::head::Head;
@@ -72,7 +72,7 @@ pub trait Provider: Debug + Sync {
     ///
     /// Zero means that it has no such keys, so a request that may have been accepted is never repeated. Callers leave a
     /// safety margin, because clocks differ.
-    fn honours_keys_for(&self) -> Duration {
+    fn idempotency_key_lifetime(&self) -> Duration {
         Duration::ZERO
     }
 
@@ -112,7 +112,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Whether the deployment is set up to receive this provider's events.
-    fn is_heard(&self, access: &Access, ways: EventWays) -> bool;
+    fn has_events_configured(&self, access: &Access, channels: EventChannels) -> bool;
 
     /// Whether every event identifies which of several recipients it is about. Otherwise that depends on the mail
     /// (`fragments/event_is_about_one.sql`).
@@ -155,7 +155,7 @@ pub trait Provider: Debug + Sync {
     ) -> Vec<ProviderResponse>;
 
     /// Whether the provider may allow one sender of a domain and refuse another.
-    fn judges_each_sender(&self) -> bool {
+    fn authorises_each_sender(&self) -> bool {
         false
     }
 
@@ -227,7 +227,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Describes the call that queries sent mails. Returns `None` if the provider has no such API.
-    fn looking_up(&self, _access: &Access, _query: &LookUp<'_>) -> Option<Call<'static>> {
+    fn look_up_call(&self, _access: &Access, _query: &LookUp<'_>) -> Option<Call<'static>> {
         None
     }
 

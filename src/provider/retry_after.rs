@@ -22,7 +22,7 @@ pub fn parse(header: &str, now: Millis) -> Option<Duration> {
     if header.is_empty() || header.len() > HEADER_BYTES_MAX {
         return None;
     }
-    let asked = if header.bytes().all(|byte| byte.is_ascii_digit()) {
+    let requested_wait = if header.bytes().all(|byte| byte.is_ascii_digit()) {
         // Only digits: the one way to fail is a number too large, and that asks for the longest wait.
         header.parse::<u64>().map_or(Duration::MAX, Duration::from_secs)
     } else {
@@ -30,7 +30,7 @@ pub fn parse(header: &str, now: Millis) -> Option<Duration> {
         let since_1970 = at.duration_since(UNIX_EPOCH).unwrap_or(Duration::ZERO);
         Millis::new(0).plus(since_1970).since(now)
     };
-    Some(asked.clamp(RETRY_AFTER_FLOOR, RETRY_AFTER_CAP))
+    Some(requested_wait.clamp(RETRY_AFTER_FLOOR, RETRY_AFTER_CAP))
 }
 
 /// Builds a header list with only `Retry-After`, or an empty list without a value.
@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn garbage_asks_for_nothing() {
+    fn an_invalid_header_gives_no_wait() {
         let long = "9".repeat(65);
         for header in [
             "",

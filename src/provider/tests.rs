@@ -75,7 +75,7 @@ fn frozen_with(provider: &dyn Provider, text: &str, attachments: &[Attachment]) 
 }
 
 #[test]
-fn it_is_found_by_its_name_and_says_which_setting_it_lacks() {
+fn a_provider_is_found_by_name_and_reports_a_missing_setting() {
     for provider in ALL {
         assert_eq!(named(provider.name()).map(Provider::name), Some(provider.name()));
         assert_eq!(
@@ -206,7 +206,7 @@ fn a_webhook_without_a_signature_is_refused() {
 }
 
 #[test]
-fn it_says_what_to_do_about_a_sender_that_it_refuses() {
+fn every_provider_has_advice_for_an_unverified_sender() {
     for provider in ALL {
         assert!(
             provider.remedy("domain_not_verified").unwrap().contains("MAIL_FROM"),
@@ -216,7 +216,7 @@ fn it_says_what_to_do_about_a_sender_that_it_refuses() {
 }
 
 #[test]
-fn an_event_that_its_provider_cannot_read_is_nobody_elses() {
+fn an_event_of_unknown_type_is_attributed_to_its_provider() {
     for (event, author) in [
         (
             r#"{"type":"cf.email.sending.message.teleported","payload":{}}"#,

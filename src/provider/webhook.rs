@@ -17,7 +17,7 @@ pub struct Webhook<'a> {
 
 /// The channels for provider events that the deployment has configured, apart from a provider's own settings.
 #[derive(Clone, Copy, Debug)]
-pub struct EventWays {
+pub struct EventChannels {
     /// Whether `WEBHOOK_SECRETS` is set.
     pub has_webhook_secrets: bool,
     /// Whether `EVENTS_QUEUE_NAME` is set.

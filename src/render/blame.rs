@@ -11,7 +11,7 @@ use std::error::Error as _;
 use minijinja::value::ValueKind;
 use minijinja::{Error, ErrorKind, Value};
 
-use crate::render::data::{LookUp, Notes, Operand, Refusal, place_of_object};
+use crate::render::data::{LookUp, Operand, Refusal, Trace, place_of_object};
 use crate::render::error::{InvalidData, RenderError, breaks_line};
 
 /// A value's path in the data.
@@ -22,7 +22,7 @@ pub(super) const ITEM: &str = "[]";
 
 /// Determines the error code and the path of the faulty value. `error` comes from the first rendering, and `again` from
 /// the traced one.
-pub(super) fn blame(notes: &Notes, error: &Error, again: Option<&Error>) -> InvalidData {
+pub(super) fn blame(trace: &Trace, error: &Error, again: Option<&Error>) -> InvalidData {
     let error = innermost(error);
     let refusal = again.map_or(error, innermost).source();
     let refusal = refusal.and_then(|source| source.downcast_ref::<Refusal>());
@@ -34,15 +34,15 @@ pub(super) fn blame(notes: &Notes, error: &Error, again: Option<&Error>) -> Inva
     let expression = expression_of(error).unwrap_or_default();
     let place = match refusal.map(|refusal| &refusal.value) {
         _ if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) => None,
-        Some(value) if !value.is_undefined() => origin(notes, value, if site.is_empty() { expression } else { site })
-            .or_else(|| among_operands(notes, expression, code))
-            .or_else(|| made_from(notes, value.as_str()?)),
-        None if error.kind() == ErrorKind::CannotUnpack => notes.look_ups.last().map(LookUp::place),
-        None if missing.is_none() => among_operands(notes, expression, code),
+        Some(value) if !value.is_undefined() => origin(trace, value, if site.is_empty() { expression } else { site })
+            .or_else(|| among_operands(trace, expression, code))
+            .or_else(|| made_from(trace, value.as_str()?)),
+        None if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::place),
+        None if missing.is_none() => among_operands(trace, expression, code),
         _ => {
             let written = site.split(' ').next().unwrap_or_default();
             let written = missing.filter(|missing| !written.contains(missing)).unwrap_or(written);
-            gap(notes, written).or_else(|| among_operands(notes, expression, code))
+            missing_value_path(trace, written).or_else(|| among_operands(trace, expression, code))
         }
     };
     InvalidData {
@@ -99,8 +99,8 @@ fn is_named(look_up: &LookUp, text: &str) -> bool {
 
 /// Returns the path of a missing value. If the template prints `offer.name` and `offer` is missing, the path is still
 /// `offer.name`.
-fn gap(notes: &Notes, written: &str) -> Option<Place> {
-    let recent = || notes.look_ups.iter().rev();
+fn missing_value_path(trace: &Trace, written: &str) -> Option<Place> {
+    let recent = || trace.look_ups.iter().rev();
     let absent = recent().find(|look_up| look_up.found.is_undefined() && is_named(look_up, written));
     // Otherwise, the parent may be a string, number or null where the template expects an object.
     let (holders, _) = written.rsplit_once('.').unwrap_or_default();
@@ -118,25 +118,25 @@ fn gap(notes: &Notes, written: &str) -> Option<Place> {
 ///
 /// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest look-up
 /// whose key occurs in `names`.
-fn origin(notes: &Notes, value: &Value, names: &str) -> Option<Place> {
+fn origin(trace: &Trace, value: &Value, names: &str) -> Option<Place> {
     if value.as_object().is_some() {
         return place_of_object(value);
     }
-    let is_it = |look_up: &&LookUp| match value.as_str().zip(look_up.found.as_str()) {
+    let is_same_value = |look_up: &&LookUp| match value.as_str().zip(look_up.found.as_str()) {
         Some((text, found)) => core::ptr::eq(text, found),
         None => look_up.found.kind() == value.kind() && look_up.found == *value,
     };
-    let equal = || notes.look_ups.iter().rev().filter(is_it);
+    let equal = || trace.look_ups.iter().rev().filter(is_same_value);
     let named = equal().find(|look_up| is_named(look_up, names));
     named
         .map(LookUp::place)
-        .or_else(|| holder_of(equal().map(LookUp::place)))
+        .or_else(|| common_prefix(equal().map(LookUp::place)))
 }
 
 /// Returns the common path of the operands that may have made an expression fail.
-fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<Place> {
+fn among_operands(trace: &Trace, expression: &str, code: RenderError) -> Option<Place> {
     let mut operands: Vec<&Operand> = Vec::new();
-    for operand in notes.operands.iter().rev() {
+    for operand in trace.operands.iter().rev() {
         // Older operands belong to another expression, or to an earlier iteration of a loop.
         let is_repeated = operands.iter().any(|later| later.site == operand.site);
         if is_repeated || !expression.contains(&format!("\"{}\"", operand.site)) {
@@ -145,7 +145,7 @@ fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<
         operands.push(operand);
     }
     let Some(last) = operands.first().copied() else {
-        let last = notes.look_ups.last().filter(|look_up| is_named(look_up, expression));
+        let last = trace.look_ups.last().filter(|look_up| is_named(look_up, expression));
         return last.map(LookUp::place);
     };
     let fits = |operand: &Operand| match code == RenderError::SubjectInvalid {
@@ -160,7 +160,7 @@ fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<
         operands.push(last);
     }
     let places = operands.iter().filter(|operand| !operand.value.is_undefined());
-    holder_of(places.filter_map(|operand| origin(notes, &operand.value, &operand.site)))
+    common_prefix(places.filter_map(|operand| origin(trace, &operand.value, &operand.site)))
 }
 
 /// Whether an operand has its expected type, or `None` if that is unknown. `#` means a number, `$` a number or numeric
@@ -176,19 +176,19 @@ fn fits(operand: &Operand) -> Option<bool> {
 }
 
 /// Returns the path of the string from which an earlier tag derived `made`, by arithmetic, trimming or changing case.
-fn made_from(notes: &Notes, made: &str) -> Option<Place> {
+fn made_from(trace: &Trace, made: &str) -> Option<Place> {
     let is_source = |operand: &&Operand| {
         operand.value.as_str().is_some_and(|text| match fits(operand) {
             Some(false) => made.contains(text) || made.is_empty(),
             Some(true) | None => made.trim().eq_ignore_ascii_case(text.trim()),
         })
     };
-    let mut sources = notes.operands.iter().rev().filter(is_source);
-    sources.find_map(|operand| origin(notes, &operand.value, ""))
+    let mut sources = trace.operands.iter().rev().filter(is_source);
+    sources.find_map(|operand| origin(trace, &operand.value, ""))
 }
 
 /// Returns the longest common prefix of the paths.
-fn holder_of(places: impl Iterator<Item = Place>) -> Option<Place> {
+fn common_prefix(places: impl Iterator<Item = Place>) -> Option<Place> {
     places.reduce(|mut common, place| {
         common.truncate(
             common

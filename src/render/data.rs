@@ -16,15 +16,15 @@ use minijinja::{Environment, Error, ErrorKind, Value};
 use serde_json::Value as Json;
 
 use crate::mail::sorting::Gather;
-use crate::render::engine::SETTING;
+use crate::render::engine::FILTER_CONTEXT;
 use crate::render::error::RenderError;
 use crate::render::filters::CHECKS;
 use crate::render::marks::without_marks;
 
 /// Converts the JSON value at `path`. With a tracer, lists and maps record every look-up in them.
-pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> Value {
-    let below = |step: &dyn ToString, json| match trail {
-        Some(_) => value_of(json, trail, &[path, &[step.to_string()]].concat()),
+pub(super) fn value_of(json: &Json, tracer: Option<&Tracer>, path: &[String]) -> Value {
+    let below = |step: &dyn ToString, json| match tracer {
+        Some(_) => value_of(json, tracer, &[path, &[step.to_string()]].concat()),
         None => value_of(json, None, path),
     };
     let value = match json {
@@ -36,7 +36,7 @@ pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> V
         }
         // `blame.rs` identifies a string by its address. Without the `Arc`, the engine would store a short string
         // inline and copy it.
-        Json::String(text) if trail.is_some() => return Value::from(Arc::<str>::from(without_marks(text))),
+        Json::String(text) if tracer.is_some() => return Value::from(Arc::<str>::from(without_marks(text))),
         Json::String(text) => return Value::from(&*without_marks(text)),
         Json::Array(items) => items
             .iter()
@@ -50,7 +50,7 @@ pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> V
             Value::from_object(members.gather::<BTreeMap<_, _>>())
         }
     };
-    trail.map_or(value.clone(), |trail| trail.watch(value, path))
+    tracer.map_or(value.clone(), |tracer| tracer.traced(value, path))
 }
 
 /// A value that a check or filter refuses.
@@ -98,11 +98,11 @@ pub(super) fn invalid_as(error: Error, value: &Value) -> Error {
 
 /// Records the values that one rendering reads.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Trail(Arc<Mutex<Notes>>);
+pub(super) struct Tracer(Arc<Mutex<Trace>>);
 
 /// The look-ups and checked values of one rendering, in order.
 #[derive(Debug, Default)]
-pub(super) struct Notes {
+pub(super) struct Trace {
     pub(super) look_ups: Vec<LookUp>,
     pub(super) operands: Vec<Operand>,
 }
@@ -131,13 +131,13 @@ pub(super) struct Operand {
 
 /// A list or map that records its look-ups.
 #[derive(Debug)]
-struct Watched {
+struct Traced {
     value: Value,
     path: Arc<[String]>,
-    trail: Trail,
+    tracer: Tracer,
 }
 
-impl Object for Watched {
+impl Object for Traced {
     fn repr(self: &Arc<Self>) -> ObjectRepr {
         self.value.as_object().map_or(ObjectRepr::Map, |object| object.repr())
     }
@@ -155,8 +155,8 @@ impl Object for Watched {
 
     fn get_value(self: &Arc<Self>, key: &Value) -> Option<Value> {
         let found = self.value.as_object()?.get_value(key);
-        if key.as_str() != Some(SETTING) {
-            self.trail.0.lock().ok()?.look_ups.push(LookUp {
+        if key.as_str() != Some(FILTER_CONTEXT) {
+            self.tracer.0.lock().ok()?.look_ups.push(LookUp {
                 parent: self.path.clone(),
                 key: key.clone(),
                 found: found.clone().unwrap_or_default(),
@@ -166,27 +166,27 @@ impl Object for Watched {
     }
 }
 
-impl Trail {
-    pub(super) fn watch(&self, value: Value, path: &[String]) -> Value {
-        Value::from_object(Watched {
+impl Tracer {
+    pub(super) fn traced(&self, value: Value, path: &[String]) -> Value {
+        Value::from_object(Traced {
             value,
             path: path.into(),
-            trail: self.clone(),
+            tracer: self.clone(),
         })
     }
 
     /// Returns a copy of the engine whose checks also record the values that pass them.
-    pub(super) fn alarm_checks(&self, engine: &Environment<'static>) -> Environment<'static> {
+    pub(super) fn with_traced_checks(&self, engine: &Environment<'static>) -> Environment<'static> {
         let mut engine = engine.clone();
         // In debug mode, the engine looks up variables to describe an error, which would pollute the trace.
         engine.set_debug(false);
         for (name, check) in CHECKS {
-            let trail = self.clone();
+            let tracer = self.clone();
             engine.add_filter(name, move |value: &Value, site: &str| {
                 let value = check(value, site)?;
-                if let Ok(mut notes) = trail.0.lock() {
+                if let Ok(mut trace) = tracer.0.lock() {
                     let (value, site) = (value.clone(), site.to_owned());
-                    notes.operands.push(Operand { value, site });
+                    trace.operands.push(Operand { value, site });
                 }
                 Ok::<_, Error>(value)
             });
@@ -196,13 +196,13 @@ impl Trail {
 
     /// Removes and returns the trace. This also breaks a reference cycle, since the recorded values refer to the
     /// tracer.
-    pub(super) fn take(&self) -> Notes {
-        let notes = self.0.lock().map(|mut notes| core::mem::take(&mut *notes));
-        notes.unwrap_or_default()
+    pub(super) fn take(&self) -> Trace {
+        let trace = self.0.lock().map(|mut trace| core::mem::take(&mut *trace));
+        trace.unwrap_or_default()
     }
 }
 
 /// Returns the path of a traced list or map.
 pub(super) fn place_of_object(value: &Value) -> Option<Vec<String>> {
-    Some(value.downcast_object_ref::<Watched>()?.path.to_vec())
+    Some(value.downcast_object_ref::<Traced>()?.path.to_vec())
 }

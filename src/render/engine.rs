@@ -24,7 +24,7 @@ const FUEL_MAX: u64 = 500_000;
 const DEPTH_MAX: usize = 150;
 
 /// The variable under which filters find the mail's options. It is no valid identifier, so templates cannot read it.
-pub(super) const SETTING: &str = "\0";
+pub(super) const FILTER_CONTEXT: &str = "\0";
 
 /// A part of a mail. It decides how values are checked and escaped, whatever the files that it includes are called.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,28 +35,30 @@ pub(super) enum Part {
 }
 
 /// The per-mail options that filters need.
-pub(super) struct Setting {
+pub(super) struct FilterContext {
     pub(super) lang: String,
     pub(super) time_zone: String,
     pub(super) link_schemes: &'static [&'static str],
     pub(super) intl: Option<&'static dyn Intl>,
 }
 
-impl core::fmt::Debug for Setting {
+impl core::fmt::Debug for FilterContext {
     fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        out.write_str("Setting")
+        out.write_str("FilterContext")
     }
 }
 
-impl Object for Setting {
+impl Object for FilterContext {
     fn repr(self: &Arc<Self>) -> ObjectRepr {
         ObjectRepr::Plain
     }
 }
 
-impl Setting {
+impl FilterContext {
     pub(super) fn of(state: &State<'_, '_>) -> Result<Arc<Self>, Error> {
-        let setting = state.lookup(SETTING).and_then(|setting| setting.downcast_object());
+        let setting = state
+            .lookup(FILTER_CONTEXT)
+            .and_then(|setting| setting.downcast_object());
         setting.ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))
     }
 }

@@ -8,7 +8,7 @@ use url::Url;
 
 use crate::mail::message::invisible::{is_direction_control, is_direction_mark, is_right_to_left};
 use crate::render::data::{refuse, refuse_any};
-use crate::render::engine::Setting;
+use crate::render::engine::FilterContext;
 use crate::render::error::RenderError;
 use crate::render::marks::{CLOSE, OPEN};
 
@@ -71,7 +71,7 @@ fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
     let other = || {
         let url = Url::parse(text).ok().filter(|_| !text.contains(char::is_control))?;
         let is_allowed =
-            LINK_SCHEMES.contains(&url.scheme()) || Setting::of(state).ok()?.link_schemes.contains(&url.scheme());
+            LINK_SCHEMES.contains(&url.scheme()) || FilterContext::of(state).ok()?.link_schemes.contains(&url.scheme());
         // A phone number is written with spaces, and dialled without.
         let space = if url.scheme() == "tel" { "" } else { "%20" };
         let has_target = url.as_str().len() > url.scheme().len() + 1;
@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_is_taken_as_people_copy_it() {
+    fn a_pasted_link_is_normalised() {
         for (text, url) in [
             ("https://a.example/x?y=z#top", "https://a.example/x?y=z#top"),
             (" https://a.example/x\r\n", "https://a.example/x"),

@@ -9,7 +9,7 @@ use crate::mail::money::fraction_digits;
 use crate::mail::sorting::Gather;
 use crate::ports::intl::Formatter;
 use crate::render::data::refuse;
-use crate::render::engine::Setting;
+use crate::render::engine::FilterContext;
 use crate::render::error::RenderError;
 
 /// One call of `Intl` takes about as long as this many steps of the engine.
@@ -119,7 +119,7 @@ pub(super) fn options_of(named: &Kwargs) -> Result<Map<String, Json>, Error> {
 /// Calls `Intl` in the mail's language. A failure means that an option is invalid.
 pub(super) fn call(state: &State<'_, '_>, formatter: Formatter, options: &Json, value: &Json) -> Result<String, Error> {
     state.consume_fuel(FUEL_PER_CALL)?;
-    let setting = Setting::of(state)?;
+    let setting = FilterContext::of(state)?;
     let intl = setting
         .intl
         .ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))?;

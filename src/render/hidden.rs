@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use html5gum::StartTag;
 
 /// Elements whose content is never shown as text.
-const UNREAD: [&[u8]; 5] = [b"style", b"script", b"title", b"template", b"svg"];
+const NEVER_SHOWN: [&[u8]; 5] = [b"style", b"script", b"title", b"template", b"svg"];
 
 /// The most selectors that are kept of a mail's style sheets.
 const SELECTORS_MAX: usize = 10_000;
@@ -32,7 +32,7 @@ const PROPERTIES: [&str; 13] = [
 
 /// How much of an element is visible.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Sight {
+pub(super) enum Visibility {
     All,
     Nothing,
     /// The element's own text is too small to read. Its children may set their own size, as within MJML's
@@ -149,7 +149,7 @@ impl StyleSheet {
         }
     }
 
-    pub(super) fn sight(&self, tag: &StartTag<()>) -> Sight {
+    pub(super) fn visibility(&self, tag: &StartTag<()>) -> Visibility {
         let (name, classes) = (String::from_utf8_lossy(&tag.name), attribute(tag, "class"));
         let mut style = Style::default();
         for class in classes.iter().flat_map(|classes| classes.split_ascii_whitespace()) {
@@ -166,7 +166,7 @@ impl StyleSheet {
         // A table or a cell grows with its content, whatever its `height` and `width`.
         let is_flat = |side: &str| hides(&format!("max-{side}")) || (hides(side) && !name.starts_with('t'));
         let cuts = |axis: &str| style.hides_by(axis).unwrap_or(hides("overflow"));
-        if UNREAD.contains(&tag.name.as_slice())
+        if NEVER_SHOWN.contains(&tag.name.as_slice())
             || attribute(tag, "hidden").is_some()
             || hides("display")
             || hides("visibility")
@@ -174,13 +174,13 @@ impl StyleSheet {
             || (is_flat("height") && cuts("overflow-y"))
             || (is_flat("width") && cuts("overflow-x"))
         {
-            Sight::Nothing
+            Visibility::Nothing
         } else if hides("mso-hide") {
-            Sight::NotInOutlook
+            Visibility::NotInOutlook
         } else if hides("font-size") {
-            Sight::OnlyChildren
+            Visibility::OnlyChildren
         } else {
-            Sight::All
+            Visibility::All
         }
     }
 }

@@ -13,12 +13,12 @@ use super::engine::Part;
 /// A line break, unless the line is empty so far.
 const SOFT_BREAK: char = '\u{fdd0}';
 /// Keeps the `{#` of CSS from opening a comment.
-const NOTHING: char = '\u{fdd1}';
+const SEPARATOR: char = '\u{fdd1}';
 /// The start and end of a right-to-left value.
 pub(super) const OPEN: char = '\u{fdd2}';
 pub(super) const CLOSE: char = '\u{fdd3}';
 
-const MARKS: [char; 4] = [SOFT_BREAK, NOTHING, OPEN, CLOSE];
+const MARKS: [char; 4] = [SOFT_BREAK, SEPARATOR, OPEN, CLOSE];
 
 /// In UTF-8 all markers begin with the byte 0xEF, which is much faster to search for than the characters.
 fn has_marks(text: &str) -> bool {
@@ -45,14 +45,14 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
         match rest.get(before.len()..).and_then(|marked| marked.chars().next()) {
             Some(SOFT_BREAK) if !text.is_empty() && !text.ends_with('\n') => text.push('\n'),
             // Some mail clients do not support Unicode's isolates, and `dir` is supported more widely than `<bdi>`.
-            Some(OPEN) if kind == Part::Html && takes_elements(&text) => {
+            Some(OPEN) if kind == Part::Html && allows_element(&text) => {
                 text.push_str("<span dir=\"auto\">");
                 closing = "</span>";
             }
             Some(OPEN) => {
                 let next = after.split(MARKS).nth(1).unwrap_or_default();
                 // U+200E is the left-to-right mark. U+2068 and U+2069 open and close an isolate.
-                text.extend(opens_line_before(&text, next).then_some('\u{200e}'));
+                text.extend(starts_left_to_right_line(&text, next).then_some('\u{200e}'));
                 text.push('\u{2068}');
                 closing = "\u{2069}";
             }
@@ -66,7 +66,7 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
 
 /// Whether an element can be appended to this HTML, which is not so inside a tag or `<title>`. A layout may print the
 /// same block in the title and in a heading.
-fn takes_elements(html: &str) -> bool {
+fn allows_element(html: &str) -> bool {
     let is_title = |tag: &str| {
         tag.get(.."title".len())
             .is_some_and(|name| name.eq_ignore_ascii_case("title"))
@@ -77,7 +77,7 @@ fn takes_elements(html: &str) -> bool {
 
 /// Whether a value begins a line whose following text runs from left to right. Browsers give such a line the direction of its
 /// first letter, even one within an isolate.
-fn opens_line_before(before: &str, next: &str) -> bool {
+fn starts_left_to_right_line(before: &str, next: &str) -> bool {
     let is_start = |c: &char| c.is_alphabetic() || *c == '\n';
     let runs_to_the_right = next
         .chars()

@@ -3,7 +3,7 @@
 
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
-use crate::render::hidden::{Sight, StyleSheet, attribute, is_for_screens};
+use crate::render::hidden::{StyleSheet, Visibility, attribute, is_for_screens};
 
 /// Elements without an end tag.
 const VOID: [&[u8]; 10] = [
@@ -60,16 +60,16 @@ pub(super) fn of_html(html: &str) -> String {
             Token::String(css) if is_css => sheet.read(&String::from_utf8_lossy(&css.value)),
             Token::String(text) if !is_hidden && !is_tiny => writer.words(&String::from_utf8_lossy(&text.value)),
             Token::StartTag(tag) if !is_hidden => {
-                let sight = sheet.sight(&tag);
+                let visibility = sheet.visibility(&tag);
                 let has_content = !VOID.contains(&tag.name.as_slice()) && !tag.self_closing;
                 let element = || has_content.then(|| Element::new(&tag.name));
                 is_css = is_for_screens(&tag);
-                is_tiny = has_content && sight == Sight::OnlyChildren;
-                if sight == Sight::Nothing {
+                is_tiny = has_content && visibility == Visibility::OnlyChildren;
+                if visibility == Visibility::Nothing {
                     hidden = element();
                     continue;
                 }
-                if sight == Sight::NotInOutlook && writer.text.is_empty() && preview.is_none() {
+                if visibility == Visibility::NotInOutlook && writer.text.is_empty() && preview.is_none() {
                     preview = element();
                 }
                 writer.open(&tag);

@@ -7,7 +7,7 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::mail::time::Millis;
 use crate::ports::intl::Formatter;
-use crate::render::engine::Setting;
+use crate::render::engine::FilterContext;
 use crate::render::formats::{call, invalid, options_of};
 
 /// A Unix time below this is in seconds: as milliseconds it would lie before 1974.
@@ -71,7 +71,7 @@ fn time(
     }
     let zone = options
         .remove("timeZone")
-        .unwrap_or(json!(Setting::of(state)?.time_zone));
+        .unwrap_or(json!(FilterContext::of(state)?.time_zone));
     options.insert("timeZone".to_owned(), if is_instant { zone } else { json!("UTC") });
     call(state, Formatter::DateTime, &options.into(), &json!(at))
 }

@@ -1,6 +1,6 @@
 // The Worker can forward requests for other parts of Resend's API, such as contacts, to Resend. This tests the
 // forwarding in workerd, with Resend's SDK as the caller and a local server in place of Resend.
-// tests/paths/passed_on.rs tests which requests are forwarded.
+// tests/paths/resend_proxy.rs tests which requests are forwarded.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';

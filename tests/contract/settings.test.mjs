@@ -158,7 +158,7 @@ const NOT_SEEN = {
   ACCESS_AUDIENCE: 'access.test.mjs',
   PERSONAL_DATA: 'tests/paths/support.rs',
   REDIRECT_TO: 'tests/paths/staging.rs',
-  PROVIDER_SCOPE: 'tests/paths/ledger.rs',
+  PROVIDER_SCOPE: 'tests/paths/deduplication.rs',
   PROVIDER_URL: 'every mail of these tests goes there',
   TURNSTILE_SECRET: 'forms.test.mjs',
   TURNSTILE_URL: 'forms.test.mjs',

@@ -54,7 +54,7 @@ fn schema() -> String {
     };
     let open = statuses(|phase| phase == Phase::Open);
     let settled = statuses(|phase| phase == Phase::Settled);
-    let asks = statuses(|phase| phase == Phase::AsksForAPerson);
+    let asks = statuses(|phase| phase == Phase::NeedsOperator);
     let mut delivery: Vec<String> = EventKind::ALL
         .iter()
         .map(|event_type| event_type.delivery().to_owned())

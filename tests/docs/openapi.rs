@@ -246,7 +246,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
         "operationId": operation.name,
         "summary": operation.about,
         "parameters": parameters,
-        "security": if operation.for_producers {
+        "security": if operation.for_apps {
             json!([{ "operator": [] }, { "producer": [] }])
         } else {
             json!([{ "operator": [] }])

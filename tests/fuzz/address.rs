@@ -82,7 +82,7 @@ pub fn text() -> impl Strategy<Value = String> {
 }
 
 /// Asserts the invariants of every accepted address.
-fn sound(address: &Address) -> Result<(), TestCaseError> {
+fn assert_valid(address: &Address) -> Result<(), TestCaseError> {
     let email = &address.email;
     prop_assert!(email.len() <= EMAIL_BYTES_MAX && email.is_ascii());
     prop_assert!(!email.contains(|c: char| c.is_control() || c.is_whitespace() || "<>,;\"".contains(c)));
@@ -92,8 +92,8 @@ fn sound(address: &Address) -> Result<(), TestCaseError> {
     prop_assert_eq!(domain.to_ascii_lowercase(), domain);
     if let Some(name) = &address.name {
         prop_assert!((1..=NAME_BYTES_MAX).contains(&name.len()) && name.trim_matches(' ') == name);
-        let turns = name.contains('\u{202e}');
-        prop_assert!(hostile::is_one_line(name) && !turns);
+        let has_bidi_override = name.contains('\u{202e}');
+        prop_assert!(hostile::is_one_line(name) && !has_bidi_override);
     }
     // Parsing the result again changes nothing, with either function. The hash input ignores case.
     let again = address::parse(&address.mailbox());
@@ -110,23 +110,23 @@ fn sound(address: &Address) -> Result<(), TestCaseError> {
 
 proptest! {
     #[test]
-    fn an_accepted_text_is_one_sound_mailbox(text in text()) {
+    fn an_accepted_string_is_one_valid_mailbox(text in text()) {
         match address::parse(&text) {
-            Ok(address) => sound(&address)?,
-            Err(error) => prop_assert!(hostile::is_quiet(&error)),
+            Ok(address) => assert_valid(&address)?,
+            Err(error) => prop_assert!(hostile::hides_input(&error)),
         }
     }
 
     #[test]
-    fn an_accepted_pair_is_one_sound_mailbox(email in email(), name in prop::option::of(name())) {
+    fn an_accepted_address_and_name_are_one_valid_mailbox(email in email(), name in prop::option::of(name())) {
         match address::from_parts(&email, name.as_deref()) {
             Ok(address) => {
-                sound(&address)?;
+                assert_valid(&address)?;
                 let mut content = MailContent::from_json(r#"{"v":1,"to":{"email":""},"data":{}}"#).unwrap();
                 content.recipients = address.into();
                 prop_assert!(MailContent::from_json(&content.to_json()) == Ok(content));
             }
-            Err(error) => prop_assert!(hostile::is_quiet(&error)),
+            Err(error) => prop_assert!(hostile::hides_input(&error)),
         }
     }
 }

@@ -71,7 +71,7 @@ fn identity() -> impl Strategy<Value = Identity> {
 
 proptest! {
     #[test]
-    fn a_stored_content_is_its_own_normal_form_or_is_not_read((content, changes) in (content(), changes(NAMES))) {
+    fn stored_content_round_trips_or_is_refused((content, changes) in (content(), changes(NAMES))) {
         let text = String::from_utf8_lossy(&changed(&content, &changes)).into_owned();
         match MailContent::from_json(&text) {
             Ok(content) => {
@@ -81,17 +81,17 @@ proptest! {
                 // Parsing must not silently drop any part of the content.
                 let plain = json::read(text.as_bytes()).map(|plain| canonical(&plain));
                 prop_assert_eq!(plain.as_deref(), Ok(stored.as_str()), "{}", text);
-                prop_assert!(hostile::debug_is_quiet(&content));
+                prop_assert!(hostile::debug_hides_input(&content));
             }
             Err(error) => {
                 prop_assert!(matches!(error, ContentError::Unreadable | ContentError::VersionUnknown));
-                prop_assert!(hostile::is_quiet(&error));
+                prop_assert!(hostile::hides_input(&error));
             }
         }
     }
 
     #[test]
-    fn canonical_text_is_the_value_and_its_own_normal_form(value in value()) {
+    fn canonical_json_round_trips(value in value()) {
         let text = canonical(&value);
         let read: Value = serde_json::from_str(&text).unwrap();
         prop_assert_eq!(canonical(&read), text.as_str());
@@ -99,7 +99,7 @@ proptest! {
     }
 
     #[test]
-    fn equal_facts_and_no_others_have_equal_keys(
+    fn keys_are_equal_exactly_when_family_identity_and_revision_are(
         one in identity(), two in identity(), families in ("[ab]{1,2}", "[ab]{1,2}"), revisions in (0_u32..2, 0_u32..2),
     ) {
         let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
@@ -108,11 +108,11 @@ proptest! {
         let same = families.0 == families.1 && revisions.0 == revisions.1 && one == two;
         prop_assert_eq!(first == second, same);
         prop_assert!(first.len() == 64 && first.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')));
-        prop_assert!(hostile::debug_is_quiet(&one));
+        prop_assert!(hostile::debug_hides_input(&one));
     }
 
     #[test]
-    fn tags_are_legal_and_come_back(pairs in prop::collection::btree_map(hostile::text(), hostile::text(), 0..5)) {
+    fn escaped_tags_are_valid_and_round_trip(pairs in prop::collection::btree_map(hostile::text(), hostile::text(), 0..5)) {
         let pairs: BTreeMap<String, String> = pairs;
         match tags::clean_user(&pairs, tags::Spelling::Escaped) {
             Ok(cleaned) => {
@@ -131,7 +131,7 @@ proptest! {
     }
 
     #[test]
-    fn a_tag_from_outside_is_restored_to_what_would_be_cleaned_to_it(cleaned in prop_oneof![hostile::text(), "[-2ef_aA]{0,20}"]) {
+    fn unescaping_and_escaping_a_tag_returns_the_original(cleaned in prop_oneof![hostile::text(), "[-2ef_aA]{0,20}"]) {
         if let Some(text) = tags::restore(&cleaned) {
             prop_assert_eq!(tags::clean(&text), Ok(cleaned));
         }

@@ -22,7 +22,7 @@ pub enum Change {
     /// Replaces a value.
     Replace { at: usize, token: String },
     /// Duplicates a member, with another value.
-    Twice { at: usize, token: String },
+    Duplicate { at: usize, token: String },
     /// Adds an unknown or misplaced member.
     Insert { at: usize, name: String, token: String },
     /// Removes a member or an element.
@@ -36,7 +36,7 @@ pub enum Change {
     /// Inserts raw bytes into the text.
     Bytes { at: usize, bytes: Vec<u8> },
     /// Prepends a byte order mark.
-    Mark,
+    ByteOrderMark,
 }
 
 /// Generates up to three mutations. Inserted and renamed members mostly get one of `names`.
@@ -45,14 +45,14 @@ pub fn changes(names: &'static [&'static str]) -> impl Strategy<Value = Vec<Chan
     let at = 0_usize..200;
     let change = prop_oneof![
         8 => (at.clone(), hostile::token()).prop_map(|(at, token)| Change::Replace { at, token }),
-        2 => (at.clone(), hostile::token()).prop_map(|(at, token)| Change::Twice { at, token }),
+        2 => (at.clone(), hostile::token()).prop_map(|(at, token)| Change::Duplicate { at, token }),
         3 => (at.clone(), name(), hostile::token()).prop_map(|(at, name, token)| Change::Insert { at, name, token }),
         2 => at.clone().prop_map(|at| Change::Remove { at }),
         2 => (at.clone(), name()).prop_map(|(at, name)| Change::Rename { at, name }),
         1 => (at, 1_usize..140).prop_map(|(at, levels)| Change::Nest { at, levels }),
         1 => (0_usize..4000).prop_map(|at| Change::Cut { at }),
         1 => (0_usize..4000, prop::collection::vec(any::<u8>(), 1..4)).prop_map(|(at, bytes)| Change::Bytes { at, bytes }),
-        1 => Just(Change::Mark),
+        1 => Just(Change::ByteOrderMark),
     ];
     prop::collection::vec(change, 0..4)
 }
@@ -73,11 +73,11 @@ pub fn changed(document: &Value, changes: &[Change]) -> Vec<u8> {
                 let at = at % (bytes.len() + 1);
                 bytes.splice(at..at, more.iter().copied());
             }
-            Change::Mark => {
+            Change::ByteOrderMark => {
                 bytes.splice(0..0, *b"\xef\xbb\xbf");
             }
             Change::Replace { .. }
-            | Change::Twice { .. }
+            | Change::Duplicate { .. }
             | Change::Insert { .. }
             | Change::Remove { .. }
             | Change::Rename { .. }
@@ -98,7 +98,7 @@ fn change_nodes(root: &mut Node, change: &Change) {
                 *place = Node::List(vec![place.clone()]);
             }
         }
-        Change::Twice { at, token } => {
+        Change::Duplicate { at, token } => {
             if let Node::Object(members) = nth_of(root, *at, is_object)
                 && let Some((name, _)) = members.get(*at % members.len().max(1)).cloned()
             {
@@ -127,7 +127,7 @@ fn change_nodes(root: &mut Node, change: &Change) {
                 members[at].0.clone_from(name);
             }
         }
-        Change::Cut { .. } | Change::Bytes { .. } | Change::Mark => {}
+        Change::Cut { .. } | Change::Bytes { .. } | Change::ByteOrderMark => {}
     }
 }
 

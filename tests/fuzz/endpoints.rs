@@ -16,7 +16,7 @@ use serde_json::json;
 
 use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
-use crate::world::{Says, now, with_database};
+use crate::world::{StubDatabase, block_on, with_database};
 
 const NAMES: &[&str] = &[
     "intents",
@@ -108,7 +108,7 @@ fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
 }
 
 /// Generates a stub database that returns rows of an arbitrary shape, or an error.
-pub fn said() -> impl Strategy<Value = Says> {
+pub fn stub_database() -> impl Strategy<Value = StubDatabase> {
     let cell = prop_oneof![
         Just(Sql::Null),
         any::<i64>().prop_map(Sql::Integer),
@@ -162,13 +162,13 @@ pub fn said() -> impl Strategy<Value = Says> {
         DatabaseError::Shape,
     ]);
     prop_oneof![
-        3 => prop::collection::vec(rows, 0..8).prop_map(|rows| Says(Ok(rows))),
-        2 => errors.prop_map(|error| Says(Err(error))),
+        3 => prop::collection::vec(rows, 0..8).prop_map(|rows| StubDatabase(Ok(rows))),
+        2 => errors.prop_map(|error| StubDatabase(Err(error))),
     ]
 }
 
 /// Returns a response as text, without the paths of invalid fields, which are allowed to echo field names.
-fn said_by_us(response: &Response) -> String {
+fn text_without_paths(response: &Response) -> String {
     let mut body = response.body.clone();
     for error in body
         .get_mut("errors")
@@ -183,18 +183,18 @@ fn said_by_us(response: &Response) -> String {
 
 proptest! {
     #[test]
-    fn every_request_gets_a_response_that_repeats_nothing(
+    fn error_responses_never_echo_the_request(
         method in method(), path in path(), authorization in authorization(), content_type in content_type(), body in body(),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
-        let world = with_database(Says(Err(error)));
+        let world = with_database(StubDatabase(Err(error)));
         let request = Request {
             method: &method, path: &path, authorization: authorization.as_deref(), content_type: content_type.as_deref(), body: body.as_deref(),
             ..Request::default()
         };
-        let response = now(respond(&world, &config(), &request));
+        let response = block_on(respond(&world, &config(), &request));
         prop_assert!([400, 401, 404, 405, 413, 415, 422, 500, 503].contains(&response.status), "{}", response.status);
-        prop_assert!(!said_by_us(&response).contains(MARK) && !world.notes.take().contains(MARK));
+        prop_assert!(!text_without_paths(&response).contains(MARK) && !world.logs.take().contains(MARK));
         prop_assert!(response.to_publish.is_empty());
         if path != "/health" {
             prop_assert_eq!(response.content_type, "application/problem+json");
@@ -213,11 +213,11 @@ proptest! {
     }
 
     #[test]
-    fn a_recipients_endpoint_shows_constant_pages_and_asks_nobody_about_foreign_tokens(
+    fn the_unsubscribe_page_echoes_nothing_and_refuses_invalid_tokens(
         method in method(), token in prop_oneof![hostile::text(), "[a-z]{3}_[0-9a-z]{5,70}\\.[A-Za-z0-9_=-]{0,30}", Just(format!("{MARK}.{MARK}"))],
-        content_type in content_type(), body in body(), said in said(),
+        content_type in content_type(), body in body(), stub_database in stub_database(),
     ) {
-        let (world, config) = (with_database(said), config());
+        let (world, config) = (with_database(stub_database), config());
         let foreign = format!("/v1/unsubscribe/{token}");
         let ours = format!("/v1/unsubscribe/{}", unsubscribe::token(&config.recipient_secret, "ann_0123456789"));
         for path in [&foreign, &ours] {
@@ -225,9 +225,9 @@ proptest! {
                 method: &method, path, content_type: content_type.as_deref(), body: body.as_deref(),
                 ..Request::default()
             };
-            let response = now(respond(&world, &config, &request));
+            let response = block_on(respond(&world, &config, &request));
             let page = &String::from_utf8(response.bytes()).unwrap();
-            prop_assert!(!page.contains(MARK) && !said_by_us(&response).contains(MARK) && !world.notes.take().contains(MARK));
+            prop_assert!(!page.contains(MARK) && !text_without_paths(&response).contains(MARK) && !world.logs.take().contains(MARK));
             if token.contains('/') && path == &foreign {
                 prop_assert_eq!(response.status, 404);
             } else if !["GET", "HEAD", "POST"].contains(&method.as_str()) {
@@ -245,14 +245,14 @@ proptest! {
     }
 
     #[test]
-    fn whatever_the_database_says_is_a_response(said in said(), path in path(), body in body()) {
-        let world = with_database(said);
+    fn any_database_result_yields_a_response(stub_database in stub_database(), path in path(), body in body()) {
+        let world = with_database(stub_database);
         for method in ["GET", "POST"] {
             let request = Request {
                 method, path: &path, authorization: Some("Bearer producer"), content_type: Some("application/json"), body: body.as_deref(),
                 ..Request::default()
             };
-            let response = now(respond(&world, &config(), &request));
+            let response = block_on(respond(&world, &config(), &request));
             prop_assert!((200..600).contains(&response.status));
             // A failing database must never lead to a 202.
             if response.status == 202 {
@@ -262,7 +262,7 @@ proptest! {
     }
 
     #[test]
-    fn an_unconfigured_worker_names_the_setting_alone(path in path(), name in prop::sample::select(SETTINGS), value in hostile::text()) {
+    fn a_misconfigured_worker_does_not_reveal_the_invalid_value(path in path(), name in prop::sample::select(SETTINGS), value in hostile::text()) {
         let lookup = |asked: &str| {
             let found = SETTINGS.iter().find(|(other, _)| *other == asked).map(|(_, value)| (*value).to_owned());
             if asked == name.0 { Some(format!("{MARK}\u{1}{value}")) } else { found }
@@ -271,7 +271,7 @@ proptest! {
             let request = Request { method: "GET", path: &path, authorization: None, content_type: None, body: None, ..Request::default() };
             let response = not_configured(&error, &lookup, &request);
             prop_assert_eq!(response.status, 503);
-            prop_assert!(!said_by_us(&response).contains(MARK));
+            prop_assert!(!text_without_paths(&response).contains(MARK));
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::hostile::{self, MARK};
 const NAMES: &[&str] = &["kind", "version", "outboxId", "telemetry"];
 
 pub fn body() -> impl Strategy<Value = Option<String>> {
-    let nearly = changes(NAMES).prop_map(|changes| {
+    let mutated = changes(NAMES).prop_map(|changes| {
         let envelope = json!({
             "kind": KIND, "version": VERSION, "outboxId": "inv_0123456789",
             "telemetry": { "traceparent": "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" },
@@ -19,7 +19,7 @@ pub fn body() -> impl Strategy<Value = Option<String>> {
         String::from_utf8_lossy(&changed(&envelope, &changes)).into_owned()
     });
     prop_oneof![
-        8 => nearly.prop_map(Some),
+        8 => mutated.prop_map(Some),
         1 => hostile::text().prop_map(Some),
         1 => hostile::token().prop_map(Some),
         1 => hostile::text().prop_map(|text| Some(format!("{NOT_TEXT_MARK}{text}"))),
@@ -32,7 +32,7 @@ pub fn body() -> impl Strategy<Value = Option<String>> {
 
 proptest! {
     #[test]
-    fn what_is_read_is_an_envelope_of_ours_and_says_the_same_again(body in body()) {
+    fn an_accepted_envelope_is_valid_and_round_trips(body in body()) {
         match Envelope::read(body.as_deref()) {
             Ok(envelope) => {
                 let body = body.unwrap();
@@ -55,7 +55,7 @@ proptest! {
     }
 
     #[test]
-    fn an_id_is_legal_wherever_it_goes(id in prop_oneof![hostile::text(), "[a-zA-Z0-9_-]{0,70}"]) {
+    fn a_valid_id_fits_in_a_tag_and_an_envelope(id in prop_oneof![hostile::text(), "[a-zA-Z0-9_-]{0,70}"]) {
         if is_outbox_id(&id) {
             prop_assert!((8..=OUTBOX_ID_BYTES_MAX).contains(&id.len()));
             prop_assert!(sealpost::mail::message::tags::clean(&id).is_ok());
@@ -66,7 +66,7 @@ proptest! {
 }
 
 #[test]
-fn a_list_is_no_envelope_of_another_version() {
+fn a_json_array_is_reported_as_unreadable() {
     for body in [r#"["sealpost-outbox",2]"#, r#"["sealpost-outbox",1]"#, r#"["x",null]"#] {
         assert_eq!(Envelope::read(Some(body)), Err(EnvelopeError::Unreadable), "{body}");
     }

@@ -143,12 +143,12 @@ pub fn quoted(text: &str) -> String {
 }
 
 /// Whether an error's `Display` and `Debug` output are both free of the marker.
-pub fn is_quiet(error: &(impl core::fmt::Display + core::fmt::Debug)) -> bool {
+pub fn hides_input(error: &(impl core::fmt::Display + core::fmt::Debug)) -> bool {
     !format!("{error} {error:?}").contains(MARK)
 }
 
 /// Whether a value's `Debug` output is free of the marker.
-pub fn debug_is_quiet(value: &impl core::fmt::Debug) -> bool {
+pub fn debug_hides_input(value: &impl core::fmt::Debug) -> bool {
     !format!("{value:?}").contains(MARK)
 }
 

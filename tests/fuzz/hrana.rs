@@ -8,12 +8,12 @@ use libsql::Value as Sql;
 use proptest::prelude::*;
 use sealpost::db::hrana::{Hrana, Reply, TransportError, WireError, read_response};
 use sealpost::ports::database::{Database as _, DatabaseError, Statement, Transaction};
-use sealpost_testkit::{HandClock, Script};
+use sealpost_testkit::{CannedTransport, TestClock};
 use serde_json::{Value, json};
 
 use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
-use crate::world::now;
+use crate::world::block_on;
 
 const NAMES: &[&str] = &[
     "baton",
@@ -156,13 +156,13 @@ fn proves_commit(body: &[u8], count: usize) -> bool {
 }
 
 /// A transport that returns this response once, and then fails as disconnected.
-fn once(status: u16, body: Vec<u8>) -> Script {
+fn once(status: u16, body: Vec<u8>) -> CannedTransport {
     let nobody = vec![Err(TransportError::Disconnected); 2];
-    Script::of([vec![Ok(Reply { status, body })], nobody].concat())
+    CannedTransport::of([vec![Ok(Reply { status, body })], nobody].concat())
 }
 
 /// Generates a number of statements, and a mutated response to such a transaction.
-pub fn counted() -> impl Strategy<Value = (usize, Vec<u8>)> {
+pub fn count_and_response() -> impl Strategy<Value = (usize, Vec<u8>)> {
     (0_usize..4).prop_flat_map(|count| {
         // Sometimes the response has the wrong number of steps.
         let other = prop_oneof![6 => Just(count), 1 => 0_usize..5];
@@ -173,7 +173,7 @@ pub fn counted() -> impl Strategy<Value = (usize, Vec<u8>)> {
 
 proptest! {
     #[test]
-    fn success_needs_the_result_of_commit_and_of_every_statement((count, body) in counted()) {
+    fn success_needs_the_result_of_commit_and_of_every_statement((count, body) in count_and_response()) {
         let response = read_response(&body, count);
         match &response.outcome {
             Ok(results) => {
@@ -184,7 +184,7 @@ proptest! {
                 }
             }
             Err(error) => {
-                prop_assert!(hostile::debug_is_quiet(&error));
+                prop_assert!(hostile::debug_hides_input(&error));
                 // If `COMMIT` has a result, the error must not claim that the transaction was rolled back.
                 if proves_commit(&body, count) {
                     prop_assert_eq!(error, &WireError::Database(DatabaseError::Ambiguous));
@@ -197,14 +197,14 @@ proptest! {
     }
 
     #[test]
-    fn a_script_ran_only_where_the_response_is_the_scripts(changes in changes(NAMES), status in prop_oneof![6 => Just(200_u16), 1 => any::<u16>()]) {
+    fn a_script_succeeds_only_with_a_sequence_response(changes in changes(NAMES), status in prop_oneof![6 => Just(200_u16), 1 => any::<u16>()]) {
         let good = json!({ "baton": null, "base_url": null, "results": [
             { "type": "ok", "response": { "type": "sequence" } }, { "type": "ok", "response": { "type": "close" } },
         ]});
         let body = changed(&good, &changes);
         let transport = once(status, body.clone());
-        let database = Hrana::new(&transport, HandClock::new());
-        let outcome = now(database.run_script("BEGIN; COMMIT;"));
+        let database = Hrana::new(&transport, TestClock::new());
+        let outcome = block_on(database.run_script("BEGIN; COMMIT;"));
         if outcome.is_ok() {
             let (kind, response) = first_result(&body).unwrap();
             prop_assert_eq!(status, 200);
@@ -214,11 +214,11 @@ proptest! {
     }
 
     #[test]
-    fn a_write_that_may_not_be_repeated_is_sent_once_whatever_comes_back((count, body) in counted(), status in prop_oneof![4 => Just(200_u16), 1 => any::<u16>()]) {
+    fn a_write_that_may_not_be_repeated_is_sent_once_whatever_comes_back((count, body) in count_and_response(), status in prop_oneof![4 => Just(200_u16), 1 => any::<u16>()]) {
         let transport = once(status, body.clone());
         let statements = (0..count).map(|_| Statement::new("SELECT 1", vec![Sql::Null])).collect();
-        let database = Hrana::new(&transport, HandClock::new());
-        let outcome = now(database.run(Transaction::write(statements)));
+        let database = Hrana::new(&transport, TestClock::new());
+        let outcome = block_on(database.run(Transaction::write(statements)));
         // Further requests are allowed only to close a stream that was left open, or if the database was busy.
         let leaked = read_response(&body, count).leaked.is_some() && status == 200;
         let busy = status == 429 || (status == 200 && read_response(&body, count).outcome == Err(WireError::BeginBusy));
@@ -226,7 +226,7 @@ proptest! {
             Ok(results) => prop_assert!(status == 200 && results.len() == count),
             // 408 and 5xx may come from a gateway after the commit.
             Err(DatabaseError::Refused { status: refused }) => prop_assert!(refused == status && refused != 408 && refused / 100 != 5),
-            Err(error) => prop_assert!(hostile::is_quiet(&error)),
+            Err(error) => prop_assert!(hostile::hides_input(&error)),
         }
         if !busy {
             prop_assert_eq!(transport.requests(), 1 + usize::from(leaked));
@@ -279,7 +279,7 @@ fn a_failed_commit_is_undone_for_certain_only_by_a_constraint_or_a_rollback() {
 }
 
 #[test]
-fn a_failed_rollback_does_not_speak_for_commit() {
+fn a_rollback_error_is_not_mistaken_for_a_commit_error() {
     let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
     let response = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {
         "step_results": [done, done, null, null], "step_errors": [null, null, null, { "message": "no", "code": "SQLITE_CONSTRAINT" }],
@@ -289,7 +289,7 @@ fn a_failed_rollback_does_not_speak_for_commit() {
 }
 
 #[test]
-fn a_script_is_not_done_by_the_response_to_something_else() {
+fn a_response_of_another_type_leaves_a_script_ambiguous() {
     for response in [
         json!({ "type": "close" }),
         json!({ "type": "batch" }),
@@ -301,8 +301,8 @@ fn a_script_is_not_done_by_the_response_to_something_else() {
             .to_string()
             .into_bytes();
         let transport = once(200, body);
-        let database = Hrana::new(&transport, HandClock::new());
-        let outcome = now(database.run_script("BEGIN; COMMIT;"));
+        let database = Hrana::new(&transport, TestClock::new());
+        let outcome = block_on(database.run_script("BEGIN; COMMIT;"));
         assert_eq!(outcome, Err(DatabaseError::Ambiguous), "{response}");
     }
 }

@@ -102,7 +102,7 @@ pub fn request() -> Value {
 }
 
 /// Asserts the invariants of every accepted request.
-fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
+fn assert_valid(intents: &[Intent]) -> Result<(), TestCaseError> {
     prop_assert!((1..=INTENTS_MAX).contains(&intents.len()));
     for intent in intents {
         let stored = intent.content.to_json();
@@ -113,7 +113,7 @@ fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
         };
         prop_assert!(stored.len() <= bytes_max && intent.content.tags.len() <= USER_TAGS_MAX);
         prop_assert_eq!(intent.content.attachments, intent.attachments.len());
-        attached(&intent.attachments)?;
+        assert_valid_attachments(&intent.attachments)?;
         let read = MailContent::from_json(&stored);
         prop_assert!(
             read.as_ref() == Ok(&intent.content),
@@ -153,14 +153,14 @@ fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
                 .is_none_or(|delay| delay.as_millis() <= u128::from(DELAY_MS_MAX))
         );
         prop_assert!(intent.content.time_zone.as_deref().is_none_or(is_zone_name));
-        prop_assert!(hostile::debug_is_quiet(&intent));
-        is_sent(intent)?;
+        prop_assert!(hostile::debug_hides_input(&intent));
+        assert_sendable(intent)?;
     }
     Ok(())
 }
 
 /// Asserts that attachments survive being stored and read, have safe file names, and are within the limits.
-fn attached(attachments: &[Attachment]) -> Result<(), TestCaseError> {
+fn assert_valid_attachments(attachments: &[Attachment]) -> Result<(), TestCaseError> {
     prop_assert!(attachments.len() <= ATTACHMENTS_MAX);
     let stored: Vec<String> = attachments.iter().map(Attachment::to_json).collect();
     let read = Attachment::list_from_json(&format!("[{}]", stored.join(",")));
@@ -187,7 +187,7 @@ fn attached(attachments: &[Attachment]) -> Result<(), TestCaseError> {
 
 /// Asserts that an accepted intent without a template yields a provider request. A failure at that stage would come too
 /// late for the app to fix.
-fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
+fn assert_sendable(intent: &Intent) -> Result<(), TestCaseError> {
     let Body::Ready(ready) = &intent.content.body else {
         return Ok(());
     };
@@ -221,7 +221,7 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
 }
 
 /// Asserts that an error echoes only field names: in its path, truncated and in ASCII.
-fn says_nothing(problem: &Problem) -> Result<(), TestCaseError> {
+fn assert_no_echo(problem: &Problem) -> Result<(), TestCaseError> {
     prop_assert!([400, 413, 422].contains(&problem.code.status()));
     prop_assert!(problem.errors.len() <= FIELD_ERRORS_MAX);
     prop_assert!(problem.code.status() == 413 || !problem.errors.is_empty());
@@ -251,16 +251,16 @@ fn large() -> impl Strategy<Value = Value> {
 
 proptest! {
     #[test]
-    fn a_nearly_right_request_is_sound_or_its_fields_are_named(changes in changes(NAMES)) {
+    fn a_mutated_request_is_valid_or_gets_field_errors(changes in changes(NAMES)) {
         let body = changed(&request(), &changes);
         match parse_intents(&body, &[], &families()) {
-            Ok(intents) => sound(&intents)?,
-            Err(problem) => says_nothing(&problem)?,
+            Ok(intents) => assert_valid(&intents)?,
+            Err(problem) => assert_no_echo(&problem)?,
         }
     }
 
     #[test]
-    fn values_are_never_repeated(changes in changes(NAMES), member in prop::sample::select(NAMES), at in 0_usize..2) {
+    fn errors_never_echo_values(changes in changes(NAMES), member in prop::sample::select(NAMES), at in 0_usize..2) {
         // Errors may echo field names, so the marker must occur only in values.
         let mut request = request();
         request["intents"][at][member] = json!(format!("a{MARK}\n"));
@@ -292,7 +292,7 @@ proptest! {
     }
 
     #[test]
-    fn json_is_read_as_a_plain_reader_reads_it_or_not_at_all(changes in changes(NAMES)) {
+    fn accepted_json_round_trips_through_its_canonical_form(changes in changes(NAMES)) {
         let body = changed(&request(), &changes);
         if let Ok(value) = json::read(&body) {
             let text = canonical(&value);
@@ -306,19 +306,19 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: ProptestConfig::default().cases / 8, ..ProptestConfig::default() })]
 
     #[test]
-    fn what_is_large_is_bounded(value in large(), (at, member) in prop::sample::select(vec![(0_usize, "data"), (1, "content"), (0, "tags"), (0, "to")])) {
+    fn large_values_are_within_the_limits_or_refused(value in large(), (at, member) in prop::sample::select(vec![(0_usize, "data"), (1, "content"), (0, "tags"), (0, "to")])) {
         let mut request = request();
         request["intents"][at][member]["name"] = value.clone();
         request["intents"][at][member]["text"] = value;
         match parse_intents(request.to_string().as_bytes(), &[], &families()) {
             Ok(intents) => {
-                sound(&intents)?;
+                assert_valid(&intents)?;
                 for intent in &intents {
                     let Body::Data(data) = &intent.content.body else { continue };
                     prop_assert!(depth(&Value::Object(data.clone())) <= DATA_DEPTH_MAX);
                 }
             }
-            Err(problem) => says_nothing(&problem)?,
+            Err(problem) => assert_no_echo(&problem)?,
         }
     }
 }
@@ -333,7 +333,7 @@ fn depth(value: &Value) -> usize {
 
 proptest! {
     #[test]
-    fn bytes_that_are_no_text_are_refused(at in 0_usize..900, bytes in prop::collection::vec(0x80_u8..=0xff, 1..3), text in hostile::text()) {
+    fn invalid_utf8_is_refused(at in 0_usize..900, bytes in prop::collection::vec(0x80_u8..=0xff, 1..3), text in hostile::text()) {
         let mut body = request().to_string().into_bytes();
         let at = at.min(body.len());
         body.splice(at..at, text.bytes().chain(bytes));

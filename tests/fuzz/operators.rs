@@ -11,9 +11,9 @@ use sealpost::ports::database::DatabaseError;
 use serde_json::json;
 
 use crate::document::{changed, changes};
-use crate::endpoints::{SETTINGS, said};
+use crate::endpoints::{SETTINGS, stub_database};
 use crate::hostile::{self, MARK};
-use crate::world::{Says, now, with_database};
+use crate::world::{StubDatabase, block_on, with_database};
 
 const NAMES: &[&str] = &[
     "address",
@@ -132,32 +132,32 @@ fn body() -> impl Strategy<Value = Vec<u8>> {
 
 proptest! {
     #[test]
-    fn every_order_gets_a_response_that_repeats_nothing(
+    fn a_failed_operation_never_echoes_the_request(
         path in path(), query in query(), body in body(), post in any::<bool>(),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
-        let world = with_database(Says(Err(error)));
+        let world = with_database(StubDatabase(Err(error)));
         let request = Request {
             method: if post { "POST" } else { "GET" }, path: &path, query: query.as_deref(),
             authorization: Some("Bearer operator"), content_type: Some("application/json"), body: Some(&body),
             ..Request::default()
         };
-        let response = now(respond(&world, &config(), &request));
+        let response = block_on(respond(&world, &config(), &request));
         prop_assert!([404, 405, 422, 500, 503].contains(&response.status), "{}", response.status);
         prop_assert_eq!(response.content_type, "application/problem+json");
-        prop_assert!(!response.body.to_string().contains(MARK) && !world.notes.take().contains(MARK));
+        prop_assert!(!response.body.to_string().contains(MARK) && !world.logs.take().contains(MARK));
     }
 
     #[test]
-    fn whatever_the_database_says_to_an_order_is_a_response(said in said(), path in path(), query in query(), body in body()) {
-        let world = with_database(said);
+    fn an_operation_responds_to_any_database_result(stub_database in stub_database(), path in path(), query in query(), body in body()) {
+        let world = with_database(stub_database);
         for method in ["GET", "POST"] {
             let request = Request {
                 method, path: &path, query: query.as_deref(), authorization: Some("Bearer operator"),
                 content_type: Some("application/json"), body: Some(&body),
                 ..Request::default()
             };
-            let response = now(respond(&world, &config(), &request));
+            let response = block_on(respond(&world, &config(), &request));
             prop_assert!((200..600).contains(&response.status));
             prop_assert!(response.status != 200 || world.database().0.is_ok());
         }

@@ -15,7 +15,7 @@ use serde_json::json;
 use crate::document::{changed, changes};
 use crate::endpoints::config;
 use crate::hostile::{self, MARK};
-use crate::world::{Says, now, with_database, with_engine};
+use crate::world::{StubDatabase, block_on, with_database, with_engine};
 
 /// The quarantine truncates a body to this size.
 const KEPT_BYTES_MAX: usize = 16 * 1024;
@@ -40,8 +40,8 @@ fn deliveries() -> impl Strategy<Value = Vec<ReceivedMessage>> {
 }
 
 fn sql(database: &impl Database, sql: &'static str) -> Vec<Vec<Sql>> {
-    let rows =
-        now(database.run(Transaction::write(vec![Statement::new(sql, Vec::new())]))).expect("a test's statement runs");
+    let rows = block_on(database.run(Transaction::write(vec![Statement::new(sql, Vec::new())])))
+        .expect("a test's statement runs");
     rows.into_iter().next().expect("one result").rows
 }
 
@@ -62,19 +62,19 @@ fn beginning(text: &str) -> &str {
 }
 
 #[test]
-fn every_message_is_decided_and_the_unreadable_is_kept_as_it_came() {
+fn unreadable_messages_are_quarantined_and_acknowledged() {
     let world = with_engine();
     let config = config();
     proptest!(|(deliveries in deliveries(), dead in any::<bool>())| {
         sql(world.database(), "DELETE FROM parking");
         let decisions = if dead {
-            now(consume_dead_letters(&world, &config, &deliveries))
+            block_on(consume_dead_letters(&world, &config, &deliveries))
         } else {
-            now(consume(&world, &config, &deliveries))
+            block_on(consume(&world, &config, &deliveries))
         };
         // The database has no mails, so even valid messages are quarantined, and then acknowledged.
         prop_assert_eq!(decisions, vec![AckOrRetry::Acknowledge; deliveries.len()]);
-        prop_assert!(!world.notes.take().contains(MARK));
+        prop_assert!(!world.logs.take().contains(MARK));
         world.transport.take_requests();
         let kept = kept(world.database());
         for (body, bytes) in &kept {
@@ -97,7 +97,7 @@ fn a_full_batch_of_the_longest_bodies_is_kept() {
                 attempts: 1,
             })
             .collect();
-        let decisions = now(consume(&world, &config(), &deliveries));
+        let decisions = block_on(consume(&world, &config(), &deliveries));
         assert_eq!(decisions, vec![AckOrRetry::Acknowledge; 100], "{piece:?}");
         assert_eq!(kept(world.database()).len(), 100 * (round + 1));
     }
@@ -105,13 +105,13 @@ fn a_full_batch_of_the_longest_bodies_is_kept() {
 
 proptest! {
     #[test]
-    fn what_cannot_be_kept_comes_again(deliveries in deliveries(), dead in any::<bool>()) {
-        let world = with_database(Says(Err(DatabaseError::Busy)));
+    fn a_message_that_cannot_be_quarantined_is_retried(deliveries in deliveries(), dead in any::<bool>()) {
+        let world = with_database(StubDatabase(Err(DatabaseError::Busy)));
         let config = config();
         let decisions = if dead {
-            now(consume_dead_letters(&world, &config, &deliveries))
+            block_on(consume_dead_letters(&world, &config, &deliveries))
         } else {
-            now(consume(&world, &config, &deliveries))
+            block_on(consume(&world, &config, &deliveries))
         };
         prop_assert_eq!(decisions.len(), deliveries.len());
         for decision in decisions {
@@ -124,13 +124,16 @@ proptest! {
 }
 
 #[test]
-fn an_envelope_is_quarantined_only_where_its_row_is_nowhere() {
+fn a_message_for_a_missing_mail_is_quarantined() {
     let world = with_engine();
     let body = Envelope::to_row("inv_0123456789").to_body();
     let deliveries = [ReceivedMessage {
         body: Some(body.clone()),
         attempts: 1,
     }];
-    assert_eq!(now(consume(&world, &config(), &deliveries)), [AckOrRetry::Acknowledge]);
+    assert_eq!(
+        block_on(consume(&world, &config(), &deliveries)),
+        [AckOrRetry::Acknowledge]
+    );
     assert_eq!(kept(world.database()), [(body.clone(), body.len())]);
 }

@@ -18,7 +18,7 @@ use crate::document::{changed, changes};
 use crate::endpoints::config;
 use crate::hostile::MARK;
 use crate::intents::families;
-use crate::world::{Says, now, with_database};
+use crate::world::{StubDatabase, block_on, with_database};
 
 const NAMES: &[&str] = &[
     "batch",
@@ -50,7 +50,7 @@ fn request(mode: &str) -> Value {
 
 proptest! {
     #[test]
-    fn a_replay_is_taken_in_its_bounds_or_refused_without_a_word_of_it(
+    fn a_replay_is_within_the_limits_or_refused_without_echoing_it(
         mode in prop::sample::select(vec!["send", "backfill"]), changes in changes(NAMES),
     ) {
         let body = changed(&request(mode), &changes);
@@ -86,11 +86,11 @@ proptest! {
     }
 
     #[test]
-    fn every_replay_gets_a_response_that_repeats_nothing(
+    fn a_failed_replay_queues_nothing_and_logs_no_input(
         changes in changes(NAMES),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Constraint { guard: None }]),
     ) {
-        let world = with_database(Says(Err(error)));
+        let world = with_database(StubDatabase(Err(error)));
         let mut document = request("send");
         document["intents"][0] = json!({ "family": "notice", "idempotencyKey": "n0", "to": "a@b.example", "content": { "subject": "s", "text": "t" } });
         let body = changed(&document, &changes);
@@ -98,8 +98,8 @@ proptest! {
             method: "POST", path: "/v1/replays", authorization: Some("Bearer producer"), content_type: Some("application/json"),
             body: Some(&body), ..Request::default()
         };
-        let response = now(respond(&world, &config(), &request));
+        let response = block_on(respond(&world, &config(), &request));
         prop_assert!([400, 422, 500, 503].contains(&response.status), "{}", response.status);
-        prop_assert!(response.to_publish.is_empty() && !world.notes.take().contains(MARK));
+        prop_assert!(response.to_publish.is_empty() && !world.logs.take().contains(MARK));
     }
 }

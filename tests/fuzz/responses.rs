@@ -140,12 +140,12 @@ proptest! {
             prop_assert!(ambiguous);
         }
         if !accepts {
-            prop_assert!(hostile::debug_is_quiet(&classified));
+            prop_assert!(hostile::debug_hides_input(&classified));
         }
     }
 
     #[test]
-    fn a_refusal_for_good_has_proof((status, retry_after, body) in response()) {
+    fn a_permanent_refusal_needs_a_json_error_or_a_413((status, retry_after, body) in response()) {
         let is_object = body.as_deref().is_some_and(|body| {
             serde_json::from_slice::<Value>(body).is_ok_and(|json| json.is_object())
         });

@@ -13,7 +13,7 @@ use crate::hostile::{self, MARK};
 /// The SHA-256 of the token `test`.
 const TOKEN_HASH: &str = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
 
-const USUAL: &[(&str, &str)] = &[
+const DEFAULTS: &[(&str, &str)] = &[
     ("ENVIRONMENT", "test"),
     ("DATABASE_URL", "https://db.example"),
     ("DATABASE_TOKEN", "t"),
@@ -57,7 +57,7 @@ const NUMBERS: &[&str] = &[
 ];
 
 fn name() -> impl Strategy<Value = &'static str> {
-    let names: Vec<&str> = USUAL
+    let names: Vec<&str> = DEFAULTS
         .iter()
         .map(|(name, _)| *name)
         .chain(NUMBERS.iter().copied())
@@ -142,7 +142,7 @@ pub fn tokens() -> impl Strategy<Value = String> {
 pub fn read(changes: &BTreeMap<&'static str, String>) -> Result<Config, sealpost::config::SettingError> {
     Config::read(&|name: &str| {
         changes.get(name).cloned().or_else(|| {
-            USUAL
+            DEFAULTS
                 .iter()
                 .find(|(other, _)| *other == name)
                 .map(|(_, value)| (*value).to_owned())
@@ -150,7 +150,7 @@ pub fn read(changes: &BTreeMap<&'static str, String>) -> Result<Config, sealpost
     })
 }
 
-fn is_sound_url(url: &str) -> Result<(), TestCaseError> {
+fn assert_valid_url(url: &str) -> Result<(), TestCaseError> {
     let (scheme, rest) = url.split_once("://").unwrap_or_default();
     prop_assert!(scheme == "https" || scheme == "http", "{url:?}");
     let authority = rest.split('/').next().unwrap_or_default();
@@ -168,25 +168,25 @@ fn is_sound_url(url: &str) -> Result<(), TestCaseError> {
 
 proptest! {
     #[test]
-    fn a_configured_address_leads_to_one_host(database in url(), provider in url()) {
+    fn an_accepted_url_has_an_unambiguous_host(database in url(), provider in url()) {
         for (name, value) in [("DATABASE_URL", database), ("PROVIDER_URL", provider.clone()), ("PUBLIC_URL", provider)] {
             if let Ok(config) = read(&[(name, value)].into()) {
-                is_sound_url(config.database_url.as_deref().unwrap_or_default())?;
-                is_sound_url(&config.credentials.providers["resend"].url)?;
-                is_sound_url(config.public_url.as_deref().unwrap_or_default())?;
+                assert_valid_url(config.database_url.as_deref().unwrap_or_default())?;
+                assert_valid_url(&config.credentials.providers["resend"].url)?;
+                assert_valid_url(config.public_url.as_deref().unwrap_or_default())?;
             }
         }
     }
 
     #[test]
-    fn what_is_configured_is_sound_and_what_is_wrong_is_named_without_its_value(
+    fn accepted_settings_are_valid_and_errors_reveal_no_value(
         changes in prop::collection::btree_map(name(), value(), 0..4),
     ) {
         match read(&changes) {
             Ok(config) => {
-                is_sound_url(config.database_url.as_deref().unwrap_or_default())?;
-                is_sound_url(&config.credentials.providers["resend"].url)?;
-                is_sound_url(config.public_url.as_deref().unwrap_or_default())?;
+                assert_valid_url(config.database_url.as_deref().unwrap_or_default())?;
+                assert_valid_url(&config.credentials.providers["resend"].url)?;
+                assert_valid_url(config.public_url.as_deref().unwrap_or_default())?;
                 prop_assert!(config.timing.check().is_ok() && config.timing.rows_per_invocation() <= BATCH_MAX);
                 prop_assert!((1..=SECRETS_MAX).contains(&config.keys.accepted().count()));
                 prop_assert!(sealpost::mail::message::tags::clean(&config.sender.environment).is_ok());
@@ -194,8 +194,8 @@ proptest! {
                 for secret in ["KEY_SECRETS", "RECIPIENT_SECRET", "PRODUCER_TOKENS", "OPERATOR_TOKENS", "RESEND_API_KEY", "RESEND_READ_KEY", "DATABASE_TOKEN", "WEBHOOK_SECRETS"] {
                     let value = changes.get(secret).map(|value| value.trim()).unwrap_or_default();
                     // A setting that is no secret may have the same value, and is shown.
-                    let stands_elsewhere = changes.iter().any(|(name, other)| *name != secret && other.contains(value));
-                    prop_assert!(value.len() < 20 || stands_elsewhere || !debug.contains(value));
+                    let occurs_elsewhere = changes.iter().any(|(name, other)| *name != secret && other.contains(value));
+                    prop_assert!(value.len() < 20 || occurs_elsewhere || !debug.contains(value));
                 }
             }
             Err(error) => {
@@ -206,7 +206,7 @@ proptest! {
     }
 
     #[test]
-    fn token_lists_hold_hashes_alone(list in tokens(), token in hostile::text()) {
+    fn token_lists_accept_only_hashes(list in tokens(), token in hostile::text()) {
         let outcome = read(&[("PRODUCER_TOKENS", list.clone())].into());
         let entries: Vec<&str> = list.split(',').map(str::trim).collect();
         let legal = list.trim().is_empty()
@@ -220,7 +220,7 @@ proptest! {
     }
 
     #[test]
-    fn key_rings_hold_secrets_that_differ(setting in secrets()) {
+    fn the_secrets_of_a_key_ring_have_unique_ids(setting in secrets()) {
         match KeyRing::parse(&setting) {
             Ok(ring) => {
                 let ids: Vec<&str> = ring.accepted().map(Secret::id).collect();
@@ -230,7 +230,7 @@ proptest! {
                 prop_assert!(unique.len() == ids.len() && ids.len() <= SECRETS_MAX);
                 prop_assert_eq!(ring.mint().id(), ids[0]);
             }
-            Err(error) => prop_assert!(hostile::is_quiet(&error)),
+            Err(error) => prop_assert!(hostile::hides_input(&error)),
         }
     }
 }

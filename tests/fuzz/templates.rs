@@ -77,7 +77,7 @@ fn markup(html: &str) -> (usize, usize) {
 
 proptest! {
     #[test]
-    fn whatever_the_data_a_content_is_whole_and_bounded(template in template(), changes in changes(NAMES)) {
+    fn rendered_content_is_complete_and_within_the_limits(template in template(), changes in changes(NAMES)) {
         let Ok(data) = json::read(&changed(&full(), &changes)) else { return Ok(()) };
         match render(template, &data) {
             Ok(content) => {
@@ -86,12 +86,12 @@ proptest! {
                 prop_assert!(hostile::is_one_line(&content.subject));
                 // The output has no template syntax and no "undefined", unless the data itself contains them.
                 for part in [&content.html, &content.text] {
-                    prop_assert!(!part.contains("undefined") && !part.contains("{{") || changes_hold(&data, "{{"));
+                    prop_assert!(!part.contains("undefined") && !part.contains("{{") || data_contains(&data, "{{"));
                 }
                 prop_assert!(render(template, &data) == Ok(content), "rendered twice, it is the same");
             }
             Err(error) => {
-                prop_assert!(hostile::is_quiet(&error));
+                prop_assert!(hostile::hides_input(&error));
                 // Bad data must never be reported as a fault of the template.
                 prop_assert!(error != RenderError::TemplateFailed && error != RenderError::TemplateMissing, "{error}");
             }
@@ -162,13 +162,13 @@ proptest! {
                     prop_assert!(hostile::is_one_line(line));
                 }
             }
-            Err(error) => prop_assert!(hostile::is_quiet(&error)),
+            Err(error) => prop_assert!(hostile::hides_input(&error)),
         }
     }
 }
 
 /// Whether the data contains `text` or "undefined", in which case the rendered mail may contain them too.
-fn changes_hold(data: &Value, text: &str) -> bool {
+fn data_contains(data: &Value, text: &str) -> bool {
     data.to_string().contains(text) || data.to_string().contains("undefined")
 }
 

@@ -55,15 +55,15 @@ const KINDS: &[(&str, EventKind)] = &[
 ];
 
 const ENVIRONMENT: &str = "production";
-const OURS: &str = "inv_0123456789";
-const MAIL: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
+const OUTBOX_ID: &str = "inv_0123456789";
+const MESSAGE_ID: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 
 /// Builds an event with the fake provider, about a mail that Sealpost sent to these recipients.
 fn event(kind: &str, to: &[&str], extra: Map<String, Value>) -> Value {
     let mail = json!({
         "from": "a@acme.test", "to": to, "subject": "s", "text": "x",
-        "tags": [{ "name": "sealpost_env", "value": ENVIRONMENT }, { "name": "sealpost_id", "value": OURS }],
-        "headers": { "Message-ID": format!("<{OURS}@acme.test>") },
+        "tags": [{ "name": "sealpost_env", "value": ENVIRONMENT }, { "name": "sealpost_id", "value": OUTBOX_ID }],
+        "headers": { "Message-ID": format!("<{OUTBOX_ID}@acme.test>") },
     });
     let mut model = Model::new(Settings::default());
     let body = mail.to_string();
@@ -78,8 +78,8 @@ fn event(kind: &str, to: &[&str], extra: Map<String, Value>) -> Value {
     let Next::Running { ticket, .. } = model.arrive(Millis::new(0), &call).next else {
         panic!("a good mail was refused")
     };
-    model.finish(Millis::new(0), ticket, MAIL);
-    let event = model.event(Millis::new(1_000), MAIL, kind, extra).unwrap();
+    model.finish(Millis::new(0), ticket, MESSAGE_ID);
+    let event = model.event(Millis::new(1_000), MESSAGE_ID, kind, extra).unwrap();
     serde_json::from_str(&event).unwrap()
 }
 
@@ -109,7 +109,7 @@ pub fn body() -> impl Strategy<Value = Vec<u8>> {
         json!({ "type": "Transient", "message": "ba@acme.test" }),
         json!({ "type": "Undetermined", "diagnosticCode": ["a@acme.test", "b@acme.test"] }),
     ]);
-    let nearly = (kind(), to, detail, changes(NAMES)).prop_map(|((kind, _), to, detail, changes)| {
+    let mutated = (kind(), to, detail, changes(NAMES)).prop_map(|((kind, _), to, detail, changes)| {
         let extra = json!({ "to": to, "bounce": detail, "complaint": detail });
         changed(
             &event(kind, &["a@acme.test"], extra.as_object().unwrap().clone()),
@@ -117,7 +117,7 @@ pub fn body() -> impl Strategy<Value = Vec<u8>> {
         )
     });
     prop_oneof![
-        12 => nearly,
+        12 => mutated,
         1 => hostile::token().prop_map(String::into_bytes),
         1 => prop::collection::vec(any::<u8>(), 0..80),
         1 => (130_usize..20_000).prop_map(|depth| format!("{}{}", r#"{"type":"#, "[".repeat(depth)).into_bytes()),
@@ -180,7 +180,7 @@ fn one_changed(text: &str, at: Index, by: u8) -> String {
 
 proptest! {
     #[test]
-    fn what_the_provider_signs_is_believed_while_it_is_fresh(
+    fn a_valid_signature_is_accepted_within_the_time_tolerance(
         signed in signed(),
         other in secret(),
         first in any::<bool>(),
@@ -202,7 +202,7 @@ proptest! {
     }
 
     #[test]
-    fn one_changed_byte_ends_the_belief(signed in signed(), at in any::<Index>(), by in 1_u8..94, bits in 1_u8..=255) {
+    fn one_changed_byte_invalidates_the_signature(signed in signed(), at in any::<Index>(), by in 1_u8..94, bits in 1_u8..=255) {
         let now = signed.at_ms();
         let refused = |changed: &Signed| changed.verify(&signed.secret, now).is_err();
         let mut changed = signed.clone();
@@ -230,7 +230,7 @@ proptest! {
     }
 
     #[test]
-    fn headers_of_any_kind_are_judged_and_not_believed(
+    fn arbitrary_signature_headers_are_refused_with_the_right_error(
         id in prop::option::of(prop_oneof!["[!-~]{1,300}", hostile::text()]),
         timestamp in prop::option::of(prop_oneof!["[-+]?[0-9]{1,25}", hostile::text()]),
         signature in prop::option::of(prop_oneof!["(v1a?,[A-Za-z0-9+/=]{0,50} {0,2}){0,40}", hostile::text()]),
@@ -240,9 +240,9 @@ proptest! {
     ) {
         let headers = SignatureHeaders { id: id.as_deref(), timestamp: timestamp.as_deref(), signature: signature.as_deref() };
         let secrets = WebhookSecrets::parse(Some(&setting));
-        prop_assert!(hostile::debug_is_quiet(&secrets));
+        prop_assert!(hostile::debug_hides_input(&secrets));
         let error = verify(&secrets, headers, &body, Millis::new(now)).unwrap_err();
-        prop_assert!(hostile::is_quiet(&error));
+        prop_assert!(hostile::hides_input(&error));
         match error {
             SignatureError::EndpointClosed => prop_assert!(false, "something is set"),
             SignatureError::SecretInvalid => prop_assert!(matches!(secrets, WebhookSecrets::Malformed)),
@@ -257,14 +257,14 @@ proptest! {
     }
 
     #[test]
-    fn an_event_of_the_provider_is_about_its_mail((kind, event_type) in kind(), several in any::<bool>()) {
+    fn a_valid_event_yields_its_type_mail_and_recipient((kind, event_type) in kind(), several in any::<bool>()) {
         let to: &[&str] = if several { &["A@acme.test", "b@acme.test"] } else { &["A@acme.test"] };
         let provider_event = provider_event(&event(kind, to, Map::new()));
         prop_assert_eq!(provider_event.event_type, event_type);
         prop_assert_eq!(provider_event.bounce.is_some(), event_type == EventKind::Bounced);
         prop_assert_eq!(provider_event.at, Millis::new(1_000));
-        prop_assert_eq!(provider_event.message_id.as_str(), MAIL);
-        prop_assert_eq!(provider_event.tagged_id.as_deref(), Some(OURS));
+        prop_assert_eq!(provider_event.message_id.as_str(), MESSAGE_ID);
+        prop_assert_eq!(provider_event.tagged_id.as_deref(), Some(OUTBOX_ID));
         let named = match provider_event.named {
             Named::One(address) => Some(address.email),
             Named::Several => None,
@@ -274,7 +274,7 @@ proptest! {
     }
 
     #[test]
-    fn members_that_nobody_asked_for_change_nothing(
+    fn unknown_members_are_ignored(
         (kind, _) in kind(),
         members in prop::collection::vec((0_usize..3, hostile::text(), hostile::token()), 0..6),
     ) {
@@ -303,7 +303,7 @@ proptest! {
     }
 
     #[test]
-    fn what_is_read_can_be_kept_and_names_nobody_by_a_guess(body in body()) {
+    fn a_parsed_event_is_valid_and_its_recipient_is_never_guessed(body in body()) {
         match Resend.event(&body, ENVIRONMENT) {
             Reading::About(provider_event) => {
                                 prop_assert!(is_message_id(&provider_event.message_id));

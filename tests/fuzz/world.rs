@@ -10,23 +10,23 @@ use crate::endpoints::config;
 
 /// A stub database that returns the same result for every transaction.
 #[derive(Clone, Debug)]
-pub struct Says(pub Result<Vec<Rows>, DatabaseError>);
+pub struct StubDatabase(pub Result<Vec<Rows>, DatabaseError>);
 
-impl Database for Says {
+impl Database for StubDatabase {
     async fn run(&self, _: Transaction) -> Result<Vec<Rows>, DatabaseError> {
         self.0.clone()
     }
 }
 
-pub fn with_database(says: Says) -> TestWorld<Says> {
-    silent(TestWorld::over(EngineTransport::new(), |_, _| says, config()))
+pub fn with_database(stub: StubDatabase) -> TestWorld<StubDatabase> {
+    forbid_provider_calls(TestWorld::over(EngineTransport::new(), |_, _| stub, config()))
 }
 
 pub fn with_engine() -> TestWorld {
-    silent(now(TestWorld::with(config())))
+    forbid_provider_calls(block_on(TestWorld::with(config())))
 }
 
-fn silent<D>(world: TestWorld<D>) -> TestWorld<D> {
+fn forbid_provider_calls<D>(world: TestWorld<D>) -> TestWorld<D> {
     world.mailer.is_forbidden.set(true);
     world
 }
@@ -45,7 +45,7 @@ impl std::task::Wake for Unpark {
 /// Runs a future to completion on this thread, because proptest's cases are synchronous. The future may have to wait
 /// while another test's thread migrates the shared database template.
 #[allow(clippy::disallowed_methods, reason = "this runs natively, and bounds real time")]
-pub fn now<T>(future: impl Future<Output = T>) -> T {
+pub fn block_on<T>(future: impl Future<Output = T>) -> T {
     let mut future = pin!(future);
     let waker = Waker::from(std::sync::Arc::new(Unpark(std::thread::current())));
     let began = std::time::Instant::now();

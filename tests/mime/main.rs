@@ -135,7 +135,7 @@ fn pythons_strict_parser_finds_no_defect_and_reads_what_was_given() {
 }
 
 #[test]
-fn html_gets_a_text_part_unless_the_provider_makes_one_or_has_no_room() {
+fn html_gets_a_text_part_unless_the_provider_adds_one_or_the_mail_is_too_large() {
     for provider in ALL {
         // "Hello" occurs only in a generated text part, because a tag splits the word in the HTML.
         let has_text = |html: &str, files: Json| {
@@ -196,7 +196,7 @@ fn at_cloudflare_a_text_file_names_its_charset() {
 }
 
 /// The unfolded message that has this text as its names, subject, header and file name.
-fn with_everywhere(text: &str) -> String {
+fn mime_with_text_in_all_fields(text: &str) -> String {
     let file = json!({ "given": { "filename": text, "content": "aGk=" } });
     let content = json!({ "subject": text, "text": "t", "headers": { "X-A": text } });
     sent(frozen(
@@ -207,7 +207,7 @@ fn with_everywhere(text: &str) -> String {
 }
 
 #[test]
-fn what_the_caller_has_encoded_passes_unchanged() {
+fn already_encoded_words_pass_unchanged() {
     for (text, quote) in [
         ("=?utf-8?q?Doe=2C_John?=", ""),
         ("=?ISO-8859-1?Q?=D6l?= and =?UTF-8?B?w7w=?= =?UTF-8?b?w7w?=", ""),
@@ -215,7 +215,7 @@ fn what_the_caller_has_encoded_passes_unchanged() {
         ("=?UTF-8?B?w7w=?=.pdf", "\""),
         ("=?utf-8?q?Doe,_John?=", "\""),
     ] {
-        let mime = with_everywhere(text);
+        let mime = mime_with_text_in_all_fields(text);
         for line in [
             format!("\nTo: {quote}{text}{quote} <"),
             format!("Subject: {text}\r"),
@@ -230,7 +230,7 @@ fn what_the_caller_has_encoded_passes_unchanged() {
 #[test]
 fn a_subject_or_a_name_is_encoded_as_a_whole() {
     let text = "Alerte de sécurité critique";
-    let (mime, word) = (with_everywhere(text), STANDARD.encode(text));
+    let (mime, word) = (mime_with_text_in_all_fields(text), STANDARD.encode(text));
     for name in ["Subject", "From"] {
         assert!(mime.contains(&format!("{name}: =?utf-8?B?{word}?=")), "{mime}");
     }

@@ -2,8 +2,8 @@
 
 use sha2::{Digest as _, Sha256};
 
-use sealpost_testkit::inside::{BodyReader, ConfirmedRequest, confirmation};
-use sealpost_testkit::{HOUR, OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
+use sealpost_testkit::internals::{BodyReader, ConfirmedRequest, confirmation};
+use sealpost_testkit::{APP, HOUR, OPERATOR, Request, Response, TestWorld, config_with};
 
 /// Sends a `POST` if there is a form, and otherwise a `GET`.
 pub async fn send(world: &TestWorld, path: &str, cookie: Option<&str>, form: Option<&str>) -> Response {
@@ -24,7 +24,7 @@ fn hash(token: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_session_lasts_as_long_as_its_token_and_no_other_secret_makes_one() {
+async fn a_session_ends_with_its_token_and_cannot_be_signed_with_another_secret() {
     let mut world = TestWorld::new().await;
     let signed_in = send(&world, "/dashboard/sign-in", None, Some("token=operator")).await;
     let cookie = signed_in.headers.iter().find(|(name, _)| *name == "set-cookie");
@@ -59,9 +59,9 @@ async fn a_session_lasts_as_long_as_its_token_and_no_other_secret_makes_one() {
 
 /// The limit keeps unauthenticated callers from filling the Worker's memory.
 #[tokio::test]
-async fn a_large_body_is_read_only_of_a_sender_who_may_send_it() {
+async fn a_large_body_is_read_only_from_an_authorised_caller() {
     let world = TestWorld::new().await;
-    let most = |path, authorization| {
+    let body_limit = |path, authorization| {
         let request = Request {
             method: "POST",
             path,
@@ -71,16 +71,16 @@ async fn a_large_body_is_read_only_of_a_sender_who_may_send_it() {
         };
         BodyReader::new(&world.config, &request).text_bytes_max()
     };
-    let mails = most("/v1/intents", Some(PRODUCER));
+    let mails = body_limit("/v1/intents", Some(APP));
     assert!(mails > 4_000_000, "{mails}");
     for (path, token) in [
         ("/v1/intents", None),
         ("/v1/intents", Some("Bearer wrong")),
-        ("/no-such-path", Some(PRODUCER)),
-        ("/v1/pauses", Some(PRODUCER)),
+        ("/no-such-path", Some(APP)),
+        ("/v1/pauses", Some(APP)),
         ("/mcp", None),
     ] {
-        assert_eq!(most(path, token), 0, "{path} {token:?}");
+        assert_eq!(body_limit(path, token), 0, "{path} {token:?}");
     }
     for (path, token) in [
         ("/v1/flows/demo-requests", None),
@@ -88,6 +88,6 @@ async fn a_large_body_is_read_only_of_a_sender_who_may_send_it() {
         ("/v1/pauses", Some(OPERATOR)),
         ("/dashboard", None),
     ] {
-        assert!((1..mails / 8).contains(&most(path, token)), "{path}");
+        assert!((1..mails / 8).contains(&body_limit(path, token)), "{path}");
     }
 }

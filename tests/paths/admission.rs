@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    MINUTE, TestWorld, bulk, config_with, copy_rows, look, notice_with_key, policy_with, without_quiet_hours,
+    MINUTE, TestWorld, bulk, config_with, copy_rows, notice_with_key, operator_get, policy_with, without_quiet_hours,
 };
 
 /// Returns a world that allows one provider call a second and has no quiet hours.
@@ -30,7 +30,7 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
     }
     world.clock.advance(MINUTE);
     assert_eq!(world.tick().await.published, 3 + 50);
-    let health = look(&world, "/health").await.body;
+    let health = operator_get(&world, "/health").await.body;
     assert_eq!(health["bulk"]["waiting"], 132, "{health}");
     // Campaigns go out in batches, so a hundred of their mails count as one call.
     for id in &ids[50..] {
@@ -41,7 +41,7 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
 }
 
 #[tokio::test]
-async fn the_more_urgent_family_goes_first_and_a_slow_one_takes_its_own_share_alone() {
+async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
     let mut world = rate_limited().await;
     world.config.policy = policy_with(|family| {
         (family.quiet_hours, family.batch) = (None, false);
@@ -84,7 +84,7 @@ async fn an_urgent_mail_goes_past_all_bulk_mails_that_wait() {
 }
 
 #[tokio::test]
-async fn a_tick_waits_for_room_where_more_could_go_than_may_be_admitted_at_once() {
+async fn a_tick_waits_for_capacity_when_too_many_bulk_mails_are_queued() {
     let mut world = TestWorld::with(config_with(&[
         ("PACE_PER_SECOND", "0"),
         ("PACE_PER_DOMAIN_PER_MINUTE", "0"),

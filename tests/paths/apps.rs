@@ -10,7 +10,7 @@ use crate::emails::email;
 const SHOP: &str = "Bearer shop";
 const BLOG: &str = "Bearer blog";
 const ADMIN: &str = "Bearer admin";
-const APART: &str = "shop: mails=own; blog: mails=own";
+const ISOLATED: &str = "shop: mails=own; blog: mails=own";
 
 fn config(rules: &str) -> Config {
     config_with(&[
@@ -32,17 +32,17 @@ async fn record(world: &TestWorld, token: &str, intent: Json) -> String {
 }
 
 #[tokio::test]
-async fn an_app_that_is_kept_apart_reaches_only_its_own_mails() {
-    let world = TestWorld::with(config(APART)).await;
+async fn an_isolated_app_can_access_only_its_own_mails() {
+    let world = TestWorld::with(config(ISOLATED)).await;
     let id = record(&world, SHOP, notice_with_key("k")).await;
-    let (story, cancel) = (format!("/v1/intents/{id}"), format!("/v1/intents/{id}/cancel"));
+    let (mail_path, cancel) = (format!("/v1/intents/{id}"), format!("/v1/intents/{id}/cancel"));
     let listed = async |token| {
         world.get(&format!("/v1/intents?ids={id}"), token).await.body["intents"]
             .as_array()
             .unwrap()
             .len()
     };
-    assert_eq!(refusal(&world.get(&story, BLOG).await), (404, "no_such_intent"));
+    assert_eq!(refusal(&world.get(&mail_path, BLOG).await), (404, "no_such_intent"));
     assert_eq!(
         refusal(&world.post(&cancel, BLOG, &json!({})).await),
         (404, "no_such_intent")
@@ -52,13 +52,13 @@ async fn an_app_that_is_kept_apart_reaches_only_its_own_mails() {
         (403, "not_allowed")
     );
     assert_eq!([listed(BLOG).await, listed(SHOP).await, listed(ADMIN).await], [0, 1, 1]);
-    assert_eq!(world.get(&story, ADMIN).await.body["app"], "shop");
+    assert_eq!(world.get(&mail_path, ADMIN).await.body["app"], "shop");
     assert_eq!(world.post(&cancel, SHOP, &json!({})).await.body["canceled"], true);
 }
 
 #[tokio::test]
-async fn its_keys_and_names_of_sends_are_its_own() {
-    let world = TestWorld::with(config(APART)).await;
+async fn isolated_apps_share_neither_keys_nor_send_ids() {
+    let world = TestWorld::with(config(ISOLATED)).await;
     let mut intent = notice_with_key("k");
     intent["id"] = json!("digest");
     let of_shop = record(&world, SHOP, intent.clone()).await;
@@ -70,19 +70,19 @@ async fn its_keys_and_names_of_sends_are_its_own() {
 }
 
 #[tokio::test]
-async fn what_it_recorded_before_its_rule_is_still_a_duplicate() {
+async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
     let mut world = TestWorld::with(config("")).await;
-    let (own, nobodys) = (
+    let (own, unowned) = (
         record(&world, SHOP, notice_with_key("own")).await,
         record(&world, SHOP, notice_with_key("old")).await,
     );
     world
         .sql(
             "UPDATE outbox SET app = NULL WHERE id = ?1",
-            vec![nobodys.clone().into()],
+            vec![unowned.clone().into()],
         )
         .await;
-    world.config = config(APART);
+    world.config = config(ISOLATED);
     let replay = json!({ "batch": "b", "dryRun": true, "intents": [notice_with_key("own"), notice_with_key("old")] });
     assert_eq!(
         world.post("/v1/replays", SHOP, &replay).await.body["forecast"]["known"]["count"],
@@ -98,14 +98,14 @@ async fn what_it_recorded_before_its_rule_is_still_a_duplicate() {
         (409, "key_known_with_other_meaning")
     );
     assert_eq!(record(&world, SHOP, notice_with_key("own")).await, own);
-    assert_eq!(record(&world, SHOP, notice_with_key("old")).await, nobodys);
+    assert_eq!(record(&world, SHOP, notice_with_key("old")).await, unowned);
     assert_ne!(record(&world, BLOG, notice_with_key("own")).await, own);
-    assert_ne!(record(&world, BLOG, changed("old")).await, nobodys);
+    assert_ne!(record(&world, BLOG, changed("old")).await, unowned);
 }
 
 #[tokio::test]
-async fn its_invitees_are_its_own_and_applications_are_nobodys() {
-    let world = TestWorld::with(config(APART)).await;
+async fn an_isolated_app_sees_only_its_own_invitations_and_no_applications() {
+    let world = TestWorld::with(config(ISOLATED)).await;
     let invite = async |token, inviter: &str| {
         let body = json!({
             "programmeId": "programme-1", "programme": "Mentoring", "inviterName": inviter, "acceptUrl": "https://example.com/{invitation}",
@@ -144,7 +144,7 @@ async fn its_invitees_are_its_own_and_applications_are_nobodys() {
 }
 
 #[tokio::test]
-async fn a_token_is_bound_to_its_families_and_senders_on_every_way_in() {
+async fn every_endpoint_restricts_a_token_to_its_families_and_senders() {
     let world = TestWorld::with(config("shop: families=notice, emails senders=Shop.example.com")).await;
     let from = |from: Option<&str>, family: &str| {
         let mut intent = notice_with_key("k");

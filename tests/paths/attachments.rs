@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
-use sealpost_testkit::inside::{DATABASE_BYTES_MAX, INTAKE_BYTES_MAX};
+use sealpost_testkit::internals::{DATABASE_BYTES_MAX, INTAKE_BYTES_MAX};
 use sealpost_testkit::{TestWorld, file, notice_with_key, report};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
@@ -24,7 +24,7 @@ fn two_files() -> Json {
 }
 
 #[tokio::test]
-async fn they_arrive_as_they_were_given_in_as_many_round_trips_as_any_mail() {
+async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
     let world = TestWorld::new().await;
     let mut intents = vec![report("w0", two_files()), notice_with_key("n0")];
     intents.extend((1..20).map(|run| report(&format!("w{run}"), json!([file("a", 60_000), file("b", 40_000)]))));
@@ -81,13 +81,13 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
 }
 
 #[tokio::test]
-async fn a_mail_never_goes_out_without_what_belongs_to_it() {
+async fn a_mail_with_a_missing_or_corrupt_attachment_becomes_a_dead_letter() {
     let world = TestWorld::new().await;
     let intents: Vec<Json> = (0..4).map(|run| report(&format!("w{run}"), two_files())).collect();
     let ids = world.record(&intents).await;
     world.lose_attachment(&ids[0], 0).await;
     world.lose_attachment(&ids[1], 1).await;
-    world.spoil_attachment(&ids[2], 1).await;
+    world.corrupt_attachment(&ids[2], 1).await;
     world.deliver().await;
     let causes = [
         "attachments_missing",

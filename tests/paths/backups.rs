@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use sealpost::db::backup::TABLES;
 use sealpost_testkit::{
-    Config, DAY, MINUTE, PRODUCER, Request, TestWorld, config_with,
-    inside::{Database as _, Statement, Transaction},
-    integer, items, look, message_ids, notice_to, ok, order, policy_with, post_provider_event, refusal, text,
+    APP, Config, DAY, MINUTE, Request, TestWorld, config_with, integer,
+    internals::{Database as _, Statement, Transaction},
+    items, message_ids, notice_to, ok, operator_get, operator_post, policy_with, post_provider_event, refusal, text,
 };
 use serde_json::{Value, json};
 
 async fn step(world: &TestWorld, name: &str, backup: &str) -> Value {
-    let response = order(
+    let response = operator_post(
         world,
         &format!("/v1/backup/{name}"),
         &json!({ "backup": backup, "limit": 100 }),
@@ -66,7 +66,7 @@ async fn a_backup_ends_when_another_begins_or_nobody_reads_it() {
 }
 
 #[tokio::test]
-async fn a_closed_database_says_so_and_refuses_the_letters_of_an_app() {
+async fn a_closed_database_refuses_requests_and_letterbox_rows() {
     let world = TestWorld::new().await;
     let write = async |id: &str| {
         let letterbox_row = Statement::new(
@@ -84,7 +84,7 @@ async fn a_closed_database_says_so_and_refuses_the_letters_of_an_app() {
     }
     assert!(!write("while-closed").await);
     let intents = json!({ "intents": [mail("notice", "ada")] });
-    let refused = world.post("/v1/intents", PRODUCER, &intents).await;
+    let refused = world.post("/v1/intents", APP, &intents).await;
     assert_eq!(refusal(&refused), (503, "schema_mismatch"));
     assert!(refused.body["detail"].to_string().contains("is closed"));
     assert_eq!(world.tick().await.stopped_by, Some("database_closed"));
@@ -93,7 +93,7 @@ async fn a_closed_database_says_so_and_refuses_the_letters_of_an_app() {
 }
 
 #[tokio::test]
-async fn a_letter_that_is_no_utf8_is_read_with_all_its_columns() {
+async fn a_letterbox_row_with_invalid_utf8_is_backed_up_whole() {
     let world = TestWorld::new().await;
     let letterbox_row =
         "INSERT INTO letterbox (id, intent, created_at) VALUES ('not-utf8', CAST(x'7bff7d' AS TEXT), 1)";
@@ -101,7 +101,7 @@ async fn a_letter_that_is_no_utf8_is_read_with_all_its_columns() {
     world.database().run(Transaction::write(vec![statement])).await.unwrap();
     step(&world, "begin", "bkp_letters").await;
     let page = json!({ "backup": "bkp_letters", "table": "letterbox", "limit": 10 });
-    let page = order(&world, "/v1/backup/page", &page).await.body;
+    let page = operator_post(&world, "/v1/backup/page", &page).await.body;
     let columns = "SELECT json_group_array(name) FROM pragma_table_info('letterbox')";
     assert_eq!(page[0].to_string(), text(&world.sql(columns, vec![]).await[0][0]));
     assert_eq!(page[1][2], "{\u{fffd}}");
@@ -112,7 +112,7 @@ async fn only_a_saved_backup_counts_as_the_last() {
     let world = TestWorld::new().await;
     for is_saved in [false, true] {
         step(&world, "begin", "bkp_nightly").await;
-        ok(order(
+        ok(operator_post(
             &world,
             "/v1/backup/end",
             &json!({ "backup": "bkp_nightly", "isSaved": is_saved }),
@@ -141,7 +141,7 @@ async fn snapshot(world: &TestWorld) -> Vec<Value> {
     let mut tables = Vec::new();
     for table in TABLES {
         let mut given = json!({ "backup": "bkp_nightly", "table": table.name, "limit": 100 });
-        let page = ok(order(world, "/v1/backup/page", &given).await);
+        let page = ok(operator_post(world, "/v1/backup/page", &given).await);
         (given["columns"], given["rows"]) = (page[0].clone(), page.as_array().unwrap()[1..].into());
         tables.push(given);
     }
@@ -157,18 +157,18 @@ async fn restore(world: &TestWorld, tables: &[Value]) {
     step(world, "begin-restore", "bkp_nightly").await;
     let mut last = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {} });
     for table in tables.iter().rev() {
-        ok(order(world, "/v1/backup/clear", table).await);
+        ok(operator_post(world, "/v1/backup/clear", table).await);
         last["counts"][table["table"].as_str().unwrap()] = table["rows"].as_array().unwrap().len().into();
     }
     for table in tables.iter().filter(|table| table["rows"] != json!([])) {
-        ok(order(world, "/v1/backup/insert", table).await);
+        ok(operator_post(world, "/v1/backup/insert", table).await);
     }
-    while ok(order(world, "/v1/backup/finish", &last).await)["isOpen"].is_null() {}
+    while ok(operator_post(world, "/v1/backup/finish", &last).await)["isOpen"].is_null() {}
 }
 
 async fn pause(world: &TestWorld, scope: &str) {
     let until = world.clock.now().plus(DAY).to_string();
-    ok(order(
+    ok(operator_post(
         world,
         "/v1/pauses",
         &json!({ "scope": scope, "until": until, "reason": "manual" }),
@@ -177,22 +177,22 @@ async fn pause(world: &TestWorld, scope: &str) {
 }
 
 async fn lift(world: &TestWorld) {
-    ok(order(world, "/v1/pauses/*/lift", &json!({})).await);
+    ok(operator_post(world, "/v1/pauses/*/lift", &json!({})).await);
     world.run_for(2 * MINUTE, MINUTE).await;
 }
 
 #[tokio::test]
-async fn of_the_present_suppression_and_the_backups_the_newer_holds() {
+async fn a_restore_keeps_the_newer_of_two_suppressions() {
     // In `former`, "back" is lifted before the backup's suppression was made. In `world`, it is lifted afterwards.
     let (world, former) = (TestWorld::new().await, TestWorld::new().await);
     let lifted = json!({ "address": "back@example.com" });
     former.suppress("back@example.com").await;
-    ok(order(&former, "/v1/suppressions/lift", &lifted).await);
+    ok(operator_post(&former, "/v1/suppressions/lift", &lifted).await);
     world.clock.advance(DAY);
     world.suppress("back@example.com").await;
     let backup = snapshot(&world).await;
     world.suppress("since@example.com").await;
-    ok(order(&world, "/v1/suppressions/lift", &lifted).await);
+    ok(operator_post(&world, "/v1/suppressions/lift", &lifted).await);
     for (world, back, since) in [(&world, "sent", "suppressed"), (&former, "suppressed", "sent")] {
         restore(world, &backup).await;
         lift(world).await;
@@ -255,7 +255,7 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
     let held = world.record(&[mail("announcement", "held")]).await.remove(0);
     assert_eq!(state_of(&world, mail("notice", "code")).await, "sent");
     assert!(
-        look(&world, "/health").await.body["troubles"]
+        operator_get(&world, "/health").await.body["troubles"]
             .to_string()
             .contains("sending_paused")
     );

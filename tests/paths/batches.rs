@@ -51,7 +51,7 @@ fn calls(world: &TestWorld) -> Vec<(String, Option<String>, Option<String>)> {
 
 /// Asserts that the provider accepted `accepted` mails, and that each sent mail has stored the right message id. The
 /// provider's copy is recognised by its tag.
-async fn each_has_its_own_id(world: &TestWorld, ids: &[String], accepted: usize) {
+async fn assert_message_ids_match(world: &TestWorld, ids: &[String], accepted: usize) {
     assert_eq!(world.mailer.accepted(), accepted);
     for id in ids {
         let intent = world.intent(id).await;
@@ -81,11 +81,11 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
         paths,
         ["/emails", "/emails", "/emails", "/emails", "/emails", "/emails/batch"]
     );
-    each_has_its_own_id(&world, &ids, 100).await;
+    assert_message_ids_match(&world, &ids, 100).await;
 }
 
 #[tokio::test]
-async fn contents_that_are_too_long_together_are_several_calls_and_one_mail_alone_is_no_batch() {
+async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
     let world = without_quiet_hours(&[]).await;
     let mut mails: Vec<Json> = (0..7).map(|number| mail(&format!("c{number}"))).collect();
     for mail in &mut mails[1..] {
@@ -99,7 +99,7 @@ async fn contents_that_are_too_long_together_are_several_calls_and_one_mail_alon
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 6]);
     assert!(world.mailer.calls() >= 3, "{} calls", world.mailer.calls());
-    each_has_its_own_id(&world, &alone, 7).await;
+    assert_message_ids_match(&world, &alone, 7).await;
 }
 
 /// A batch of five that was accepted, and whose response was lost.
@@ -153,12 +153,12 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
         assert_eq!(world.statuses(&ids).await, ["sent"; 5]);
         let seen = calls(&world);
         assert!(seen.len() == 3 && seen.iter().all(|call| *call == seen[0]), "{seen:?}");
-        each_has_its_own_id(&world, &ids, 5).await;
+        assert_message_ids_match(&world, &ids, 5).await;
     }
 }
 
 #[tokio::test]
-async fn a_batch_in_doubt_that_must_not_be_repeated_is_unknown_until_each_mail_is_heard_of() {
+async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_events_arrive() {
     // Columns: the scenario, the expected cause (empty if not checked), and the total of provider calls.
     for (what, cause, calls) in [
         ("the provider forgets", "provider_window_closed", 1),
@@ -174,7 +174,7 @@ async fn a_batch_in_doubt_that_must_not_be_repeated_is_unknown_until_each_mail_i
         world.clock.advance(MINUTE);
         world.deliver_ids(&[&ids[3]]).await;
         assert_eq!(world.statuses(&ids).await, ["unknown"; 5], "{what}");
-        assert_eq!(world.notes.count("outcome_unknown"), 5, "{what}: an alarm for each");
+        assert_eq!(world.logs.count("outcome_unknown"), 5, "{what}: an alarm for each");
         assert!(cause.is_empty() || world.state(&ids[0]).await.1 == cause, "{what}");
         world.run_for(HOUR, 10 * MINUTE).await;
         assert_eq!(world.mailer.calls(), calls, "{what}");
@@ -182,12 +182,12 @@ async fn a_batch_in_doubt_that_must_not_be_repeated_is_unknown_until_each_mail_i
             delivered(&world, contact).await;
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 5], "{what}");
-        each_has_its_own_id(&world, &ids, 5).await;
+        assert_message_ids_match(&world, &ids, 5).await;
     }
 }
 
 #[tokio::test]
-async fn a_response_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() {
+async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
     // The response for three mails has too few ids, a null id, or the same id twice.
     for (response, then) in [
         (json!([{ "id": "x1" }, { "id": "x2" }]), ["retry", "retry", "retry"]),
@@ -202,7 +202,7 @@ async fn a_response_proves_only_the_mails_to_which_it_gives_an_id_of_their_own()
     ] {
         let world = without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
-        world.mailer.responses.borrow_mut().push_back(ids_of(&response));
+        world.mailer.responses.borrow_mut().push_back(batch_response(&response));
         world.deliver().await;
         assert_eq!(world.statuses(&ids).await, then, "{response}");
         world.clock.advance(MINUTE);
@@ -221,7 +221,7 @@ async fn a_response_proves_only_the_mails_to_which_it_gives_an_id_of_their_own()
     let known = world.intent(&first).await["providerMessageId"].clone();
     let ids = campaign(&world, 3).await;
     let response = json!([{ "id": "y1" }, { "id": known }, { "id": "y3" }]);
-    world.mailer.responses.borrow_mut().push_back(ids_of(&response));
+    world.mailer.responses.borrow_mut().push_back(batch_response(&response));
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "sent"]);
     assert_eq!(world.state(&ids[1]).await.1, "message_id_conflict");
@@ -229,7 +229,7 @@ async fn a_response_proves_only_the_mails_to_which_it_gives_an_id_of_their_own()
     assert_eq!(world.statuses(&[first, ids[1].clone()]).await, ["sent"; 2]);
 }
 
-fn ids_of(data: &Json) -> CallResult {
+fn batch_response(data: &Json) -> CallResult {
     CallResult::Response {
         status: 200,
         headers: Vec::new(),
@@ -238,7 +238,7 @@ fn ids_of(data: &Json) -> CallResult {
 }
 
 #[tokio::test]
-async fn a_batch_that_was_never_accepted_loses_who_must_not_be_written_to_and_goes_out() {
+async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails() {
     let mut world = without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2", "c3", "c4"].map(mail);
     mails[2]["notAfter"] = json!(world.clock.now().plus(3 * MINUTE).to_string());
@@ -268,11 +268,11 @@ async fn a_batch_that_was_never_accepted_loses_who_must_not_be_written_to_and_go
         seen.len() == 2 && seen[0].1 != seen[1].1,
         "another batch has another key: {seen:?}"
     );
-    each_has_its_own_id(&world, &ids[3..], 2).await;
+    assert_message_ids_match(&world, &ids[3..], 2).await;
 }
 
 #[tokio::test]
-async fn the_message_of_a_member_that_is_closed_sends_no_batch() {
+async fn the_queue_message_of_a_finished_member_does_not_send_its_batch() {
     let world = without_quiet_hours(&[]).await;
     let ids = campaign(&world, 3).await;
     world.mailer.fault("rate_limit", 1);
@@ -288,11 +288,11 @@ async fn the_message_of_a_member_that_is_closed_sends_no_batch() {
         world.clock.advance(SECOND);
     }
     assert_eq!(world.statuses(&ids).await, ["suppressed", "sent", "sent"]);
-    each_has_its_own_id(&world, &ids[1..], 2).await;
+    assert_message_ids_match(&world, &ids[1..], 2).await;
 }
 
 #[tokio::test]
-async fn a_batch_waits_whole_for_the_key_the_limit_or_the_account_that_it_began_with() {
+async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_account_change() {
     for (fault, scope) in [
         ("rate_limit", "main"),
         ("invalid_key", "main"),
@@ -321,7 +321,7 @@ async fn a_batch_waits_whole_for_the_key_the_limit_or_the_account_that_it_began_
 
 /// The quota pauses sending until the next day. A mail whose deadline is earlier must still expire on time.
 #[tokio::test]
-async fn a_paused_batch_is_looked_at_as_soon_as_one_mail_is_too_late() {
+async fn one_mail_of_a_paused_batch_expires_without_affecting_the_others() {
     let world = without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2"].map(mail);
     mails[1]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
@@ -335,7 +335,7 @@ async fn a_paused_batch_is_looked_at_as_soon_as_one_mail_is_too_late() {
 }
 
 #[tokio::test]
-async fn a_refused_batch_is_given_up_and_only_its_own_mail_fails() {
+async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
     for refused in ["refuse", "unverified_domain"] {
         let world = without_quiet_hours(&[]).await;
         let mut mails = ["c0", "c1", "c2"].map(mail);
@@ -349,7 +349,7 @@ async fn a_refused_batch_is_given_up_and_only_its_own_mail_fails() {
         deliver(&world, &ids).await;
         assert_eq!(world.statuses(&ids).await, ["sent", "failed", "sent"], "{refused}");
         assert_eq!(world.mailer.paths(), ["/emails/batch", "/emails", "/emails", "/emails"]);
-        assert!(world.notes.alarms().is_empty(), "nobody is paused");
+        assert!(world.logs.alarms().is_empty(), "nobody is paused");
     }
 }
 
@@ -366,7 +366,7 @@ async fn to_zones(world: &TestWorld, zones: &[&str]) -> Vec<String> {
 
 /// At midnight UTC it is seven in the evening in New York and nine in the morning in Tokyo.
 #[tokio::test]
-async fn only_those_who_sleep_at_the_same_time_go_out_together() {
+async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     let world = TestWorld::new().await;
     let ids = to_zones(
         &world,
@@ -396,7 +396,7 @@ async fn only_those_who_sleep_at_the_same_time_go_out_together() {
 /// The recipients' quiet hours cover the whole day between them. Only a deployment without quiet hours builds such a
 /// batch.
 #[tokio::test]
-async fn a_batch_to_people_who_are_never_awake_together_wakes_nobody() {
+async fn a_retried_batch_respects_the_quiet_hours_of_every_recipient() {
     for (fault, after_an_hour, in_the_end, accepted) in [
         ("rate_limit", ["sent", "retry", "sent"], "sent", 3),
         ("accept_then_drop", ["retry"; 3], "unknown", 3),
@@ -410,7 +410,7 @@ async fn a_batch_to_people_who_are_never_awake_together_wakes_nobody() {
         assert_eq!(world.statuses(&ids).await, after_an_hour, "{fault}");
         world.run_for(24 * HOUR, 20 * MINUTE).await;
         assert_eq!(world.statuses(&ids).await, [in_the_end; 3], "{fault}");
-        each_has_its_own_id(&world, &ids, accepted).await;
+        assert_message_ids_match(&world, &ids, accepted).await;
     }
 }
 

@@ -5,11 +5,12 @@ use sealpost::api::{Access, ROUTES};
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost::ports::webhook::PostError;
 use sealpost_testkit::{
-    MINUTE, OPERATOR, Request, Response, TestWorld, config_with, items, look, notice_with_key, refusal, tokens_of,
+    MINUTE, OPERATOR, Request, Response, TestWorld, config_with, items, notice_with_key, operator_get, refusal,
+    tokens_of,
 };
 use serde_json::{Value as Json, json};
 
-use crate::deployments::{ask_all, deployed, ids, mails, requests};
+use crate::deployments::{deployed, ids, mails, requests, submit_all};
 
 /// Sends a request through the binding as `app`. The request also has an admin's token, which must be ignored.
 async fn bound(world: &TestWorld, app: &str, method: &str, path: &str, body: &Json) -> Response {
@@ -53,13 +54,13 @@ async fn only_a_listed_name_is_admitted_and_its_rules_hold() {
     assert_eq!(send(&world, "shop", "k").await.status, 202);
     assert_eq!(world.get("/v1/events", "Bearer shop").await.status, 401);
     assert_eq!(
-        look(&world, "/v1/tokens").await.body["bound"][1],
+        operator_get(&world, "/v1/tokens").await.body["bound"][1],
         json!({ "name": "desk", "rules": "families=report" })
     );
 }
 
 #[tokio::test]
-async fn it_reaches_only_what_is_for_apps() {
+async fn a_bound_app_can_call_only_the_endpoints_for_apps() {
     let settings = [
         ("BINDING_APPS", "shop"),
         ("PRODUCER_TOKENS", ""),
@@ -80,7 +81,7 @@ async fn it_reaches_only_what_is_for_apps() {
             matches!(one.access, Access::Producer | Access::Form),
         )
     });
-    let operations = OPERATIONS.iter().map(|one| (one.method, one.path, one.for_producers));
+    let operations = OPERATIONS.iter().map(|one| (one.method, one.path, one.for_apps));
     for (method, path, is_open) in routes.chain(operations) {
         let path = path.replace("{provider}", "resend");
         let response = bound(&world, "shop", method.as_str(), &path, &json!({})).await;
@@ -89,7 +90,7 @@ async fn it_reaches_only_what_is_for_apps() {
 }
 
 #[tokio::test]
-async fn it_keeps_the_duplicates_of_its_removed_token() {
+async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_binding() {
     for name in [Some("app"), None] {
         for (before, after) in [
             ("", "per_day=99"),
@@ -98,7 +99,7 @@ async fn it_keeps_the_duplicates_of_its_removed_token() {
             ("mails=own", "per_day=99"),
         ] {
             let mut world = TestWorld::with(deployed(name, before)).await;
-            let (first, count) = (ask_all(&world).await, mails(&world).await);
+            let (first, count) = (submit_all(&world).await, mails(&world).await);
             let app = world.config.producers.all()[0].name.clone();
             let rules = format!("{app}: {after}");
             world.config = config_with(&[
@@ -116,7 +117,7 @@ async fn it_keeps_the_duplicates_of_its_removed_token() {
 }
 
 #[tokio::test]
-async fn its_held_mails_go_out_when_the_limit_is_lifted_and_not_when_it_is_shut_out() {
+async fn held_mails_go_out_when_the_daily_limit_is_lifted_but_not_when_the_app_is_removed() {
     // A placeholder keeps an app's name in `PRODUCER_TOKENS`, but matches no token.
     let placeholder = format!("shop:abcdef12{}", "0".repeat(56));
     for tokens in ["", &placeholder] {

@@ -4,14 +4,14 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    MINUTE, PRODUCER, TestWorld, look, message_ids, notice_with_key, order, post_provider_event, refusal, unknown_row,
-    unreadable,
+    APP, MINUTE, TestWorld, message_ids, notice_with_key, operator_get, operator_post, pipeline_dead_letters,
+    post_provider_event, refusal, unknown_mail,
 };
 
 #[tokio::test]
-async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
+async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
     let mut world = TestWorld::new().await;
-    let dead = unreadable(&mut world, 1).await.remove(0);
+    let dead = pipeline_dead_letters(&mut world, 1).await.remove(0);
     // The five mails: a dead letter, one declined once, one whose response was lost, one sent, and one still queued.
     let mut ids = vec![dead];
     for (key, fault) in [
@@ -25,7 +25,7 @@ async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
     }
     ids.extend(world.record(&[notice_with_key("waits")]).await);
     let (path, before) = (format!("/v1/intents/{}/cancel", ids[4]), world.status(&ids[4]).await);
-    let tried = world.post(&path, PRODUCER, &json!({ "dryRun": true })).await;
+    let tried = world.post(&path, APP, &json!({ "dryRun": true })).await;
     assert_eq!((tried.status, &tried.body["dryRun"]), (200, &json!(true)));
     assert_eq!(world.status(&ids[4]).await, before);
     for _ in 0..2 {
@@ -38,8 +38,8 @@ async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
             world.transport.take_requests();
             let response = world.cancel(id).await;
             assert_eq!(world.transport.take_requests(), 1, "one transaction");
-            let told = (response.status, &response.body["canceled"], &response.body["status"]);
-            assert_eq!(told, (200, &json!(canceled), &json!(status)));
+            let reported = (response.status, &response.body["canceled"], &response.body["status"]);
+            assert_eq!(reported, (200, &json!(canceled), &json!(status)));
         }
         assert_eq!(refusal(&world.cancel(&ids[3]).await), (409, "too_late"));
         world.clock.advance(MINUTE);
@@ -52,11 +52,11 @@ async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
     );
     assert_eq!(world.mailer.calls(), 3);
     let again = world.intake(&[notice_with_key("waits")]).await.expect("known");
-    assert!(again.provider_events[0].duplicate, "the fact stays known");
+    assert!(again.mails[0].duplicate, "the fact stays known");
 }
 
 #[tokio::test]
-async fn a_mail_that_is_being_sent_is_not_called_off() {
+async fn a_mail_that_is_being_sent_cannot_be_canceled() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.hold_next.set(true);
@@ -65,23 +65,23 @@ async fn a_mail_that_is_being_sent_is_not_called_off() {
             tokio::task::yield_now().await;
         }
         assert_eq!(refusal(&world.cancel(&id).await), (409, "being_sent"));
-        world.mailer.let_go.set(true);
+        world.mailer.release_held.set(true);
     };
     tokio::join!(world.deliver(), meanwhile);
     assert_eq!(world.status(&id).await, "sent");
 }
 
 #[tokio::test]
-async fn a_cancel_reaches_what_a_person_had_sent_again() {
+async fn a_cancel_also_stops_the_copy_that_an_operator_requested() {
     let world = TestWorld::new().await;
-    let id = unknown_row(&world).await;
+    let id = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "the recipient has nothing" });
-    let response = order(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await;
+    let response = operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await;
     let again = response.body["id"].as_str().unwrap().to_owned();
     let response = world.cancel(&id).await;
-    let told = (&response.body["canceled"], &response.body["status"]);
+    let reported = (&response.body["canceled"], &response.body["status"]);
     assert_eq!(
-        told,
+        reported,
         (&json!(false), &json!("unknown")),
         "the first one may have gone out"
     );
@@ -94,11 +94,19 @@ async fn a_cancel_reaches_what_a_person_had_sent_again() {
 #[tokio::test]
 async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
     let mut world = TestWorld::new().await;
-    let ids = unreadable(&mut world, 3).await;
+    let ids = pipeline_dead_letters(&mut world, 3).await;
     let one = format!("/v1/parking/row-{}/discard", ids[0]);
-    assert_eq!(order(&world, &one, &json!({ "note": "not needed" })).await.status, 200);
+    assert_eq!(
+        operator_post(&world, &one, &json!({ "note": "not needed" }))
+            .await
+            .status,
+        200
+    );
     let next = json!({ "source": "outbox", "limit": 1, "note": "not needed" });
-    assert_eq!(order(&world, "/v1/parking/discard", &next).await.body["discarded"], 1);
+    assert_eq!(
+        operator_post(&world, "/v1/parking/discard", &next).await.body["discarded"],
+        1
+    );
     world.clock.advance(1_440 * MINUTE);
     world.run_for(10 * MINUTE, MINUTE).await;
     // The other two dead letters have the same timestamp, so either may have been discarded.
@@ -109,27 +117,27 @@ async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
 }
 
 #[tokio::test]
-async fn a_lift_that_is_given_again_leaves_a_newer_complaint_in_force() {
+async fn repeating_a_lift_leaves_a_newer_complaint_in_force() {
     const LIFT: &str = "/v1/suppressions/lift";
     let world = TestWorld::new().await;
     world.notices(1).await;
     world.deliver().await;
     let mail = message_ids(&world).remove(0);
     world.suppress("n0@example.com").await;
-    let list = async || look(&world, "/v1/suppressions").await.body["items"].clone();
+    let list = async || operator_get(&world, "/v1/suppressions").await.body["items"].clone();
     let lift = |list: Json| json!({ "address": "n0@example.com", "createdAt": list[0]["createdAt"] });
     let first = lift(list().await);
     for _ in 0..2 {
         world.clock.advance(MINUTE);
-        assert_eq!(order(&world, LIFT, &first).await.status, 200);
+        assert_eq!(operator_post(&world, LIFT, &first).await.status, 200);
     }
     post_provider_event(&world, "msg_1", &mail, "email.complained", json!({})).await;
     assert_eq!(
-        refusal(&order(&world, LIFT, &first).await),
+        refusal(&operator_post(&world, LIFT, &first).await),
         (409, "suppression_changed")
     );
     assert_eq!(list().await[0]["reason"], "complained");
     // A request that names the complaint's own `createdAt` does lift it.
-    assert_eq!(order(&world, LIFT, &lift(list().await)).await.status, 200);
+    assert_eq!(operator_post(&world, LIFT, &lift(list().await)).await.status, 200);
     assert_eq!(list().await, json!([]));
 }

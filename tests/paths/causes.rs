@@ -2,18 +2,18 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{MINUTE, TestWorld, items, look, notice_with_key, order, refusal, unknown_row};
+use sealpost_testkit::{MINUTE, TestWorld, items, notice_with_key, operator_get, operator_post, refusal, unknown_mail};
 
 /// Returns the class, the cause and the number of mails of each listed group.
 async fn causes(world: &TestWorld) -> Vec<(String, String, i64)> {
-    let said = |item: &Json, name: &str| item[name].as_str().unwrap_or_default().to_owned();
+    let text_field = |item: &Json, name: &str| item[name].as_str().unwrap_or_default().to_owned();
     let items = items(world, "/v1/causes").await;
     items
         .iter()
         .map(|item| {
             (
-                said(item, "class"),
-                said(item, "cause"),
+                text_field(item, "class"),
+                text_field(item, "cause"),
                 item["mails"].as_i64().unwrap(),
             )
         })
@@ -25,7 +25,7 @@ fn cause(class: &str, cause: &str, mails: i64) -> (String, String, i64) {
 }
 
 #[tokio::test]
-async fn an_outage_is_one_cause_from_its_first_error_to_the_next_response() {
+async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     let world = TestWorld::new().await;
     let since = world.clock.now().to_string();
     let ids = world.notices(3).await;
@@ -42,7 +42,7 @@ async fn an_outage_is_one_cause_from_its_first_error_to_the_next_response() {
     assert_eq!((listed.len(), &listed[0]["cause"]), (3, &json!("published")));
     assert_eq!(causes(&world).await, [cause("provider", "service_unavailable", 3)]);
     assert_eq!(items(&world, "/v1/mails?cause=paused").await.len(), 0);
-    let sent = look(&world, "/v1/mails?which=sent&cause=paused").await;
+    let sent = operator_get(&world, "/v1/mails?which=sent&cause=paused").await;
     assert_eq!(refusal(&sent), (422, "query_invalid"));
 
     world.deliver().await;
@@ -54,7 +54,7 @@ async fn an_outage_is_one_cause_from_its_first_error_to_the_next_response() {
 }
 
 #[tokio::test]
-async fn a_wrong_key_a_pause_and_a_queue_that_stands_still_are_told_apart() {
+async fn a_wrong_api_key_a_manual_pause_and_a_stalled_queue_are_distinguished() {
     let world = TestWorld::new().await;
     world.notices(3).await;
     let mut later = notice_with_key("later");
@@ -84,29 +84,29 @@ async fn a_wrong_key_a_pause_and_a_queue_that_stands_still_are_told_apart() {
 }
 
 #[tokio::test]
-async fn what_a_person_has_to_decide_about_says_what_may_be_done() {
+async fn a_cause_that_needs_an_operator_lists_the_possible_operations() {
     let world = TestWorld::new().await;
-    let unknown = unknown_row(&world).await;
+    let unknown = unknown_mail(&world).await;
     let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
-    world.spoil_content(&dead, None).await;
+    world.corrupt_content(&dead, None).await;
     world.deliver_ids(&[&dead]).await;
     let found = items(&world, "/v1/causes").await;
-    let told: Vec<_> = found
+    let reported: Vec<_> = found
         .iter()
         .map(|item| (&item["class"], &item["example"], &item["may"]))
         .collect();
     assert_eq!(
-        told,
+        reported,
         [
             (&json!("ours"), &json!(dead), &json!(["retry_dead"])),
             (&json!("unknown"), &json!(unknown), &json!(["look_up", "resolve"])),
         ]
     );
-    let order = order(
+    let response = operator_post(
         &world,
         &format!("/v1/unknown/{unknown}/resolve"),
         &json!({ "verdict": "not_sent", "note": "a test" }),
     )
     .await;
-    assert_eq!((order.status, causes(&world).await.len()), (200, 1));
+    assert_eq!((response.status, causes(&world).await.len()), (200, 1));
 }

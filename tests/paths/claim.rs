@@ -7,17 +7,17 @@ use std::time::Duration;
 use serde_json::json;
 
 use sealpost_testkit::{
-    AckOrRetry, SECOND, TestWorld, Wire, all_pages, config_with, die_when, envelope, notice_with_key,
+    AckOrRetry, DatabaseFault, SECOND, TestWorld, all_pages, config_with, crash_when, envelope, notice_with_key,
 };
 
 /// Long enough for any claim in these tests to expire.
 const LEASE: Duration = Duration::from_secs(300);
 
 #[tokio::test]
-async fn a_mail_of_a_dead_worker_waits_for_the_claims_end_and_is_called_again_as_it_was() {
+async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
-    assert_eq!(die_when(|| world.mailer.accepted() == 1, world.deliver()).await, None);
+    assert_eq!(crash_when(|| world.mailer.accepted() == 1, world.deliver()).await, None);
     world.clock.advance(30 * SECOND);
     let decisions = world.deliver_ids(&[&id]).await;
     let AckOrRetry::Retry { delay_seconds } = decisions[0] else {
@@ -42,11 +42,15 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
         .into_iter()
         .enumerate()
     {
-        for wire in [Wire::LoseResponse, Wire::GatewayAfterCommit, Wire::Truncate] {
+        for wire in [
+            DatabaseFault::LoseResponse,
+            DatabaseFault::GatewayAfterCommit,
+            DatabaseFault::Truncate,
+        ] {
             let world = TestWorld::new().await;
             let id = world.notices(1).await.remove(0);
             for _ in 0..step {
-                world.transport.next(Wire::Pass);
+                world.transport.next(DatabaseFault::Pass);
             }
             world.transport.next(wire.clone());
             assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge], "{name}, {wire:?}");
@@ -56,10 +60,16 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
         }
     }
     // The first two transactions succeed, but all three attempts to write the result fail.
-    for wire in [Wire::LoseResponse, Wire::Refuse] {
+    for wire in [DatabaseFault::LoseResponse, DatabaseFault::Refuse] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
-        for wire in [Wire::Pass, Wire::Pass, wire.clone(), wire.clone(), wire.clone()] {
+        for wire in [
+            DatabaseFault::Pass,
+            DatabaseFault::Pass,
+            wire.clone(),
+            wire.clone(),
+            wire.clone(),
+        ] {
             world.transport.next(wire);
         }
         let decisions = world.deliver().await;
@@ -76,7 +86,7 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
 }
 
 #[tokio::test]
-async fn a_message_that_cannot_be_read_is_kept_for_a_person_and_holds_nobody_back() {
+async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
     let world = TestWorld::new().await;
     let ids = world.notices(2).await;
     let strange = ["null", "text", r#"{"v":99,"id":"x"}"#];
@@ -85,7 +95,7 @@ async fn a_message_that_cannot_be_read_is_kept_for_a_person_and_holds_nobody_bac
     bodies.extend([envelope("ntc_nobodyknowsthisone"), envelope(&ids[1])]);
     // On the first delivery, all three attempts to quarantine the messages fail.
     for _ in 0..3 {
-        world.transport.next(Wire::Refuse);
+        world.transport.next(DatabaseFault::Refuse);
     }
     let (ready, again) = (AckOrRetry::Acknowledge, AckOrRetry::Retry { delay_seconds: 5 });
     let decisions = world.deliver_bodies(&bodies).await;
@@ -99,8 +109,8 @@ async fn a_message_that_cannot_be_read_is_kept_for_a_person_and_holds_nobody_bac
         .iter()
         .filter(|entry| entry["reason"] == "envelope_without_row");
     assert_eq!(without_row.count(), 1);
-    assert!(world.notes.alarms().iter().all(|alarm| *alarm == "input_parked"));
-    assert!(!world.notes.text().contains("\"v\""), "no message in the log");
+    assert!(world.logs.alarms().iter().all(|alarm| *alarm == "input_parked"));
+    assert!(!world.logs.text().contains("\"v\""), "no message in the log");
 }
 
 #[tokio::test]
@@ -108,7 +118,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     let world = TestWorld::new().await;
     let ids = world.notices(100).await;
     world.suppress("n0@example.com").await;
-    world.spoil_content(&ids[50], Some("{}")).await;
+    world.corrupt_content(&ids[50], Some("{}")).await;
     // Ten mails are delivered twice, and the last ten not at all.
     let mut list: Vec<&str> = ids.iter().map(String::as_str).collect();
     list.splice(90.., ids[10..20].iter().map(String::as_str));
@@ -127,7 +137,7 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
         world.notices(100).await;
         world.transport.take_requests();
         for _ in 0..lost_responses {
-            world.transport.next(Wire::LoseResponse);
+            world.transport.next(DatabaseFault::LoseResponse);
         }
         assert_eq!(world.deliver_due().await, 100);
         // Of the 50 subrequests, 8 are reserved, which leaves 42 for provider calls.
@@ -139,7 +149,7 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
 }
 
 #[tokio::test]
-async fn another_account_gets_only_what_the_old_one_has_certainly_not_taken() {
+async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_it() {
     let mut world = TestWorld::new().await;
     let ids = world.notices(2).await;
     world
@@ -222,7 +232,7 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
 }
 
 #[tokio::test]
-async fn a_late_response_counts_where_it_proves_the_mail_and_changes_nothing_where_it_does_not() {
+async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance() {
     // Columns: the fault of the first consumer's delayed call, the fault of the second consumer's call, the final
     // state, and how often `claim_lost` is logged.
     for (first, second, status, lost) in [
@@ -241,11 +251,11 @@ async fn a_late_response_counts_where_it_proves_the_mail_and_changes_nothing_whe
             world.mailer.fault(second, 1);
             world.deliver_ids(&[&id]).await;
             assert_eq!(world.status(&id).await, "retry", "{first}");
-            world.mailer.let_go.set(true);
+            world.mailer.release_held.set(true);
         };
         tokio::join!(world.deliver(), other);
-        assert_eq!(world.status(&id).await, status, "{first}: {}", world.notes.text());
-        assert_eq!(world.notes.count("claim_lost"), lost, "{first}: {}", world.notes.text());
+        assert_eq!(world.status(&id).await, status, "{first}: {}", world.logs.text());
+        assert_eq!(world.logs.count("claim_lost"), lost, "{first}: {}", world.logs.text());
     }
 }
 

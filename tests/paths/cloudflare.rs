@@ -6,7 +6,7 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, MINUTE, SECOND, TestWorld, config_with, look, message_ids, notice_to, notice_with_key,
+    AckOrRetry, MINUTE, SECOND, TestWorld, config_with, message_ids, notice_to, notice_with_key, operator_get,
     queue_provider_event, refusal, state, with_provider,
 };
 
@@ -33,7 +33,7 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
     world.mailer.fault("accept_then_drop", 1);
     let lost = world.record(&[notice_with_key("lost")]).await.remove(0);
     world.deliver().await;
-    let response = sealpost_testkit::order(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
+    let response = sealpost_testkit::operator_post(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
     assert_eq!(response.body["result"], "not_offered");
 }
 
@@ -70,10 +70,10 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
 }
 
 #[tokio::test]
-async fn an_event_that_may_be_about_a_running_call_comes_again() {
+async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
     let world = with_provider("cloudflare").await;
     let id = world.notices(1).await.remove(0);
-    let dies = sealpost_testkit::die_when(|| world.mailer.accepted() == 1, world.deliver());
+    let dies = sealpost_testkit::crash_when(|| world.mailer.accepted() == 1, world.deliver());
     assert_eq!(dies.await, None);
     let message = message_ids(&world).remove(0);
     let again = AckOrRetry::Retry { delay_seconds: 60 };
@@ -89,7 +89,7 @@ async fn an_event_that_may_be_about_a_running_call_comes_again() {
 
 /// Reports go through Resend, and notices through Cloudflare.
 #[tokio::test]
-async fn a_family_may_have_a_provider_of_its_own_and_the_trouble_of_one_stops_no_other() {
+async fn a_family_with_its_own_provider_is_unaffected_when_another_provider_fails() {
     let world = with_provider("resend, notice:cloudflare").await;
     let report = sealpost_testkit::report("r", json!([sealpost_testkit::file("a.csv", 10)]));
     let (report, notice) = (
@@ -121,12 +121,12 @@ async fn a_mail_stays_with_the_provider_that_it_was_frozen_for() {
 }
 
 #[tokio::test]
-async fn a_header_that_the_provider_does_not_take_is_refused_before_anything_is_written() {
+async fn an_unsupported_header_is_refused_at_intake() {
     let world = with_provider("cloudflare").await;
     let mut mail = notice_with_key("a");
     mail["content"]["headers"] = json!({ "X-Topic": "a", "Disposition": "b" });
     let body = json!({ "intents": [mail] });
-    let response = world.post("/v1/intents", sealpost_testkit::PRODUCER, &body).await;
+    let response = world.post("/v1/intents", sealpost_testkit::APP, &body).await;
     assert_eq!(refusal(&response), (422, "intents_invalid"));
     assert_eq!(response.body["errors"][0]["code"], "header_not_taken");
     assert_eq!(
@@ -136,7 +136,7 @@ async fn a_header_that_the_provider_does_not_take_is_refused_before_anything_is_
 }
 
 #[tokio::test]
-async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
+async fn headers_that_together_exceed_the_limits_are_refused_by_the_api_and_the_letterbox() {
     let many = |names: &[String], value: &dyn Fn(&str) -> String| -> Json {
         names.iter().map(|name| (name.clone(), value(name))).collect()
     };
@@ -162,9 +162,7 @@ async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
         // Resend has no such limits.
         world.record(std::slice::from_ref(&mail)).await;
         mail["family"] = json!("announcement");
-        let response = world
-            .submit(sealpost_testkit::PRODUCER, std::slice::from_ref(&mail))
-            .await;
+        let response = world.submit(sealpost_testkit::APP, std::slice::from_ref(&mail)).await;
         let error = &response.body["errors"][0];
         assert_eq!(error["code"], "header_not_taken");
         let path = error["path"].as_str().expect("a path");
@@ -172,7 +170,7 @@ async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
         world.put_in_letterbox("letter-headers", &mail.to_string()).await;
         world.tick().await;
         assert_eq!(
-            look(&world, "/v1/parking").await.body["items"][0]["reason"],
+            operator_get(&world, "/v1/parking").await.body["items"][0]["reason"],
             "header_not_taken"
         );
     }
@@ -201,7 +199,7 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
             state("retry", if is_paused { "paused" } else { reason }),
             "{code}"
         );
-        let cause = look(&world, "/v1/causes").await.body["items"][0].clone();
+        let cause = operator_get(&world, "/v1/causes").await.body["items"][0].clone();
         assert_eq!(cause[if is_paused { "pauseReason" } else { "cause" }], reason);
         assert!(cause["text"].as_str().expect("a text").contains(advice), "{cause}");
         world.run_for(2 * MINUTE, MINUTE).await;
@@ -228,9 +226,9 @@ async fn a_complaint_suppresses_after_the_account_has_changed() {
 }
 
 #[tokio::test]
-async fn health_asks_for_what_tells_of_the_mails_of_the_provider_that_sends() {
+async fn health_reports_a_provider_whose_events_are_not_set_up() {
     let closed = "receipt_door_closed";
-    for (provider, webhook, queue, is_told) in [
+    for (provider, webhook, queue, receives_events) in [
         ("cloudflare", "", "events", true),
         ("cloudflare", "whsec_c2VjcmV0c2VjcmV0c2VjcmV0", "", false),
         ("resend", "", "events", false),
@@ -246,14 +244,14 @@ async fn health_asks_for_what_tells_of_the_mails_of_the_provider_that_sends() {
         let troubles = world.get("/health", None).await.body["troubles"].clone();
         assert_eq!(
             !troubles.to_string().contains(closed),
-            is_told,
+            receives_events,
             "{provider}: {troubles}"
         );
     }
 }
 
 #[tokio::test]
-async fn what_the_old_provider_certainly_did_not_take_goes_out_through_the_new_one() {
+async fn a_mail_that_the_old_provider_declined_goes_out_through_the_new_one() {
     let mut world = with_provider("resend").await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("invalid_key", 1);
@@ -261,7 +259,7 @@ async fn what_the_old_provider_certainly_did_not_take_goes_out_through_the_new_o
     assert_eq!(world.intent(&id).await["cause"], "paused");
     // Resend's settings remain after the switch.
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
-    let lifted = sealpost_testkit::order(&world, "/v1/pauses/*/lift", &json!({})).await;
+    let lifted = sealpost_testkit::operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
     assert_eq!(lifted.status, 200);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
@@ -269,7 +267,7 @@ async fn what_the_old_provider_certainly_did_not_take_goes_out_through_the_new_o
 }
 
 #[tokio::test]
-async fn what_the_old_provider_may_have_taken_pauses_nobody_when_that_one_refuses_our_key() {
+async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
     let mut world = with_provider("resend").await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
@@ -313,7 +311,7 @@ async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
 }
 
 #[tokio::test]
-async fn mails_to_a_recipient_that_is_not_allowed_are_kept_and_keep_no_other_back() {
+async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
     for provider in ["cloudflare", "resend"] {
         let world = with_provider(provider).await;
         world
@@ -328,8 +326,8 @@ async fn mails_to_a_recipient_that_is_not_allowed_are_kept_and_keep_no_other_bac
         // Thirteen hours would normally use up the family's attempts.
         world.run_for(13 * 60 * MINUTE, 60 * MINUTE).await;
         assert_eq!(world.statuses(&barred).await, ["retry"; 12], "{provider}");
-        assert_eq!(look(&world, "/v1/pauses").await.body["items"], json!([]));
-        let cause = look(&world, "/v1/causes").await.body["items"][0].clone();
+        assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
+        let cause = operator_get(&world, "/v1/causes").await.body["items"][0].clone();
         assert_eq!(
             (&cause["cause"], &cause["may"]),
             (&json!("testing_recipient"), &json!(["try_now"]))
@@ -366,7 +364,7 @@ async fn a_mail_that_the_testing_sender_could_not_send_goes_out_from_the_next_se
 }
 
 #[tokio::test]
-async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
+async fn a_recipient_suppressed_by_cloudflare_does_not_fail_the_mail_for_the_others() {
     // Cloudflare refuses the whole call without naming the suppressed recipient, so the second call omits `cc` and
     // `bcc`. `refusals` is the number of calls that it refuses.
     for (to, refusals, status, cause) in [
@@ -390,7 +388,7 @@ async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
         world.deliver().await;
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
         assert_eq!(world.state(&id).await, (status.to_owned(), cause.to_owned()));
-        assert_eq!((world.mailer.calls(), world.notes.count("copies_left_out")), (2, 1));
+        assert_eq!((world.mailer.calls(), world.logs.count("copies_left_out")), (2, 1));
         let went_to = || {
             let mail = world.mailer.messages().remove(0);
             json!([mail["to"], mail["cc"], mail["bcc"]])
@@ -399,10 +397,11 @@ async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
             assert_eq!(went_to(), json!([to, [], []]));
             assert_eq!(world.intent(&id).await["recipientsLeftOut"], 2);
         } else if status == "dead_letter" {
-            assert_eq!(world.notes.alarms(), ["dead_lettered", "alarm_raised"]);
+            assert_eq!(world.logs.alarms(), ["dead_lettered", "alarm_raised"]);
             // An operator has found out which recipient Cloudflare suppresses.
             world.suppress("b@example.com").await;
-            sealpost_testkit::order(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" })).await;
+            sealpost_testkit::operator_post(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" }))
+                .await;
             world.run_for(MINUTE, MINUTE).await;
             assert_eq!(
                 went_to(),
@@ -413,7 +412,7 @@ async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
 }
 
 #[tokio::test]
-async fn its_id_is_taken_as_its_dashboard_and_a_mails_header_show_it() {
+async fn a_message_id_is_found_as_cloudflares_dashboard_or_a_mail_header_shows_it() {
     let world = with_provider("cloudflare").await;
     world.mailer.fault("accept_then_drop", 1);
     let id = world.notices(1).await.remove(0);
@@ -427,7 +426,7 @@ async fn its_id_is_taken_as_its_dashboard_and_a_mails_header_show_it() {
         "In-Reply-To:\r\n <Ab3+x@mail.example.com>",
         "Ab3_x_mail.example.com",
     ] {
-        let found = sealpost_testkit::order(&world, "/v1/mails/search", &json!({ "q": q }))
+        let found = sealpost_testkit::operator_post(&world, "/v1/mails/search", &json!({ "q": q }))
             .await
             .body;
         assert_eq!(

@@ -8,7 +8,9 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use crate::send_again::{again, mentions, retry, run_to_the_end, sent_again};
-use sealpost_testkit::{PRODUCER, TestWorld, notice_with_key, order, refusal, unreadable, without};
+use sealpost_testkit::{
+    APP, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters, refusal,
+};
 
 fn to(name: &str) -> Json {
     json!({ "to": format!("{name}@example.com") })
@@ -16,7 +18,7 @@ fn to(name: &str) -> Json {
 
 async fn dead_letter() -> (TestWorld, String) {
     let mut world = TestWorld::new().await;
-    let id = unreadable(&mut world, 1).await.remove(0);
+    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     (world, id)
 }
 
@@ -25,14 +27,14 @@ async fn dead_letter_for_two() -> (TestWorld, String) {
     let mut intent = notice_with_key("n0");
     intent["to"] = json!(["ada@example.com", "bo@example.com"]);
     let id = world.record(&[intent]).await.remove(0);
-    let_die(&mut world).await;
+    dead_letter_queued_notices(&mut world).await;
     (world, id)
 }
 
 /// Turns the queued notices into dead letters, by consuming them with settings that lack their family.
-async fn let_die(world: &mut TestWorld) {
+async fn dead_letter_queued_notices(world: &mut TestWorld) {
     let known = world.config.clone();
-    world.config = without("notice", &known);
+    world.config = config_without_family("notice", &known);
     world.deliver().await;
     world.config = known;
 }
@@ -40,7 +42,7 @@ async fn let_die(world: &mut TestWorld) {
 /// Sends the mail again and makes the copy a dead letter. Returns the copy's id.
 async fn dead_copy(world: &mut TestWorld, id: &str, arguments: Json) -> String {
     let copy = again(world, id, arguments).await.body["id"].take();
-    let_die(world).await;
+    dead_letter_queued_notices(world).await;
     let copy = copy.as_str().unwrap();
     assert_eq!(world.status(copy).await, "dead_letter");
     copy.to_owned()
@@ -55,32 +57,32 @@ async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
 }
 
 /// Resets every original to `dead_letter`, the state in which release 0.3.0 left it after making a copy.
-pub async fn as_released(world: &TestWorld) {
+pub async fn reopen_as_dead_letter(world: &TestWorld) {
     let undo = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL, relay_at = NULL, next_attempt_at = NULL WHERE copy_of IS NULL";
     world.sql(undo, vec![]).await;
     world.clock.advance(Duration::from_secs(1));
 }
 
-async fn told(world: &TestWorld, id: &str) -> Json {
-    world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body["intents"][0]["status"].take()
+async fn status_for_app(world: &TestWorld, id: &str) -> Json {
+    world.get(&format!("/v1/intents?ids={id}"), APP).await.body["intents"][0]["status"].take()
 }
 
 /// The types of the app's events after the first, which is that of the dead letter.
-async fn heard(world: &TestWorld) -> Vec<Json> {
-    let events = world.get("/v1/events", PRODUCER).await.body["items"].take();
+async fn later_event_types(world: &TestWorld) -> Vec<Json> {
+    let events = world.get("/v1/events", APP).await.body["items"].take();
     let later = events.as_array().unwrap().iter().skip(1);
     later.map(|event| event["type"].clone()).collect()
 }
 
 #[tokio::test]
 async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
-    for is_tidied_up in [false, true] {
+    for operator_canceled_original in [false, true] {
         let (world, id) = dead_letter().await;
         let copy = again(&world, &id, json!({})).await.body["id"].take();
-        as_released(&world).await;
-        if is_tidied_up {
-            order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
+        reopen_as_dead_letter(&world).await;
+        if operator_canceled_original {
+            operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
         }
         assert_eq!(world.cancel(&id).await.body["canceled"], true);
         run_to_the_end(&world).await;
@@ -90,14 +92,14 @@ async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
 }
 
 #[tokio::test]
-async fn a_cancel_tells_of_the_sent_copy_that_an_earlier_version_made() {
+async fn a_cancel_reports_the_sent_copy_that_an_earlier_version_made() {
     let (world, id) = dead_letter().await;
     sent_again(&world, &id, json!({})).await;
-    as_released(&world).await;
+    reopen_as_dead_letter(&world).await;
     for _ in ["at first", "repeated"] {
         let response = world.cancel(&id).await.body;
         assert_eq!(response, json!({ "id": id, "canceled": false, "status": "sent" }));
-        assert_eq!(told(&world, &id).await, "sent");
+        assert_eq!(status_for_app(&world, &id).await, "sent");
     }
 }
 
@@ -106,14 +108,14 @@ async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() 
     for is_canceled in [false, true] {
         let (world, id) = dead_letter().await;
         failed_copy(&world, &id, json!({})).await;
-        as_released(&world).await;
+        reopen_as_dead_letter(&world).await;
         if is_canceled {
             assert_eq!(world.cancel(&id).await.body["canceled"], true);
-            assert_eq!(told(&world, &id).await, "canceled");
+            assert_eq!(status_for_app(&world, &id).await, "canceled");
         } else {
             sent_again(&world, &id, json!({})).await;
         }
-        assert!(heard(&world).await.contains(&json!("email.failed")));
+        assert!(later_event_types(&world).await.contains(&json!("email.failed")));
     }
 }
 
@@ -126,7 +128,7 @@ async fn of_two_copies_that_an_earlier_version_made_for_one_person_one_goes_out(
     world.sql(link, vec![first.clone().into(), "".into()]).await;
     sent_again(&world, &id, json!({})).await;
     world.sql(link, vec![first.clone().into(), id.clone().into()]).await;
-    as_released(&world).await;
+    reopen_as_dead_letter(&world).await;
     assert_eq!(retry(&world, &first).await, "canceled");
     run_to_the_end(&world).await;
     assert_eq!(world.mailer.accepted(), 1);
@@ -138,7 +140,7 @@ async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
     sent_again(&world, &id, to("ada")).await;
     failed_copy(&world, &id, to("bo")).await;
     failed_copy(&world, &id, to("eve")).await;
-    assert_eq!(heard(&world).await, ["email.sent"]);
+    assert_eq!(later_event_types(&world).await, ["email.sent"]);
 }
 
 #[tokio::test]
@@ -146,7 +148,7 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
     for covers_all in [false, true] {
         let (world, id) = dead_letter_for_two().await;
         sent_again(&world, &id, if covers_all { json!({}) } else { to("ada") }).await;
-        as_released(&world).await;
+        reopen_as_dead_letter(&world).await;
         if covers_all {
             assert_eq!(retry(&world, &id).await, "canceled");
             continue;
@@ -156,7 +158,7 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
         let events = world.intent(&id).await["events"].take();
         run_to_the_end(&world).await;
         assert_eq!(world.intent(&id).await["events"], events, "it is left alone");
-        assert_eq!(told(&world, &id).await, "sent");
+        assert_eq!(status_for_app(&world, &id).await, "sent");
         assert_eq!(world.state(&id).await.1, "partly_sent_again");
         sent_again(&world, &id, to("bo")).await;
         assert_eq!(mentions(&world, "ada@example.com"), [true, false]);
@@ -165,32 +167,35 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
 }
 
 #[tokio::test]
-async fn the_app_hears_of_no_failure_beside_a_copy_that_was_sent() {
+async fn the_app_gets_no_failure_event_if_another_copy_was_sent() {
     let (mut world, id) = dead_letter().await;
     sent_again(&world, &id, json!({})).await;
     failed_copy(&world, &id, to("eve")).await;
     let dead = dead_copy(&mut world, &id, to("typo")).await;
     failed_copy(&world, &dead, to("bob")).await;
-    assert_eq!(heard(&world).await, ["email.sent"]);
+    assert_eq!(later_event_types(&world).await, ["email.sent"]);
 }
 
 #[tokio::test]
-async fn the_app_hears_of_a_failure_once_no_copy_is_left_and_the_feed_keeps_it() {
+async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
     let (mut world, id) = dead_letter().await;
     let dead = dead_copy(&mut world, &id, json!({})).await;
     failed_copy(&world, &id, to("eve")).await;
-    assert_eq!(heard(&world).await, ["sealpost.dead_letter"]);
+    assert_eq!(later_event_types(&world).await, ["sealpost.dead_letter"]);
     failed_copy(&world, &dead, json!({})).await;
-    assert_eq!(heard(&world).await, ["sealpost.dead_letter", "email.failed"]);
+    assert_eq!(
+        later_event_types(&world).await,
+        ["sealpost.dead_letter", "email.failed"]
+    );
     sent_again(&world, &id, json!({})).await;
     assert_eq!(
-        heard(&world).await,
+        later_event_types(&world).await,
         ["sealpost.dead_letter", "email.failed", "email.sent"]
     );
 }
 
 #[tokio::test]
-async fn a_cancel_that_ends_one_copy_says_so_beside_a_later_one_that_failed() {
+async fn canceling_an_open_copy_succeeds_although_a_later_copy_failed() {
     let (mut world, id) = dead_letter().await;
     let first = dead_copy(&mut world, &id, json!({})).await;
     failed_copy(&world, &id, to("eve")).await;

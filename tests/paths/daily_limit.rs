@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, SECOND, TestWorld, Wire, config_with, items, look, notice_to, notice_with_key, ok, order,
-    policy_with, refusal, state, tokens_of,
+    DAY, DatabaseFault, HOUR, MINUTE, SECOND, TestWorld, config_with, items, notice_to, notice_with_key, ok,
+    operator_get, operator_post, policy_with, refusal, state, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -22,8 +22,8 @@ fn with_tokens(tokens: &str, rules: &str) -> Config {
 
 async fn record(world: &TestWorld, app: &str, intents: &[Json]) -> Vec<String> {
     let response = world.submit(&format!("Bearer {app}"), intents).await.body;
-    let provider_events = response["intents"].as_array().unwrap_or_else(|| panic!("{response}"));
-    Vec::from_iter(provider_events.iter().map(|one| one["id"].as_str().unwrap().to_owned()))
+    let mails = response["intents"].as_array().unwrap_or_else(|| panic!("{response}"));
+    Vec::from_iter(mails.iter().map(|one| one["id"].as_str().unwrap().to_owned()))
 }
 
 /// Submits one notice as `app` for each number in `keys`. Returns the mails' ids.
@@ -50,11 +50,13 @@ async fn sent_after(world: &TestWorld, time: Duration) -> usize {
 }
 
 #[tokio::test]
-async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
+async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     let mut world = TestWorld::with(config("shop: per_day=5")).await;
     submit(&world, "shop", 0..4).await;
     // The transaction that counts the mails is repeated, and must not count them twice.
-    world.transport.next_with("INSERT INTO attempts", Wire::LoseResponse);
+    world
+        .transport
+        .next_with("INSERT INTO attempts", DatabaseFault::LoseResponse);
     world.run_queue_for(2 * MINUTE, MINUTE).await;
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
     let ids = submit(&world, "shop", 4..15).await;
@@ -64,13 +66,13 @@ async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     let receipt = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
     assert_eq!([&receipt["status"], &receipt["cause"]], ["retry", "app_limit"]);
     let expiring = timed(&world, "notAfter", HOUR).await;
-    let explained = ok(look(&world, &format!("/v1/explain/{}", ids[1])).await);
+    let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
     assert_eq!(
         json!([explained["why"], explained["may"]]),
         json!(["app_limit", ["cancel"]])
     );
     assert_eq!(
-        ok(order(&world, "/v1/queues/main/try-now", &json!({})).await)["woken"],
+        ok(operator_post(&world, "/v1/queues/main/try-now", &json!({})).await)["woken"],
         0
     );
     world.post("/v1/wake", "Bearer shop", &json!({ "ids": ids })).await;
@@ -80,7 +82,7 @@ async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     assert_eq!(sent_after(&world, 2 * HOUR).await, 6);
     assert_eq!(world.status(&expiring).await, "expired");
     assert_eq!(items(&world, "/v1/alarms").await[1]["alarm"], "app_limit");
-    assert_eq!(world.notes.alarms().len(), 2);
+    assert_eq!(world.logs.alarms().len(), 2);
     for alarm in items(&world, "/v1/alarms").await {
         assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
     }
@@ -92,11 +94,11 @@ async fn excess_mails_wait_outside_the_queue_and_everybody_is_told() {
     assert_eq!(sent_after(&world, DAY).await, 15);
     world.config = config("");
     assert_eq!(sent_after(&world, MINUTE).await, 17);
-    assert!(!world.notes.text().contains("rows_late"));
+    assert!(!world.logs.text().contains("rows_late"));
 }
 
 #[tokio::test]
-async fn room_that_another_claim_or_a_released_mail_may_use_is_not_given_twice() {
+async fn quota_reserved_by_a_claimed_or_released_mail_is_not_granted_twice() {
     let mut world = TestWorld::with(config("shop: per_day=2")).await;
     let ids = submit(&world, "shop", 0..9).await;
     world.claim(&[&ids[8]], "another").await;
@@ -160,7 +162,7 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
 }
 
 #[tokio::test]
-async fn held_mails_that_are_counted_already_take_no_more_room() {
+async fn held_mails_that_were_already_counted_use_no_more_quota() {
     let mut world = TestWorld::with(config("shop: per_day=1")).await;
     submit(&world, "shop", 0..1).await;
     world.mailer.fault("rate_limit", 1);
@@ -174,7 +176,7 @@ async fn held_mails_that_are_counted_already_take_no_more_room() {
 }
 
 #[tokio::test]
-async fn a_call_that_slips_past_midnight_needs_room_on_the_new_day() {
+async fn a_call_delayed_past_midnight_uses_the_new_days_quota() {
     let mut world = TestWorld::with(config("shop: per_day=2")).await;
     world.config.timing.calls_per_second = 1;
     world.config.policy = policy_with(|family| family.batch = false);
@@ -203,7 +205,7 @@ async fn the_count_and_the_held_mails_follow_a_new_name_and_a_new_token() {
 }
 
 async fn purge(world: &TestWorld, app: &str) -> Json {
-    order(world, "/v1/queues/main/purge", &json!({ "app": app, "note": "a leak" }))
+    operator_post(world, "/v1/queues/main/purge", &json!({ "app": app, "note": "a leak" }))
         .await
         .body
 }
@@ -258,7 +260,7 @@ async fn a_purge_takes_an_apps_mails_out_of_a_shared_call_unless_that_is_in_doub
 }
 
 #[tokio::test]
-async fn released_bulk_mails_that_are_paused_leave_their_room_to_others() {
+async fn released_bulk_mails_that_are_paused_leave_their_quota_to_others() {
     let mut world = TestWorld::with(config("shop: per_day=0")).await;
     world.config.policy = policy_with(|family| family.bulk = family.name == "notice");
     submit(&world, "shop", 0..2).await;
@@ -272,15 +274,15 @@ async fn released_bulk_mails_that_are_paused_leave_their_room_to_others() {
 }
 
 #[tokio::test]
-async fn nothing_is_passed_on_that_would_send_past_the_limit() {
+async fn an_app_with_a_limit_cannot_send_broadcasts_through_resend() {
     let rules = [("PRODUCER_RULES", "shop: per_day=9 resend=broadcasts")];
-    let world = TestWorld::with(crate::passed_on::config(&rules)).await;
+    let world = TestWorld::with(crate::resend_proxy::config(&rules)).await;
     let response = world.post("/broadcasts", "Bearer shop", &json!({})).await;
     assert_eq!(refusal(&response).1, "resend_would_send");
 }
 
 #[tokio::test]
-async fn held_mails_make_nothing_dearer() {
+async fn the_rows_read_do_not_grow_with_the_number_of_held_mails() {
     let mut costs = Vec::new();
     for held in [2_000, 20_000] {
         let mut world = TestWorld::with(config("shop: per_day=1")).await;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost_testkit::{
-    MINUTE, TestWorld, file, look, message_ids, notice_with_key, one_sent, post_event, post_provider_event,
-    unknown_row, without,
+    MINUTE, TestWorld, config_without_family, file, message_ids, notice_with_key, operator_get, post_event,
+    post_provider_event, unknown_mail, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -13,16 +13,16 @@ use crate::browser::{Browser, attributes};
 
 /// The action and the note of each entry of the operator log, oldest first.
 pub async fn logged(world: &TestWorld) -> Vec<Json> {
-    let log = look(world, "/v1/audit?first=oldest").await.body;
+    let log = operator_get(world, "/v1/audit?first=oldest").await.body;
     let entries = log["items"].as_array().unwrap().iter();
     entries.map(|entry| json!([entry["action"], entry["note"]])).collect()
 }
 
 /// Returns a world with many kinds of problem, so that every page of the dashboard has something to show.
-pub async fn troubled() -> TestWorld {
+pub async fn world_with_problems() -> TestWorld {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.run_webhook().await;
-    unknown_row(&world).await;
+    unknown_mail(&world).await;
     let named = |keys: &[&str]| keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>();
     world.record(&named(&["silent", "delivered", "bounced"])).await;
     world.deliver().await;
@@ -36,7 +36,7 @@ pub async fn troubled() -> TestWorld {
     world.tick().await;
     let known = world.config.clone();
     world.record(&named(&["dead"])).await;
-    world.config = without("notice", &known);
+    world.config = config_without_family("notice", &known);
     world.deliver().await;
     world.config = known;
     world.record(&named(&["failing"])).await;
@@ -51,7 +51,7 @@ pub async fn troubled() -> TestWorld {
 
 #[tokio::test]
 async fn each_operation_has_a_page_under_its_name() {
-    let (world, id, _) = one_sent().await;
+    let (world, id, _) = world_with_sent_mail().await;
     let mut browser = Browser::sign_in(&world).await;
     for operation in OPERATIONS {
         for query in [String::new(), format!("?id={id}")] {
@@ -63,7 +63,7 @@ async fn each_operation_has_a_page_under_its_name() {
 
 #[tokio::test]
 async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_done() {
-    let world = troubled().await;
+    let world = world_with_problems().await;
     let mut browser = Browser::sign_in(&world).await;
     browser.open("/dashboard/mails").await;
     browser.submit("Show recipients and subjects", &[]).await;
@@ -155,7 +155,7 @@ async fn markup_in_every_field_of_a_mail_stays_text() {
 
 #[tokio::test]
 async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
-    let (world, id, message_id) = one_sent().await;
+    let (world, id, message_id) = world_with_sent_mail().await;
     let is_personal = |page: &str| {
         ["n0@", "Subject of", "Good news"]
             .iter()
@@ -198,7 +198,7 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
 
 #[tokio::test]
 async fn a_bounced_mail_goes_to_a_corrected_address_once() {
-    let (world, id, message_id) = one_sent().await;
+    let (world, id, message_id) = world_with_sent_mail().await;
     post_provider_event(
         &world,
         "e1",
@@ -279,7 +279,7 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
 }
 
 #[tokio::test]
-async fn the_page_of_a_mail_to_several_tells_what_is_known_of_each() {
+async fn the_page_of_a_mail_shows_the_state_of_each_recipient() {
     let world = TestWorld::new().await;
     world.suppress("d@three.example.com").await;
     let id = world.record(&[crate::recipients::to_four("1")]).await.remove(0);

@@ -3,19 +3,21 @@
 
 use std::time::Duration;
 
-use sealpost_testkit::{AckOrRetry, TestWorld, Wire, all_pages, die_when, envelope, notice_with_key, unknown_row};
+use sealpost_testkit::{
+    AckOrRetry, DatabaseFault, TestWorld, all_pages, crash_when, envelope, notice_with_key, unknown_mail,
+};
 
 #[tokio::test]
-async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_does_not_wait() {
+async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     let world = TestWorld::new().await;
-    let unknown = unknown_row(&world).await;
+    let unknown = unknown_mail(&world).await;
     let sent = world.record(&[notice_with_key("sent")]).await.remove(0);
     world.deliver().await;
     let held = world.record(&[notice_with_key("held")]).await.remove(0);
     // The consumer crashes just after claiming this mail, which stays `processing`.
     let before = world.transport.executed();
     assert_eq!(
-        die_when(|| world.transport.executed() > before, world.deliver()).await,
+        crash_when(|| world.transport.executed() > before, world.deliver()).await,
         None
     );
     let mut tomorrow = notice_with_key("tomorrow");
@@ -26,7 +28,7 @@ async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_doe
     let mut messages: Vec<String> = [&unknown, &sent, &held, &later, &waits].map(|id| envelope(id)).to_vec();
     messages.extend(["no envelope".to_owned(), envelope("ntc_nobody123")]);
 
-    world.transport.always(Some(Wire::Refuse));
+    world.transport.always(Some(DatabaseFault::Refuse));
     let decisions = world.deliver_dead(&messages).await;
     world.transport.always(None);
     let comes_again = |decision: &AckOrRetry| matches!(decision, AckOrRetry::Retry { .. });

@@ -2,9 +2,9 @@
 //! links and complaints still work afterwards. Pruning is the earlier step, which removes only a mail's personal data.
 
 use sealpost_testkit::{
-    AckOrRetry, DAY, HOUR, MINUTE, PRODUCER, Request, TestWorld, config_with, integer, items, look, message_ids,
-    notice_to, notice_with_key, ok, order, post_provider_event, queue_provider_event, resolve, try_config,
-    unknown_rows,
+    APP, AckOrRetry, DAY, HOUR, MINUTE, Request, TestWorld, config_with, integer, items, message_ids, notice_to,
+    notice_with_key, ok, operator_get, operator_post, post_provider_event, queue_provider_event, resolve, try_config,
+    unknown_mails,
 };
 use serde_json::{Value as Json, json};
 
@@ -14,18 +14,18 @@ async fn deleting() -> TestWorld {
     TestWorld::with(config_with(SETTINGS)).await
 }
 
-async fn number(world: &TestWorld, sql: &'static str) -> i64 {
+async fn query_integer(world: &TestWorld, sql: &'static str) -> i64 {
     integer(&world.sql(sql, vec![]).await[0][0])
 }
 
-async fn mails(world: &TestWorld) -> i64 {
-    number(world, "SELECT count(*) FROM outbox").await
+async fn mail_count(world: &TestWorld) -> i64 {
+    query_integer(world, "SELECT count(*) FROM outbox").await
 }
 
 /// Advances the clock by `days`, runs the relay once, and asserts that its clean-up succeeded.
 async fn after_days(world: &TestWorld, days: u32) {
     world.run_for(days * DAY, days * DAY).await;
-    assert_eq!(world.notes.count("prune_failed"), 0);
+    assert_eq!(world.logs.count("prune_failed"), 0);
 }
 
 fn announcement(key: &str, to: &str) -> Json {
@@ -49,15 +49,15 @@ async fn the_size_stays_level_for_200_days() {
     for day in 0..200 {
         let key = |kind: &str| format!("{kind}-{day:03}");
         let several = notice_to(&key("several"), json!(["ada@example.com", "bo@example.com"]));
-        let provider_event = announcement(&key("news"), &format!("reader{day}@example.com"));
+        let newsletter = announcement(&key("news"), &format!("reader{day}@example.com"));
         world
-            .record(&[notice_with_key(&key("plain")), several, provider_event])
+            .record(&[notice_with_key(&key("plain")), several, newsletter])
             .await;
         world
             .put_in_letterbox(&key("letter"), &notice_with_key(&key("letter")).to_string())
             .await;
         let replay = json!({ "batch": "nightly", "intents": [notice_with_key(&key("replay"))] });
-        assert_eq!(world.post("/v1/replays", PRODUCER, &replay).await.status, 202);
+        assert_eq!(world.post("/v1/replays", APP, &replay).await.status, 202);
         world.tick().await;
         world.deliver().await;
         let last = message_ids(&world).pop().unwrap();
@@ -67,12 +67,12 @@ async fn the_size_stays_level_for_200_days() {
         if [39, 199].contains(&day) {
             let is_daily = |row: &String| row.starts_with("outbox_rates:") || row.starts_with("reconciliations:");
             let rows = world
-                .everything()
+                .dump_database()
                 .await
                 .into_iter()
                 .filter(|row| !is_daily(row))
                 .count();
-            sizes.push((rows, number(&world, "SELECT * FROM pragma_page_count").await));
+            sizes.push((rows, query_integer(&world, "SELECT * FROM pragma_page_count").await));
         }
     }
     assert_eq!(sizes[0].0, sizes[1].0, "rows, but for the daily counts");
@@ -82,14 +82,14 @@ async fn the_size_stays_level_for_200_days() {
     );
     world.tick().await;
     assert_eq!(
-        number(&world, "SELECT sum(sent) FROM outbox_rates WHERE day >= 0").await,
+        query_integer(&world, "SELECT sum(sent) FROM outbox_rates WHERE day >= 0").await,
         1_000
     );
     assert_eq!(
-        number(&world, "SELECT max(abs(recorded - counted)) FROM reconciliations").await,
+        query_integer(&world, "SELECT max(abs(recorded - counted)) FROM reconciliations").await,
         0
     );
-    assert_eq!((world.mailer.accepted(), world.notes.count("prune_failed")), (1_000, 0));
+    assert_eq!((world.mailer.accepted(), world.logs.count("prune_failed")), (1_000, 0));
 }
 
 #[tokio::test]
@@ -100,7 +100,7 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
     after_days(&world, 4_000).await;
     assert_eq!(world.notices(1).await, ids);
     assert_eq!(
-        number(
+        query_integer(
             &world,
             "SELECT count(*) FROM sqlite_schema WHERE tbl_name = 'intent_keys'"
         )
@@ -113,28 +113,37 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
 }
 
 #[tokio::test]
-async fn a_repetition_after_the_deletion_is_a_new_mail_with_new_numbers() {
+async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_number() {
     let world = deleting().await;
     let first = world.notices(1).await;
     world.deliver().await;
     after_days(&world, 9).await;
     assert_eq!(world.notices(1).await, first);
-    let last_event = number(&world, "SELECT max(seq) FROM events").await;
+    let last_event = query_integer(&world, "SELECT max(seq) FROM events").await;
     after_days(&world, 1).await;
-    assert!(!world.everything().await.iter().any(|row| row.contains(&first[0])));
+    assert!(!world.dump_database().await.iter().any(|row| row.contains(&first[0])));
     assert_eq!(world.deliver_ids(&[&first[0]]).await, [AckOrRetry::Acknowledge]);
-    ok(world.get("/v1/events", PRODUCER).await);
-    assert_eq!(number(&world, "SELECT kept_after FROM outbox_feed").await, last_event);
+    ok(world.get("/v1/events", APP).await);
+    assert_eq!(
+        query_integer(&world, "SELECT kept_after FROM outbox_feed").await,
+        last_event
+    );
     assert_eq!(send(&world, notice_with_key("n0")).await, "sent");
     assert_eq!(
-        (number(&world, "SELECT seq FROM outbox").await, world.mailer.accepted()),
+        (
+            query_integer(&world, "SELECT seq FROM outbox").await,
+            world.mailer.accepted()
+        ),
         (2, 2)
     );
-    assert_eq!(number(&world, "SELECT min(seq) FROM events").await, last_event + 1);
+    assert_eq!(
+        query_integer(&world, "SELECT min(seq) FROM events").await,
+        last_event + 1
+    );
 }
 
 #[tokio::test]
-async fn a_lost_row_is_still_told_from_a_deleted_one() {
+async fn the_reconciliation_distinguishes_a_lost_row_from_a_deleted_one() {
     let world = deleting().await;
     world.notices(3).await;
     world.deliver().await;
@@ -143,18 +152,18 @@ async fn a_lost_row_is_still_told_from_a_deleted_one() {
     after_days(&world, 2).await;
     let day = items(&world, "/v1/reconciliation").await.remove(0);
     assert_eq!(json!([day["recorded"], day["missing"]]), json!([5, 1]));
-    let found = ok(look(&world, &format!("/v1/reconciliation/{}", day["day"].as_str().unwrap())).await);
+    let found = ok(operator_get(&world, &format!("/v1/reconciliation/{}", day["day"].as_str().unwrap())).await);
     assert_eq!(found["missing"], json!([{ "firstSeq": 4, "lastSeq": 4 }]));
 }
 
 #[tokio::test]
-async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
+async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
     // A link whose query identifies the recipient (`has_subject`) needs no stored row. An older link has no query, so
     // one row is kept for it in `outbox_links`.
     for (has_subject, kept) in [(true, 0), (false, 1)] {
         let mut world = TestWorld::new().await;
-        let provider_event = |key| announcement(key, "ada@example.com");
-        send(&world, provider_event("first")).await;
+        let newsletter = |key| announcement(key, "ada@example.com");
+        send(&world, newsletter("first")).await;
         let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
         let link = header.as_str().unwrap().trim_matches(['<', '>']);
         let (path, query) = link
@@ -169,12 +178,12 @@ async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
         after_days(&world, 400).await;
         assert_eq!(
             (
-                mails(&world).await,
-                number(&world, "SELECT count(*) FROM outbox_links").await
+                mail_count(&world).await,
+                query_integer(&world, "SELECT count(*) FROM outbox_links").await
             ),
             (0, kept)
         );
-        let waiting = world.record(&[provider_event("waits")]).await.remove(0);
+        let waiting = world.record(&[newsletter("waits")]).await.remove(0);
         for (body, key, status) in [("", "unwanted", "suppressed"), ("again=yes", "wanted", "sent")] {
             let request = Request {
                 method: "POST",
@@ -185,7 +194,7 @@ async fn a_link_works_after_the_deletion_whenever_it_was_sent() {
             };
             assert_eq!(world.ask(&request).await.status, 200);
             assert_eq!(world.state(&waiting).await.1, "unsubscribed");
-            assert_eq!(send(&world, provider_event(key)).await, status);
+            assert_eq!(send(&world, newsletter(key)).await, status);
         }
     }
 }
@@ -201,7 +210,7 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
         .await;
         send(&world, notice_with_key("n0")).await;
         after_days(&world, 10).await;
-        let alike = unknown_rows(&world, 1).await.remove(0);
+        let alike = unknown_mails(&world, 1).await.remove(0);
         let deleted = message_ids(&world).remove(0);
         if provider == "resend" {
             post_provider_event(&world, "late", &deleted, "email.complained", json!({})).await;
@@ -221,7 +230,7 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
 #[tokio::test]
 async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
     let world = deleting().await;
-    let unknown = unknown_rows(&world, 2).await;
+    let unknown = unknown_mails(&world, 2).await;
     assert!(
         resolve(
             &world,
@@ -243,7 +252,7 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
         ])
         .await;
     ok(world.cancel(&ids[0]).await);
-    world.spoil_content(&ids[1], None).await;
+    world.corrupt_content(&ids[1], None).await;
     let deadline = "UPDATE outbox SET not_after = 9e12 WHERE id = ?1";
     world.sql(deadline, vec![ids[3].as_str().into()]).await;
     for (flow, body) in [
@@ -255,23 +264,24 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
         ),
         ("applications/app-0001/decision", json!({ "decision": "accepted" })),
     ] {
-        assert_eq!(
-            world.post(&format!("/v1/flows/{flow}"), PRODUCER, &body).await.status,
-            202
-        );
+        assert_eq!(world.post(&format!("/v1/flows/{flow}"), APP, &body).await.status, 202);
     }
     world.run_for(MINUTE, MINUTE).await;
     assert_eq!(crate::send_again::again(&world, &ids[2], json!({})).await.status, 202);
-    let needed = mails(&world).await;
+    let needed = mail_count(&world).await;
     send(&world, notice_with_key("plain")).await;
     after_days(&world, 20).await;
-    assert_eq!(mails(&world).await, needed);
+    assert_eq!(mail_count(&world).await, needed);
     after_days(&world, 20).await;
-    assert_eq!(mails(&world).await, needed - 1, "the canceled mail's time has passed");
+    assert_eq!(
+        mail_count(&world).await,
+        needed - 1,
+        "the canceled mail's time has passed"
+    );
 }
 
 #[tokio::test]
-async fn a_mail_waits_for_the_webhook_its_last_receipt_and_a_backup() {
+async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_backup() {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.config.timing = config_with(SETTINGS).timing;
     world.run_webhook().await;
@@ -286,10 +296,10 @@ async fn a_mail_waits_for_the_webhook_its_last_receipt_and_a_backup() {
         .sql("UPDATE outbox_backup SET reading = 'b', read_at = 9e12", vec![])
         .await;
     after_days(&world, 2).await;
-    assert_eq!(mails(&world).await, 1);
+    assert_eq!(mail_count(&world).await, 1);
     world.sql("UPDATE outbox_backup SET reading = NULL", vec![]).await;
     world.run_for(HOUR, HOUR).await;
-    assert_eq!(mails(&world).await, 0);
+    assert_eq!(mail_count(&world).await, 0);
 }
 
 /// The test inserts 24,000 old sent mails, in the form in which an earlier release stored them.
@@ -318,13 +328,13 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
         world.config = config_with(&[("SUBREQUEST_BUDGET", ""), ("DELETE_AFTER_DAYS", days)]);
         world.tick().await;
         assert!(world.transport.take_requests() < 50);
-        let found = number(&world, "SELECT count(*) FROM outbox WHERE pruned_at IS NULL").await;
-        assert_eq!((found, mails(&world).await), (not_pruned, left));
+        let found = query_integer(&world, "SELECT count(*) FROM outbox WHERE pruned_at IS NULL").await;
+        assert_eq!((found, mail_count(&world).await), (not_pruned, left));
     }
     sealpost_testkit::click(&world, "ntc_years1").await;
     world.lose_mails(1_000_000).await;
     world.notices(1).await;
-    let found = ok(order(&world, "/v1/mails/search", &json!({})).await);
+    let found = ok(operator_post(&world, "/v1/mails/search", &json!({})).await);
     assert_eq!(found["next"], Json::Null, "a search does not page through the gap");
 }
 
@@ -333,10 +343,10 @@ async fn a_restore_makes_the_index_before_the_first_key() {
     let world = deleting().await;
     let keys = json!({ "backup": "bkp_large", "table": "intent_keys", "columns": ["key"], "rows": [] });
     for step in ["begin-restore", "insert"] {
-        ok(order(&world, &format!("/v1/backup/{step}"), &keys).await);
+        ok(operator_post(&world, &format!("/v1/backup/{step}"), &keys).await);
     }
     assert_eq!(
-        number(
+        query_integer(
             &world,
             "SELECT count(*) FROM sqlite_schema WHERE name = 'outbox_deletion_intent_keys'"
         )

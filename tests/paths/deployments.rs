@@ -5,8 +5,8 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, Request, Response, TestWorld, config_with, file, notice_with_key, policy_with, refusal, report, tokens_of,
-    without,
+    DAY, Request, Response, TestWorld, config_with, config_without_family, file, notice_with_key, policy_with, refusal,
+    report, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
@@ -91,7 +91,7 @@ pub async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec
 }
 
 /// Posts all of `requests()` as the shop, and returns the ids in each response.
-pub async fn ask_all(world: &TestWorld) -> Vec<Vec<String>> {
+pub async fn submit_all(world: &TestWorld) -> Vec<Vec<String>> {
     let mut responses = Vec::new();
     for (path, body) in requests() {
         responses.push(ask(world, SHOP, path, &body).await);
@@ -112,7 +112,7 @@ pub async fn mails(world: &TestWorld) -> usize {
 /// Runs `test` for each change of the shop's name or rule, with the world before, the settings after, and a label.
 ///
 /// Each case gets a new database, because a repeated request stores keys that would help the next case pass.
-async fn between_owners(test: impl AsyncFn(TestWorld, Config, String)) {
+async fn for_each_owner_change(test: impl AsyncFn(TestWorld, Config, String)) {
     let (shop, store, own) = (Some("shop"), Some("store"), "mails=own");
     for change in [
         [(shop, ""), (shop, own)],
@@ -130,10 +130,10 @@ async fn between_owners(test: impl AsyncFn(TestWorld, Config, String)) {
 
 #[tokio::test]
 async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() {
-    between_owners(async |mut world, after, case| {
-        let first = ask_all(&world).await;
+    for_each_owner_change(async |mut world, after, case| {
+        let first = submit_all(&world).await;
         world.config = after;
-        assert_eq!(ask_all(&world).await, first, "{case}");
+        assert_eq!(submit_all(&world).await, first, "{case}");
         let reminded = ask(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
         assert_eq!(reminded[1], first[6][1], "a reminder has the same link, {case}");
         assert_eq!(mails(&world).await, 12 + 2, "{case}");
@@ -143,17 +143,17 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
 
 #[tokio::test]
 async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner() {
-    between_owners(async |mut world, after, case| {
-        let owe = async |world: &TestWorld, revision, day| {
+    for_each_owner_change(async |mut world, after, case| {
+        let submit_notice = async |world: &TestWorld, revision, day| {
             let body = json!({ "notices": [notice(revision, day)] });
             world.post("/v1/flows/renewal-notices", SHOP, &body).await.body["notices"][0].take()
         };
-        owe(&world, 0, 3).await;
+        submit_notice(&world, 0, 3).await;
         world.run_for(2 * DAY, DAY / 2).await;
         // The next revision, 40, is too far above this one to find it through the keys of lower revisions.
-        let waiting = owe(&world, 1, 20).await;
+        let waiting = submit_notice(&world, 1, 20).await;
         world.config = after;
-        assert_eq!(owe(&world, 40, 21).await["secret"], "reused", "{case}");
+        assert_eq!(submit_notice(&world, 40, 21).await["secret"], "reused", "{case}");
         assert_eq!(
             world.status(waiting["id"].as_str().unwrap()).await,
             "canceled",
@@ -181,7 +181,7 @@ async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it(
     });
     let tokens = tokens_of(&["shop"]);
     let mut world = TestWorld::with(shop()).await;
-    let first = ask_all(&world).await;
+    let first = submit_all(&world).await;
     for after in [
         deployed(Some("shop"), "families=announcement"),
         deployed(Some("shop"), "mails=own senders=other.example"),
@@ -190,20 +190,22 @@ async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it(
             ("PROVIDER", "cloudflare"),
             ("EMAIL", "a binding"),
         ]),
-        families.iter().fold(shop(), |config, family| without(family, &config)),
+        families
+            .iter()
+            .fold(shop(), |config, family| config_without_family(family, &config)),
         Config {
             policy: changed,
             ..shop()
         },
     ] {
         world.config = after;
-        assert_eq!(ask_all(&world).await, first);
+        assert_eq!(submit_all(&world).await, first);
     }
     assert_eq!(mails(&world).await, 12);
 }
 
 #[tokio::test]
-async fn what_is_new_or_anothers_is_still_refused() {
+async fn a_forbidden_family_is_still_refused_for_a_new_key_or_another_apps_key() {
     let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
     record(&world, SHOP, &notice_with_key("own")).await;
     record(&world, BLOG, &notice_with_key("blogs")).await;
@@ -243,7 +245,7 @@ async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
 }
 
 #[tokio::test]
-async fn nobody_else_hears_of_the_mails_of_an_app_that_is_kept_apart_under_a_new_name() {
+async fn events_of_a_renamed_isolated_app_reach_no_other_app() {
     for (rules, events) in [("mails=own", 0), ("", 1)] {
         let mut world = TestWorld::with(deployed(Some("shop"), rules)).await;
         let id = record(&world, SHOP, &notice_with_key("k")).await;
@@ -271,10 +273,10 @@ async fn files_are_recognised_after_their_store_is_gone() {
 }
 
 #[tokio::test]
-async fn a_letter_that_repeats_a_mail_is_adopted_though_its_family_is_gone() {
+async fn a_letterbox_row_that_repeats_a_mail_is_adopted_though_its_family_is_gone() {
     let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
     let id = record(&world, SHOP, &notice_with_key("k")).await;
-    world.config = without("notice", &world.config);
+    world.config = config_without_family("notice", &world.config);
     for key in ["k", "new"] {
         world
             .put_in_letterbox(&format!("letter-{key}"), &notice_with_key(key).to_string())
@@ -291,7 +293,7 @@ async fn a_letter_that_repeats_a_mail_is_adopted_though_its_family_is_gone() {
 }
 
 #[tokio::test]
-async fn a_form_is_one_form_whoever_posts_it() {
+async fn a_form_creates_one_mail_whoever_posts_it() {
     let body = pledge().to_string();
     let request = Request {
         method: "POST",
@@ -320,7 +322,7 @@ async fn a_form_is_one_form_whoever_posts_it() {
 }
 
 #[tokio::test]
-async fn an_app_keeps_the_mail_that_it_was_told_of_when_apps_part_or_join() {
+async fn an_app_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
     let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
     let shared = record(&world, BLOG, &notice_with_key("shared")).await;
     assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
@@ -344,9 +346,9 @@ async fn an_app_keeps_the_mail_that_it_was_told_of_when_apps_part_or_join() {
 }
 
 #[tokio::test]
-async fn a_correction_of_an_app_that_is_kept_apart_leaves_anothers_notice_alone() {
+async fn an_isolated_apps_correction_does_not_cancel_another_apps_notice() {
     let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
-    let owe = async |token, revision| {
+    let submit_notice = async |token, revision| {
         ask(
             &world,
             token,
@@ -356,12 +358,12 @@ async fn a_correction_of_an_app_that_is_kept_apart_leaves_anothers_notice_alone(
         .await
         .remove(0)
     };
-    let ids = [owe(BLOG, 0).await, owe(SHOP, 1).await];
+    let ids = [submit_notice(BLOG, 0).await, submit_notice(SHOP, 1).await];
     assert_eq!(world.statuses(&ids).await, ["pending", "pending"]);
 }
 
 #[tokio::test]
-async fn an_app_that_is_kept_apart_shares_no_mail_with_the_letterbox_or_with_a_form() {
+async fn an_isolated_app_shares_no_mail_with_the_letterbox_or_a_form() {
     let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
     let receipt = |revision: u32, name: &str| {
         json!({
@@ -402,7 +404,7 @@ fn from_three_domains() -> Json {
     json!(["a", "b", "c"].map(from))
 }
 
-fn refused_places(response: &Response) -> Vec<u64> {
+fn refused_indexes(response: &Response) -> Vec<u64> {
     let errors = response.body["errors"]
         .as_array()
         .unwrap_or_else(|| panic!("{}", response.body));
@@ -427,7 +429,7 @@ async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowe
                 .call("POST", "/emails/batch", SHOP, &PERMISSIVE, &from_three_domains())
                 .await;
             assert_eq!(
-                (refused_places(&again), &again.body["data"]),
+                (refused_indexes(&again), &again.body["data"]),
                 (refused.clone(), &first.body["data"]),
                 "{before}, {after}"
             );

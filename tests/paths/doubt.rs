@@ -6,7 +6,7 @@
 use serde_json::json;
 
 use sealpost_testkit::{
-    AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, die_when, envelope, notice_with_key, state,
+    AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, crash_when, envelope, notice_with_key, state,
 };
 
 fn window_closed() -> (String, String) {
@@ -43,7 +43,7 @@ async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
 }
 
 #[tokio::test]
-async fn a_mail_in_doubt_is_repeated_until_the_window_closes_however_many_tries_that_takes() {
+async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_closes() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("service_unavailable", -1);
@@ -61,13 +61,13 @@ async fn a_mail_in_doubt_is_repeated_until_the_window_closes_however_many_tries_
 }
 
 #[tokio::test]
-async fn the_window_counts_from_the_first_attempt_and_is_looked_at_just_before_the_call() {
+async fn the_window_starts_at_the_first_attempt_and_is_checked_just_before_the_call() {
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let ids = in_doubt(&world, 2).await;
     // A consumer crashes after opening an attempt and before the call. That attempt must not extend the window.
     world.clock.advance(22 * HOUR);
     let before = world.transport.executed();
-    let died = die_when(
+    let died = crash_when(
         || world.transport.executed() == before + 2,
         world.deliver_ids(&[&ids[0]]),
     )
@@ -75,7 +75,7 @@ async fn the_window_counts_from_the_first_attempt_and_is_looked_at_just_before_t
     assert_eq!(died, None);
     // The second mail is claimed 20 s before the window closes, but the rate limit delays its call by 25 s.
     world.clock.advance(HOUR - 20 * SECOND);
-    world.rate_limit_is_taken_for(25 * SECOND).await;
+    world.exhaust_rate_limit_for(25 * SECOND).await;
     assert_eq!(world.deliver_ids(&[&ids[1]]).await, [AckOrRetry::Acknowledge]);
     world.clock.advance(HOUR);
     assert_eq!(world.deliver_ids(&[&ids[0]]).await, [AckOrRetry::Acknowledge]);
@@ -87,24 +87,24 @@ async fn the_window_counts_from_the_first_attempt_and_is_looked_at_just_before_t
 }
 
 #[tokio::test]
-async fn with_a_provider_that_knows_no_keys_nothing_is_repeated() {
+async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
     let lost = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&lost).await, "unknown");
-    assert_eq!(world.notes.count("outcome_unknown"), 1);
+    assert_eq!(world.logs.count("outcome_unknown"), 1);
     // The lost response paused sending. After 10 s, one mail may test whether the provider responds again.
     world.clock.advance(10 * SECOND);
     let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
-    assert_eq!(die_when(|| world.mailer.accepted() == 2, world.deliver()).await, None);
+    assert_eq!(crash_when(|| world.mailer.accepted() == 2, world.deliver()).await, None);
     world.run_for(HOUR, 5 * MINUTE).await;
     assert_eq!(world.state(&dead).await, window_closed());
     assert_eq!(world.mailer.calls(), 2);
 }
 
 #[tokio::test]
-async fn a_refusal_after_a_doubt_is_no_failure() {
+async fn a_refused_retry_of_a_mail_in_doubt_makes_it_unknown_instead_of_failed() {
     let world = TestWorld::new().await;
     let ids = in_doubt(&world, 3).await;
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
@@ -126,7 +126,7 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
         world.deliver().await;
         world.suppress("n0@example.com").await;
         world.lose_frozen_request(&ids[2]).await;
-        world.change_frozen_request(&ids[3]).await;
+        world.corrupt_frozen_request(&ids[3]).await;
         world.clock.advance(2 * MINUTE);
         if by_relay {
             world.tick().await;

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    HOUR, MINUTE, PRODUCER, Response, TestWorld, config_with, envelope, id_of, message_ids, post_provider_event,
+    APP, HOUR, MINUTE, Response, TestWorld, config_with, envelope, id_of, message_ids, post_provider_event,
 };
 use serde_json::{Value as Json, json};
 
@@ -16,9 +16,9 @@ fn emails(count: usize) -> Json {
     (0..count).map(|number| email(&format!("p{number}"))).collect()
 }
 
-async fn with_key(world: &TestWorld, path: &str, body: &Json) -> Response {
+async fn post_with_key(world: &TestWorld, path: &str, body: &Json) -> Response {
     world
-        .call("POST", path, PRODUCER, &[("idempotency-key", "order/7")], body)
+        .call("POST", path, APP, &[("idempotency-key", "order/7")], body)
         .await
 }
 
@@ -29,7 +29,7 @@ fn error(response: &Response) -> (u16, &str) {
 }
 
 async fn last_event(world: &TestWorld, id: &str) -> Json {
-    world.get(&format!("/emails/{id}"), PRODUCER).await.body["last_event"].take()
+    world.get(&format!("/emails/{id}"), APP).await.body["last_event"].take()
 }
 
 #[tokio::test]
@@ -37,21 +37,21 @@ async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
     let world = TestWorld::new().await;
     let mut mail = email("ada");
     mail["scheduled_at"] = json!("in 1 min");
-    let first = id_of(&with_key(&world, "/emails", &mail).await);
+    let first = id_of(&post_with_key(&world, "/emails", &mail).await);
     let last_moment = world.clock.now().plus(24 * HOUR - Duration::from_millis(1));
     world.run_for(2 * MINUTE, MINUTE).await;
     world.clock.advance(last_moment.since(world.clock.now()));
-    assert_eq!(id_of(&with_key(&world, "/emails", &mail).await), first);
+    assert_eq!(id_of(&post_with_key(&world, "/emails", &mail).await), first);
     mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);
     assert_eq!(
-        error(&with_key(&world, "/emails", &mail).await),
+        error(&post_with_key(&world, "/emails", &mail).await),
         (409, "invalid_idempotent_request")
     );
     world.clock.advance(Duration::from_millis(1));
-    let second = id_of(&with_key(&world, "/emails", &mail).await);
-    assert!(second.starts_with("ntc_") && id_of(&with_key(&world, "/emails", &mail).await) == second);
+    let second = id_of(&post_with_key(&world, "/emails", &mail).await);
+    assert!(second.starts_with("ntc_") && id_of(&post_with_key(&world, "/emails", &mail).await) == second);
     for _ in 0..2 {
-        world.post("/emails", PRODUCER, &mail).await;
+        world.post("/emails", APP, &mail).await;
     }
     world.run_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.mailer.accepted(), 4);
@@ -60,14 +60,17 @@ async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
 #[tokio::test]
 async fn a_batch_has_one_key() {
     let world = TestWorld::new().await;
-    let first = with_key(&world, "/emails/batch", &emails(3)).await;
+    let first = post_with_key(&world, "/emails/batch", &emails(3)).await;
     assert_eq!(
-        (first.status, &with_key(&world, "/emails/batch", &emails(3)).await.body),
+        (
+            first.status,
+            &post_with_key(&world, "/emails/batch", &emails(3)).await.body
+        ),
         (200, &first.body)
     );
     for other in [2, 4] {
         assert_eq!(
-            error(&with_key(&world, "/emails/batch", &emails(other)).await),
+            error(&post_with_key(&world, "/emails/batch", &emails(other)).await),
             (409, "invalid_idempotent_request")
         );
     }
@@ -83,8 +86,8 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
         .unwrap()
         .iter_mut()
         .for_each(|mail| mail["html"] = json!("<p class=\"a\">b</p>".repeat(1_500)));
-    let response = world.post("/emails/batch", PRODUCER, &batch).await;
-    let other = id_of(&world.post("/emails", PRODUCER, &email("other")).await);
+    let response = world.post("/emails/batch", APP, &batch).await;
+    let other = id_of(&world.post("/emails", APP, &email("other")).await);
     let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
     // The queue message of any one member sends the whole batch.
     world.deliver_bodies(&[bodies[57].clone(), envelope(&other)]).await;
@@ -93,7 +96,7 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
     assert_eq!(world.mailer.calls(), 2);
     let last = response.body["data"][99]["id"].as_str().unwrap();
     assert_eq!(
-        world.get(&format!("/emails/{last}"), PRODUCER).await.body["to"],
+        world.get(&format!("/emails/{last}"), APP).await.body["to"],
         json!(["p99@example.com"])
     );
 }
@@ -109,7 +112,7 @@ async fn a_batch_arrives_whole_where_it_cannot_be_one_call() {
     ] {
         let world = TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await;
         fault.inspect(|fault| world.mailer.fault(fault, 1));
-        world.post("/emails/batch", PRODUCER, &batch).await;
+        world.post("/emails/batch", APP, &batch).await;
         world.run_for(3 * MINUTE, MINUTE).await;
         assert_eq!(
             (world.count("sent").await, world.mailer.calls()),
@@ -120,7 +123,7 @@ async fn a_batch_arrives_whole_where_it_cannot_be_one_call() {
 }
 
 #[tokio::test]
-async fn a_scheduled_mail_goes_out_at_its_last_time_or_not_at_all() {
+async fn a_scheduled_mail_can_be_rescheduled_or_canceled_until_it_is_sent() {
     let world = TestWorld::new().await;
     let mut ids = Vec::new();
     for (to, at) in [
@@ -130,20 +133,20 @@ async fn a_scheduled_mail_goes_out_at_its_last_time_or_not_at_all() {
     ] {
         let mut mail = email(to);
         mail["scheduled_at"] = json!(at);
-        ids.push(id_of(&world.post("/emails", PRODUCER, &mail).await));
+        ids.push(id_of(&world.post("/emails", APP, &mail).await));
     }
     let update = async |id: &str, at: &str| {
         world
             .call(
                 "PATCH",
                 &format!("/emails/{id}"),
-                PRODUCER,
+                APP,
                 &[],
                 &json!({ "scheduled_at": at }),
             )
             .await
     };
-    let cancel = async |id: &str| world.post(&format!("/emails/{id}/cancel"), PRODUCER, &Json::Null).await;
+    let cancel = async |id: &str| world.post(&format!("/emails/{id}/cancel"), APP, &Json::Null).await;
     assert_eq!(
         update(&ids[0], "in 1 hour").await.body,
         json!({ "object": "email", "id": ids[0] })
@@ -176,10 +179,10 @@ async fn a_scheduled_mail_goes_out_at_its_last_time_or_not_at_all() {
 }
 
 #[tokio::test]
-async fn the_last_event_is_true() {
+async fn last_event_follows_the_mails_state_and_provider_events() {
     let world = TestWorld::new().await;
     world.mailer.fault("rate_limit", 1);
-    let sent = id_of(&world.post("/emails", PRODUCER, &email("ada")).await);
+    let sent = id_of(&world.post("/emails", APP, &email("ada")).await);
     assert_eq!(last_event(&world, &sent).await, "queued");
     world.clock.advance(MINUTE);
     world.deliver().await;
@@ -196,31 +199,29 @@ async fn the_last_event_is_true() {
         assert_eq!(last_event(&world, &sent).await, kind);
     }
     world.mailer.fault("accept_then_drop", -1);
-    let lost = id_of(&world.post("/emails", PRODUCER, &email("eve")).await);
-    let cancel = world
-        .post(&format!("/emails/{lost}/cancel"), PRODUCER, &Json::Null)
-        .await;
+    let lost = id_of(&world.post("/emails", APP, &email("eve")).await);
+    let cancel = world.post(&format!("/emails/{lost}/cancel"), APP, &Json::Null).await;
     assert_eq!(
         (error(&cancel), last_event(&world, &lost).await),
         ((422, "validation_error"), json!("unknown"))
     );
     // Resend's Rust SDK is given `queued` instead of `unknown`, which is not one of Resend's values.
     let in_rust = [("user-agent", "resend-rs/0.35.1")];
-    let list = world.call("GET", "/emails", PRODUCER, &in_rust, &Json::Null).await.body;
+    let list = world.call("GET", "/emails", APP, &in_rust, &Json::Null).await.body;
     assert_eq!(list["data"][0]["last_event"], "queued");
 }
 
 #[tokio::test]
 async fn a_list_is_paged_in_both_directions() {
     let world = TestWorld::new().await;
-    let ids = world.post("/emails/batch", PRODUCER, &emails(5)).await.body["data"].take();
+    let ids = world.post("/emails/batch", APP, &emails(5)).await.body["data"].take();
     let at = |position: usize| ids[position]["id"].as_str().unwrap();
     for (query, positions, has_more) in [
         (String::new(), [4, 3], true),
         (format!("&after={}", at(2)), [1, 0], false),
         (format!("&before={}", at(0)), [2, 1], true),
     ] {
-        let page = world.get(&format!("/emails?limit=2{query}"), PRODUCER).await.body;
+        let page = world.get(&format!("/emails?limit=2{query}"), APP).await.body;
         let listed: Vec<&str> = page["data"]
             .as_array()
             .unwrap()
@@ -241,7 +242,7 @@ async fn tags_and_a_message_id_reach_the_provider_as_the_app_wrote_them() {
     let (mut mail, value) = (email("ada"), "a--b".repeat(64));
     mail["tags"] = json!([{ "name": "token", "value": value }]);
     mail["headers"] = json!({ "Message-Id": "<own@example.com>" });
-    world.post("//emails", PRODUCER, &mail).await;
+    world.post("//emails", APP, &mail).await;
     world.deliver().await;
     let sent = world.mailer.messages().remove(0);
     assert_eq!(
@@ -268,16 +269,14 @@ async fn every_refusal_has_resends_shape() {
     ] {
         let mut mail = email("ada");
         mail[field] = value;
-        let response = world.post("/emails", PRODUCER, &mail).await;
+        let response = world.post("/emails", APP, &mail).await;
         assert_eq!(error(&response), (422, wanted), "{field}");
         assert!(
             response.body["message"].as_str().unwrap().contains(field),
             "{}",
             response.body
         );
-        let batch = world
-            .post("/emails/batch", PRODUCER, &json!([email("eve"), mail]))
-            .await;
+        let batch = world.post("/emails/batch", APP, &json!([email("eve"), mail])).await;
         assert_eq!(error(&batch), (422, wanted), "{field}");
         assert!(
             batch.body["message"].as_str().unwrap().starts_with("`emails[1]"),
@@ -294,21 +293,15 @@ async fn every_refusal_has_resends_shape() {
         (403, "invalid_api_key")
     );
     let empty_key = world
-        .call("POST", "/emails", PRODUCER, &[("idempotency-key", "")], &email("ada"))
+        .call("POST", "/emails", APP, &[("idempotency-key", "")], &email("ada"))
         .await;
     assert_eq!(error(&empty_key), (400, "invalid_idempotency_key"));
     let domains = world
-        .call(
-            "GET",
-            "/domains",
-            PRODUCER,
-            &[("user-agent", "resend-node:6")],
-            &Json::Null,
-        )
+        .call("GET", "/domains", APP, &[("user-agent", "resend-node:6")], &Json::Null)
         .await;
     assert_eq!(error(&domains), (401, "restricted_api_key"));
     assert_eq!(
-        error(&world.call("DELETE", "/emails/em_1", PRODUCER, &[], &Json::Null).await),
+        error(&world.call("DELETE", "/emails/em_1", APP, &[], &Json::Null).await),
         (405, "method_not_allowed")
     );
     assert!(world.sql("SELECT 1 FROM outbox", vec![]).await.is_empty());
@@ -319,9 +312,9 @@ async fn a_message_id_is_left_out_where_cloudflare_sets_its_own() {
     let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
     let mut mail = email("ada");
     mail["headers"] = json!({ "Message-ID": "<own@example.com>" });
-    let id = id_of(&world.post("/emails", PRODUCER, &mail).await);
+    let id = id_of(&world.post("/emails", APP, &mail).await);
     world.deliver().await;
-    let shown = world.get(&format!("/emails/{id}"), PRODUCER).await.body;
+    let shown = world.get(&format!("/emails/{id}"), APP).await.body;
     assert_eq!(
         (&shown["last_event"], &shown["message_id"]),
         (&json!("sent"), &Json::Null)

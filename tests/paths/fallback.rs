@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use sealpost_testkit::{
-    Config, MINUTE, SECOND, TestWorld, config_with, items, look, notice_with_key, policy_with, report, state,
+    Config, MINUTE, SECOND, TestWorld, config_with, items, notice_with_key, operator_get, policy_with, report, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -39,7 +39,7 @@ fn fail(world: &TestWorld, provider: &'static str, fault: &'static str) {
 }
 
 /// Submits an urgent mail, such as a sign-in code, whose first attempt is made at once. Returns its id.
-async fn code(world: &TestWorld, key: &str) -> String {
+async fn send_urgent(world: &TestWorld, key: &str) -> String {
     world.record(&[notice_with_key(key)]).await.remove(0)
 }
 
@@ -47,7 +47,7 @@ fn ordinary(key: &str) -> Json {
     report(key, Json::Null)
 }
 
-async fn way(world: &TestWorld, id: &str) -> (Json, Json) {
+async fn status_and_provider(world: &TestWorld, id: &str) -> (Json, Json) {
     let mail = world.intent(id).await;
     (mail["status"].clone(), mail["provider"].clone())
 }
@@ -62,34 +62,40 @@ async fn column(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
 }
 
 #[tokio::test]
-async fn a_mail_that_was_certainly_not_taken_goes_through_the_fallback_within_seconds() {
+async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
     for fault in ["invalid_key", "daily_quota", "unverified_domain"] {
         let world = world(&[]).await;
         fail(&world, "resend", fault);
-        let id = code(&world, "a").await;
+        let id = send_urgent(&world, "a").await;
         assert_eq!(world.state(&id).await, state("retry", "provider_down"), "{fault}");
         world.run_without_ticks(2 * SECOND).await;
-        assert_eq!(way(&world, &id).await, sent_by("cloudflare"), "{fault}");
+        assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"), "{fault}");
         assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         world.run_queue_for(40 * SECOND, 40 * SECOND).await;
         assert_eq!(column(&world, "/v1/alarms", "alarm").await, ["provider_down"]);
         assert_eq!(column(&world, "/v1/causes", "pausedFor").await, ["provider:resend"]);
-        assert_eq!(look(&world, "/health").await.status, 200, "mail goes out");
+        assert_eq!(operator_get(&world, "/health").await.status, 200, "mail goes out");
     }
 }
 
 #[tokio::test]
-async fn a_mail_that_may_have_been_taken_stays_and_its_repetition_ends_the_pause() {
+async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() {
     let world = world(&[]).await;
     fail(&world, "resend", "accept_then_drop");
-    let (first, second) = (code(&world, "a").await, code(&world, "b").await);
-    assert_eq!(way(&world, &second).await, sent_by("cloudflare"));
+    let (first, second) = (send_urgent(&world, "a").await, send_urgent(&world, "b").await);
+    assert_eq!(status_and_provider(&world, &second).await, sent_by("cloudflare"));
     world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
-    assert_eq!(way(&world, &first).await, (json!("retry"), json!("resend")));
+    assert_eq!(
+        status_and_provider(&world, &first).await,
+        (json!("retry"), json!("resend"))
+    );
     world.mailer.outages.take();
     world.run_queue_for(5 * MINUTE, 10 * SECOND).await;
-    assert_eq!(way(&world, &first).await, sent_by("resend"));
-    assert_eq!(way(&world, &code(&world, "c").await).await, sent_by("resend"));
+    assert_eq!(status_and_provider(&world, &first).await, sent_by("resend"));
+    assert_eq!(
+        status_and_provider(&world, &send_urgent(&world, "c").await).await,
+        sent_by("resend")
+    );
     assert_eq!(world.mailer.accepted(), 3);
     assert!(items(&world, "/v1/alarms").await.is_empty());
 }
@@ -98,10 +104,10 @@ async fn a_mail_that_may_have_been_taken_stays_and_its_repetition_ends_the_pause
 async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     let world = world(&[]).await;
     fail(&world, "resend", "invalid_key");
-    code(&world, "a").await;
+    send_urgent(&world, "a").await;
     world.run_queue_for(40 * MINUTE, MINUTE).await;
-    let id = code(&world, "b").await;
-    assert_eq!(way(&world, &id).await, sent_by("cloudflare"));
+    let id = send_urgent(&world, "b").await;
+    assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
     world.mailer.outages.take();
     world.run_queue_for(16 * MINUTE, 4 * MINUTE).await;
     assert!(items(&world, "/v1/pauses").await.is_empty());
@@ -112,7 +118,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
 async fn one_good_response_among_errors_ends_no_pause() {
     let world = world_with(&[], true).await;
     fail(&world, "resend", "service_unavailable");
-    code(&world, "a").await;
+    send_urgent(&world, "a").await;
     world.run_without_ticks(MINUTE).await;
     world.tick().await;
     world.clock.advance(MINUTE);
@@ -137,17 +143,17 @@ async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later
     for (fault, minutes) in [("daily_quota", 7), ("accept_then_drop", 30)] {
         let world = world_with(&[], true).await;
         world.mailer.fault(fault, 1);
-        code(&world, "a").await;
+        send_urgent(&world, "a").await;
         world.run_queue_for((minutes - 2) * MINUTE, MINUTE).await;
         assert_eq!(
-            way(&world, &code(&world, "b").await).await,
+            status_and_provider(&world, &send_urgent(&world, "b").await).await,
             sent_by("cloudflare"),
             "{fault}"
         );
         world.run_queue_for(3 * MINUTE, MINUTE).await;
         assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
         assert_eq!(
-            way(&world, &code(&world, "c").await).await,
+            status_and_provider(&world, &send_urgent(&world, "c").await).await,
             sent_by("resend"),
             "{fault}"
         );
@@ -159,11 +165,11 @@ async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later
 async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
     let world = world(&[]).await;
     world.mailer.fault("unverified_domain", 2);
-    let id = code(&world, "a").await;
+    let id = send_urgent(&world, "a").await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(items(&world, "/v1/pauses").await.len(), 2);
     world.run_queue_for(5 * MINUTE, MINUTE).await;
-    assert_eq!(way(&world, &id).await, sent_by("resend"));
+    assert_eq!(status_and_provider(&world, &id).await, sent_by("resend"));
     assert!(items(&world, "/v1/pauses").await.is_empty());
 }
 
@@ -186,7 +192,7 @@ async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
     for (fault, copies) in [("accept_then_drop", 2), ("refuse", 1)] {
         let world = world_with(&[], true).await;
         world.mailer.fault("accept_then_drop", 1);
-        let id = code(&world, "a").await;
+        let id = send_urgent(&world, "a").await;
         assert_eq!(world.state(&id).await, state("retry", "second_copy"));
         world.mailer.fault(fault, -1);
         world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
@@ -199,15 +205,19 @@ async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
 
 /// An app with little traffic sends an urgent mail every three minutes. `--nocapture` prints each mail's delay.
 #[tokio::test]
-async fn half_an_hour_of_an_outage() {
+async fn only_the_first_urgent_mail_is_delayed_in_a_half_hour_outage() {
     for [own, fallback] in [["resend", "cloudflare"], ["cloudflare", "resend"]] {
         for (fault, responded_after_ms) in [("unverified_domain", 0), ("service_unavailable", 0), ("stall", 10_000)] {
             let world = world_with(&[("PROVIDER", own), ("FALLBACK_PROVIDER", fallback)], true).await;
             fail(&world, own, fault);
             for number in 0..10 {
-                let id = code(&world, &format!("code{number}")).await;
+                let id = send_urgent(&world, &format!("code{number}")).await;
                 world.run_without_ticks(5 * SECOND).await;
-                assert_eq!(way(&world, &id).await, sent_by(fallback), "{own} {fault} {number}");
+                assert_eq!(
+                    status_and_provider(&world, &id).await,
+                    sent_by(fallback),
+                    "{own} {fault} {number}"
+                );
                 world.run_queue_for(3 * MINUTE, MINUTE).await;
             }
             let waits = waits_of_codes(&world).await;
@@ -231,7 +241,7 @@ async fn waits_of_codes(world: &TestWorld) -> Vec<i64> {
 async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itself() {
     let mut world = world(&[]).await;
     world.mailer.fault("daily_quota", 1);
-    code(&world, "a").await;
+    send_urgent(&world, "a").await;
     world
         .sql("UPDATE pauses SET created_at = created_at + 30000", vec![])
         .await;
@@ -247,14 +257,17 @@ async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itse
 async fn an_operator_can_end_the_pause_of_a_provider() {
     let world = world(&[]).await;
     world.mailer.fault("daily_quota", 1);
-    code(&world, "a").await;
+    send_urgent(&world, "a").await;
     world.lift("provider%3Aresend").await;
     world.tick().await;
-    assert_eq!(way(&world, &code(&world, "b").await).await, sent_by("resend"));
+    assert_eq!(
+        status_and_provider(&world, &send_urgent(&world, "b").await).await,
+        sent_by("resend")
+    );
 }
 
 #[tokio::test]
-async fn what_the_fallback_cannot_carry_or_refuses_waits_for_its_own_provider() {
+async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
     let world = world(&[]).await;
     fail(&world, "resend", "invalid_key");
     fail(&world, "cloudflare", "refuse");
@@ -272,7 +285,7 @@ async fn what_the_fallback_cannot_carry_or_refuses_waits_for_its_own_provider() 
     world.mailer.outages.take();
     world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
     for id in &ids {
-        assert_eq!(way(&world, id).await, sent_by("resend"));
+        assert_eq!(status_and_provider(&world, id).await, sent_by("resend"));
     }
 }
 
@@ -281,23 +294,23 @@ async fn where_both_are_down_mails_wait_for_the_first_that_works() {
     let world = world(&[]).await;
     fail(&world, "resend", "daily_quota");
     fail(&world, "cloudflare", "unverified_domain");
-    let id = code(&world, "a").await;
+    let id = send_urgent(&world, "a").await;
     world.run_queue_for(30 * SECOND, 5 * SECOND).await;
     assert_eq!(
-        look(&world, "/health").await.body["troubles"],
+        operator_get(&world, "/health").await.body["troubles"],
         json!(["sending_paused", "urgent_mail_held"])
     );
     assert_eq!(world.mailer.calls(), 2);
     world.mailer.outages.borrow_mut().remove("cloudflare");
     world.run_queue_for(MINUTE, 5 * SECOND).await;
-    assert_eq!(way(&world, &id).await, sent_by("cloudflare"));
+    assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"));
 }
 
 #[tokio::test]
 async fn no_mail_waits_behind_a_probe_that_hangs() {
     let world = world(&[]).await;
     world.mailer.fault("invalid_key", 1);
-    code(&world, "a").await;
+    send_urgent(&world, "a").await;
     world.run_without_ticks(3 * MINUTE).await;
     fail(&world, "resend", "stall");
     let start = world.clock.now();
@@ -313,7 +326,7 @@ async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
     let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
     let world = TestWorld::with(Config { policy, ..config }).await;
     world.mailer.fault("invalid_key", 1);
-    code(&world, "a").await;
+    send_urgent(&world, "a").await;
     world.run_without_ticks(185 * SECOND).await;
     let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
     world.run_without_ticks(2 * SECOND).await;
@@ -325,14 +338,14 @@ async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
 /// Resend fails for ten minutes, during which 1,000 ordinary and 100 urgent mails (sign-in codes) arrive. `--nocapture`
 /// prints the delays of the codes.
 #[tokio::test]
-async fn ten_minutes_of_an_outage() {
+async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
     // After a 503, Resend may have accepted the first code, so that code must wait for Resend.
     for (fault, codes_that_stay) in [("service_unavailable", 1), ("invalid_key", 0)] {
         let world = world(&[("PACE_PER_SECOND", "8")]).await;
         fail(&world, "resend", fault);
         let (start, mut codes) = (world.clock.now(), Vec::new());
         for step in 0..100 {
-            codes.push(code(&world, &format!("code{step}")).await);
+            codes.push(send_urgent(&world, &format!("code{step}")).await);
             let mails = Vec::from_iter((0..10).map(|number| ordinary(&format!("r{step}-{number}"))));
             world.record(&mails).await;
             if step % 10 == 0 {
@@ -367,7 +380,7 @@ async fn ten_minutes_of_an_outage() {
         assert!(in_time > 1_070, "{in_time}");
         let last = world.record(&[ordinary("last")]).await.remove(0);
         world.deliver_all_due().await;
-        assert_eq!(way(&world, &last).await, sent_by("resend"));
+        assert_eq!(status_and_provider(&world, &last).await, sent_by("resend"));
     }
 }
 

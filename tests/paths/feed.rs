@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    DAY, PRODUCER, TestWorld, click, config_with, message_ids, notice_with_key, one_sent, order, post_provider_event,
-    queue_provider_event, refusal, tokens_of, unknown_row, unreadable,
+    APP, DAY, TestWorld, click, config_with, message_ids, notice_with_key, operator_post, pipeline_dead_letters,
+    post_provider_event, queue_provider_event, refusal, tokens_of, unknown_mail, world_with_sent_mail,
 };
 use serde_json::{Value as Json, json};
 
@@ -29,7 +29,7 @@ async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec
 }
 
 async fn all(world: &TestWorld) -> Vec<Json> {
-    read(world, PRODUCER, "", 100).await.0
+    read(world, APP, "", 100).await.0
 }
 
 fn types(events: &[Json]) -> Vec<&str> {
@@ -43,7 +43,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let mut mail = crate::emails::email("ada");
     mail["tags"] = json!([{ "name": "order", "value": "7" }]);
     let recorded_at = world.clock.now().to_string();
-    let response = world.post("/emails", PRODUCER, &mail).await;
+    let response = world.post("/emails", APP, &mail).await;
     world.finish(&response).await;
     world.deliver().await;
     let (id, message_id) = (response.body["id"].as_str().unwrap(), message_ids(&world).remove(0));
@@ -52,7 +52,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let open = json!({ "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
     let bounce = json!({ "type": "Transient", "subType": "MailboxFull", "message": "Full." });
     let suppressed = json!({ "type": "OnAccountSuppressionList", "message": "Listed." });
-    let provider_event = [
+    let kinds_and_details = [
         ("email.sent", json!({})),
         ("email.delivery_delayed", json!({})),
         ("email.delivered", json!({})),
@@ -64,7 +64,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         ("email.suppressed", json!({ "suppressed": suppressed })),
         ("email.complained", json!({})),
     ];
-    for (number, (kind, extra)) in provider_event.iter().enumerate() {
+    for (number, (kind, extra)) in kinds_and_details.iter().enumerate() {
         // The provider posts each event twice, but the feed must list it once.
         for _ in 0..2 {
             post_provider_event(&world, &format!("e{number}"), &message_id, kind, extra.clone()).await;
@@ -73,9 +73,9 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let events = all(&world).await;
     assert_eq!(
         types(&events),
-        provider_event.iter().map(|(kind, _)| *kind).collect::<Vec<_>>()
+        kinds_and_details.iter().map(|(kind, _)| *kind).collect::<Vec<_>>()
     );
-    for (event, (_, extra)) in events.iter().zip(provider_event) {
+    for (event, (_, extra)) in events.iter().zip(kinds_and_details) {
         let mut data = json!({
             "email_id": id, "created_at": recorded_at, "from": "Shop <shop@example.com>",
             "to": ["ada@example.com"], "subject": "Hello", "tags": { "order": "7" },
@@ -85,16 +85,16 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         data.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
         assert_eq!(event["data"], data);
     }
-    let story = world.intent(id).await.to_string();
-    assert!(!story.contains(r#""cause":"opened""#), "{story}");
+    let history = world.intent(id).await.to_string();
+    assert!(!history.contains(r#""cause":"opened""#), "{history}");
 
-    order(
+    operator_post(
         &world,
         "/v1/recipients/forget",
         &json!({ "address": "ada@example.com" }),
     )
     .await;
-    let left = format!("{:?} {:?}", all(&world).await, world.everything().await);
+    let left = format!("{:?} {:?}", all(&world).await, world.dump_database().await);
     for personal in ["ada@", "192.0.2.1", "Full.", "Hello"] {
         assert!(!left.contains(personal), "{personal}");
     }
@@ -117,9 +117,9 @@ async fn cloudflares_events_have_the_same_shape_and_name_their_recipient() {
 }
 
 #[tokio::test]
-async fn what_only_sealpost_knows_has_types_of_its_own() {
+async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
     let mut world = TestWorld::new().await;
-    unreadable(&mut world, 1).await;
+    pipeline_dead_letters(&mut world, 1).await;
     let mut late = notice_with_key("late");
     late["notAfter"] = json!(world.clock.now().plus(Duration::from_secs(60)).to_string());
     let ids = world
@@ -129,7 +129,7 @@ async fn what_only_sealpost_knows_has_types_of_its_own() {
     world.suppress("eve@example.com").await;
     world.clock.advance(Duration::from_secs(61));
     world.deliver().await;
-    let (events, end) = read(&world, PRODUCER, "", 100).await;
+    let (events, end) = read(&world, APP, "", 100).await;
     let mut found = types(&events);
     found.sort_unstable();
     assert_eq!(
@@ -142,19 +142,16 @@ async fn what_only_sealpost_knows_has_types_of_its_own() {
         ]
     );
     click(&world, &ids[0]).await;
-    assert_eq!(
-        types(&read(&world, PRODUCER, &end, 100).await.0),
-        ["sealpost.unsubscribed"]
-    );
+    assert_eq!(types(&read(&world, APP, &end, 100).await.0), ["sealpost.unsubscribed"]);
 }
 
 #[tokio::test]
 async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
     let world = TestWorld::new().await;
-    let id = unknown_row(&world).await;
+    let id = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "asked for" });
     world
-        .finish(&order(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
+        .finish(&operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
         .await;
     world.deliver().await;
     let events = all(&world).await;
@@ -163,8 +160,8 @@ async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
 }
 
 #[tokio::test]
-async fn nobody_pays_for_the_feed_before_its_first_read_which_has_what_came_before() {
-    let (world, id, message_id) = one_sent().await;
+async fn the_feed_stores_nothing_until_its_first_read_which_includes_earlier_events() {
+    let (world, id, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "e1", &message_id, "email.bounced", json!({})).await;
     let opened = json!({ "open": { "ipAddress": "192.0.2.1" } });
     post_provider_event(&world, "e2", &message_id, "email.opened", opened).await;
@@ -184,11 +181,11 @@ async fn nobody_pays_for_the_feed_before_its_first_read_which_has_what_came_befo
 #[tokio::test]
 async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() {
     let world = TestWorld::new().await;
-    let (_, first) = read(&world, PRODUCER, "", 1).await;
+    let (_, first) = read(&world, APP, "", 1).await;
     let ids = world.notices(5).await;
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
-    let (events, end) = read(&world, PRODUCER, &first, 2).await;
+    let (events, end) = read(&world, APP, &first, 2).await;
     assert_eq!((events.len(), &events), (6, &all(&world).await));
     assert!(
         ids.iter()
@@ -198,12 +195,12 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     post_provider_event(&world, "e2", &message_ids(&world)[0], "email.opened", json!({})).await;
     world.clock.advance(2 * DAY);
     world.tick().await;
-    let ask = async |after: &str| world.get(&format!("/v1/events?after={after}"), PRODUCER).await;
+    let ask = async |after: &str| world.get(&format!("/v1/events?after={after}"), APP).await;
     assert_eq!(refusal(&ask(&first).await), (410, "cursor_expired"));
     for wrong in ["x", "-1", "99999"] {
         assert_eq!(refusal(&ask(wrong).await), (422, "query_invalid"), "{wrong}");
     }
-    assert_eq!(types(&read(&world, PRODUCER, &end, 2).await.0), ["email.opened"]);
+    assert_eq!(types(&read(&world, APP, &end, 2).await.0), ["email.opened"]);
     assert_eq!(types(&all(&world).await), ["email.opened"]);
     world.clock.advance(7 * DAY);
     world.tick().await;
@@ -211,7 +208,7 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
 }
 
 #[tokio::test]
-async fn an_app_that_is_kept_apart_hears_of_its_own_mails_and_nobody_else_does() {
+async fn an_isolated_app_reads_only_its_own_events_and_no_other_app_reads_them() {
     let tokens = tokens_of(&["shop", "blog"]);
     let settings = [
         ("PRODUCER_TOKENS", tokens.as_str()),

@@ -4,7 +4,7 @@
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::ports::file_store::FileStore as _;
 use sealpost_testkit::{
-    HOUR, MINUTE, PRODUCER, Response, TestWorld, config_with, file, order, refusal, report, state, text,
+    APP, HOUR, MINUTE, Response, TestWorld, config_with, file, operator_post, refusal, report, state, text,
 };
 use serde_json::json;
 
@@ -18,7 +18,7 @@ async fn world() -> TestWorld {
 /// Submits a report with one attachment of each size. `run` is part of its idempotency key.
 async fn post(world: &TestWorld, run: &str, sizes: &[usize]) -> Response {
     let files = sizes.iter().map(|bytes| file("a.pdf", *bytes)).collect();
-    world.submit(PRODUCER, &[report(run, files)]).await
+    world.submit(APP, &[report(run, files)]).await
 }
 
 async fn record(world: &TestWorld, run: &str) -> String {
@@ -27,7 +27,7 @@ async fn record(world: &TestWorld, run: &str) -> String {
 }
 
 #[tokio::test]
-async fn large_files_are_not_in_the_database_and_every_try_has_the_same_bytes() {
+async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_bytes() {
     let world = world().await;
     let sizes = [400_000, 10, LARGE];
     world.transport.take_requests();
@@ -41,10 +41,10 @@ async fn large_files_are_not_in_the_database_and_every_try_has_the_same_bytes() 
     world.deliver().await;
     assert!(world.transport.bodies().iter().all(|body| body.len() < LARGE));
     world.run_for(MINUTE, MINUTE).await;
-    let tries = world.mailer.hashes_by_key().into_values().next().unwrap();
+    let body_hashes = world.mailer.hashes_by_key().into_values().next().unwrap();
     assert_eq!(
-        (world.status(&id).await.as_str(), tries.len(), &tries[0]),
-        ("sent", 2, &tries[1])
+        (world.status(&id).await.as_str(), body_hashes.len(), &body_hashes[0]),
+        ("sent", 2, &body_hashes[1])
     );
 
     let plain = TestWorld::new().await;
@@ -80,7 +80,7 @@ async fn without_the_store_a_refusal_names_the_binding() {
             post(&world, "1", &[2 * 1024 * 1024 + 1]).await,
             (422, "intents_invalid"),
         ),
-        (world.submit(PRODUCER, &two).await, (413, "body_too_large")),
+        (world.submit(APP, &two).await, (413, "body_too_large")),
     ] {
         assert_eq!(refusal(&response), wanted);
         assert!(response.body["errors"][0]["detail"].as_str().unwrap().contains("FILES"));
@@ -143,7 +143,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
     let id = record(&world, "1").await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
-    let again = order(
+    let again = operator_post(
         &world,
         &format!("/v1/unknown/{id}/resolve"),
         &json!({ "verdict": "send_again", "note": "asked" }),
@@ -151,7 +151,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
     .await;
     assert!(again.status < 300, "{}", again.body);
     let forget = async |dry_run: bool| {
-        order(
+        operator_post(
             &world,
             "/v1/recipients/forget",
             &json!({ "address": "ada@example.com", "dryRun": dry_run }),
@@ -180,7 +180,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
 }
 
 #[tokio::test]
-async fn the_sweep_goes_through_every_page_and_spares_what_is_new_or_not_ours() {
+async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_page() {
     let world = world().await;
     let put = async |key: String| {
         world

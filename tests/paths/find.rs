@@ -1,11 +1,11 @@
 //! Tests of `POST /v1/mails/find`, which searches mails by part of an address, a name or a subject. It uses each mail's
 //! `search_text` column, and fills that in where it is missing.
 
-use sealpost_testkit::{DAY, TestWorld, copy_rows, items, look, notice_to, ok, order, refusal};
+use sealpost_testkit::{DAY, TestWorld, copy_rows, items, notice_to, ok, operator_get, operator_post, refusal};
 use serde_json::{Value as Json, json};
 
 pub async fn find(world: &TestWorld, arguments: Json) -> Json {
-    ok(order(world, "/v1/mails/find", &arguments).await)
+    ok(operator_post(world, "/v1/mails/find", &arguments).await)
 }
 
 /// Returns the ids on the first page of results for the query `q`.
@@ -77,7 +77,7 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
 }
 
 #[tokio::test]
-async fn a_template_s_subject_is_found_and_no_secret() {
+async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
     let world = TestWorld::new().await;
     let mut own_subject = crate::message::with_link();
     (own_subject["subject"], own_subject["idempotencyKey"]) = (json!("Your code is S3CR3T"), json!("own"));
@@ -104,12 +104,12 @@ async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
     let ids = world.record(&[mail("ada@example.com", "Hello")]).await;
     world.deliver().await;
     assert_eq!(found(&world, "hell").await, ids);
-    let log = look(&world, "/v1/audit").await.body;
+    let log = operator_get(&world, "/v1/audit").await.body;
     assert_eq!(log["items"][0]["action"], "mails_searched");
     assert!(!log.to_string().contains("hell"));
     for q in [" ", "\u{200b}", &"a".repeat(2_049)] {
         assert_eq!(
-            refusal(&order(&world, "/v1/mails/find", &json!({ "q": q })).await).1,
+            refusal(&operator_post(&world, "/v1/mails/find", &json!({ "q": q })).await).1,
             "query_invalid"
         );
     }

@@ -3,10 +3,10 @@
 //! `forget` deletes the records of flows such as invitations and pledges. Duplicates must be recognised without those
 //! records, also if the app's rule `mails=own`, which isolates it from other apps, was added or removed meanwhile.
 
-use sealpost_testkit::{DAY, Request, TestWorld, order};
+use sealpost_testkit::{DAY, Request, TestWorld, operator_post};
 use serde_json::{Value as Json, json};
 
-use crate::deployments::{BLOG, SHOP, ask, ask_all, deployed, invitation, mails, pledge};
+use crate::deployments::{BLOG, SHOP, ask, deployed, invitation, mails, pledge, submit_all};
 use crate::flows::PAGE;
 
 const INVITATIONS: &str = "/v1/flows/invitations";
@@ -17,7 +17,7 @@ const OWN: &str = "mails=own";
 /// Lets an hour pass so that waiting mails go out, and then erases Ada's data.
 async fn forget_ada(world: &TestWorld) {
     world.run_for(DAY / 24, DAY / 48).await;
-    let response = order(world, "/v1/recipients/forget", &json!({ "address": "ada@example.com" })).await;
+    let response = operator_post(world, "/v1/recipients/forget", &json!({ "address": "ada@example.com" })).await;
     assert_eq!(response.status, 200, "{}", response.body);
 }
 
@@ -42,7 +42,7 @@ async fn post(world: &TestWorld, authorization: Option<&str>, path: &str, form: 
 }
 
 #[tokio::test]
-async fn a_repetition_gets_the_first_ids_when_the_rule_comes_or_goes() {
+async fn a_repeated_request_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
     let shop = Some("shop");
     for change in [
         [(shop, ""), (shop, OWN)],
@@ -53,16 +53,16 @@ async fn a_repetition_gets_the_first_ids_when_the_rule_comes_or_goes() {
     ] {
         let [before, after] = change.map(|(name, rules)| deployed(name, rules));
         let mut world = TestWorld::with(before).await;
-        let first = ask_all(&world).await;
+        let first = submit_all(&world).await;
         forget_ada(&world).await;
         world.config = after;
-        assert_eq!(ask_all(&world).await, first, "{change:?}");
+        assert_eq!(submit_all(&world).await, first, "{change:?}");
         assert_eq!(mails(&world).await, 12, "{change:?}");
     }
 }
 
 #[tokio::test]
-async fn a_reminder_under_the_rule_leads_to_no_second_invitation() {
+async fn a_reminder_after_isolation_leads_to_no_second_invitation() {
     // The numbers are revisions: 0 is the invitation and 1 its reminder.
     for (first, then) in [(0, 1), (1, 1)] {
         let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
@@ -75,8 +75,8 @@ async fn a_reminder_under_the_rule_leads_to_no_second_invitation() {
 }
 
 #[tokio::test]
-async fn a_form_is_one_form_for_a_page_and_an_app() {
-    for (path, form, owed) in [
+async fn a_form_is_a_duplicate_whether_a_browser_or_an_app_repeats_it() {
+    for (path, form, expected_mails) in [
         (PLEDGES, pledge(), 1),
         (DEMO_REQUESTS, demo_request("ada@example.com"), 2),
     ] {
@@ -85,13 +85,13 @@ async fn a_form_is_one_form_for_a_page_and_an_app() {
             post(&world, first, path, &form).await;
             forget_ada(&world).await;
             post(&world, second, path, &form).await;
-            assert_eq!(mails(&world).await, owed, "{path}, first {first:?}");
+            assert_eq!(mails(&world).await, expected_mails, "{path}, first {first:?}");
         }
     }
 }
 
 #[tokio::test]
-async fn the_team_hears_of_another_persons_form_under_a_forgotten_id() {
+async fn the_team_is_notified_of_another_persons_form_that_reuses_a_forgotten_id() {
     let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
     post(&world, None, DEMO_REQUESTS, &demo_request("ada@example.com")).await;
     forget_ada(&world).await;
@@ -100,7 +100,7 @@ async fn the_team_hears_of_another_persons_form_under_a_forgotten_id() {
 }
 
 #[tokio::test]
-async fn an_app_that_is_kept_apart_shares_no_forgotten_mail_with_another() {
+async fn an_isolated_app_shares_no_forgotten_mail_with_another() {
     for tokens in [[BLOG, SHOP], [SHOP, BLOG]] {
         let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
         for token in tokens {

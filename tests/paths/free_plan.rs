@@ -1,7 +1,7 @@
 //! Tests that monitoring stays cheap. A dashboard that is open all day and a scrape of `/metrics` each minute must
 //! together use at most a quarter of the daily quotas of Cloudflare's free plan.
 
-use sealpost_testkit::{MINUTE, TestWorld, copy_rows, look, notice_with_key, one_sent};
+use sealpost_testkit::{MINUTE, TestWorld, copy_rows, notice_with_key, operator_get, world_with_sent_mail};
 use serde_json::json;
 
 use crate::browser::{Browser, attributes};
@@ -28,7 +28,7 @@ async fn cost(world: &TestWorld, work: impl Future) -> [u64; 2] {
 async fn assert_within_a_quarter(world: &TestWorld) {
     let mut browser = Browser::sign_in(world).await;
     let page = cost(world, browser.send("/dashboard", None)).await;
-    let scrape = cost(world, look(world, "/metrics")).await;
+    let scrape = cost(world, operator_get(world, "/metrics")).await;
     let pages = 2 + BUDGET_MS / attributes(&browser.page, "data-cost-ms")[0].parse::<u64>().unwrap();
     let [rows, requests] = [0, 1].map(|at| pages * page[at] + SCRAPES * scrape[at]);
     println!("{pages} pages of {page:?} and scrapes of {scrape:?}: {rows} rows, {requests} requests");
@@ -37,7 +37,7 @@ async fn assert_within_a_quarter(world: &TestWorld) {
 
 #[tokio::test]
 async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
-    let (world, ..) = one_sent().await;
+    let (world, ..) = world_with_sent_mail().await;
     let differ = "'id', 'idempotency_key', 'provider_message_id'";
     copy_rows(&world, "outbox", differ, 100_000).await;
     // The copies stand for mails whose events the ticks have counted long ago.

@@ -6,7 +6,7 @@ use serde_json::json;
 use sealpost_testkit::{AckOrRetry, SECOND, TestWorld, config_with, notice_with_key, state};
 
 #[tokio::test]
-async fn a_frozen_request_outlives_every_change_and_a_new_one_is_made_by_the_version_that_runs() {
+async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
     let mut world = TestWorld::new().await;
     let invitation = json!({
         "family": "invitation",
@@ -20,7 +20,7 @@ async fn a_frozen_request_outlives_every_change_and_a_new_one_is_made_by_the_ver
     let mut ids = world.record(&[notice_with_key("n1"), invitation]).await;
     world.mailer.fault("service_unavailable", 2);
     world.deliver_due().await;
-    assert_eq!(world.statuses(&ids).await, ["retry"; 2], "{}", world.notes.text());
+    assert_eq!(world.statuses(&ids).await, ["retry"; 2], "{}", world.logs.text());
     world.config = config_with(&[
         ("MAIL_FROM", "Another <other@example.com>"),
         ("MAIL_REPLY_TO", "answers@example.com"),
@@ -60,7 +60,7 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     // The rate limit delays the call until after the deadline.
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let id = world.record(&[late("2026-01-01T00:00:10Z")]).await.remove(0);
-    world.rate_limit_is_taken_for(15 * SECOND).await;
+    world.exhaust_rate_limit_for(15 * SECOND).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!((world.state(&id).await, world.mailer.calls()), (expired.clone(), 0));
     // The deadline passes between two attempts.
@@ -81,11 +81,11 @@ async fn a_mail_whose_frozen_request_was_lost_or_changed_is_not_made_anew() {
     world.mailer.fault("security_error", 2);
     world.deliver().await;
     world.lose_frozen_request(&ids[0]).await;
-    world.change_frozen_request(&ids[1]).await;
+    world.corrupt_frozen_request(&ids[1]).await;
     world.run_for(7_200 * SECOND, 600 * SECOND).await;
     for (id, cause) in ids.iter().zip(["seal_missing", "seal_corrupt"]) {
         assert_eq!(world.state(id).await, ("dead_letter".to_owned(), cause.to_owned()));
     }
     assert_eq!(world.mailer.calls(), 2, "no second request");
-    assert_eq!(world.notes.count("row_unreadable"), 2);
+    assert_eq!(world.logs.count("row_unreadable"), 2);
 }

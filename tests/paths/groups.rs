@@ -11,7 +11,8 @@ use serde_json::{Value as Json, json};
 
 use crate::emails::email;
 use sealpost_testkit::{
-    MINUTE, PRODUCER, TestWorld, Wire, die_when, message_ids, notice_with_key, policy_with, post_provider_event, text,
+    APP, DatabaseFault, MINUTE, TestWorld, crash_when, message_ids, notice_with_key, policy_with, post_provider_event,
+    text,
 };
 
 async fn record(world: &TestWorld, intent: Json) -> Result<Accepted, IntakeError> {
@@ -24,7 +25,7 @@ fn notices(count: usize) -> impl Iterator<Item = Json> {
 }
 
 #[tokio::test]
-async fn one_request_after_the_other_waits_for_nothing() {
+async fn sequential_requests_do_not_wait_for_a_group() {
     let world = TestWorld::new().await.with_groups();
     let start = world.clock.now();
     for intent in notices(3) {
@@ -45,11 +46,11 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
     let ids = message_ids(&world);
     for kind in ["email.delivered", "email.bounced"] {
         world.transport.take_requests();
-        let heard = ids.iter().map(async |id| {
+        let posts = ids.iter().map(async |id| {
             let extra = json!({ "bounce": { "type": "Permanent", "message": id } });
             post_provider_event(&world, &format!("{kind}-{id}").replace('.', "-"), id, kind, extra).await
         });
-        assert_eq!(join_all(heard).await, ["heard"; 20]);
+        assert_eq!(join_all(posts).await, ["heard"; 20]);
         assert_eq!(world.transport.take_requests(), 2);
     }
     let own = "SELECT o.delivery FROM outbox o JOIN suppressions s ON s.outbox_id = o.id
@@ -73,9 +74,9 @@ async fn a_group_is_bounded_and_a_large_request_runs_alone() {
 }
 
 #[tokio::test]
-async fn a_database_that_is_down_is_not_asked_by_each_caller() {
+async fn a_group_shares_the_failure_of_an_unreachable_database() {
     let world = TestWorld::new().await.with_groups();
-    world.transport.always(Some(Wire::Refuse));
+    world.transport.always(Some(DatabaseFault::Refuse));
     for response in join_all(notices(20).map(|intent| record(&world, intent))).await {
         assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
     }
@@ -84,12 +85,14 @@ async fn a_database_that_is_down_is_not_asked_by_each_caller() {
 }
 
 #[tokio::test]
-async fn nobody_is_told_that_nothing_was_recorded_after_the_leader_died() {
+async fn a_member_reports_an_ambiguous_outcome_after_its_leader_crashed() {
     let world = TestWorld::new().await.with_groups();
     let [first, leader, member] = ["a", "b", "c"].map(|key| record(&world, notice_with_key(key)));
     let leader = async {
-        assert!(die_when(|| world.transport.executed() == 2, leader).await.is_none());
-        world.transport.always(Some(Wire::Instead(429, String::new())));
+        assert!(crash_when(|| world.transport.executed() == 2, leader).await.is_none());
+        world
+            .transport
+            .always(Some(DatabaseFault::RespondWith(429, String::new())));
     };
     let (_, response) = join(join(first, leader), member).await;
     assert!(matches!(response, Err(IntakeError::Database(DatabaseError::Ambiguous))));
@@ -98,10 +101,10 @@ async fn nobody_is_told_that_nothing_was_recorded_after_the_leader_died() {
 }
 
 #[tokio::test]
-async fn a_group_whose_members_all_died_is_not_recorded_later() {
+async fn a_group_whose_members_all_crashed_is_not_recorded_later() {
     let world = TestWorld::new().await.with_groups();
     for intent in notices(2) {
-        die_when(|| true, record(&world, intent)).await;
+        crash_when(|| true, record(&world, intent)).await;
     }
     world.clock.advance(MINUTE);
     record(&world, notice_with_key("later")).await.unwrap();
@@ -112,7 +115,7 @@ async fn a_group_whose_members_all_died_is_not_recorded_later() {
 async fn neither_an_urgent_mail_nor_another_app_waits_for_a_transaction() {
     let mut world = TestWorld::new().await.with_groups();
     let start = world.clock.now();
-    die_when(|| true, record(&world, notice_with_key("endless"))).await;
+    crash_when(|| true, record(&world, notice_with_key("endless"))).await;
     let shop = world.config.for_app("shop");
     world.config.policy = policy_with(|family| family.urgent = family.name == "notice");
     record(&world, notice_with_key("urgent")).await.unwrap();
@@ -126,7 +129,7 @@ async fn many_mails_of_resends_api_are_left_to_the_queue() {
     // `at_once` counts the mails that may be sent inline, without waiting for the queue.
     for (mails, at_once) in [(5, 5), (6, 1)] {
         let world = TestWorld::new().await.with_groups();
-        let all = (0..mails).map(async |number| world.post("/emails", PRODUCER, &email(&format!("p{number}"))).await);
+        let all = (0..mails).map(async |number| world.post("/emails", APP, &email(&format!("p{number}"))).await);
         let published = Vec::from_iter(join_all(all).await.into_iter().flat_map(|response| response.to_publish));
         let inline = published
             .iter()

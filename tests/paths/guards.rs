@@ -5,12 +5,12 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, items, look, notice_to, notice_with_key, policy_with,
-    report, state, tokens_of,
+    DAY, HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, items, notice_to, notice_with_key, operator_get,
+    policy_with, report, state, tokens_of,
 };
 use serde_json::{Value as Json, json};
 
-use crate::smtp::{self, ends, refuses};
+use crate::smtp::{self, refuses, script_dialogue};
 
 const CLOUDFLARE: &[(&str, &str)] = &[
     ("PROVIDER", "cloudflare"),
@@ -32,7 +32,7 @@ async fn world(settings: &[(&str, &str)]) -> TestWorld {
 }
 
 /// Submits an urgent mail, whose first attempt is made at once. Returns its id.
-async fn code(world: &TestWorld, key: &str) -> String {
+async fn send_code(world: &TestWorld, key: &str) -> String {
     world.record(&[notice_with_key(key)]).await.remove(0)
 }
 
@@ -40,12 +40,12 @@ async fn code(world: &TestWorld, key: &str) -> String {
 async fn junk(world: &TestWorld, people: usize) {
     for number in 0..people {
         refuses(world, 1);
-        code(world, &format!("junk{number}")).await;
+        send_code(world, &format!("junk{number}")).await;
     }
 }
 
 async fn explained(world: &TestWorld, id: &str) -> Json {
-    look(world, &format!("/v1/explain/{id}")).await.body
+    operator_get(world, &format!("/v1/explain/{id}")).await.body
 }
 
 #[tokio::test]
@@ -53,21 +53,21 @@ async fn a_good_code_after_junk_goes_out_at_once_and_ends_the_pause() {
     let world = world(smtp::SETTINGS).await;
     junk(&world, 15).await;
     assert_eq!(items(&world, "/v1/pauses").await.len(), 1);
-    ends(&world, "End", 250, &[]);
-    assert_eq!(world.status(&code(&world, "good").await).await, "sent");
+    script_dialogue(&world, "End", 250, &[]);
+    assert_eq!(world.status(&send_code(&world, "good").await).await, "sent");
     assert!(items(&world, "/v1/pauses").await.is_empty() && items(&world, "/v1/alarms").await.is_empty());
 }
 
 #[tokio::test]
-async fn an_operators_pause_holds_beside_a_partial_one_and_its_lift_wakes() {
+async fn an_operators_pause_holds_even_urgent_mails_until_it_is_lifted() {
     for scope in ["notice", "*"] {
         let world = world(smtp::SETTINGS).await;
         junk(&world, 3).await;
         world.pause(scope, 20 * SECOND).await;
-        let id = code(&world, "good").await;
+        let id = send_code(&world, "good").await;
         assert_eq!(world.state(&id).await, state("retry", "paused"));
         world.lift(scope).await;
-        ends(&world, "End", 250, &[]);
+        script_dialogue(&world, "End", 250, &[]);
         world.deliver_ids(&[&id]).await;
         assert_eq!(world.status(&id).await, "sent");
     }
@@ -78,10 +78,10 @@ async fn failed_deliveries_at_cloudflare_stop_a_mailing_and_no_code() {
     let world = world(CLOUDFLARE).await;
     for number in 0..10 {
         world.mailer.throws("E_DELIVERY_FAILED");
-        let id = code(&world, &format!("junk{number}")).await;
+        let id = send_code(&world, &format!("junk{number}")).await;
         assert_eq!(world.state(&id).await, state("unknown", "unclear_delivery"));
     }
-    assert_eq!(world.status(&code(&world, "good").await).await, "sent");
+    assert_eq!(world.status(&send_code(&world, "good").await).await, "sent");
     bulk(&world, "announcement", "a", 30).await;
     (0..30).for_each(|_| world.mailer.throws("E_DELIVERY_FAILED"));
     world.tick().await;
@@ -94,7 +94,7 @@ async fn twenty_failed_deliveries_in_a_row_are_an_outage() {
     let world = world(CLOUDFLARE).await;
     for number in 0..25 {
         world.mailer.throws("E_DELIVERY_FAILED");
-        code(&world, &format!("k{number}")).await;
+        send_code(&world, &format!("k{number}")).await;
     }
     assert_eq!([world.count("unknown").await, world.count("retry").await], [20, 5]);
     let paused = world
@@ -123,7 +123,7 @@ async fn a_junk_code_is_not_late_between_its_deadline_and_the_next_tick() {
             .iter()
             .filter(|one| one["alarm"] == "rows_late")
             .count();
-        assert_eq!((look(&world, "/health").await.status, late), (status, alarms));
+        assert_eq!((operator_get(&world, "/health").await.status, late), (status, alarms));
     }
 }
 
@@ -138,7 +138,7 @@ async fn a_familys_refused_sender_pauses_no_other() {
 }
 
 #[tokio::test]
-async fn a_quota_is_tried_within_a_quarter_of_an_hour_while_its_backlog_sleeps() {
+async fn an_exhausted_quota_is_probed_within_15_minutes_without_waking_the_whole_backlog() {
     let world = TestWorld::with(config_with(CLOUDFLARE)).await;
     let ids = world.notices(30).await;
     world.mailer.fault("daily_quota", -1);
@@ -162,7 +162,7 @@ async fn shop(rules: &str) -> TestWorld {
 }
 
 #[tokio::test]
-async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
+async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
     // Of the 20 mails a day, bulk mails may use 16 and ordinary mails 18. Urgent mails may use the rest.
     for (is_bulk, share) in [(true, 16), (false, 18)] {
         let mut world = shop("shop: per_day=20").await;
@@ -181,18 +181,18 @@ async fn a_mailing_leaves_room_under_per_day_also_the_next_morning() {
                 let id = submit(&world, &[notice_with_key(&format!("c{day}{number}"))]).await;
                 assert_eq!(world.status(&id).await, "sent");
             }
-            assert_eq!(look(&world, "/health").await.status, 200);
+            assert_eq!(operator_get(&world, "/health").await.status, 200);
             let mut over = notice_with_key(&format!("over{day}"));
             over["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
             let id = submit(&world, &[over]).await;
             assert_eq!(
-                look(&world, "/health").await.body["troubles"],
+                operator_get(&world, "/health").await.body["troubles"],
                 json!(["urgent_mail_held"])
             );
             world.run_queue_for(HOUR, HOUR).await;
-            let told = explained(&world, &id).await;
-            assert_eq!([&told["why"], &told["heldBy"]], ["expired", "app_limit"]);
-            assert!(told["advice"].as_str().unwrap().contains("daily limit"));
+            let explanation = explained(&world, &id).await;
+            assert_eq!([&explanation["why"], &explanation["heldBy"]], ["expired", "app_limit"]);
+            assert!(explanation["advice"].as_str().unwrap().contains("daily limit"));
             world.clock.advance(DAY);
         }
     }
@@ -214,7 +214,7 @@ async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
 }
 
 #[tokio::test]
-async fn yesterdays_urgent_mails_leave_room_for_todays() {
+async fn yesterdays_urgent_mails_leave_quota_for_todays() {
     let world = shop("shop: per_day=10").await;
     submit(
         &world,
@@ -230,7 +230,7 @@ async fn yesterdays_urgent_mails_leave_room_for_todays() {
 }
 
 #[tokio::test]
-async fn a_code_does_not_wait_for_a_tick_because_another_claim_holds_the_room() {
+async fn a_code_does_not_wait_for_a_tick_when_another_claim_has_reserved_the_quota() {
     let world = shop("shop: per_day=1").await;
     world
         .claim(&[&submit(&world, &[report("a", Json::Null)]).await], "another")
@@ -247,14 +247,14 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
         .outages
         .borrow_mut()
         .extend([("resend", "daily_quota"), ("cloudflare", "daily_quota")]);
-    let id = code(&world, "a").await;
+    let id = send_code(&world, "a").await;
     world.run_without_ticks(10 * SECOND).await;
     let mailing = bulk(&world, "campaign", "c", 200).await;
     assert_eq!(world.tick().await.published, 0);
     for id in [&id, &mailing[0]] {
-        let told = explained(&world, id).await;
+        let explanation = explained(&world, id).await;
         assert_eq!(
-            json!([told["why"], told["pausedFor"], told["may"]]),
+            json!([explanation["why"], explanation["pausedFor"], explanation["may"]]),
             json!(["paused", "provider:resend", ["lift_pause", "cancel"]])
         );
     }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, PRODUCER, Request, TestWorld, notice_with_key, respond};
+use sealpost_testkit::{APP, AckOrRetry, Request, TestWorld, notice_with_key, respond};
 
 #[tokio::test]
 async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
@@ -16,7 +16,7 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
         let request = Request {
             method: "POST",
             path: "/v1/intents",
-            authorization: Some(PRODUCER),
+            authorization: Some(APP),
             content_type: Some("application/json"),
             body: Some(body.as_bytes()),
             ..Request::default()
@@ -28,20 +28,20 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
         assert_eq!(world.deliver().await, vec![AckOrRetry::Acknowledge; count]);
         assert_eq!(world.transport.take_requests(), 3, "for a batch of {count}");
         assert_eq!(world.mailer.accepted(), count);
-        assert_eq!(world.count("sent").await, count as i64, "{}", world.notes.text());
-        assert!(world.notes.alarms().is_empty(), "{}", world.notes.text());
+        assert_eq!(world.count("sent").await, count as i64, "{}", world.logs.text());
+        assert!(world.logs.alarms().is_empty(), "{}", world.logs.text());
     }
 }
 
 #[tokio::test]
-async fn the_relay_carries_what_the_queue_refused() {
+async fn the_relay_publishes_mails_that_the_queue_refused() {
     let world = TestWorld::new().await;
     world.broker.refuse(true);
     let ids = world.notices(3).await;
     assert_eq!(world.count("pending").await, 3);
     world.broker.refuse(false);
     world.clock.advance(Duration::from_secs(31));
-    assert_eq!(world.tick().await.published, 3, "{}", world.notes.text());
+    assert_eq!(world.tick().await.published, 3, "{}", world.logs.text());
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{MINUTE, TestWorld, Wire, notice_with_key};
+use sealpost_testkit::{DatabaseFault, MINUTE, TestWorld, notice_with_key};
 
 async fn troubles(world: &TestWorld) -> (u16, Vec<Json>) {
     let response = world.get("/health", None).await;
@@ -14,51 +14,51 @@ async fn troubles(world: &TestWorld) -> (u16, Vec<Json>) {
     )
 }
 
-fn one(trouble: &str) -> (u16, Vec<Json>) {
+fn unhealthy(trouble: &str) -> (u16, Vec<Json>) {
     (503, vec![json!(trouble)])
 }
 
-const WELL: (u16, Vec<Json>) = (200, Vec::new());
+const HEALTHY: (u16, Vec<Json>) = (200, Vec::new());
 
 #[tokio::test]
-async fn it_says_the_version_of_the_package() {
+async fn health_reports_the_version_of_the_package() {
     let package: Json = serde_json::from_str(include_str!("../../package.json")).unwrap();
     let response = TestWorld::new().await.get("/health", None).await;
     assert_eq!(response.body["version"], package["version"]);
 }
 
 #[tokio::test]
-async fn it_names_what_stops_the_pipeline_until_it_moves_again() {
+async fn health_reports_each_failure_until_it_is_over() {
     let world = TestWorld::new().await;
-    assert_eq!(troubles(&world).await, one("relay_never_ran"));
+    assert_eq!(troubles(&world).await, unhealthy("relay_never_ran"));
     world.tick().await;
-    assert_eq!(troubles(&world).await, WELL);
+    assert_eq!(troubles(&world).await, HEALTHY);
     world.clock.advance(5 * MINUTE + Duration::from_secs(1));
-    assert_eq!(troubles(&world).await, one("relay_stopped"));
+    assert_eq!(troubles(&world).await, unhealthy("relay_stopped"));
 
     world.broker.refuse(true);
     world.notices(1).await;
     world.clock.advance(MINUTE);
     world.tick().await;
-    assert_eq!(troubles(&world).await, one("queue_refuses"));
+    assert_eq!(troubles(&world).await, unhealthy("queue_refuses"));
     // This run of the relay has no mail due and does not use the queue, so the problem stays reported.
     world.clock.advance(Duration::from_secs(1));
     world.tick().await;
-    assert_eq!(troubles(&world).await, one("queue_refuses"));
+    assert_eq!(troubles(&world).await, unhealthy("queue_refuses"));
     world.broker.refuse(false);
     world.record(&[notice_with_key("n9")]).await;
-    assert_eq!(troubles(&world).await, WELL);
+    assert_eq!(troubles(&world).await, HEALTHY);
 
-    world.transport.always(Some(Wire::Refuse));
-    assert_eq!(troubles(&world).await, one("database_ambiguous"));
+    world.transport.always(Some(DatabaseFault::Refuse));
+    assert_eq!(troubles(&world).await, unhealthy("database_ambiguous"));
     world.transport.always(None);
     world.mailer.fault("invalid_key", 1);
     world.deliver().await;
-    assert_eq!(troubles(&world).await, one("sending_paused"));
+    assert_eq!(troubles(&world).await, unhealthy("sending_paused"));
 }
 
 #[tokio::test]
-async fn mails_are_late_once_nothing_keeps_them_back_and_nobody_takes_them() {
+async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
     let world = TestWorld::new().await;
     world.pause("notice", 180 * MINUTE).await;
     let mut later = notice_with_key("later");
@@ -67,16 +67,16 @@ async fn mails_are_late_once_nothing_keeps_them_back_and_nobody_takes_them() {
     world.notices(2).await;
     world.deliver().await;
     world.run_for(120 * MINUTE, 4 * MINUTE).await;
-    assert_eq!(troubles(&world).await, WELL);
+    assert_eq!(troubles(&world).await, HEALTHY);
     world.lift("notice").await;
     for minute in 0..13 {
         // The mails are in the queue, but the test runs no consumer.
         world.tick().await;
-        let late = troubles(&world).await == one("rows_late");
+        let late = troubles(&world).await == unhealthy("rows_late");
         assert_eq!(late, minute > 10, "after {minute} minutes");
         world.clock.advance(MINUTE);
     }
     world.run_queue_for(MINUTE, Duration::from_secs(10)).await;
     assert_eq!(world.count("sent").await, 3);
-    assert_eq!(troubles(&world).await, WELL);
+    assert_eq!(troubles(&world).await, HEALTHY);
 }

@@ -7,10 +7,10 @@
 use libsql::Value;
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::inside::{
+use sealpost_testkit::internals::{
     Database as _, DatabaseError, Guard, Hrana, Reply, Rows, Statement, Transaction, TransportError,
 };
-use sealpost_testkit::{HandClock, Script};
+use sealpost_testkit::{CannedTransport, TestClock};
 
 fn http(status: u16, body: impl ToString) -> Result<Reply, TransportError> {
     Ok(Reply {
@@ -57,12 +57,12 @@ fn refused_whole(code: &str) -> Json {
         { "type": "error", "error": { "message": "no", "code": code } } ]})
 }
 
-fn one() -> Vec<Statement> {
+fn one_statement() -> Vec<Statement> {
     vec![Statement::new("UPDATE t SET a = ?1", vec![Value::Integer(1)])]
 }
 
-async fn run(script: &Script, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
-    Hrana::new(script, HandClock::new()).run(transaction).await
+async fn run(script: &CannedTransport, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
+    Hrana::new(script, TestClock::new()).run(transaction).await
 }
 
 /// Returns the failures after which the client cannot determine whether the transaction was committed.
@@ -81,34 +81,37 @@ fn lost_responses() -> Vec<Result<Reply, TransportError>> {
 }
 
 #[tokio::test]
-async fn after_a_lost_response_only_what_may_run_twice_is_sent_again() {
+async fn only_reads_and_repeatable_writes_are_retried_after_a_lost_response() {
     for lost in lost_responses() {
         let shown = format!("{lost:?}");
-        let script = Script::of(vec![lost.clone()]);
-        let result = run(&script, Transaction::write(one())).await;
+        let script = CannedTransport::of(vec![lost.clone()]);
+        let result = run(&script, Transaction::write(one_statement())).await;
         assert_eq!(
             (result, script.requests()),
             (Err(DatabaseError::Ambiguous), 1),
             "{shown}"
         );
-        for transaction in [Transaction::read(one()), Transaction::repeatable_write(one())] {
-            let script = Script::of(vec![lost.clone(), http(200, committed())]);
+        for transaction in [
+            Transaction::read(one_statement()),
+            Transaction::repeatable_write(one_statement()),
+        ] {
+            let script = CannedTransport::of(vec![lost.clone(), http(200, committed())]);
             assert!(run(&script, transaction).await.is_ok(), "{shown}");
             let seen = script.seen.borrow();
             assert!(seen.len() == 2 && seen[0] == seen[1], "the very same request: {shown}");
             assert_eq!(seen[1].1.get("baton"), None, "on a stream of its own");
         }
     }
-    let script = Script::of(vec![Err(TransportError::Disconnected); 3]);
-    let result = run(&script, Transaction::repeatable_write(one())).await;
+    let script = CannedTransport::of(vec![Err(TransportError::Disconnected); 3]);
+    let result = run(&script, Transaction::repeatable_write(one_statement())).await;
     assert_eq!((result, script.requests()), (Err(DatabaseError::Ambiguous), 3));
 }
 
 #[tokio::test]
-async fn a_refusal_says_nothing_about_an_earlier_try_whose_response_was_lost() {
+async fn a_refused_retry_leaves_the_first_attempt_ambiguous() {
     for refusal in [http(200, refused_whole("SQLITE_FULL")), http(429, ""), http(401, "")] {
-        let script = Script::of([vec![Err(TransportError::TimedOut)], vec![refusal; 5]].concat());
-        let result = run(&script, Transaction::repeatable_write(one())).await;
+        let script = CannedTransport::of([vec![Err(TransportError::TimedOut)], vec![refusal; 5]].concat());
+        let result = run(&script, Transaction::repeatable_write(one_statement())).await;
         assert_eq!(result, Err(DatabaseError::Ambiguous));
     }
 }
@@ -145,8 +148,8 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
         (http(200, failed_at(2, "SQLITE_FULL")), DatabaseError::Ambiguous, 1),
     ] {
         let shown = format!("{response:?}");
-        let script = Script::of(vec![response; 5]);
-        let result = run(&script, Transaction::write(one())).await;
+        let script = CannedTransport::of(vec![response; 5]);
+        let result = run(&script, Transaction::write(one_statement())).await;
         assert_eq!((result, script.requests()), (Err(error), requests), "{shown}");
     }
 }
@@ -160,14 +163,17 @@ async fn a_failure_has_the_name_of_the_statement_that_failed() {
         // This step is COMMIT.
         (2, "SQLITE_CONSTRAINT", DatabaseError::Constraint { guard: None }),
     ] {
-        let script = Script::of(vec![http(200, failed_at(step, code))]);
-        let named = one().into_iter().map(|statement| statement.named(NAME)).collect();
+        let script = CannedTransport::of(vec![http(200, failed_at(step, code))]);
+        let named = one_statement()
+            .into_iter()
+            .map(|statement| statement.named(NAME))
+            .collect();
         assert_eq!(run(&script, Transaction::write(named)).await, Err(error));
     }
 }
 
 #[tokio::test]
-async fn two_hundred_is_not_success() {
+async fn status_200_with_a_failed_or_malformed_body_is_an_error() {
     let null = || Json::Null;
     let unique = json!({ "message": "no", "code": "SQLITE_CONSTRAINT_UNIQUE" });
     let cases = [
@@ -205,8 +211,8 @@ async fn two_hundred_is_not_success() {
         ("another kind of JSON", json!("ok")),
     ];
     for (name, response) in cases {
-        let script = Script::of(vec![http(200, response)]);
-        let result = run(&script, Transaction::write(one())).await;
+        let script = CannedTransport::of(vec![http(200, response)]);
+        let result = run(&script, Transaction::write(one_statement())).await;
         assert!(result.is_err(), "{name}: {result:?}");
         assert_eq!(script.requests(), 1, "{name}");
     }
@@ -222,8 +228,8 @@ async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
         response["baton"] = json!("b1");
         response["base_url"] = base_url.clone();
         // A baton means that the server kept the stream open. The request that closes it may fail without harm.
-        let script = Script::of(vec![http(200, response), http(400, "Received an invalid baton")]);
-        let _ = run(&script, Transaction::write(one())).await;
+        let script = CannedTransport::of(vec![http(200, response), http(400, "Received an invalid baton")]);
+        let _ = run(&script, Transaction::write(one_statement())).await;
         let seen = script.seen.borrow();
         assert_eq!(seen[0].0, None, "the first request goes to the configured address");
         assert_eq!(seen[1].0.as_deref(), base_url.as_str());
@@ -243,8 +249,8 @@ async fn a_statement_that_ends_the_transaction_is_refused_before_it_is_sent() {
         "-- harmless\nCOMMIT",
         "/* one */ /* two */ ;Rollback",
     ] {
-        let script = Script::default();
-        let mut statements = one();
+        let script = CannedTransport::default();
+        let mut statements = one_statement();
         statements.push(Statement::new(sql, Vec::new()));
         let result = run(&script, Transaction::write(statements)).await;
         assert_eq!(result, Err(DatabaseError::Failed { guard: None }), "{sql}");

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, config_with, file, notice_with_key, report};
+use sealpost_testkit::{APP, DatabaseFault, Response, TestWorld, config_with, file, notice_with_key, report};
 
 /// Returns the response's status, its error code, and the `duplicate` flag of its first intent.
-fn told(response: &Response) -> (u16, Option<&str>, Option<bool>) {
+fn outcome(response: &Response) -> (u16, Option<&str>, Option<bool>) {
     let duplicate = response.body["intents"][0]["duplicate"].as_bool();
     (response.status, response.body["code"].as_str(), duplicate)
 }
@@ -16,18 +16,22 @@ fn told(response: &Response) -> (u16, Option<&str>, Option<bool>) {
 #[tokio::test]
 async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
     let world = TestWorld::new().await;
-    let wires = [Wire::LoseResponse, Wire::GatewayAfterCommit, Wire::Truncate];
+    let wires = [
+        DatabaseFault::LoseResponse,
+        DatabaseFault::GatewayAfterCommit,
+        DatabaseFault::Truncate,
+    ];
     for (number, wire) in wires.into_iter().enumerate() {
         let fact = [notice_with_key(&format!("n{number}"))];
         world.transport.next(wire.clone());
-        let first = world.submit(PRODUCER, &fact).await;
+        let first = world.submit(APP, &fact).await;
         assert_eq!(
-            told(&first),
+            outcome(&first),
             (202, None, Some(false)),
             "{wire:?}: its own row is no duplicate"
         );
-        let second = world.submit(PRODUCER, &fact).await;
-        assert_eq!(told(&second), (202, None, Some(true)), "{wire:?}");
+        let second = world.submit(APP, &fact).await;
+        assert_eq!(outcome(&second), (202, None, Some(true)), "{wire:?}");
         assert_eq!(
             first.body["intents"][0]["id"], second.body["intents"][0]["id"],
             "{wire:?}"
@@ -47,26 +51,26 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
     };
     for (first, again) in [("A-1 ", "A-1"), ("B-1", " B-1"), ("K\u{f6}ln", "Ko\u{308}ln")] {
         let [one, other] = [
-            world.submit(PRODUCER, &[with(first)]).await,
-            world.submit(PRODUCER, &[with(again)]).await,
+            world.submit(APP, &[with(first)]).await,
+            world.submit(APP, &[with(again)]).await,
         ];
         assert_eq!(
-            (told(&one), told(&other)),
+            (outcome(&one), outcome(&other)),
             ((202, None, Some(false)), (202, None, Some(true)))
         );
         assert_eq!(one.body["intents"][0]["id"], other.body["intents"][0]["id"]);
     }
     // In one request, too.
-    let both = world.submit(PRODUCER, &[with("C-1"), with("C-1 ")]).await;
+    let both = world.submit(APP, &[with("C-1"), with("C-1 ")]).await;
     assert_eq!(both.body["intents"][0]["id"], both.body["intents"][1]["id"]);
     // Imitate an older release, which stored only the caller's spelling, by deleting the normalised key.
-    let old = world.submit(PRODUCER, &[with("D-1 ")]).await;
+    let old = world.submit(APP, &[with("D-1 ")]).await;
     let id = old.body["intents"][0]["id"].as_str().unwrap();
     let usual = "DELETE FROM intent_keys WHERE outbox_id = ?1 AND 'sealpost-' || key || '-0' = (SELECT idempotency_key FROM outbox WHERE id = ?1)";
     world.sql(usual, vec![id.into()]).await;
-    let again = world.submit(PRODUCER, &[with("D-1 ")]).await;
+    let again = world.submit(APP, &[with("D-1 ")]).await;
     assert_eq!(
-        (told(&again), &again.body["intents"][0]["id"]),
+        (outcome(&again), &again.body["intents"][0]["id"]),
         ((202, None, Some(true)), &json!(id))
     );
     world.deliver().await;
@@ -74,7 +78,7 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
 }
 
 #[tokio::test]
-async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_value() {
+async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
     let world = TestWorld::new().await;
     let with = |data: Json| {
         let mut all = json!({ "donorName": "Ada", "amount": "EUR 5", "beneficiary": "The museum", "pledgedOn": "1 May", "reference": "r" });
@@ -98,7 +102,7 @@ async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_
             "subject_invalid",
         ),
     ] {
-        let response = world.submit(PRODUCER, &[notice_with_key("good"), with(data)]).await;
+        let response = world.submit(APP, &[notice_with_key("good"), with(data)]).await;
         let error = &response.body["errors"][0];
         assert_eq!(
             (response.status, &error["path"], &error["code"]),
@@ -110,20 +114,20 @@ async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_
 
     // A known key outranks a validation error, because the template may have changed since the mail was recorded.
     let fact = with(json!({}));
-    assert_eq!(told(&world.submit(PRODUCER, &[fact]).await), (202, None, Some(false)));
+    assert_eq!(outcome(&world.submit(APP, &[fact]).await), (202, None, Some(false)));
     let less = with(json!({ "amount": null }));
     let known = (409, Some("key_known_with_other_meaning"), None);
-    assert_eq!(told(&world.submit(PRODUCER, &[less]).await), known);
+    assert_eq!(outcome(&world.submit(APP, &[less]).await), known);
 }
 
 #[tokio::test]
-async fn a_response_says_whether_anything_may_have_been_written_and_a_repetition_is_always_right() {
+async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_retry() {
     let world = TestWorld::new().await;
-    let busy = Wire::Instead(429, "too many".to_owned());
+    let busy = DatabaseFault::RespondWith(429, "too many".to_owned());
     for (key, wire, code, says, known) in [
         (
             "n0",
-            Wire::LoseResponse,
+            DatabaseFault::LoseResponse,
             "database_ambiguous",
             "Repeat the very same request",
             true,
@@ -131,9 +135,9 @@ async fn a_response_says_whether_anything_may_have_been_written_and_a_repetition
         ("n1", busy, "database_busy", "Nothing was written", false),
     ] {
         world.transport.always(Some(wire));
-        let response = world.submit(PRODUCER, &[notice_with_key(key)]).await;
+        let response = world.submit(APP, &[notice_with_key(key)]).await;
         world.transport.always(None);
-        assert_eq!(told(&response), (503, Some(code), None));
+        assert_eq!(outcome(&response), (503, Some(code), None));
         assert!(
             response.body["detail"].as_str().unwrap().contains(says),
             "{}",
@@ -141,7 +145,7 @@ async fn a_response_says_whether_anything_may_have_been_written_and_a_repetition
         );
         assert!(response.headers.iter().any(|(name, _)| *name == "retry-after"));
         assert_eq!(
-            told(&world.submit(PRODUCER, &[notice_with_key(key)]).await),
+            outcome(&world.submit(APP, &[notice_with_key(key)]).await),
             (202, None, Some(known))
         );
     }
@@ -171,8 +175,12 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
         other["content"]["text"] = json!("Bad news.");
         for (step, secrets) in order.iter().enumerate() {
             world.config = config_with(&[("KEY_SECRETS", secrets)]);
-            let response = world.submit(PRODUCER, std::slice::from_ref(&fact)).await;
-            assert_eq!(told(&response), (202, None, Some(step > 0)), "{order:?}, step {step}");
+            let response = world.submit(APP, std::slice::from_ref(&fact)).await;
+            assert_eq!(
+                outcome(&response),
+                (202, None, Some(step > 0)),
+                "{order:?}, step {step}"
+            );
             // A changed content is detected only while the secret that made its fingerprint is still configured.
             let recorded_by = order[0].split(',').next().expect("a secret");
             if !secrets.contains(recorded_by) {
@@ -180,7 +188,7 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
             }
             let code = Some("key_known_with_other_meaning");
             assert_eq!(
-                told(&world.submit(PRODUCER, std::slice::from_ref(&other)).await),
+                outcome(&world.submit(APP, std::slice::from_ref(&other)).await),
                 (409, code, None)
             );
         }
@@ -199,7 +207,7 @@ const OTHER_FINGERPRINT: (u16, Option<bool>) = (409, None);
 const OTHER_FACT: (u16, Option<bool>) = (202, Some(false));
 
 #[tokio::test]
-async fn every_part_of_the_meaning_counts_and_the_way_to_write_it_does_not() {
+async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
     let notice: &[Case] = &[
         ("the same", |_| {}, DUPLICATE),
         (
@@ -277,8 +285,8 @@ async fn every_part_of_the_meaning_counts_and_the_way_to_write_it_does_not() {
         for (what, change, expected) in cases {
             let mut other = base.clone();
             change(&mut other);
-            let response = world.submit(PRODUCER, &[other]).await;
-            let (status, _, duplicate) = told(&response);
+            let response = world.submit(APP, &[other]).await;
+            let (status, _, duplicate) = outcome(&response);
             assert_eq!((status, duplicate), *expected, "{what}: {}", response.body);
         }
     }
@@ -291,15 +299,15 @@ async fn a_request_is_recorded_whole_or_not_at_all_and_has_one_mail_for_one_fact
     let mut intents: Vec<Json> = (0..100).map(|n| notice_with_key(&format!("n{n}"))).collect();
     intents[41]["content"]["text"] = json!("Bad news.");
     intents[99] = intents[41].clone();
-    let refused = world.submit(PRODUCER, &intents).await;
-    assert_eq!(told(&refused), (409, Some("key_known_with_other_meaning"), None));
+    let refused = world.submit(APP, &intents).await;
+    assert_eq!(outcome(&refused), (409, Some("key_known_with_other_meaning"), None));
     let errors = refused.body["errors"].as_array().unwrap().iter();
     let paths: Vec<&Json> = errors.map(|error| &error["path"]).collect();
     assert_eq!(paths, ["/intents/41", "/intents/99"]);
     assert_eq!(world.broker.take().len(), 1, "none of the others");
 
     let twice = [notice_with_key("n0"), notice_with_key("n1"), notice_with_key("n0")];
-    let response = world.submit(PRODUCER, &twice).await;
+    let response = world.submit(APP, &twice).await;
     let shown = response.body["intents"].as_array().unwrap();
     let duplicates: Vec<&Json> = shown.iter().map(|one| &one["duplicate"]).collect();
     assert_eq!(

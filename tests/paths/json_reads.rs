@@ -46,8 +46,8 @@ pub fn reads(sql: &str) -> Result<Vec<Path>, String> {
 /// and return `None` for what they do not understand.
 struct Tokens<'a>(Vec<&'a str>);
 
-fn is_in_name(letter: char) -> bool {
-    letter.is_alphanumeric() || "_.:".contains(letter)
+fn is_in_name(character: char) -> bool {
+    character.is_alphanumeric() || "_.:".contains(character)
 }
 
 impl<'a> Tokens<'a> {
@@ -59,7 +59,10 @@ impl<'a> Tokens<'a> {
                 [b'-', b'>', b'>', ..] => 3,
                 [b'-', b'>', ..] => 2,
                 [b'\'', ..] => rest[1..].find('\'').unwrap() + 2,
-                _ => rest.find(|letter| !is_in_name(letter)).unwrap_or(rest.len()).max(1),
+                _ => rest
+                    .find(|character| !is_in_name(character))
+                    .unwrap_or(rest.len())
+                    .max(1),
             };
             if !rest.starts_with("--") {
                 tokens.push(&rest[..length]);

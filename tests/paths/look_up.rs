@@ -6,18 +6,18 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    CallResult, HOUR, Millis, Response, TestWorld, config_with, look, notice_with_key, order, state, unknown_row,
-    unknown_rows,
+    CallResult, HOUR, Millis, Response, TestWorld, config_with, notice_with_key, operator_get, operator_post, state,
+    unknown_mail, unknown_mails,
 };
 
 async fn look_up(world: &TestWorld, id: &str) -> Response {
-    let response = order(world, &format!("/v1/unknown/{id}/look-up"), &json!({})).await;
+    let response = operator_post(world, &format!("/v1/unknown/{id}/look-up"), &json!({})).await;
     assert_eq!(response.status, 200, "{}", response.body);
     response
 }
 
 /// Returns the number of look-up calls that the provider has received.
-fn looked(world: &TestWorld) -> usize {
+fn look_up_calls(world: &TestWorld) -> usize {
     world.mailer.looked_up.borrow().len()
 }
 
@@ -41,9 +41,9 @@ fn tagged(id: &str, row: &str, environment: &str) -> Json {
 }
 
 #[tokio::test]
-async fn a_mail_that_the_providers_list_has_is_sent_and_nothing_is_sent_for_it() {
+async fn a_mail_found_at_the_provider_becomes_sent_without_another_send() {
     let world = TestWorld::new().await;
-    let id = unknown_row(&world).await;
+    let id = unknown_mail(&world).await;
     let response = look_up(&world, &id).await;
     assert_eq!(world.transport.take_requests(), 2, "one round trip before, one after");
     let first = json!("00000000-0000-4000-8000-000000000001");
@@ -54,16 +54,16 @@ async fn a_mail_that_the_providers_list_has_is_sent_and_nothing_is_sent_for_it()
     assert_eq!(response.body["looked"], json!({ "pages": 1, "candidates": 1 }));
     assert_eq!(world.state(&id).await, state("sent", "look_up_found"));
     // A second look-up returns the stored id without calling the provider.
-    let calls = looked(&world);
+    let calls = look_up_calls(&world);
     assert_eq!(look_up(&world, &id).await.body["messageId"], first);
-    assert_eq!((looked(&world), world.mailer.calls()), (calls, 1));
+    assert_eq!((look_up_calls(&world), world.mailer.calls()), (calls, 1));
 }
 
 /// The only proof is a message whose tags name this mail and this environment.
 #[tokio::test]
-async fn nothing_else_proves_a_mail_or_that_none_went_out() {
+async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
     let world = TestWorld::new().await;
-    let ids = unknown_rows(&world, 1).await;
+    let ids = unknown_mails(&world, 1).await;
     let row = ids[0].as_str();
     let found = page("m1", "n0@example.com");
     let garbled = CallResult::Response {
@@ -139,13 +139,13 @@ async fn nothing_else_proves_a_mail_or_that_none_went_out() {
         ),
     ];
     for (what, responses, expected) in cases {
-        let calls = looked(&world) + responses.len();
+        let calls = look_up_calls(&world) + responses.len();
         world.mailer.look_up_results.borrow_mut().extend(responses);
         let looked_up = look_up(&world, row).await;
         assert_eq!(looked_up.body["result"], expected, "{what}: {}", looked_up.body);
-        assert_eq!(looked(&world), calls, "{what}");
+        assert_eq!(look_up_calls(&world), calls, "{what}");
         assert_eq!(world.status(row).await, "unknown", "{what}");
-        let shown = format!("{} {}", looked_up.body, world.notes.text());
+        let shown = format!("{} {}", looked_up.body, world.logs.text());
         assert!(
             !shown.contains('@') && !shown.contains("Subject"),
             "no personal data: {shown}"
@@ -171,11 +171,11 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
     assert_eq!(world.state(&id).await, conflict);
     assert_eq!(look_up(&world, &id).await.body["result"], "message_id_conflict");
     assert_eq!(world.state(&id).await, conflict);
-    assert_eq!(world.notes.count("message_id_conflict"), 2);
+    assert_eq!(world.logs.count("message_id_conflict"), 2);
 }
 
 #[tokio::test]
-async fn a_long_list_is_begun_behind_a_later_mail_of_ours() {
+async fn a_look_up_starts_paging_at_a_mail_that_was_sent_later() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
@@ -191,13 +191,13 @@ async fn a_long_list_is_begun_behind_a_later_mail_of_ours() {
 }
 
 /// Settings with which the relay looks mails up.
-fn reading(rate_limit: &str) -> [(&str, &str); 2] {
+fn look_up_settings(rate_limit: &str) -> [(&str, &str); 2] {
     [("RESEND_READ_KEY", "re_full"), ("PACE_PER_SECOND", rate_limit)]
 }
 
 #[tokio::test]
-async fn the_relay_asks_about_one_mail_a_tick_waits_longer_each_time_and_gives_up_after_ten() {
-    let world = TestWorld::with(config_with(&reading("0"))).await;
+async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_attempts() {
+    let world = TestWorld::with(config_with(&look_up_settings("0"))).await;
     let ids = world.notices(2).await;
     world
         .mailer
@@ -211,18 +211,18 @@ async fn the_relay_asks_about_one_mail_a_tick_waits_longer_each_time_and_gives_u
     world.tick().await;
     world.tick().await;
     assert_eq!(world.statuses(&ids).await, ["unknown", "sent"]);
-    let due = async || look(&world, "/v1/unknown").await.body["items"][0]["lookUpAt"].clone();
+    let due = async || operator_get(&world, "/v1/unknown").await.body["items"][0]["lookUpAt"].clone();
     let mut waits = Vec::new();
     while let Some(at) = due().await.as_str().map(str::to_owned) {
         let now = world.clock.now();
         let wait = Millis::parse_rfc3339(&at).expect("a time").since(now);
-        let calls = looked(&world);
+        let calls = look_up_calls(&world);
         world.clock.advance(wait - Duration::from_secs(1));
         world.tick().await;
-        assert_eq!(looked(&world), calls, "not before it is due");
+        assert_eq!(look_up_calls(&world), calls, "not before it is due");
         world.clock.advance(Duration::from_secs(1));
         world.tick().await;
-        assert!(looked(&world) > calls);
+        assert!(look_up_calls(&world) > calls);
         waits.push(wait.as_secs().div_ceil(60));
         assert!(waits.len() < 10, "{waits:?}");
     }
@@ -232,10 +232,10 @@ async fn the_relay_asks_about_one_mail_a_tick_waits_longer_each_time_and_gives_u
 
 #[tokio::test]
 async fn look_ups_keep_to_the_rate_limit_and_to_the_requests_of_an_invocation() {
-    let world = TestWorld::with(config_with(&reading("1"))).await;
-    let id = unknown_row(&world).await;
+    let world = TestWorld::with(config_with(&look_up_settings("1"))).await;
+    let id = unknown_mail(&world).await;
     let began = world.clock.now();
-    world.rate_limit_is_taken_for(Duration::from_secs(7)).await;
+    world.exhaust_rate_limit_for(Duration::from_secs(7)).await;
     look_up(&world, &id).await;
     let times: Vec<i64> = world
         .mailer
@@ -246,12 +246,12 @@ async fn look_ups_keep_to_the_rate_limit_and_to_the_requests_of_an_invocation() 
         .collect();
     assert_eq!(times, [7_000, 8_020], "each at its own place in the pace");
     for (budget, count) in [("12", 2), ("9", 1)] {
-        let mut settings = reading("0").to_vec();
+        let mut settings = look_up_settings("0").to_vec();
         settings.push(("SUBREQUEST_BUDGET", budget));
         let world = TestWorld::with(config_with(&settings)).await;
-        unknown_rows(&world, count).await;
+        unknown_mails(&world, count).await;
         world.tick().await;
-        let used = world.transport.take_requests() + looked(&world);
+        let used = world.transport.take_requests() + look_up_calls(&world);
         assert!(used <= budget.parse().unwrap(), "{used} requests of {budget}");
     }
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures_util::future::{join, join_all, join3, select};
 use sealpost::ports::memory::Budget;
-use sealpost_testkit::{SECOND, Sending, TestWorld, config_with, file, id_of, look, refusal, tokens_of};
+use sealpost_testkit::{SECOND, TestWorld, Upload, config_with, file, id_of, operator_get, refusal, tokens_of};
 use serde_json::json;
 
 use crate::emails::email;
@@ -23,21 +23,21 @@ async fn world() -> TestWorld {
     TestWorld::with(config).await.with_file_store().with_memory()
 }
 
-fn with_file(app: &'static str, bytes: usize) -> Sending {
+fn with_file(app: &'static str, bytes: usize) -> Upload {
     let mut mail = email(app);
     mail["attachments"] = json!([file("a.pdf", bytes)]);
-    Sending::at_once(app, mail.to_string())
+    Upload::at_once(app, mail.to_string())
 }
 
-fn with_html(app: &'static str, bytes: usize) -> Sending {
+fn with_html(app: &'static str, bytes: usize) -> Upload {
     let mut mail = email(app);
     mail["html"] = json!("a".repeat(bytes));
-    Sending::at_once(app, mail.to_string())
+    Upload::at_once(app, mail.to_string())
 }
 
 /// Makes an upload declare `length` as its `Content-Length`, and stall 1,000 bytes before its end.
-fn stalled(sending: Sending, length: Option<usize>) -> Sending {
-    Sending {
+fn stalled(sending: Upload, length: Option<usize>) -> Upload {
+    Upload {
         length,
         start: sending.body.len() - 1_000,
         ..sending
@@ -45,13 +45,13 @@ fn stalled(sending: Sending, length: Option<usize>) -> Sending {
 }
 
 /// Returns an upload by the shop that reserves the largest share for files and then stalls.
-pub fn stalled_file() -> Sending {
+pub fn stalled_file() -> Upload {
     stalled(with_file("shop", LARGE), Some(27 * MIB))
 }
 
 /// Removes `Content-Length`, so that the upload must reserve the largest share.
-fn chunked(sending: Sending) -> Sending {
-    Sending {
+fn chunked(sending: Upload) -> Upload {
+    Upload {
         length: None,
         ..sending
     }
@@ -59,7 +59,7 @@ fn chunked(sending: Sending) -> Sending {
 
 #[tokio::test]
 async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it() {
-    let trickling = Sending {
+    let trickling = Upload {
         per_second: 1,
         ..stalled_file()
     };
@@ -82,9 +82,9 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
     let files = world.files().keys().len();
     assert_eq!((world.count("pending").await, files), (4, 3));
     let memory = json!({ "reservedBytes": 0, "waiting": 0, "stalledUploads": 5 });
-    assert_eq!(look(&world, "/health").await.body["memory"], memory);
-    assert!(world.notes.text().contains(r#"{"app":"shop","code":"upload_too_slow""#));
-    let metrics = String::from_utf8(look(&world, "/metrics").await.bytes()).unwrap();
+    assert_eq!(operator_get(&world, "/health").await.body["memory"], memory);
+    assert!(world.logs.text().contains(r#"{"app":"shop","code":"upload_too_slow""#));
+    let metrics = String::from_utf8(operator_get(&world, "/metrics").await.bytes()).unwrap();
     assert!(metrics.contains("sealpost_large_requests_refused_total{code=\"upload_too_slow\"} 5\n"));
 }
 
@@ -108,9 +108,9 @@ async fn many_stalled_uploads_that_are_repeated_at_once_cost_another_app_one_tur
 }
 
 #[tokio::test]
-async fn a_slow_upload_succeeds_unless_a_stranger_needs_its_memory() {
+async fn a_slow_upload_succeeds_unless_another_app_needs_its_memory() {
     let world = world().await;
-    let slow = Sending {
+    let slow = Upload {
         start: 0,
         per_second: 40_000,
         ..chunked(with_file("shop", 2 * LARGE))
@@ -144,7 +144,7 @@ async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
 }
 
 #[tokio::test]
-async fn a_request_that_gets_no_memory_is_told_to_come_again_and_health_says_so() {
+async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it() {
     let world = world().await;
     let holder = world.memory.as_ref().unwrap().holder("shop");
     assert!(holder.ask(Budget::Files, usize::MAX, world.clock.now()));
@@ -167,14 +167,14 @@ async fn a_request_that_gets_no_memory_is_told_to_come_again_and_health_says_so(
 }
 
 #[tokio::test]
-async fn a_request_without_files_waits_neither_for_files_nor_for_half_of_a_text() {
+async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
     let world = world().await;
     let mut both = email("shop");
     both["Html first"] = json!("a".repeat(LARGE));
     both["attachments"] = json!([file("a.pdf", LARGE)]);
     let slow = [
         stalled_file(),
-        stalled(Sending::at_once("shop", both.to_string()), None),
+        stalled(Upload::at_once("shop", both.to_string()), None),
         stalled(with_html("shop", LARGE), Some(4_400_000)),
     ];
     let plain = [with_html("blog", LARGE), with_html("blog", 2 * MIB)];
@@ -230,7 +230,7 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
 async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
     let world = world().await;
     let with_files = id_of(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
-    world.files().get_takes.set(5 * SECOND);
+    world.files().get_latency.set(5 * SECOND);
     for _ in 0..4 {
         let plain = id_of(&world.upload(NOW, &with_html("blog", 10)).await.0);
         world.deliver_ids(&[&with_files, &plain]).await;
@@ -244,7 +244,7 @@ async fn a_store_that_hangs_keeps_the_other_mails_of_a_batch_for_a_second() {
     let world = world().await;
     let with_files = id_of(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
     let plain = id_of(&world.upload(NOW, &with_html("blog", 10)).await.0);
-    world.files().get_takes.set(30 * SECOND);
+    world.files().get_latency.set(30 * SECOND);
     let began = world.clock.now();
     world.deliver_ids(&[&with_files, &plain]).await;
     assert_eq!(world.clock.now().since(began).as_secs(), 1);

@@ -3,12 +3,12 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, SECOND, TestWorld, click, file, look, message_ids, notice_with_key, ok, one_sent, order,
-    post_provider_event, refusal, report,
+    APP, SECOND, TestWorld, click, file, message_ids, notice_with_key, ok, operator_get, operator_post,
+    post_provider_event, refusal, report, world_with_sent_mail,
 };
 
 pub async fn message(world: &TestWorld, id: &str) -> Json {
-    ok(order(world, &format!("/v1/intents/{id}/message"), &json!({})).await)
+    ok(operator_post(world, &format!("/v1/intents/{id}/message"), &json!({})).await)
 }
 
 /// Returns a templated mail with a secret one-time link. The same link also appears in its ordinary data.
@@ -31,7 +31,7 @@ pub async fn send(world: &TestWorld, intent: Json) -> String {
     id
 }
 
-fn column<'a>(mail: &'a Json, name: &str) -> Vec<&'a str> {
+fn timeline_field<'a>(mail: &'a Json, name: &str) -> Vec<&'a str> {
     let steps = mail["timeline"].as_array().unwrap().iter();
     steps.map(|step| step[name].as_str().unwrap()).collect()
 }
@@ -45,7 +45,7 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
     intent["content"]["from"] = json!("Reports <reports@example.com>");
     let id = world.record(&[intent]).await.remove(0);
     let path = format!("/v1/intents/{id}/message");
-    assert_eq!(world.post(&path, PRODUCER, &json!({})).await.status, 401);
+    assert_eq!(world.post(&path, APP, &json!({})).await.status, 401);
     world.transport.take_requests();
     let mail = message(&world, &id).await;
     assert_eq!(world.transport.take_requests(), 1);
@@ -65,12 +65,12 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
     ] {
         assert_eq!(mail[name], wanted, "{name}");
     }
-    let line = look(&world, "/v1/audit").await.body["items"][0].clone();
+    let line = operator_get(&world, "/v1/audit").await.body["items"][0].clone();
     assert_eq!(
         (&line["action"], &line["subject"]),
         (&json!("message_revealed"), &json!(id))
     );
-    let nobody = order(&world, "/v1/intents/ntc_nobody123/message", &json!({})).await;
+    let nobody = operator_post(&world, "/v1/intents/ntc_nobody123/message", &json!({})).await;
     assert_eq!(refusal(&nobody), (404, "no_such_intent"));
 }
 
@@ -91,7 +91,9 @@ async fn a_template_is_rendered_as_it_was_sent_but_for_its_secrets_and_says_if_i
         (&mail["content"], &mail["hidden"]),
         (&json!("rendered"), &json!(["cancelUrl"]))
     );
-    let listed = order(&world, "/v1/mails/reveal", &json!({ "ids": [id] })).await.body;
+    let listed = operator_post(&world, "/v1/mails/reveal", &json!({ "ids": [id] }))
+        .await
+        .body;
     assert_eq!(listed["items"][0]["subject"], subject);
 
     world.sql("UPDATE outbox SET template_version = 'older'", vec![]).await;
@@ -110,7 +112,7 @@ async fn a_template_is_rendered_as_it_was_sent_but_for_its_secrets_and_says_if_i
 }
 
 #[tokio::test]
-async fn the_timeline_tells_attempts_news_and_events_for_the_app_in_their_order() {
+async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order() {
     let world = TestWorld::with(crate::webhook::config()).await;
     world.run_webhook().await;
     let mut intent = notice_with_key("news");
@@ -127,9 +129,9 @@ async fn the_timeline_tells_attempts_news_and_events_for_the_app_in_their_order(
     post_provider_event(&world, "e2", &message_id, "email.opened", json!({})).await;
     world.clock.advance(SECOND);
     click(&world, &id).await;
-    let told = look(&world, &format!("/v1/intents/{id}/timeline")).await.body;
+    let history = operator_get(&world, &format!("/v1/intents/{id}/timeline")).await.body;
     assert_eq!(
-        column(&told, "text"),
+        timeline_field(&history, "text"),
         [
             "Sealpost recorded the mail.",
             "The provider asked to wait.",
@@ -146,15 +148,15 @@ async fn the_timeline_tells_attempts_news_and_events_for_the_app_in_their_order(
     let mail = message(&world, &id).await;
     assert_eq!(
         (&mail["timeline"], &mail["state"]),
-        (&told["timeline"], &json!("delivered"))
+        (&history["timeline"], &json!("delivered"))
     );
     assert!(world.mailer.messages()[0].to_string().contains("/v1/unsubscribe/"));
     assert!(!mail.to_string().contains("/v1/unsubscribe/"));
 }
 
 #[tokio::test]
-async fn after_the_retention_it_says_that_the_text_is_gone_and_still_tells_what_became_of_the_mail() {
-    let (world, id, message_id) = one_sent().await;
+async fn after_the_retention_the_content_is_gone_but_the_timeline_remains() {
+    let (world, id, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "e1", &message_id, "email.delivered", json!({})).await;
     world.clock.advance(8 * 86_400 * SECOND);
     world.tick().await;
@@ -164,5 +166,8 @@ async fn after_the_retention_it_says_that_the_text_is_gone_and_still_tells_what_
         (&json!("gone"), &json!([]), &Json::Null)
     );
     assert!(mail["notice"].as_str().unwrap().contains("retention"));
-    assert_eq!(column(&mail, "step"), ["recorded", "sent", "delivered", "pruned"]);
+    assert_eq!(
+        timeline_field(&mail, "step"),
+        ["recorded", "sent", "delivered", "pruned"]
+    );
 }

@@ -2,17 +2,17 @@
 //! on an incompatible schema.
 
 use sealpost_testkit::{
-    AckOrRetry, EngineTransport, HandClock, PRODUCER, TestWorld, Wire, envelope,
-    inside::{
+    APP, AckOrRetry, DatabaseFault, EngineTransport, TestClock, TestWorld, envelope,
+    internals::{
         Database as _, Hrana, MIGRATIONS, MigrateError, Migration, SCHEMA_VERSION, Statement, Transaction, migrate,
     },
-    look, one_intent, refusal, text,
+    one_intent, operator_get, refusal, text,
 };
 
-type Database = Hrana<EngineTransport, HandClock>;
+type Database = Hrana<EngineTransport, TestClock>;
 
-async fn empty() -> (Database, EngineTransport, HandClock) {
-    let clock = HandClock::new();
+async fn empty() -> (Database, EngineTransport, TestClock) {
+    let clock = TestClock::new();
     let transport = EngineTransport::new();
     (Hrana::new(transport.clone(), clock.clone()), transport, clock)
 }
@@ -86,10 +86,10 @@ async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs
     let busy =
         r#"{"baton":null,"results":[{"type":"error","error":{"message":"database is locked","code":"SQLITE_BUSY"}}]}"#;
     for wire in [
-        Wire::LoseResponse,
-        Wire::GatewayAfterCommit,
-        Wire::Truncate,
-        Wire::Instead(200, busy.to_owned()),
+        DatabaseFault::LoseResponse,
+        DatabaseFault::GatewayAfterCommit,
+        DatabaseFault::Truncate,
+        DatabaseFault::RespondWith(200, busy.to_owned()),
     ] {
         let (database, transport, clock) = empty().await;
         transport.next_with("\"sequence\"", wire);
@@ -128,7 +128,7 @@ fn a_line_for_each_column(statement: &str) -> String {
 
 /// Checks that `migrations/schema.sql` matches the migrated database. `SEALPOST_RENEW=1` rewrites the file.
 #[tokio::test]
-async fn the_page_of_the_schema_is_up_to_date() {
+async fn the_documented_schema_is_up_to_date() {
     let world = TestWorld::new().await;
     let sql = "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND tbl_name NOT LIKE 'sqlite!_%' ESCAPE '!'
       ORDER BY (SELECT t.rowid FROM sqlite_schema t WHERE t.name = sqlite_schema.tbl_name), type <> 'table', name";
@@ -164,14 +164,14 @@ async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_n
         let world = TestWorld::new().await;
         let mut id = "ntc_0123456789".to_owned();
         if sql.is_empty() {
-            world.transport.start_anew("");
+            world.transport.replace_database("");
         } else {
             id = world.notices(1).await.remove(0);
             world.sql(sql, vec![]).await;
         }
-        let refused = world.post("/v1/intents", PRODUCER, &one_intent()).await;
+        let refused = world.post("/v1/intents", APP, &one_intent()).await;
         assert_eq!(refusal(&refused), (503, "schema_mismatch"), "{why}");
-        let health = look(&world, "/health").await;
+        let health = operator_get(&world, "/health").await;
         assert!(
             health.status == 503 && health.body["troubles"].to_string().contains("schema_mismatch"),
             "{why}"

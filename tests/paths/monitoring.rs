@@ -8,8 +8,8 @@ use serde_json::json;
 
 use crate::pauses::{dashboard, sign_in};
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, TestWorld, config_with, items, look, notice_with_key, one_sent, order, policy_with,
-    post_provider_event, unknown_row,
+    DAY, HOUR, MINUTE, TestWorld, config_with, items, notice_with_key, operator_get, operator_post, policy_with,
+    post_provider_event, unknown_mail, world_with_sent_mail,
 };
 
 async fn alarms(world: &TestWorld) -> Vec<String> {
@@ -21,55 +21,58 @@ async fn alarms(world: &TestWorld) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn an_alarm_is_said_once_a_day_and_carried_until_it_is_taken_and_ends_with_its_reason() {
+async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_cause() {
     let world = TestWorld::with(config_with(&[("ALARM_URL", "https://pager.example/hook")])).await;
-    let id = unknown_row(&world).await;
+    let id = unknown_mail(&world).await;
     // Returns how often the alarm has been logged, and how often it has been posted.
     let tick_after = async |time: Duration| {
         world.clock.advance(time);
         world.tick().await;
-        (world.notes.count("alarm_raised"), world.notes.carried.borrow().len())
+        (
+            world.logs.count("alarm_raised"),
+            world.logs.posted_alarms.borrow().len(),
+        )
     };
-    world.notes.refuses.set(true);
+    world.logs.refuses.set(true);
     assert_eq!(tick_after(MINUTE).await, (1, 1));
-    world.notes.refuses.set(false);
+    world.logs.refuses.set(false);
     assert_eq!(tick_after(HOUR).await, (1, 2), "it was refused");
     assert_eq!(tick_after(HOUR).await, (1, 2), "it was taken");
     assert_eq!(tick_after(DAY).await, (2, 3), "once more a day later");
     assert_eq!(alarms(&world).await, ["outcomes_unknown"]);
-    assert!(!format!("{:?}", world.notes.carried.borrow()).contains("example.com"));
+    assert!(!format!("{:?}", world.logs.posted_alarms.borrow()).contains("example.com"));
     let verdict = json!({ "verdict": "not_sent", "note": "the provider's support says so" });
     assert_eq!(
-        order(&world, &format!("/v1/unknown/{id}/resolve"), &verdict)
+        operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict)
             .await
             .status,
         200
     );
     tick_after(HOUR).await;
-    assert_eq!((alarms(&world).await.len(), world.notes.count("alarm_over")), (0, 1));
+    assert_eq!((alarms(&world).await.len(), world.logs.count("alarm_over")), (0, 1));
 }
 
 #[tokio::test]
-async fn an_alarm_that_reached_nobody_is_not_told_and_shows_until_it_is_taken() {
+async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     let mut world = TestWorld::new().await;
-    unknown_row(&world).await;
+    unknown_mail(&world).await;
     let after_a_tick = async |world: &TestWorld| {
         world.clock.advance(MINUTE);
         world.tick().await;
         let alarm = items(world, "/v1/alarms").await.remove(0);
         let causes = items(world, "/v1/causes").await;
         let in_overview = causes.iter().any(|cause| cause["cause"] == "alarms_unheard");
-        let troubles = look(world, "/health").await.body["troubles"].clone();
+        let troubles = operator_get(world, "/health").await.body["troubles"].clone();
         json!([alarm["toldAt"], alarm["unheard"], in_overview, troubles])
     };
-    let told = |world: &TestWorld| json!([world.clock.now().to_string(), false, false, []]);
+    let reported = |world: &TestWorld| json!([world.clock.now().to_string(), false, false, []]);
     assert_eq!(
         after_a_tick(&world).await,
-        told(&world),
+        reported(&world),
         "without an address, the log is told"
     );
     world.config = config_with(&[("ALARM_URL", "https://pager.example/hook")]);
-    world.notes.refuses.set(true);
+    world.logs.refuses.set(true);
     for _ in 0..2 {
         assert_eq!(
             after_a_tick(&world).await,
@@ -78,16 +81,19 @@ async fn an_alarm_that_reached_nobody_is_not_told_and_shows_until_it_is_taken() 
     }
     let overview = dashboard(&world, &sign_in(&world).await, "/dashboard", None).await;
     assert_eq!(overview.matches("An alarm has reached nobody").count(), 1);
-    world.notes.refuses.set(false);
-    assert_eq!(after_a_tick(&world).await, told(&world));
+    world.logs.refuses.set(false);
+    assert_eq!(after_a_tick(&world).await, reported(&world));
     assert_eq!(
-        (world.notes.count("alarm_raised"), world.notes.carried.borrow().len()),
+        (
+            world.logs.count("alarm_raised"),
+            world.logs.posted_alarms.borrow().len()
+        ),
         (1, 3)
     );
 }
 
 #[tokio::test]
-async fn chats_take_the_alarm_of_a_wrong_key_before_any_tick() {
+async fn a_wrong_api_key_is_posted_to_each_kind_of_chat_before_any_tick() {
     for url in [
         "https://slack.example/services/T0/B0/x",
         "https://discord.example/api/webhooks/1/x",
@@ -102,14 +108,14 @@ async fn chats_take_the_alarm_of_a_wrong_key_before_any_tick() {
         assert_eq!(alarm["alarm"], "sending_paused");
         assert!(alarm["toldAt"].is_string(), "{url}");
         world.run_for(5 * MINUTE, MINUTE).await;
-        let posted = world.notes.carried.take();
-        assert_eq!((posted.len(), world.notes.count("alarm_raised")), (1, 1), "{url}");
+        let posted = world.logs.posted_alarms.take();
+        assert_eq!((posted.len(), world.logs.count("alarm_raised")), (1, 1), "{url}");
         assert!(posted[0].1.contains("invalid_api_key"), "{}", posted[0].1);
     }
 }
 
 #[tokio::test]
-async fn a_missing_queue_is_an_alarm_at_once_and_a_pause_that_passes_is_none() {
+async fn a_missing_queue_raises_an_alarm_at_once_and_a_short_pause_raises_none() {
     let world = TestWorld::new().await;
     world.notices(1).await;
     world.mailer.rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
@@ -119,11 +125,11 @@ async fn a_missing_queue_is_an_alarm_at_once_and_a_pause_that_passes_is_none() {
     world.clock.advance(MINUTE);
     world.tick().await;
     assert_eq!(alarms(&world).await, ["queue_refuses"]);
-    assert_eq!(world.notes.count("alarm_raised"), 1);
+    assert_eq!(world.logs.count("alarm_raised"), 1);
 }
 
 #[tokio::test]
-async fn a_new_incident_does_not_hide_behind_an_old_alarm() {
+async fn an_alarm_is_raised_again_when_its_count_doubles() {
     let world = TestWorld::new().await;
     // Delivers unreadable queue messages, which are quarantined. Returns how often an alarm has been raised.
     let arrive = async |from: usize, to: usize| {
@@ -131,14 +137,14 @@ async fn a_new_incident_does_not_hide_behind_an_old_alarm() {
         world.deliver_bodies(&bodies).await;
         world.clock.advance(MINUTE);
         world.tick().await;
-        world.notes.count("alarm_raised")
+        world.logs.count("alarm_raised")
     };
     assert_eq!(arrive(0, 10).await, 1);
     assert_eq!(arrive(10, 19).await, 1, "more of the same");
     assert_eq!(arrive(19, 20).await, 2, "twice as many");
     // Discarding 15 of the 20 lowers the baseline to 5, so five more double the count again.
     let decided = json!({ "source": "queue", "limit": 15, "note": "a test" });
-    assert_eq!(order(&world, "/v1/parking/discard", &decided).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/parking/discard", &decided).await.status, 200);
     assert_eq!(arrive(20, 20).await, 2);
     assert_eq!(arrive(20, 25).await, 3);
 }
@@ -177,7 +183,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     world.notices(1).await;
     world.clock.advance(MINUTE);
     world.tick().await;
-    assert_eq!(world.notes.count("alarm_raised"), 0, "it may pass");
+    assert_eq!(world.logs.count("alarm_raised"), 0, "it may pass");
     world.clock.advance(HOUR);
     world.tick().await;
     assert_eq!(alarms(&world).await, ["queue_refuses", "rows_late"]);
@@ -190,7 +196,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
 /// without an alarm.
 #[tokio::test]
 async fn mails_that_the_provider_took_and_dropped_are_an_alarm_for_a_day() {
-    let (world, _, message_id) = one_sent().await;
+    let (world, _, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "evt_1", &message_id, "email.failed", json!({})).await;
     world.tick().await;
     assert_eq!(alarms(&world).await, ["mails_dropped"]);
@@ -200,7 +206,7 @@ async fn mails_that_the_provider_took_and_dropped_are_an_alarm_for_a_day() {
 }
 
 #[tokio::test]
-async fn a_mail_that_expires_is_an_alarm_only_after_a_failed_try() {
+async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
     for (code, text) in [(554, "5.7.1 not today"), (451, "service failure")] {
         let mut world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
         world.config.policy = policy_with(|family| family.expires_after_s = Some(600));
@@ -227,7 +233,7 @@ async fn a_mail_that_expires_is_an_alarm_only_after_a_failed_try() {
 
 #[tokio::test]
 async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_person_accepts_it() {
-    let (world, _, message_id) = one_sent().await;
+    let (world, _, message_id) = world_with_sent_mail().await;
     let silent = world.record(&[notice_with_key("silent")]).await.remove(0);
     world.deliver().await;
     post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
@@ -242,9 +248,9 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
     };
     assert!(!lost(0).await);
     let day = items(&world, "/v1/reconciliation").await.remove(0);
-    let told = ["missing", "sent", "notHeardOf"].map(|name| day[name].as_i64());
+    let reported = ["missing", "sent", "notHeardOf"].map(|name| day[name].as_i64());
     assert_eq!(
-        (day["day"].as_str(), told),
+        (day["day"].as_str(), reported),
         (Some("2026-01-01"), [Some(0), Some(2), Some(1)])
     );
     assert_eq!(items(&world, "/v1/undelivered").await[0]["id"], json!(silent));
@@ -253,7 +259,7 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
     assert!(lost(0).await, "it does not end by itself");
     let accept = json!({ "note": "removed by hand" });
     assert_eq!(
-        order(&world, "/v1/reconciliation/2026-01-03/accept", &accept)
+        operator_post(&world, "/v1/reconciliation/2026-01-03/accept", &accept)
             .await
             .body["accepted"],
         1

@@ -7,22 +7,25 @@ use serde_json::{Value as Json, json};
 
 use crate::send_again::{again, run_to_the_end, sent_again};
 use sealpost_testkit::{
-    PRODUCER, TestWorld, id_of, look, message_ids, ok, order, post_provider_event, resolve, unknown_row,
+    APP, TestWorld, id_of, message_ids, ok, operator_get, operator_post, post_provider_event, resolve, unknown_mail,
 };
 
 /// Returns the state of `id`, after asserting that all four endpoints agree on it.
-async fn polled(world: &TestWorld, id: &str) -> Json {
-    let status = world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body["intents"][0]["status"].take();
+async fn agreed_status(world: &TestWorld, id: &str) -> Json {
+    let status = world.get(&format!("/v1/intents?ids={id}"), APP).await.body["intents"][0]["status"].take();
     assert_eq!(world.intent(id).await["status"], status);
-    assert_eq!(ok(look(world, &format!("/v1/explain/{id}")).await)["status"], status);
-    let found = ok(order(world, "/v1/mails/search", &json!({ "q": id })).await);
+    assert_eq!(
+        ok(operator_get(world, &format!("/v1/explain/{id}")).await)["status"],
+        status
+    );
+    let found = ok(operator_post(world, "/v1/mails/search", &json!({ "q": id })).await);
     assert_eq!(found["items"][0]["status"], status);
     status
 }
 
 /// The types of all events, which must be about this id.
-async fn heard(world: &TestWorld, id: &str) -> Vec<Json> {
-    let events = world.get("/v1/events", PRODUCER).await.body["items"].take();
+async fn event_types(world: &TestWorld, id: &str) -> Vec<Json> {
+    let events = world.get("/v1/events", APP).await.body["items"].take();
     let events = events.as_array().unwrap().iter();
     let events = events.inspect(|event| assert_eq!(event["data"]["email_id"], id));
     events.map(|event| event["type"].clone()).collect()
@@ -31,10 +34,10 @@ async fn heard(world: &TestWorld, id: &str) -> Vec<Json> {
 /// Returns a world, the id of an unknown mail, and the id of its resend, which is still queued.
 async fn resent() -> (TestWorld, String, String) {
     let world = TestWorld::new().await;
-    let id = unknown_row(&world).await;
-    assert_eq!(heard(&world, &id).await, ["sealpost.unknown"]);
+    let id = unknown_mail(&world).await;
+    assert_eq!(event_types(&world, &id).await, ["sealpost.unknown"]);
     let resend = id_of(&resolve(&world, &id, &json!({ "verdict": "send_again", "note": "it matters" })).await);
-    assert_eq!(polled(&world, &id).await, "unknown");
+    assert_eq!(agreed_status(&world, &id).await, "unknown");
     (world, id, resend)
 }
 
@@ -42,18 +45,18 @@ async fn resent() -> (TestWorld, String, String) {
 async fn an_unknown_mail_is_sent_once_its_resend_is() {
     let (world, id, resend) = resent().await;
     run_to_the_end(&world).await;
-    assert_eq!(polled(&world, &id).await, "sent");
+    assert_eq!(agreed_status(&world, &id).await, "sent");
     assert_eq!(world.intent(&id).await["stateOf"], resend);
     post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(
-        heard(&world, &id).await,
+        event_types(&world, &id).await,
         ["sealpost.unknown", "email.sent", "email.delivered"]
     );
     assert_eq!(world.intent(&id).await["delivery"], "delivered");
 }
 
 #[tokio::test]
-async fn it_stays_unknown_however_its_resend_ends() {
+async fn an_unknown_mail_stays_unknown_if_its_resend_does_not_go_out() {
     for end in ["failed", "suppressed", "expired", "canceled"] {
         let (world, id, resend) = resent().await;
         match end {
@@ -67,8 +70,8 @@ async fn it_stays_unknown_however_its_resend_ends() {
         }
         world.deliver().await;
         assert_eq!(world.status(&resend).await, end);
-        assert_eq!(polled(&world, &id).await, "unknown");
-        assert_eq!(heard(&world, &id).await, ["sealpost.unknown"]);
+        assert_eq!(agreed_status(&world, &id).await, "unknown");
+        assert_eq!(event_types(&world, &id).await, ["sealpost.unknown"]);
     }
 }
 
@@ -78,9 +81,9 @@ async fn a_proved_mail_stays_sent_when_its_resend_ends_and_a_further_copy_is_a_s
     post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     run_to_the_end(&world).await;
     assert_eq!(world.status(&resend).await, "canceled");
-    assert_eq!(polled(&world, &id).await, "sent");
+    assert_eq!(agreed_status(&world, &id).await, "sent");
     assert_eq!(
-        heard(&world, &id).await,
+        event_types(&world, &id).await,
         ["sealpost.unknown", "email.sent", "email.delivered"]
     );
     sent_again(&world, &resend, json!({})).await;
@@ -92,33 +95,33 @@ async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
     for is_by_app in [true, false] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
-        ok(order(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
+        ok(operator_post(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
         again(&world, &id, json!({})).await;
-        assert_eq!(polled(&world, &id).await, "enqueued");
+        assert_eq!(agreed_status(&world, &id).await, "enqueued");
         let response = match is_by_app {
             true => world.cancel(&id).await,
-            false => order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await,
+            false => operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await,
         };
         assert_eq!(response.body["canceled"], true);
         run_to_the_end(&world).await;
         assert_eq!(
-            (polled(&world, &id).await, world.mailer.accepted()),
+            (agreed_status(&world, &id).await, world.mailer.accepted()),
             (json!("canceled"), 0)
         );
     }
 }
 
 #[tokio::test]
-async fn a_copy_for_a_corrected_address_speaks_for_the_id_and_is_forgotten_with_it() {
+async fn a_copy_to_a_corrected_address_reports_under_the_original_id_and_both_are_forgotten() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("refuse", 1);
     world.deliver().await;
     sent_again(&world, &id, json!({ "to": "right@example.com" })).await;
-    assert_eq!(heard(&world, &id).await, ["email.failed", "email.sent"]);
-    let found = ok(order(&world, "/v1/mails/search", &json!({ "q": "n0@example.com" })).await);
+    assert_eq!(event_types(&world, &id).await, ["email.failed", "email.sent"]);
+    let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": "n0@example.com" })).await);
     assert_eq!(found["items"][0]["state"], "failed", "nothing went to that address");
-    let forgotten = order(
+    let forgotten = operator_post(
         &world,
         "/v1/recipients/forget",
         &json!({ "address": "right@example.com" }),

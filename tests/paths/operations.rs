@@ -5,7 +5,10 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{HOUR, TestWorld, Wire, look, notice_with_key, order, refusal, unknown_row, unreadable};
+use sealpost_testkit::{
+    DatabaseFault, HOUR, TestWorld, notice_with_key, operator_get, operator_post, pipeline_dead_letters, refusal,
+    unknown_mail,
+};
 
 const PURGE: &str = "/v1/queues/main/purge";
 
@@ -14,7 +17,7 @@ fn in_an_hour(world: &TestWorld) -> String {
 }
 
 #[tokio::test]
-async fn an_operation_that_is_only_tried_leaves_nothing() {
+async fn a_dry_run_changes_nothing() {
     // First create something for each operation to act on.
     let mut world = TestWorld::new().await;
     let unknown = world.record(&[notice_with_key("unknown")]).await.remove(0);
@@ -25,13 +28,13 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
     world.lose_mails(1).await;
     world.clock.advance(27 * HOUR);
     world.tick().await;
-    let day = look(&world, "/v1/reconciliation").await.body["items"][0]["day"].clone();
+    let day = operator_get(&world, "/v1/reconciliation").await.body["items"][0]["day"].clone();
     let day = day.as_str().expect("a day that is over");
-    let dead = unreadable(&mut world, 1).await.remove(0);
+    let dead = pipeline_dead_letters(&mut world, 1).await.remove(0);
     let waits = world.record(&[notice_with_key("waits")]).await.remove(0);
     world.broker.take();
     world.deliver_bodies(&["what?".to_owned()]).await;
-    let entries = look(&world, "/v1/parking").await.body["items"].clone();
+    let entries = operator_get(&world, "/v1/parking").await.body["items"].clone();
     let quarantined = entries
         .as_array()
         .expect("a list")
@@ -40,11 +43,11 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
     let quarantined = quarantined.expect("an entry")["hash"].as_str().expect("a hash");
     world.suppress("gone@example.com").await;
     let pause = json!({ "scope": "report", "until": in_an_hour(&world), "reason": "manual" });
-    assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
     let canceled = world.record(&[notice_with_key("canceled")]).await.remove(0);
     world.cancel(&canceled).await;
     world.broker.take();
-    let before = world.everything().await;
+    let before = world.dump_database().await;
     for (path, body) in [
         ("/v1/queues/main/retry-dead".to_owned(), json!({ "limit": 100 })),
         (PURGE.to_owned(), json!({ "scope": "all" })),
@@ -87,65 +90,74 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
         if !path.ends_with("look-up") {
             tried["note"] = json!("a try");
         }
-        let response = order(&world, &path, &tried).await;
+        let response = operator_post(&world, &path, &tried).await;
         assert_eq!(
             (response.status, &response.body["dryRun"]),
             (200, &json!(true)),
             "{path}: {}",
             response.body
         );
-        let after = world.everything().await;
+        let after = world.dump_database().await;
         let left: Vec<&String> = after.symmetric_difference(&before).collect();
         assert!(left.is_empty() && world.broker.len() == 0, "{path} left {left:?}");
     }
 }
 
 #[tokio::test]
-async fn an_operation_with_an_id_is_carried_out_once_however_its_answers_are_lost() {
+async fn an_operation_with_an_id_runs_once_even_if_a_response_is_lost() {
     let world = TestWorld::new().await;
     world.notices(5).await;
     let purge = |id: &str| json!({ "limit": 2, "note": "over", "orderId": id });
     // A purge reads and then writes. Lose the response to the write.
-    world.transport.next(Wire::Pass);
-    world.transport.next(Wire::LoseResponse);
+    world.transport.next(DatabaseFault::Pass);
+    world.transport.next(DatabaseFault::LoseResponse);
     assert_eq!(
-        refusal(&order(&world, PURGE, &purge("tuesday-1")).await),
+        refusal(&operator_post(&world, PURGE, &purge("tuesday-1")).await),
         (503, "database_ambiguous")
     );
     for _ in 0..2 {
         assert_eq!(
-            refusal(&order(&world, PURGE, &purge("tuesday-1")).await),
+            refusal(&operator_post(&world, PURGE, &purge("tuesday-1")).await),
             (409, "order_known")
         );
     }
     assert_eq!(world.count("canceled").await, 2);
-    assert_eq!(order(&world, PURGE, &purge("tuesday-2")).await.body["purged"], 2);
+    assert_eq!(
+        operator_post(&world, PURGE, &purge("tuesday-2")).await.body["purged"],
+        2
+    );
 
     // Repeating a lift with the same id must not end a newer pause.
     let lift = json!({ "orderId": "lift-it-once" });
     let pause = json!({ "scope": "notice", "until": in_an_hour(&world), "reason": "manual" });
-    assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
-    assert_eq!(order(&world, "/v1/pauses/notice/lift", &lift).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/pauses/notice/lift", &lift).await.status, 200);
     world.clock.advance(Duration::from_secs(1));
-    assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
     assert_eq!(
-        refusal(&order(&world, "/v1/pauses/notice/lift", &lift).await),
+        refusal(&operator_post(&world, "/v1/pauses/notice/lift", &lift).await),
         (409, "order_known")
     );
-    assert_eq!(look(&world, "/v1/pauses").await.body["items"][0]["state"], "in_force");
+    assert_eq!(
+        operator_get(&world, "/v1/pauses").await.body["items"][0]["state"],
+        "in_force"
+    );
 }
 
 #[tokio::test]
-async fn a_misspelt_family_is_no_family_without_mails() {
+async fn a_misspelt_family_is_refused_instead_of_matching_nothing() {
     let world = TestWorld::new().await;
     let id = world.record(&[notice_with_key("old")]).await.remove(0);
     let misspelt = json!({ "family": "notices", "note": "over" });
-    assert_eq!(refusal(&order(&world, PURGE, &misspelt).await), (422, "family_unknown"));
+    assert_eq!(
+        refusal(&operator_post(&world, PURGE, &misspelt).await),
+        (422, "family_unknown")
+    );
     for list in ["/v1/mails", "/v1/queues/main/dead-letters"] {
-        let response = look(&world, &format!("{list}?family=notices")).await;
+        let response = operator_get(&world, &format!("{list}?family=notices")).await;
         assert_eq!(refusal(&response), (422, "family_unknown"), "{list}");
         assert_eq!(
-            look(&world, &format!("{list}?family=campaign")).await.status,
+            operator_get(&world, &format!("{list}?family=campaign")).await.status,
             200,
             "{list}"
         );
@@ -153,12 +165,12 @@ async fn a_misspelt_family_is_no_family_without_mails() {
     // A family that is not configured is accepted if it still has mails.
     let retired = "UPDATE outbox SET family = 'notices' WHERE id = ?1";
     world.sql(retired, vec![id.as_str().into()]).await;
-    assert_eq!(look(&world, "/v1/mails?family=notices").await.status, 200);
-    assert_eq!(order(&world, PURGE, &misspelt).await.body["purged"], 1);
+    assert_eq!(operator_get(&world, "/v1/mails?family=notices").await.status, 200);
+    assert_eq!(operator_post(&world, PURGE, &misspelt).await.body["purged"], 1);
 }
 
 #[tokio::test]
-async fn after_an_outage_an_order_spares_the_mails_their_wait() {
+async fn try_now_skips_the_backoff_after_an_outage() {
     let world = TestWorld::new().await;
     world.mailer.fault("service_unavailable", -1);
     let ids = world.notices(2).await;
@@ -167,14 +179,14 @@ async fn after_an_outage_an_order_spares_the_mails_their_wait() {
     let late = world.record(&[late]).await.remove(0);
     world.run_for(2 * HOUR / 3, Duration::from_secs(60)).await;
     world.mailer.clear_faults();
-    let explained = look(&world, &format!("/v1/explain/{}", ids[0])).await.body;
+    let explained = operator_get(&world, &format!("/v1/explain/{}", ids[0])).await.body;
     assert_eq!(
         (&explained["why"], &explained["may"][0]),
         (&json!("waits_for_try"), &json!("try_now")),
         "{explained}"
     );
     let try_now = async |body: &serde_json::Value| {
-        let response = order(&world, "/v1/queues/main/try-now", body).await.body;
+        let response = operator_post(&world, "/v1/queues/main/try-now", body).await.body;
         [response["woken"].as_i64(), response["remaining"].as_i64()]
     };
     assert_eq!(try_now(&json!({ "family": "campaign" })).await, [Some(0), Some(0)]);
@@ -196,7 +208,9 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
         world.clock.advance(HOUR);
     }
     let listed = async |query: String| {
-        let response = look(&world, &format!("/v1/mails?which=sent&{query}")).await.body;
+        let response = operator_get(&world, &format!("/v1/mails?which=sent&{query}"))
+            .await
+            .body;
         let items = response["items"].as_array().expect("a list").iter();
         items
             .map(|item| item["id"].as_str().unwrap_or_default().to_owned())
@@ -210,7 +224,7 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
     let second = format!("settledFrom={}&settledUntil={}", minutes_ago(130), minutes_ago(110));
     assert_eq!(listed(second).await, ids[1..2]);
     assert_eq!(listed("family=campaign".to_owned()).await, Vec::<String>::new());
-    let waiting = look(&world, "/v1/mails?settledFrom=2026-01-01T00:00:00Z").await;
+    let waiting = operator_get(&world, "/v1/mails?settledFrom=2026-01-01T00:00:00Z").await;
     assert_eq!(refusal(&waiting), (422, "query_invalid"));
 
     // Purge only the last ten minutes, so that the older mail stays queued.
@@ -218,7 +232,7 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
     world.clock.advance(HOUR);
     let wrong = world.record(&[notice_with_key("wrong")]).await;
     let since = json!({ "recordedFrom": minutes_ago(10), "note": "wrong text" });
-    assert_eq!(order(&world, PURGE, &since).await.body["purged"], 1);
+    assert_eq!(operator_post(&world, PURGE, &since).await.body["purged"], 1);
     assert_eq!(
         [world.status(&before[0]).await, world.status(&wrong[0]).await],
         ["enqueued", "canceled"]
@@ -226,20 +240,20 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
 }
 
 #[tokio::test]
-async fn a_purge_takes_what_waits_and_never_what_may_have_gone_out() {
+async fn a_purge_cancels_waiting_mails_but_none_that_may_have_gone_out() {
     let world = TestWorld::new().await;
-    let unknown = unknown_row(&world).await;
+    let unknown = unknown_mail(&world).await;
     let [may_have_gone, sent, waits] = ["may_have_gone", "sent", "waits"].map(notice_with_key);
     let ids = world.record(&[may_have_gone, sent, waits.clone()]).await;
     world.broker.take();
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&ids[0]]).await;
     world.deliver_ids(&[&ids[1]]).await;
-    let purged = order(&world, PURGE, &json!({ "scope": "all", "note": "over" }))
+    let purged = operator_post(&world, PURGE, &json!({ "scope": "all", "note": "over" }))
         .await
         .body;
-    let told = ["purged", "remaining", "passedOver"].map(|name| purged[name].as_i64());
-    assert_eq!(told, [Some(1), Some(0), Some(1)], "{purged}");
+    let counts = ["purged", "remaining", "passedOver"].map(|name| purged[name].as_i64());
+    assert_eq!(counts, [Some(1), Some(0), Some(1)], "{purged}");
     for (id, status) in [
         (&unknown, "unknown"),
         (&ids[0], "retry"),
@@ -260,17 +274,20 @@ async fn an_explanation_says_what_will_happen() {
     let world = TestWorld::new().await;
     let ids = world.notices(2).await;
     let explain = async |id: &str| {
-        let said = look(&world, &format!("/v1/explain/{id}")).await.body;
+        let said = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
         ["why", "stop", "until"].map(|name| said[name].as_str().unwrap_or("-").to_owned())
     };
     let until = in_an_hour(&world);
     let pause = json!({ "scope": "notice", "until": until, "reason": "wrong_content" });
-    assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
     assert_eq!(explain(&ids[0]).await, ["paused", "-", &until]);
     world.suppress("n1@example.com").await;
     let foretold = explain(&ids[1]).await;
     assert_eq!(foretold[..2], ["stopped", "recipient_suppressed"]);
-    assert_eq!(order(&world, "/v1/pauses/notice/lift", &json!({})).await.status, 200);
+    assert_eq!(
+        operator_post(&world, "/v1/pauses/notice/lift", &json!({})).await.status,
+        200
+    );
     world.deliver().await;
     assert_eq!(
         (world.status(&ids[0]).await.as_str(), world.state(&ids[1]).await.1),
@@ -280,10 +297,10 @@ async fn an_explanation_says_what_will_happen() {
 
 /// Operators normally see only hashes and ids, so each view of an address is logged.
 #[tokio::test]
-async fn whoever_asks_who_a_mail_is_for_is_written_down() {
+async fn revealing_a_recipient_is_recorded_in_the_audit_log() {
     let world = TestWorld::new().await;
     let id = world.record(&[notice_with_key("needle")]).await.remove(0);
-    let shown = order(
+    let shown = operator_post(
         &world,
         &format!("/v1/intents/{id}/reveal"),
         &json!({ "note": "a question of hers" }),
@@ -295,7 +312,7 @@ async fn whoever_asks_who_a_mail_is_for_is_written_down() {
             .expect("an address")
             .contains("needle@example.com")
     );
-    let line = look(&world, "/v1/audit").await.body["items"][0].clone();
+    let line = operator_get(&world, "/v1/audit").await.body["items"][0].clone();
     assert_eq!(
         (&line["action"], &line["subject"]),
         (&json!("recipient_revealed"), &json!(id))

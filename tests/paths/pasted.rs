@@ -1,7 +1,7 @@
 //! Tests that the mail search accepts what support staff paste, such as reply prefixes, quotes and `mailto:` links, and
 //! that its results reveal nothing about hidden text such as one-time codes.
 
-use sealpost_testkit::{TestWorld, config_with, notice_to, ok, order, policy_with, refusal, tokens_of};
+use sealpost_testkit::{TestWorld, config_with, notice_to, ok, operator_post, policy_with, refusal, tokens_of};
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
@@ -145,7 +145,7 @@ async fn a_subject_that_has_an_address_finds_its_mail() {
 }
 
 #[tokio::test]
-async fn a_right_guess_at_hidden_text_is_answered_like_a_wrong_one() {
+async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     let mut world = TestWorld::new().await;
     let mut ids = Vec::new();
     for key in ["otp-481516", "old"] {
@@ -175,7 +175,7 @@ async fn a_right_guess_at_hidden_text_is_answered_like_a_wrong_one() {
                 store_text(&world, &ids[1], "ada@example.com code 481516").await;
                 store_text(&world, &ids[3], "ada@example.com code 481516").await;
                 world.transport.take_requests();
-                let response = ok(order(&world, path, &json!({ "q": q, "limit": 1 })).await);
+                let response = ok(operator_post(&world, path, &json!({ "q": q, "limit": 1 })).await);
                 responses.push((response, world.transport.take_requests()));
             }
             assert_eq!(responses[0], responses[1], "{path} {guess}");
@@ -193,7 +193,7 @@ async fn a_right_guess_at_hidden_text_is_answered_like_a_wrong_one() {
 }
 
 #[tokio::test]
-async fn whole_and_partial_matches_are_each_listed_once_and_an_old_whole_one_at_once() {
+async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_the_first_page() {
     let world = TestWorld::new().await;
     let mut ids = Vec::new();
     for (at, to) in ["ada", "nada", "ada", "ada", "nada", "ada"].iter().enumerate() {
@@ -241,9 +241,9 @@ async fn both_searches_and_their_pages_filter_by_app() {
     }
     for (verb, q) in [("search", ""), ("search", "ada@example.com"), ("find", "ada")] {
         let path = format!("/v1/mails/{verb}");
-        let page = ok(order(&world, &path, &json!({ "q": q, "app": "shop" })).await);
+        let page = ok(operator_post(&world, &path, &json!({ "q": q, "app": "shop" })).await);
         assert_eq!(json!([page["items"][0]["seq"], page["items"][1]]), json!([1, null]));
-        let mistyped = order(&world, &path, &json!({ "q": q, "app": "shpo" })).await;
+        let mistyped = operator_post(&world, &path, &json!({ "q": q, "app": "shpo" })).await;
         assert_eq!(refusal(&mistyped), (422, "query_invalid"));
     }
     let mut browser = Browser::sign_in(&world).await;

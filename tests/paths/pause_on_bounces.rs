@@ -7,8 +7,8 @@ use sealpost::config::Config;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, TestWorld, Wire, config_with, items, look, message_ids, notice_to, notice_with_key, ok, order, policy_with,
-    post_provider_event, refusal, report, state, unknown_rows,
+    DAY, DatabaseFault, TestWorld, config_with, items, message_ids, notice_to, notice_with_key, ok, operator_get,
+    operator_post, policy_with, post_provider_event, refusal, report, state, unknown_mails,
 };
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -37,7 +37,7 @@ async fn send(world: &TestWorld, count: usize) -> Vec<String> {
 }
 
 /// Reports a complaint or this kind of bounce for each mail.
-async fn come_back(world: &TestWorld, mails: &[String], kind: &str) {
+async fn report_bounces(world: &TestWorld, mails: &[String], kind: &str) {
     for id in mails {
         let bounce = json!({ "bounce": { "type": kind, "subType": "General", "message": "No." } });
         match kind {
@@ -60,12 +60,12 @@ async fn pauses(world: &TestWorld) -> String {
 async fn bouncing() -> (TestWorld, Vec<String>) {
     let world = TestWorld::with(guarded()).await;
     let mut sent = send(&world, 50).await;
-    come_back(&world, &sent.split_off(45), "Permanent").await;
+    report_bounces(&world, &sent.split_off(45), "Permanent").await;
     (world, sent)
 }
 
 #[tokio::test]
-async fn a_family_is_paused_at_the_rates_of_the_alarms_on_enough_mails() {
+async fn a_family_is_paused_only_with_enough_mails_and_a_high_enough_rate() {
     // Columns: mails sent, how many of them bounce or get a complaint, the kind of event, and the expected pause.
     for (sent, bad, kind, wanted) in [
         (49, 9, "Permanent", ""),
@@ -78,7 +78,7 @@ async fn a_family_is_paused_at_the_rates_of_the_alarms_on_enough_mails() {
         (50, 3, "Complaint", "notice complaints_high"),
     ] {
         let world = TestWorld::with(guarded()).await;
-        come_back(&world, &send(&world, sent).await[..bad], kind).await;
+        report_bounces(&world, &send(&world, sent).await[..bad], kind).await;
         assert_eq!(pauses(&world).await, wanted, "{bad} {kind} of {sent}");
     }
 }
@@ -92,7 +92,7 @@ async fn one_person_cannot_pause_a_family() {
             .record(&["a", "b", "c", "d", "e"].map(|key| notice_to(key, "ada@example.com")))
             .await;
         world.deliver().await;
-        come_back(&world, &message_ids(&world)[50..55], kind).await;
+        report_bounces(&world, &message_ids(&world)[50..55], kind).await;
         assert_eq!(pauses(&world).await, "", "{kind}");
     }
 }
@@ -104,12 +104,12 @@ async fn a_good_day_does_not_hide_a_bad_hour_around_midnight() {
     world.clock.advance(Duration::from_millis(to_midnight) + 22 * HOUR);
     send(&world, 700).await;
     world.clock.advance(HOUR * 7 / 4);
-    come_back(&world, &send(&world, 25).await[..10], "Permanent").await;
+    report_bounces(&world, &send(&world, 25).await[..10], "Permanent").await;
     world.clock.advance(HOUR / 2);
     let sent = send(&world, 25).await;
-    come_back(&world, &sent[..9], "Permanent").await;
+    report_bounces(&world, &sent[..9], "Permanent").await;
     assert_eq!(pauses(&world).await, "");
-    come_back(&world, &sent[9..10], "Permanent").await;
+    report_bounces(&world, &sent[9..10], "Permanent").await;
     assert_eq!(pauses(&world).await, "notice bounces_high");
 }
 
@@ -123,7 +123,7 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
         world.record(&[mail]).await;
         world.deliver().await;
     }
-    come_back(&world, &message_ids(&world)[50..55], "Permanent").await;
+    report_bounces(&world, &message_ids(&world)[50..55], "Permanent").await;
     assert_eq!(pauses(&world).await, "");
     world.config = config_with(&[]);
     world.transport.take_requests();
@@ -132,9 +132,9 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
 }
 
 #[tokio::test]
-async fn everybody_is_told_and_only_a_lift_of_the_family_ends_the_pause() {
+async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifted() {
     let (mut world, _) = bouncing().await;
-    world.transport.next_with("suspects", Wire::LoseResponse);
+    world.transport.next_with("suspects", DatabaseFault::LoseResponse);
     assert_eq!(pauses(&world).await, "notice bounces_high");
     let mut code = notice_with_key("code");
     code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());
@@ -150,13 +150,13 @@ async fn everybody_is_told_and_only_a_lift_of_the_family_ends_the_pause() {
         ("/v1/causes", "purge"),
         (&explained, "purge"),
     ] {
-        let text = look(&world, path).await.body.to_string();
+        let text = operator_get(&world, path).await.body.to_string();
         assert!(
             ["notice", "bounces_high", said].iter().all(|word| text.contains(word)),
             "{text}"
         );
     }
-    let lifted = order(&world, "/v1/pauses/*/lift", &json!({})).await;
+    let lifted = operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
     assert_eq!(refusal(&lifted), (404, "no_such_pause"));
     world.pause("notice", HOUR).await;
     world.config = config_with(&[]);
@@ -170,47 +170,47 @@ async fn everybody_is_told_and_only_a_lift_of_the_family_ends_the_pause() {
 #[tokio::test]
 async fn after_a_lift_only_new_mails_count() {
     let world = TestWorld::with(guarded()).await;
-    unknown_rows(&world, 5).await;
-    come_back(&world, &send(&world, 50).await[45..], "Permanent").await;
+    unknown_mails(&world, 5).await;
+    report_bounces(&world, &send(&world, 50).await[45..], "Permanent").await;
     assert_eq!(pauses(&world).await, "notice bounces_high");
     world.lift("notice").await;
     // The first mail after a pause is sent alone, as a probe.
     send(&world, 1).await;
     let sent = send(&world, 49).await;
     // Bounces of mails from before the lift must not count, even for the five unknown mails that they prove `sent`.
-    come_back(&world, &message_ids(&world)[..10], "Permanent").await;
-    come_back(&world, &sent[..4], "Permanent").await;
+    report_bounces(&world, &message_ids(&world)[..10], "Permanent").await;
+    report_bounces(&world, &sent[..4], "Permanent").await;
     assert_eq!((pauses(&world).await.as_str(), world.count("unknown").await), ("", 0));
-    come_back(&world, &sent[4..5], "Permanent").await;
+    report_bounces(&world, &sent[4..5], "Permanent").await;
     assert_eq!(pauses(&world).await, "notice bounces_high");
 }
 
 #[tokio::test]
-async fn the_pause_of_an_operator_waits_behind_it() {
+async fn an_operators_pause_remains_after_the_bounce_pause_is_lifted() {
     let (world, late) = bouncing().await;
     world.pause("notice", DAY).await;
     assert_eq!(pauses(&world).await, "notice bounces_high, notice maintenance");
     world.lift("notice").await;
-    come_back(&world, &late[..1], "Permanent").await;
+    report_bounces(&world, &late[..1], "Permanent").await;
     assert_eq!(pauses(&world).await, "notice maintenance");
 }
 
 #[tokio::test]
-async fn it_takes_a_pause_from_its_probe_and_is_reported_beside_an_earlier_alarm() {
+async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_alarm() {
     let world = TestWorld::with(guarded()).await;
     let sent = send(&world, 50).await;
     let probed = "INSERT INTO pauses (scope, reason, until, probe_token, created_at)
       VALUES ('notice', 'domain_not_verified', ?1, 'clm', 1)";
     world.sql(probed, vec![world.clock.now().plus(HOUR).get().into()]).await;
     world.tick().await;
-    world.notes.take();
-    come_back(&world, &sent[..5], "Permanent").await;
+    world.logs.take();
+    report_bounces(&world, &sent[..5], "Permanent").await;
     for _ in 0..2 {
         world.clock.advance(SECOND);
         assert_eq!(pauses(&world).await, "notice bounces_high");
     }
     assert_eq!(items(&world, "/v1/pauses").await[0]["state"], "in_force");
-    assert_eq!(world.notes.text().matches("sending_paused").count(), 1);
+    assert_eq!(world.logs.text().matches("sending_paused").count(), 1);
 }
 
 #[tokio::test]
@@ -223,7 +223,7 @@ async fn the_limits_are_those_of_the_provider_in_use() {
         ("smtp", None, 4.0, "come from."),
     ] {
         world.config.providers.usual = provider;
-        let limits = &ok(look(&world, "/v1/rates").await)["limits"];
+        let limits = &ok(operator_get(&world, "/v1/rates").await)["limits"];
         assert_eq!(
             (limits["provider"].as_str(), limits["bouncePercent"].as_f64()),
             (name, Some(percent))

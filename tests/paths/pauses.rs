@@ -7,30 +7,32 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use crate::access::send;
-use sealpost_testkit::{HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, look, notice_with_key, ok, order};
+use sealpost_testkit::{
+    HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, notice_with_key, ok, operator_get, operator_post,
+};
 
 async fn pause(world: &TestWorld, reason: &str, time: Duration) {
     let until = world.clock.now().plus(time).to_string();
     let body = json!({ "scope": "notice", "until": until, "reason": reason });
-    ok(order(world, "/v1/pauses", &body).await);
+    ok(operator_post(world, "/v1/pauses", &body).await);
 }
 
 async fn lift(world: &TestWorld) -> Json {
-    ok(order(world, "/v1/pauses/notice/lift", &json!({})).await)
+    ok(operator_post(world, "/v1/pauses/notice/lift", &json!({})).await)
 }
 
 /// Reason and state of each pause.
 async fn pauses(world: &TestWorld) -> Vec<String> {
-    let list = look(world, "/v1/pauses").await.body;
+    let list = operator_get(world, "/v1/pauses").await.body;
     let items = list["items"].as_array().expect("a list").iter();
-    let said = |pause: &Json, name: &str| pause[name].as_str().unwrap_or_default().to_owned();
+    let shown = |pause: &Json, name: &str| pause[name].as_str().unwrap_or_default().to_owned();
     items
-        .map(|pause| format!("{} {}", said(pause, "reason"), said(pause, "state")))
+        .map(|pause| format!("{} {}", shown(pause, "reason"), shown(pause, "state")))
         .collect()
 }
 
 #[tokio::test]
-async fn when_a_pause_is_lifted_one_mail_tries_first_and_other_families_go_on_all_the_time() {
+async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift() {
     let world = TestWorld::new().await;
     pause(&world, "wrong_content", HOUR).await;
     let ids = world.notices(5).await;
@@ -63,7 +65,7 @@ async fn when_a_pause_is_lifted_one_mail_tries_first_and_other_families_go_on_al
             6,
             "the others wait for the answer to the first one"
         );
-        world.mailer.let_go.set(true);
+        world.mailer.release_held.set(true);
     };
     tokio::join!(world.deliver_due(), another_worker);
     assert_eq!(pauses(&world).await, Vec::<String>::new());
@@ -98,7 +100,7 @@ async fn each_reason_to_pause_holds_until_it_is_lifted_itself() {
 
 /// A problem with the account or the provider pauses all mail. A problem with one mail does not.
 #[tokio::test]
-async fn only_what_concerns_everybody_pauses_everybody() {
+async fn only_an_account_or_provider_error_pauses_all_mail() {
     // Columns: the fault, whether the mail sets its own sender, the expected reason of the pause, and the mail's final
     // state.
     for (rule, own_sender, reason, end) in [
@@ -168,7 +170,7 @@ async fn a_mail_that_was_frozen_with_an_old_sender_goes_out_with_the_new_one() {
 /// A claim (a consumer's lease on mails) is retried with the same token after a lost response. It must not add further
 /// mails.
 #[tokio::test]
-async fn a_claim_that_is_repeated_finds_what_it_took() {
+async fn a_repeated_claim_returns_only_the_mails_of_its_first_run() {
     let world = TestWorld::new().await;
     let ids = world.notices(2).await;
     assert_eq!(world.claim(&[&ids[0]], "a token").await, [ids[0].as_str()]);
@@ -177,7 +179,7 @@ async fn a_claim_that_is_repeated_finds_what_it_took() {
 
 /// A database request that timed out can still run after its consumer has retried it and finished.
 #[tokio::test]
-async fn what_arrives_late_of_a_claim_that_is_over_holds_nobody_back() {
+async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause() {
     let world = TestWorld::new().await;
     world.notices(1).await;
     world.mailer.fault("invalid_key", 1);
@@ -213,11 +215,11 @@ async fn after_a_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
 
 /// Whether the causes, the alarms or `/health` mention the API key or report `sending_paused`.
 async fn blames_the_key(world: &TestWorld) -> bool {
-    let causes = look(world, "/v1/causes").await.body;
-    let alarms = look(world, "/v1/alarms").await.body;
-    let health = look(world, "/health").await.body;
-    let said = json!([causes, alarms, health["troubles"], health["pause"]]).to_string();
-    said.contains("api_key") || said.contains("sending_paused")
+    let causes = operator_get(world, "/v1/causes").await.body;
+    let alarms = operator_get(world, "/v1/alarms").await.body;
+    let health = operator_get(world, "/health").await.body;
+    let shown = json!([causes, alarms, health["troubles"], health["pause"]]).to_string();
+    shown.contains("api_key") || shown.contains("sending_paused")
 }
 
 #[tokio::test]
@@ -307,7 +309,7 @@ async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
 
 /// The probe's own mail waits until its claim expires, as after any crash, so only three of the four are sent.
 #[tokio::test]
-async fn a_probe_whose_worker_dies_holds_the_others_until_its_response_is_overdue_or_somebody_lifts() {
+async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_operator_lifts() {
     for lifts in [false, true] {
         let world = TestWorld::new().await;
         after_a_wrong_key(&world, 4).await;
@@ -317,7 +319,7 @@ async fn a_probe_whose_worker_dies_holds_the_others_until_its_response_is_overdu
         let comes_again = if lifts { HOUR } else { SECOND };
         assert!(
             world
-                .die_in_batch_when(|| world.mailer.calls() > before, comes_again)
+                .crash_in_batch_when(|| world.mailer.calls() > before, comes_again)
                 .await
         );
         assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
@@ -346,7 +348,7 @@ async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
             tokio::task::yield_now().await;
         }
         world.lift("*").await;
-        world.mailer.let_go.set(true);
+        world.mailer.release_held.set(true);
     };
     tokio::join!(world.deliver_due(), operator);
     world.run_without_ticks(2 * SECOND).await;
@@ -354,12 +356,12 @@ async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
 }
 
 #[tokio::test]
-async fn a_lift_admits_bulk_mails_and_its_dry_run_hands_nothing_over() {
+async fn a_lift_queues_bulk_mails_but_its_dry_run_does_not() {
     let world = TestWorld::new().await;
     world.pause("*", HOUR).await;
     bulk(&world, "announcement", "a", 3).await;
     world.tick().await;
-    let tried = order(&world, "/v1/pauses/*/lift", &json!({ "dryRun": true })).await;
+    let tried = operator_post(&world, "/v1/pauses/*/lift", &json!({ "dryRun": true })).await;
     assert_eq!((tried.status, world.broker.len()), (200, 0));
     world.lift("*").await;
     assert_eq!(world.broker.len(), 3);
@@ -382,7 +384,7 @@ pub async fn dashboard(world: &TestWorld, cookie: &str, path: &str, form: Option
 }
 
 #[tokio::test]
-async fn a_lift_in_the_dashboard_or_by_an_agent_hands_the_mails_over_too() {
+async fn a_lift_through_the_dashboard_or_mcp_also_queues_the_mails() {
     let world = TestWorld::new().await;
     after_a_wrong_key(&world, 3).await;
     let cookie = sign_in(&world).await;
@@ -411,7 +413,7 @@ async fn a_lift_in_the_dashboard_or_by_an_agent_hands_the_mails_over_too() {
     let call = async |arguments: Json| {
         let params = json!({ "name": "lift_pause", "arguments": arguments });
         let message = json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params });
-        order(&world, "/mcp", &message).await.body["result"]["structuredContent"].clone()
+        operator_post(&world, "/mcp", &message).await.body["result"]["structuredContent"].clone()
     };
     let tried = call(json!({ "scope": "*" })).await;
     assert_eq!(world.broker.len(), 0);

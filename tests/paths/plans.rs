@@ -17,9 +17,10 @@ use serde_json::{Value as Json, json};
 use crate::flows::PAGE;
 use crate::json_reads::{STORED, has, reads};
 use sealpost_testkit::{
-    PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file,
-    inside::{once, prune_early, samples, statements},
-    look, message_ids, notice_with_key, order, policy_with, post_event, queue_provider_event, report, text,
+    APP, Request, TestWorld, bulk, click, config_with, envelope, event, file,
+    internals::{once, prune_early, samples, statements},
+    message_ids, notice_with_key, operator_get, operator_post, policy_with, post_event, queue_provider_event, report,
+    text,
 };
 
 /// The tables that may be scanned, because they stay small.
@@ -68,7 +69,7 @@ type Texts = BTreeMap<String, BTreeSet<String>>;
 
 impl Tour {
     /// Collects the statements sent since the last call, their arguments, and the JSON that is currently stored.
-    async fn keep(&mut self) {
+    async fn collect_statements(&mut self) {
         for body in self.world.transport.bodies() {
             let body: Json = serde_json::from_str(&body).unwrap();
             for step in body["requests"][0]["batch"]["steps"].as_array().into_iter().flatten() {
@@ -132,35 +133,35 @@ impl Tour {
         unmatched
     }
 
-    async fn look(&mut self, path: &str) -> Json {
-        let response = look(&self.world, path).await;
+    async fn operator_get(&mut self, path: &str) -> Json {
+        let response = operator_get(&self.world, path).await;
         assert!([200, 503].contains(&response.status), "{path}: {}", response.body);
-        self.keep().await;
+        self.collect_statements().await;
         response.body
     }
 
-    async fn order(&mut self, path: &str, mut body: Json) -> Json {
+    async fn operator_post(&mut self, path: &str, mut body: Json) -> Json {
         if body["note"].is_null() && !path.ends_with("look-up") {
             body["note"] = json!("a test");
         }
-        let response = order(&self.world, path, &body).await;
+        let response = operator_post(&self.world, path, &body).await;
         assert!(response.status < 500, "{path}: {}", response.body);
-        self.keep().await;
+        self.collect_statements().await;
         response.body
     }
 
     /// Posts a request as an app, and asserts that its status is `wanted`.
-    async fn produce(&mut self, path: &str, body: Json, wanted: u16) -> Json {
-        let response = self.world.post(path, PRODUCER, &body).await;
+    async fn post_as_app(&mut self, path: &str, body: Json, wanted: u16) -> Json {
+        let response = self.world.post(path, APP, &body).await;
         assert_eq!(response.status, wanted, "{path}: {}", response.body);
-        self.keep().await;
+        self.collect_statements().await;
         response.body
     }
 
     async fn tick_and_deliver(&mut self) {
         self.world.tick().await;
         self.world.deliver().await;
-        self.keep().await;
+        self.collect_statements().await;
     }
 
     /// Lets time pass until it is this hour, by UTC.
@@ -176,7 +177,7 @@ impl Tour {
         mail["cc"] = json!("eve@example.com");
         mail["scheduled_at"] = json!("in 1 hour");
         mail["attachments"] = json!([file("a.pdf", 70_000)]);
-        let id = self.produce("/emails", mail, 200).await["id"]
+        let id = self.post_as_app("/emails", mail, 200).await["id"]
             .as_str()
             .unwrap()
             .to_owned();
@@ -185,11 +186,11 @@ impl Tour {
             "/emails".to_owned(),
             format!("/emails?before={id}"),
         ] {
-            assert_eq!(self.world.get(&path, PRODUCER).await.status, 200);
+            assert_eq!(self.world.get(&path, APP).await.status, 200);
         }
         let later = json!({ "scheduled_at": "in 2 hours" });
         self.world
-            .call("PATCH", &format!("/emails/{id}"), PRODUCER, &[], &later)
+            .call("PATCH", &format!("/emails/{id}"), APP, &[], &later)
             .await;
         for number in 0..300 {
             let store = self.world.files.as_ref().unwrap();
@@ -198,22 +199,22 @@ impl Tour {
         self.tick_and_deliver().await;
         // An unnamed token is named by the first 8 digits of its hash.
         self.world.config = config_with(&[("PRODUCER_RULES", "d1990f97: mails=own")]);
-        self.produce("/v1/intents", json!({ "intents": [notice_with_key("own")] }), 202)
+        self.post_as_app("/v1/intents", json!({ "intents": [notice_with_key("own")] }), 202)
             .await;
-        self.produce("/v1/flows/invitations", crate::deployments::invitation(0), 202)
+        self.post_as_app("/v1/flows/invitations", crate::deployments::invitation(0), 202)
             .await;
         self.world.config = config_with(&[]);
-        self.produce("/v1/flows/invitations", crate::deployments::invitation(0), 202)
+        self.post_as_app("/v1/flows/invitations", crate::deployments::invitation(0), 202)
             .await;
         for (to, status) in [("ada", 200), ("eve", 409)] {
             let batch = json!([to, "bo"].map(crate::emails::email));
             let response = self
                 .world
-                .call("POST", "/emails/batch", PRODUCER, &[("idempotency-key", "k")], &batch)
+                .call("POST", "/emails/batch", APP, &[("idempotency-key", "k")], &batch)
                 .await;
             assert_eq!(response.status, status);
         }
-        let passing_on = crate::passed_on::config(&[("PACE_PER_SECOND", "8")]);
+        let passing_on = crate::resend_proxy::config(&[("PACE_PER_SECOND", "8")]);
         let usual = std::mem::replace(&mut self.world.config, passing_on);
         assert_eq!(self.world.get("/contacts", "Bearer shop").await.status, 200);
         self.world.config = usual;
@@ -248,7 +249,7 @@ impl Tour {
         });
         let id = self.world.record(&[mail]).await.remove(0);
         let corrected = crate::flows::renewals::notice(2, 20);
-        self.produce("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
+        self.post_as_app("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
             .await;
         let spoil = "UPDATE letters SET body = json_remove(body, '$.data.plan') WHERE outbox_id = ?1";
         self.world.sql(spoil, vec![id.as_str().into()]).await;
@@ -263,17 +264,18 @@ impl Tour {
         mail["scheduled_at"] = json!("in 1 hour");
         let path = format!(
             "/emails/{}",
-            self.produce("/emails", mail, 200).await["id"].as_str().unwrap()
+            self.post_as_app("/emails", mail, 200).await["id"].as_str().unwrap()
         );
         let later = json!({ "scheduled_at": "in 2 hours" });
-        self.world.call("PATCH", &path, PRODUCER, &[], &later).await;
-        self.keep().await;
+        self.world.call("PATCH", &path, APP, &[], &later).await;
+        self.collect_statements().await;
         // A refused letterbox row mentions a person whose data is then erased.
         self.world
             .put_in_letterbox("letter-eve", r#"{"to":"eve@example.com"}"#)
             .await;
-        self.produce("/v1/wake", json!({ "ids": ["letter-eve"] }), 200).await;
-        self.order("/v1/recipients/forget", json!({ "address": "eve@example.com" }))
+        self.post_as_app("/v1/wake", json!({ "ids": ["letter-eve"] }), 200)
+            .await;
+        self.operator_post("/v1/recipients/forget", json!({ "address": "eve@example.com" }))
             .await;
     }
 
@@ -283,7 +285,7 @@ impl Tour {
         let (columns, row) = (["outbox_id", "body"].map(String::from), vec![json!("id"), json!("{}")]);
         let loaded = load::insert(self.world.database(), "bkp_1", contents, &columns, vec![row], false).await;
         assert_eq!(loaded.unwrap_err().refused_by(), Some(REPLACED));
-        self.keep().await;
+        self.collect_statements().await;
     }
 
     /// A mail server that refuses recipients, and a provider that is paused and returns.
@@ -301,49 +303,50 @@ impl Tour {
         self.world.tick().await;
         self.world.deliver_ids(&[&id]).await;
         self.world.config = usual;
-        self.keep().await;
+        self.collect_statements().await;
     }
 
     /// The feed, and a webhook whose endpoint refuses.
     async fn events(&mut self) {
-        assert_eq!(self.world.get("/v1/events", PRODUCER).await.status, 200);
+        assert_eq!(self.world.get("/v1/events", APP).await.status, 200);
         self.world.config = crate::webhook::config();
         self.world.app.responds(|_| Ok(500));
         self.tick_and_deliver().await;
         assert!(!self.world.run_webhook().await.is_empty());
-        self.look("/v1/webhook/undelivered").await;
-        self.order("/v1/webhook/retry", json!({})).await;
+        self.operator_get("/v1/webhook/undelivered").await;
+        self.operator_post("/v1/webhook/retry", json!({})).await;
         // An upload that stalls is counted.
         self.world.memory = Some(Default::default());
         let mut stalled = crate::memory::stalled_file();
         stalled.app = "producer";
         self.world.upload(Duration::ZERO, &stalled).await;
         self.world.memory = None;
-        self.keep().await;
+        self.collect_statements().await;
     }
 
     /// Covers mails that are sent, paused, batched, held by quiet hours or canceled, and unreadable queue messages.
     async fn mails(&mut self) {
         let ids = self.world.notices(3).await;
         self.world.record(&[report("w1", json!([file("a.pdf", 3)]))]).await;
-        self.keep().await;
+        self.collect_statements().await;
         self.world.mailer.fault("invalid_key", 1);
         self.world.deliver().await;
-        self.keep().await;
+        self.collect_statements().await;
         self.world.clock.advance(Duration::from_secs(3_600));
         for _ in 0..2 {
             self.tick_and_deliver().await;
         }
         let mut other = notice_with_key("n0");
         other["content"]["text"] = json!("Bad news.");
-        self.produce("/v1/intents", json!({ "intents": [other] }), 409).await;
+        self.post_as_app("/v1/intents", json!({ "intents": [other] }), 409)
+            .await;
         let strange = [envelope(&ids[0]), envelope("ntc_nobody123"), "what?".to_owned()];
         self.world.deliver_dead(&strange).await;
         self.world.deliver_bodies(&strange).await;
-        self.keep().await;
-        self.world.get(&format!("/v1/intents/{}", ids[0]), PRODUCER).await;
+        self.collect_statements().await;
+        self.world.get(&format!("/v1/intents/{}", ids[0]), APP).await;
         click(&self.world, &ids[0]).await;
-        self.produce(
+        self.post_as_app(
             "/v1/resubscribe",
             json!({ "to": "n0@example.com", "family": "notice" }),
             200,
@@ -368,11 +371,11 @@ impl Tour {
         let due = "UPDATE outbox SET not_before = NULL WHERE id = ?1";
         self.world.sql(due, vec![asleep.as_str().into()]).await;
         self.world.deliver_ids(&[&asleep]).await;
-        self.keep().await;
+        self.collect_statements().await;
         assert_eq!(self.world.state(&asleep).await.1, "outside_hours");
         self.advance_to(8);
         let waits = self.world.record(&[notice_with_key("waits")]).await.remove(0);
-        self.produce(&format!("/v1/intents/{waits}/cancel"), json!({}), 200)
+        self.post_as_app(&format!("/v1/intents/{waits}/cancel"), json!({}), 200)
             .await;
     }
 
@@ -387,7 +390,8 @@ impl Tour {
             form.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
             form
         };
-        self.produce("/v1/flows/demo-requests", person("form-0001"), 202).await;
+        self.post_as_app("/v1/flows/demo-requests", person("form-0001"), 202)
+            .await;
         // Repeat the form with a Turnstile token that has expired meanwhile.
         let again = with("form-0001", json!({ "turnstileToken": "expired" })).to_string();
         let request = Request {
@@ -399,23 +403,24 @@ impl Tour {
             ..Request::default()
         };
         assert_eq!(self.world.ask(&request).await.body["duplicate"], true);
-        self.keep().await;
+        self.collect_statements().await;
         let pledge = json!({ "amount": "5", "currency": "EUR", "beneficiary": "School" });
-        self.produce("/v1/flows/pledges", with("form-0002", pledge), 202).await;
+        self.post_as_app("/v1/flows/pledges", with("form-0002", pledge), 202)
+            .await;
         let application = with("app-0001", json!({ "programme": "Mentoring" }));
-        self.produce("/v1/flows/applications", application, 202).await;
+        self.post_as_app("/v1/flows/applications", application, 202).await;
         let decide = "/v1/flows/applications/app-0001/decision";
-        let accepted = self.produce(decide, json!({ "decision": "accepted" }), 202).await;
+        let accepted = self.post_as_app(decide, json!({ "decision": "accepted" }), 202).await;
         let reversed = json!({ "decision": "declined", "replaces": accepted["mail"]["id"] });
-        self.produce(decide, reversed, 202).await;
+        self.post_as_app(decide, reversed, 202).await;
         let corrected = crate::flows::renewals::notice(1, 20);
-        self.produce("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
+        self.post_as_app("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
             .await;
         let invited = json!({
             "programmeId": "mentoring-2027", "programme": "Mentoring", "inviterName": "Grace",
             "acceptUrl": "https://www.example.com/i/{invitation}", "colleagues": ["ada@example.com"],
         });
-        let invited = self.produce("/v1/flows/invitations", invited, 202).await;
+        let invited = self.post_as_app("/v1/flows/invitations", invited, 202).await;
         let one = invited["colleagues"][0]["invitationId"].as_str().unwrap().to_owned();
         for path in [
             "applications?state=open",
@@ -423,12 +428,12 @@ impl Tour {
             "invitations?programmeId=mentoring-2027",
             &format!("invitations/{one}"),
         ] {
-            self.world.get(&format!("/v1/flows/{path}"), PRODUCER).await;
-            self.keep().await;
+            self.world.get(&format!("/v1/flows/{path}"), APP).await;
+            self.collect_statements().await;
         }
-        self.produce("/v1/wake", json!({ "ids": ["letter-a"] }), 200).await;
+        self.post_as_app("/v1/wake", json!({ "ids": ["letter-a"] }), 200).await;
         self.tick_and_deliver().await;
-        self.order("/v1/parking/box-letter-bad/replay", json!({})).await;
+        self.operator_post("/v1/parking/box-letter-bad/replay", json!({})).await;
     }
 
     async fn replays(&mut self) {
@@ -441,11 +446,11 @@ impl Tour {
             "secret": { "cancelUrl": "https://example.com/c" },
         });
         let mut body = json!({ "batch": "b", "intents": [named, with_code] });
-        self.produce("/v1/replays", body.clone(), 202).await;
+        self.post_as_app("/v1/replays", body.clone(), 202).await;
         body["dryRun"] = json!(true);
-        self.produce("/v1/replays", body, 200).await;
+        self.post_as_app("/v1/replays", body, 200).await;
         let sent_elsewhere = json!({ "batch": "b", "mode": "backfill", "intents": [notice_with_key("elsewhere")] });
-        self.produce("/v1/replays", sent_elsewhere, 200).await;
+        self.post_as_app("/v1/replays", sent_elsewhere, 200).await;
     }
 
     /// Covers `unknown` mails with each verdict of an operator, and provider events.
@@ -459,26 +464,28 @@ impl Tour {
         self.world
             .deliver_ids(&ids.iter().map(String::as_str).collect::<Vec<_>>())
             .await;
-        self.keep().await;
+        self.collect_statements().await;
         for (id, verdict) in ids.iter().zip([
             json!({ "verdict": "sent", "messageId": "m1" }),
             json!({ "verdict": "not_sent" }),
             json!({ "verdict": "send_again" }),
         ]) {
             for _ in 0..2 {
-                self.order(&format!("/v1/unknown/{id}/resolve"), verdict.clone()).await;
+                self.operator_post(&format!("/v1/unknown/{id}/resolve"), verdict.clone())
+                    .await;
             }
         }
-        self.order(&format!("/v1/unknown/{}/look-up", ids[3]), json!({})).await;
+        self.operator_post(&format!("/v1/unknown/{}/look-up", ids[3]), json!({}))
+            .await;
         self.tick_and_deliver().await;
         let message_id = message_ids(&self.world).remove(0);
         queue_provider_event(&self.world, &message_id, "email.delivered").await;
-        self.keep().await;
+        self.collect_statements().await;
         let known = event(&self.world, &message_id, "email.bounced", &json!({}));
         let strange = known.replace("email.bounced", "email.teleported");
         for (event_id, body) in [("evt_1", known), ("evt_2", strange)] {
             post_event(&self.world, event_id, &body).await;
-            self.keep().await;
+            self.collect_statements().await;
         }
         // Make the quarantined second event readable, as if a later version understood its type.
         let later = "UPDATE parking SET body = replace(body, 'teleported', 'delivered'),
@@ -489,51 +496,52 @@ impl Tour {
     async fn operators(&mut self) {
         let who = json!({ "address": "ada@example.com" });
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
-            self.order(path, who.clone()).await;
+            self.operator_post(path, who.clone()).await;
         }
         for undo in [false, true] {
             let list =
                 json!({ "addresses": ["bo@example.com"], "reason": "bounced", "importId": "the-list", "undo": undo });
-            self.order("/v1/suppressions/import", list).await;
+            self.operator_post("/v1/suppressions/import", list).await;
         }
         let until = self.world.clock.now().plus(Duration::from_secs(60)).to_string();
         let pause = json!({ "scope": "announcement", "until": until, "reason": "manual" });
-        self.order("/v1/pauses", pause).await;
-        self.order("/v1/pauses/announcement/lift", json!({})).await;
+        self.operator_post("/v1/pauses", pause).await;
+        self.operator_post("/v1/pauses/announcement/lift", json!({})).await;
         // Two mails cannot be rendered: one is refused at intake, and the other loses its stored content.
         let invalid_data =
             json!({ "family": "pledge_receipt", "key": { "pledgeId": "p" }, "to": "p@example.com", "data": {} });
-        self.produce("/v1/intents", json!({ "intents": [invalid_data] }), 422)
+        self.post_as_app("/v1/intents", json!({ "intents": [invalid_data] }), 422)
             .await;
         let dead = self.world.record(&[notice_with_key("dead")]).await.remove(0);
-        self.world.spoil_content(&dead, None).await;
+        self.world.corrupt_content(&dead, None).await;
         self.world.deliver_ids(&[&dead]).await;
         let replaced = self.world.record(&[notice_with_key("replaced")]).await.remove(0);
         let dies = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1";
         self.world.sql(dies, vec![replaced.as_str().into()]).await;
         self.world.deliver_ids(&[&replaced]).await;
-        self.order(&format!("/v1/intents/{replaced}/send-again"), json!({}))
+        self.operator_post(&format!("/v1/intents/{replaced}/send-again"), json!({}))
             .await;
         for dead in [json!({ "limit": 1 }), json!({ "seq": 1 })] {
-            self.order("/v1/queues/main/retry-dead", dead).await;
+            self.operator_post("/v1/queues/main/retry-dead", dead).await;
         }
         self.world
             .deliver_bodies(&["what else?".to_owned(), "and now?".to_owned()])
             .await;
         self.tick_and_deliver().await;
-        let entries = self.look("/v1/parking").await["items"].clone();
+        let entries = self.operator_get("/v1/parking").await["items"].clone();
         for entry in entries.as_array().unwrap() {
             let path = format!("/v1/parking/{}", entry["hash"].as_str().unwrap());
-            self.look(&path).await;
-            self.order(&format!("{path}/replay"), json!({})).await;
+            self.operator_get(&path).await;
+            self.operator_post(&format!("{path}/replay"), json!({})).await;
             if entry["source"] != "queue" {
-                self.order(&format!("{path}/discard"), json!({})).await;
+                self.operator_post(&format!("{path}/discard"), json!({})).await;
             }
         }
-        self.order("/v1/parking/discard", json!({ "source": "queue" })).await;
+        self.operator_post("/v1/parking/discard", json!({ "source": "queue" }))
+            .await;
         let waits = self.world.record(&["w0", "w1"].map(notice_with_key)).await.remove(0);
-        self.keep().await;
-        let day = self.look("/v1/reconciliation").await["items"][0]["day"].clone();
+        self.collect_statements().await;
+        let day = self.operator_get("/v1/reconciliation").await["items"][0]["day"].clone();
         let day = format!("/v1/reconciliation/{}", day.as_str().unwrap());
         for path in [
             "/health",
@@ -559,40 +567,47 @@ impl Tour {
             &day,
             &format!("/v1/explain/{waits}"),
         ] {
-            self.look(path).await;
+            self.operator_get(path).await;
         }
-        self.order(&format!("/v1/intents/{waits}/reveal"), json!({})).await;
-        self.order(&format!("/v1/intents/{waits}/cancel"), json!({})).await;
-        self.order(&format!("/v1/intents/{waits}/message"), json!({})).await;
-        self.order(&format!("/v1/intents/{waits}/send-again"), json!({})).await;
-        self.order("/v1/mails/reveal", json!({ "ids": [waits] })).await;
+        self.operator_post(&format!("/v1/intents/{waits}/reveal"), json!({}))
+            .await;
+        self.operator_post(&format!("/v1/intents/{waits}/cancel"), json!({}))
+            .await;
+        self.operator_post(&format!("/v1/intents/{waits}/message"), json!({}))
+            .await;
+        self.operator_post(&format!("/v1/intents/{waits}/send-again"), json!({}))
+            .await;
+        self.operator_post("/v1/mails/reveal", json!({ "ids": [waits] })).await;
         for search in [json!({}), json!({ "q": "w0@example.com" })] {
-            assert_eq!(order(&self.world, "/v1/mails/search", &search).await.status, 200);
+            assert_eq!(
+                operator_post(&self.world, "/v1/mails/search", &search).await.status,
+                200
+            );
         }
-        self.keep().await;
+        self.collect_statements().await;
         self.world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
         self.world.transport.take_requests();
-        self.order("/v1/mails/find", json!({ "q": "w0" })).await;
-        let no_file = order(
+        self.operator_post("/v1/mails/find", json!({ "q": "w0" })).await;
+        let no_file = operator_post(
             &self.world,
             &format!("/v1/intents/{waits}/file"),
             &json!({ "position": 0 }),
         )
         .await;
         assert_eq!(no_file.status, 404);
-        let person = &self.look(&format!("/v1/explain/{waits}")).await["recipientHash"];
-        self.order(
+        let person = &self.operator_get(&format!("/v1/explain/{waits}")).await["recipientHash"];
+        self.operator_post(
             "/v1/recipients/forget",
             json!({ "recipientHash": person, "cancelWaiting": true }),
         )
         .await;
-        self.order(&format!("{day}/accept"), json!({})).await;
-        self.order("/v1/queues/main/try-now", json!({})).await;
-        self.order("/v1/recipients/forget", json!({ "address": "w0@example.com" }))
+        self.operator_post(&format!("{day}/accept"), json!({})).await;
+        self.operator_post("/v1/queues/main/try-now", json!({})).await;
+        self.operator_post("/v1/recipients/forget", json!({ "address": "w0@example.com" }))
             .await;
-        self.order("/v1/queues/main/retry-dead", json!({ "scope": "purged" }))
+        self.operator_post("/v1/queues/main/retry-dead", json!({ "scope": "purged" }))
             .await;
-        self.order("/v1/queues/main/purge", json!({ "orderId": "only-once" }))
+        self.operator_post("/v1/queues/main/purge", json!({ "orderId": "only-once" }))
             .await;
         // The figures of the dashboard, and its sessions.
         let (database, now) = (self.world.database(), self.world.clock.now());
@@ -604,7 +619,7 @@ impl Tour {
             prune_early(database, now, now.minus(Duration::from_secs(1 << 30))).await,
             Ok(0)
         );
-        self.keep().await;
+        self.collect_statements().await;
     }
 }
 
@@ -619,7 +634,7 @@ fn tables_named<'a>(name: &str, sql: &str, tables: &'a [String]) -> Vec<&'a str>
 }
 
 /// The lines of the plan that scan a table that grows.
-async fn walks(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
+async fn growing_table_scans(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
     let explain: &'static str = format!("EXPLAIN QUERY PLAN {sql}").leak();
     let plan = world.sql(explain, vec![Value::Null; variables]).await;
     assert!(!plan.is_empty() || sql.contains("VALUES"), "a plan for {sql}");
@@ -657,7 +672,7 @@ async fn walks(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_there() {
+async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     let world = TestWorld::with(config_with(SETTINGS)).await.with_file_store();
     let mut tour = Tour {
         world,
@@ -666,13 +681,13 @@ async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_the
         stored: Texts::new(),
     };
     // `ALARM_URL` refuses the first alarms.
-    tour.world.notes.refuses.set(true);
+    tour.world.logs.refuses.set(true);
     tour.providers().await;
     tour.mails().await;
     tour.flows().await;
     tour.replays().await;
     tour.unknown().await;
-    tour.world.notes.refuses.set(false);
+    tour.world.logs.refuses.set(false);
     tour.operators().await;
     tour.whole_messages().await;
     tour.world.config = crate::pause_on_bounces::guarded();
@@ -686,8 +701,8 @@ async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_the
     tour.world.config = config_with(crate::deletion::SETTINGS);
     tour.tick_and_deliver().await;
     for (sql, variables) in &tour.seen {
-        let walks = walks(&tour.world, sql, *variables).await;
-        assert!(walks.is_empty(), "{walks:?}\nin {sql}");
+        let growing_table_scans = growing_table_scans(&tour.world, sql, *variables).await;
+        assert!(growing_table_scans.is_empty(), "{growing_table_scans:?}\nin {sql}");
     }
     let seen: Vec<&str> = tour.seen.keys().map(|sql| sql.trim_end()).collect();
     let unseen = statements()
@@ -702,7 +717,7 @@ async fn no_statement_walks_a_table_that_grows_or_reads_a_member_that_is_not_the
         "SELECT p.id FROM outbox p WHERE p.family = ?1",
         "SELECT pauses.id FROM outbox AS pauses WHERE pauses.family = ?1",
     ] {
-        assert_eq!(walks(&tour.world, sql, 1).await.len(), 1, "{sql}");
+        assert_eq!(growing_table_scans(&tour.world, sql, 1).await.len(), 1, "{sql}");
     }
     tour.restore().await;
     let unmatched = tour.unmatched_reads().await;
@@ -759,7 +774,7 @@ async fn cost(others: i64) -> [u64; 4] {
 }
 
 #[tokio::test]
-async fn mails_that_are_sent_or_wait_make_nothing_dearer() {
+async fn the_rows_read_do_not_grow_with_the_number_of_stored_mails() {
     let (few, many) = (cost(2_000).await, cost(20_000).await);
     for ((few, many), what) in few.into_iter().zip(many).zip(["intake", "batch", "tick", "click"]) {
         assert!(few > 0 && many * 10 <= few * 11, "{what}: {few} became {many}");

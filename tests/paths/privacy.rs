@@ -6,8 +6,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, MINUTE, PRODUCER, TestWorld, Wire, copy_rows, event, look, message_ids, notice_with_key, order, post_event,
-    post_provider_event, refusal, text,
+    APP, DAY, DatabaseFault, MINUTE, TestWorld, copy_rows, event, message_ids, notice_with_key, operator_get,
+    operator_post, post_event, post_provider_event, refusal, text,
 };
 
 /// The marker in each test mail's address, international domain, name, subject, text and one-time link.
@@ -26,7 +26,7 @@ const PLACES: [&str; 7] = [
 ];
 
 /// Provider faults that affect a single mail.
-const OF_ONE_MAIL: [&str; 12] = [
+const SINGLE_MAIL_FAULTS: [&str; 12] = [
     "slow",
     "refuse",
     "testing_address",
@@ -41,7 +41,7 @@ const OF_ONE_MAIL: [&str; 12] = [
     "stall_body_accepted",
 ];
 /// Provider faults that can pause all mail.
-const OF_ALL: [&str; 4] = ["unverified_domain", "invalid_key", "rate_limit", "monthly_quota"];
+const PAUSING_FAULTS: [&str; 4] = ["unverified_domain", "invalid_key", "rate_limit", "monthly_quota"];
 
 fn personal(key: &str) -> Json {
     json!({
@@ -73,7 +73,7 @@ fn with_link() -> Json {
 async fn places(world: &TestWorld) -> Vec<String> {
     let columns = "SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c
       WHERE t.type = 'table' AND c.type = 'TEXT' ORDER BY 1, 2";
-    let questions: Vec<String> = world
+    let selects: Vec<String> = world
         .sql(columns, vec![])
         .await
         .iter()
@@ -85,13 +85,13 @@ async fn places(world: &TestWorld) -> Vec<String> {
             )
         })
         .collect();
-    assert!(questions.len() > 30, "{} text columns", questions.len());
-    let found = world.sql(questions.join(" UNION ALL ").leak(), vec![]).await;
+    assert!(selects.len() > 30, "{} text columns", selects.len());
+    let found = world.sql(selects.join(" UNION ALL ").leak(), vec![]).await;
     found.iter().map(|row| text(&row[0])).collect()
 }
 
 #[tokio::test]
-async fn the_search_finds_what_stands_in_a_wrong_place() {
+async fn the_marker_is_detected_in_a_column_where_it_does_not_belong() {
     let world = TestWorld::new().await;
     world.record(&[personal("a")]).await;
     assert_eq!(
@@ -112,17 +112,17 @@ async fn the_search_finds_what_stands_in_a_wrong_place() {
 }
 
 #[tokio::test]
-async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wrong() {
+async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     let world = TestWorld::new().await;
     let mut shown = Vec::new();
     // The provider: each mail meets another fault.
     let mut intents = vec![with_link(), personal("good")];
-    for (number, kind) in OF_ONE_MAIL.iter().enumerate() {
+    for (number, kind) in SINGLE_MAIL_FAULTS.iter().enumerate() {
         let rule = json!({ "kind": kind, "count": -1, "match": { "to": format!("f{number}.") } });
         world.mailer.rule(&rule);
         intents.push(personal(&format!("f{number}")));
     }
-    shown.push(world.submit(PRODUCER, &intents).await.body.to_string());
+    shown.push(world.submit(APP, &intents).await.body.to_string());
     let deliver = async |shown: &mut Vec<String>| {
         let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
         shown.extend(bodies.iter().cloned());
@@ -137,9 +137,9 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
     let quotes = json!({ "baton": null, "results": [{ "type": "error", "error": {
         "message": "near needle@example.com: UNIQUE failed for 'Ada Needle'", "code": "SQLITE_ERROR" } }] });
     for (number, wire) in [
-        Wire::Instead(200, quotes.to_string()),
-        Wire::Instead(500, "panicked at needle@example.com".to_owned()),
-        Wire::Instead(400, "Cannot read 'Ada Needle'".to_owned()),
+        DatabaseFault::RespondWith(200, quotes.to_string()),
+        DatabaseFault::RespondWith(500, "panicked at needle@example.com".to_owned()),
+        DatabaseFault::RespondWith(400, "Cannot read 'Ada Needle'".to_owned()),
     ]
     .into_iter()
     .enumerate()
@@ -149,16 +149,16 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
             if step == 3 {
                 world.transport.next(wire.clone());
             }
-            shown.push(world.post("/v1/intents", PRODUCER, &intents).await.body.to_string());
+            shown.push(world.post("/v1/intents", APP, &intents).await.body.to_string());
             if step < 3 {
-                (0..step).for_each(|_| world.transport.next(Wire::Pass));
+                (0..step).for_each(|_| world.transport.next(DatabaseFault::Pass));
                 world.transport.next(wire.clone());
             }
             deliver(&mut shown).await;
         }
     }
     // The provider again: faults that pause everything.
-    for kind in OF_ALL {
+    for kind in PAUSING_FAULTS {
         world.mailer.fault(kind, 1);
         world.record(&[personal(kind)]).await;
         deliver(&mut shown).await;
@@ -170,15 +170,15 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
     world.deliver_bodies(&strange).await;
     world.deliver_dead(&strange).await;
     let spoilt = world.record(&[personal("spoilt")]).await.remove(0);
-    world.spoil_content(&spoilt, Some(r#"{"v":1,"to":"needle"#)).await;
+    world.corrupt_content(&spoilt, Some(r#"{"v":1,"to":"needle"#)).await;
     deliver(&mut shown).await;
     // Operators' requests that contain an address.
     let who = json!({ "address": "Ada Needle <needle@example.com>" });
     for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
-        shown.push(order(&world, path, &who).await.body.to_string());
+        shown.push(operator_post(&world, path, &who).await.body.to_string());
     }
     for q in ["", "needle@example.com"] {
-        let found = order(&world, "/v1/mails/search", &json!({ "q": q })).await.body;
+        let found = operator_post(&world, "/v1/mails/search", &json!({ "q": q })).await.body;
         assert!(found["items"][0].is_object(), "{found}");
         shown.push(found.to_string());
     }
@@ -186,16 +186,21 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
     for mail in world.sql("SELECT id FROM outbox", vec![]).await {
         let id = text(&mail[0]);
         shown.push(world.intent(&id).await.to_string());
-        shown.push(look(&world, &format!("/v1/explain/{id}")).await.body.to_string());
+        shown.push(
+            operator_get(&world, &format!("/v1/explain/{id}"))
+                .await
+                .body
+                .to_string(),
+        );
         let again = json!({ "to": "other.needle@example.com" });
         shown.push(
-            order(&world, &format!("/v1/intents/{id}/send-again"), &again)
+            operator_post(&world, &format!("/v1/intents/{id}/send-again"), &again)
                 .await
                 .body
                 .to_string(),
         );
         shown.push(
-            look(&world, &format!("/v1/intents/{id}/timeline"))
+            operator_get(&world, &format!("/v1/intents/{id}/timeline"))
                 .await
                 .body
                 .to_string(),
@@ -203,7 +208,9 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
         // These two operations reveal personal data on purpose, but must not store or log it.
         crate::message::message(&world, &id).await;
         assert_eq!(
-            order(&world, "/v1/mails/reveal", &json!({ "ids": [id] })).await.status,
+            operator_post(&world, "/v1/mails/reveal", &json!({ "ids": [id] }))
+                .await
+                .status,
             200
         );
     }
@@ -221,13 +228,13 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
         "/v1/suppressions?all=true",
         "/v1/unknown",
     ] {
-        let response = look(&world, path).await;
+        let response = operator_get(&world, path).await;
         assert!([200, 503].contains(&response.status), "{path}");
         shown.push(String::from_utf8(response.bytes()).expect("text"));
     }
-    shown.push(world.notes.text());
-    let tells = |line: &&str| line.to_lowercase().contains(NEEDLE) || line.contains(NEEDLE_IN_BASE64);
-    assert_eq!(shown.iter().flat_map(|text| text.lines()).find(tells), None);
+    shown.push(world.logs.text());
+    let leaks = |line: &&str| line.to_lowercase().contains(NEEDLE) || line.contains(NEEDLE_IN_BASE64);
+    assert_eq!(shown.iter().flat_map(|text| text.lines()).find(leaks), None);
     for place in places(&world).await {
         assert!(PLACES.contains(&place.as_str()), "{place}");
     }
@@ -236,7 +243,7 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
 /// The person appears everywhere possible: in mails, forms, an invitation, quarantined input and a refused letterbox
 /// row.
 #[tokio::test]
-async fn a_person_who_is_forgotten_leaves_no_word_and_gets_no_second_mail() {
+async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() {
     let world = crate::flows::world().await;
     let ada = "Ada.Needle@example.com";
     let mail = json!({ "family": "report", "idempotencyKey": "r1", "to": ada,
@@ -258,12 +265,12 @@ async fn a_person_who_is_forgotten_leaves_no_word_and_gets_no_second_mail() {
         for (name, value) in more.as_object().expect("an object") {
             form[name] = value.clone();
         }
-        let response = world.post(&format!("/v1/flows/{path}"), PRODUCER, &form).await;
+        let response = world.post(&format!("/v1/flows/{path}"), APP, &form).await;
         assert_eq!(response.status, 202, "{path}: {}", response.body);
     }
     let invitation = json!({ "programmeId": "mentoring-2027", "programme": "M", "inviterName": "Grace",
         "acceptUrl": "https://www.example.com/i/{invitation}", "colleagues": [ada] });
-    let response = world.post("/v1/flows/invitations", PRODUCER, &invitation).await;
+    let response = world.post("/v1/flows/invitations", APP, &invitation).await;
     assert_eq!(response.status, 202, "{}", response.body);
     world
         .put_in_letterbox("letter-0001", &format!(r#"{{"family":"none","to":"{ada}"}}"#))
@@ -274,7 +281,7 @@ async fn a_person_who_is_forgotten_leaves_no_word_and_gets_no_second_mail() {
         for (name, value) in more.as_object().expect("an object") {
             asked[name] = value.clone();
         }
-        order(&world, "/v1/recipients/forget", &asked).await.body
+        operator_post(&world, "/v1/recipients/forget", &asked).await.body
     };
     let early = forget(json!({ "dryRun": true })).await;
     assert_eq!(
@@ -303,7 +310,7 @@ async fn a_person_who_is_forgotten_leaves_no_word_and_gets_no_second_mail() {
 }
 
 #[tokio::test]
-async fn after_the_retention_the_words_are_gone_and_a_second_mail_is_still_prevented() {
+async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prevented() {
     let world = TestWorld::new().await;
     let [sent, waits] = [notice_with_key("sent"), notice_with_key("waits")];
     let ids = world.record(&[sent.clone(), waits]).await;
@@ -315,18 +322,21 @@ async fn after_the_retention_the_words_are_gone_and_a_second_mail_is_still_preve
     world.clock.advance(8 * DAY);
     world.tick().await;
     let reveal = async |id: &str| {
-        order(&world, &format!("/v1/intents/{id}/reveal"), &json!({}))
+        operator_post(&world, &format!("/v1/intents/{id}/reveal"), &json!({}))
             .await
             .status
     };
     assert_eq!((reveal(&ids[0]).await, reveal(&ids[1]).await), (404, 200));
-    let entry = look(&world, "/v1/parking").await.body["items"][0].clone();
+    let entry = operator_get(&world, "/v1/parking").await.body["items"][0].clone();
     assert_eq!(entry["bodyGone"], true);
     let replay = format!("/v1/parking/{}/replay", entry["hash"].as_str().expect("a hash"));
-    assert_eq!(refusal(&order(&world, &replay, &json!({})).await), (409, "body_gone"));
+    assert_eq!(
+        refusal(&operator_post(&world, &replay, &json!({})).await),
+        (409, "body_gone")
+    );
     post_event(&world, "evt_1", &strange).await;
     assert_eq!(
-        look(&world, "/v1/parking").await.body["items"][0]["bodyGone"],
+        operator_get(&world, "/v1/parking").await.body["items"][0]["bodyGone"],
         false,
         "the provider sent it again"
     );
@@ -386,12 +396,12 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
     }
     for (number, email) in [own[0], others[0]].into_iter().enumerate() {
         let form = json!({ "id": format!("form-000{number}"), "name": "Ann", "email": email });
-        assert_eq!(world.post("/v1/flows/demo-requests", PRODUCER, &form).await.status, 202);
+        assert_eq!(world.post("/v1/flows/demo-requests", APP, &form).await.status, 202);
     }
     world.run_for(3 * MINUTE, MINUTE).await;
     world.config.forms.team = "new-team@example.com".to_owned();
 
-    let said = order(&world, "/v1/recipients/forget", &json!({ "address": own[0] }))
+    let said = operator_post(&world, "/v1/recipients/forget", &json!({ "address": own[0] }))
         .await
         .body;
     let expected = json!({ "letters": 2, "attachments": 0, "parked": 4, "letterbox": 4, "leads": 1, "applications": 0,

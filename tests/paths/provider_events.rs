@@ -4,13 +4,13 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    HOUR, MINUTE, TestWorld, die_when, event, look, message_ids, notice_to, notice_with_key, one_sent, order,
-    post_event, post_provider_event, refusal, resolve, state, unknown_row, unknown_rows,
+    HOUR, MINUTE, TestWorld, crash_when, event, message_ids, notice_to, notice_with_key, operator_get, operator_post,
+    post_event, post_provider_event, refusal, resolve, state, unknown_mail, unknown_mails, world_with_sent_mail,
 };
 
 /// Returns event data without the tags and headers that carry Sealpost's id, so only the provider's id identifies the
 /// mail.
-fn nameless() -> Json {
+fn untagged() -> Json {
     json!({ "tags": null, "headers": null })
 }
 
@@ -22,7 +22,7 @@ async fn judge(world: &TestWorld, id: &str, verdict: Json) -> (u16, String) {
 }
 
 /// Sends another mail to the first mail's recipient, and returns its state.
-async fn writes_again(world: &TestWorld, key: &str) -> String {
+async fn send_another(world: &TestWorld, key: &str) -> String {
     let intent = notice_to(key, "n0@example.com");
     let id = world.record(&[intent]).await.remove(0);
     world.deliver_ids(&[&id]).await;
@@ -30,7 +30,7 @@ async fn writes_again(world: &TestWorld, key: &str) -> String {
 }
 
 #[tokio::test]
-async fn an_event_proves_a_mail_whatever_was_thought_of_it_before() {
+async fn an_event_marks_a_retrying_unknown_or_judged_mail_as_sent() {
     for case in ["about to be repeated", "unknown", "judged not to have gone out"] {
         let world = TestWorld::new().await;
         let id = if case == "about to be repeated" {
@@ -39,7 +39,7 @@ async fn an_event_proves_a_mail_whatever_was_thought_of_it_before() {
             world.deliver().await;
             id
         } else {
-            unknown_row(&world).await
+            unknown_mail(&world).await
         };
         if case == "judged not to have gone out" {
             let verdict = json!({ "verdict": "not_sent", "note": "it is not in their list" });
@@ -55,7 +55,7 @@ async fn an_event_proves_a_mail_whatever_was_thought_of_it_before() {
 }
 
 #[tokio::test]
-async fn an_event_that_comes_before_the_response_is_the_usual_course() {
+async fn an_event_that_overtakes_the_response_counts_as_an_ordinary_acceptance() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.hold_next.set(true);
@@ -65,7 +65,7 @@ async fn an_event_that_comes_before_the_response_is_the_usual_course() {
         }
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
         assert_eq!(world.status(&id).await, "sent");
-        world.mailer.let_go.set(true);
+        world.mailer.release_held.set(true);
     };
     tokio::join!(world.deliver(), early);
     let intent = world.intent(&id).await;
@@ -75,7 +75,7 @@ async fn an_event_that_comes_before_the_response_is_the_usual_course() {
     );
     assert_eq!(intent["attempts"][0]["outcome"], "accepted");
     assert_eq!(
-        ["sent_by_receipt", "claim_lost"].map(|code| world.notes.count(code)),
+        ["sent_by_receipt", "claim_lost"].map(|code| world.logs.count(code)),
         [0, 0]
     );
 }
@@ -92,14 +92,14 @@ async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_response_was_
         }
         let calls = world.mailer.calls();
         world.mailer.hold_next.set(true);
-        die_when(|| world.mailer.calls() > calls, world.deliver_ids(&[&id])).await;
+        crash_when(|| world.mailer.calls() > calls, world.deliver_ids(&[&id])).await;
         if !is_a_repetition {
             world.clock.advance(HOUR);
         }
         assert_eq!(world.status(&id).await, "processing");
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
         assert_eq!(world.state(&id).await.1, "proved_by_receipt");
-        assert_eq!(world.notes.count("sent_by_receipt"), 1);
+        assert_eq!(world.logs.count("sent_by_receipt"), 1);
     }
 }
 
@@ -150,8 +150,11 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
         } else {
             ("not_delivered", ids.len())
         };
-        assert_eq!(look(&world, &format!("/v1/explain/{}", ids[0])).await.body["why"], why);
-        let list = look(&world, "/v1/mails?which=unreached").await.body;
+        assert_eq!(
+            operator_get(&world, &format!("/v1/explain/{}", ids[0])).await.body["why"],
+            why
+        );
+        let list = operator_get(&world, "/v1/mails?which=unreached").await.body;
         assert_eq!(list["items"].as_array().expect("a list").len(), unreached, "{kinds:?}");
     }
 }
@@ -159,36 +162,36 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
 #[tokio::test]
 async fn an_event_without_our_id_finds_the_mail_of_a_former_account() {
     for kind in ["email.complained", "email.bounced"] {
-        let (mut world, _, message_id) = one_sent().await;
+        let (mut world, _, message_id) = world_with_sent_mail().await;
         // Also send through an account whose name sorts first, so that the search must look past it.
         "another".clone_into(&mut world.config.provider_scope);
-        assert_eq!(writes_again(&world, "between").await, "sent");
+        assert_eq!(send_another(&world, "between").await, "sent");
         "third".clone_into(&mut world.config.provider_scope);
         assert_eq!(
-            post_provider_event(&world, "evt_1", &message_id, kind, nameless()).await,
+            post_provider_event(&world, "evt_1", &message_id, kind, untagged()).await,
             "heard"
         );
-        assert_eq!(writes_again(&world, "after it").await, "suppressed", "{kind}");
+        assert_eq!(send_another(&world, "after it").await, "suppressed", "{kind}");
     }
 }
 
 #[tokio::test]
 async fn an_event_that_waits_under_a_new_account_finds_its_mail_of_the_former_one() {
     let mut world = TestWorld::new().await;
-    let id = unknown_row(&world).await;
+    let id = unknown_mail(&world).await;
     let message_id = message_ids(&world).remove(0);
     "second".clone_into(&mut world.config.provider_scope);
     assert_eq!(
-        post_provider_event(&world, "evt_1", &message_id, "email.complained", nameless()).await,
+        post_provider_event(&world, "evt_1", &message_id, "email.complained", untagged()).await,
         "waits"
     );
     let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
     assert_eq!(judge(&world, &id, verdict).await.0, 200);
-    assert_eq!(writes_again(&world, "after it").await, "suppressed");
+    assert_eq!(send_another(&world, "after it").await, "suppressed");
 }
 
 #[tokio::test]
-async fn the_later_event_counts_and_a_bad_end_stays_in_whatever_order_they_come() {
+async fn the_latest_event_wins_but_a_bounce_or_complaint_stays_in_any_arrival_order() {
     // Each row has events in the order in which they happened, and the final delivery status.
     let cases: [(&[&str], &str); 5] = [
         (
@@ -230,7 +233,7 @@ async fn the_later_event_counts_and_a_bad_end_stays_in_whatever_order_they_come(
 }
 
 #[tokio::test]
-async fn a_complaint_outlasts_what_was_ordered_before_anybody_had_heard_it() {
+async fn a_complaint_that_arrives_late_overrides_an_earlier_lift_or_temporary_suppression() {
     for (path, body) in [
         (
             "/v1/suppressions",
@@ -238,11 +241,11 @@ async fn a_complaint_outlasts_what_was_ordered_before_anybody_had_heard_it() {
         ),
         ("/v1/suppressions/lift", json!({ "address": "n0@example.com" })),
     ] {
-        let (world, _, message_id) = one_sent().await;
+        let (world, _, message_id) = world_with_sent_mail().await;
         post_provider_event(&world, "evt_1", &message_id, "email.bounced", json!({})).await;
         if path == "/v1/suppressions" {
             assert_eq!(
-                order(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
+                operator_post(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
                     .await
                     .status,
                 200
@@ -251,30 +254,30 @@ async fn a_complaint_outlasts_what_was_ordered_before_anybody_had_heard_it() {
         world.clock.advance(MINUTE);
         let complaint = event(&world, &message_id, "email.complained", &json!({}));
         world.clock.advance(MINUTE);
-        assert_eq!(order(&world, path, &body).await.status, 200);
+        assert_eq!(operator_post(&world, path, &body).await.status, 200);
         world.clock.advance(MINUTE);
         post_event(&world, "evt_2", &complaint).await;
         world.clock.advance(2 * HOUR);
-        assert_eq!(writes_again(&world, "after it").await, "suppressed", "{path}");
+        assert_eq!(send_another(&world, "after it").await, "suppressed", "{path}");
         // After another lift, a repetition of the same complaint must not suppress again.
         assert_eq!(
-            order(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
+            operator_post(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
                 .await
                 .status,
             200
         );
         post_event(&world, "evt_3", &complaint).await;
-        assert_eq!(writes_again(&world, "after the lift").await, "sent", "{path}");
+        assert_eq!(send_another(&world, "after the lift").await, "sent", "{path}");
     }
 }
 
 #[tokio::test]
-async fn a_complaint_waits_for_its_mail_longer_than_anything_else_is_kept() {
+async fn an_unmatched_complaint_is_kept_beyond_the_retention_until_its_mail_is_identified() {
     let world = TestWorld::new().await;
-    let id = unknown_row(&world).await;
+    let id = unknown_mail(&world).await;
     let message_id = message_ids(&world).remove(0);
     assert_eq!(
-        post_provider_event(&world, "evt_1", &message_id, "email.complained", nameless()).await,
+        post_provider_event(&world, "evt_1", &message_id, "email.complained", untagged()).await,
         "waits"
     );
     world.clock.advance(8 * 24 * HOUR);
@@ -282,14 +285,14 @@ async fn a_complaint_waits_for_its_mail_longer_than_anything_else_is_kept() {
     let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
     assert_eq!(judge(&world, &id, verdict).await.0, 200);
     assert_eq!(world.intent(&id).await["delivery"], "complained");
-    assert_eq!(writes_again(&world, "again").await, "suppressed");
+    assert_eq!(send_another(&world, "again").await, "suppressed");
 }
 
 /// An operator marks a mail as sent, but enters another mail's message id.
 #[tokio::test]
 async fn a_wrong_verdict_gives_way_to_an_event() {
     let world = TestWorld::new().await;
-    let ids = unknown_rows(&world, 2).await;
+    let ids = unknown_mails(&world, 2).await;
     let message_id = |to: &str| {
         let model = world.mailer.model.borrow();
         let sent = model.ledger().sent().iter().find(|sent| sent.mail.to[0].contains(to));
@@ -308,21 +311,21 @@ async fn a_wrong_verdict_gives_way_to_an_event() {
 /// The provider accepts a mail, but responds with a message id that another mail already has.
 #[tokio::test]
 async fn a_message_id_that_another_mail_has_proves_nothing() {
-    let (world, first, message_id) = one_sent().await;
+    let (world, first, message_id) = world_with_sent_mail().await;
     world.mailer.next_id.replace(Some(message_id));
     let id = world.record(&[notice_with_key("n1")]).await.remove(0);
     world.deliver().await;
     world.run_for(HOUR, 20 * MINUTE).await;
     assert_eq!(world.state(&id).await, state("unknown", "message_id_conflict"));
-    assert!(world.notes.alarms().contains(&"message_id_conflict"));
+    assert!(world.logs.alarms().contains(&"message_id_conflict"));
     assert_eq!((world.status(&first).await.as_str(), world.mailer.calls()), ("sent", 2));
     let verdict = json!({ "verdict": "not_sent", "note": "it is not there" });
     assert_eq!(judge(&world, &id, verdict).await, (409, "proof_exists".to_owned()));
 }
 
 #[tokio::test]
-async fn an_event_with_another_message_id_tells_of_a_second_mail_and_takes_nothing_back() {
-    let (world, id, message_id) = one_sent().await;
+async fn an_event_with_another_message_id_reports_a_duplicate_and_leaves_the_mail_unchanged() {
+    let (world, id, message_id) = world_with_sent_mail().await;
     for event_id in ["evt_1", "evt_2"] {
         world.clock.advance(MINUTE);
         post_provider_event(
@@ -335,7 +338,7 @@ async fn an_event_with_another_message_id_tells_of_a_second_mail_and_takes_nothi
         .await;
     }
     assert_eq!(
-        (world.status(&id).await.as_str(), world.notes.count("duplicate_seen")),
+        (world.status(&id).await.as_str(), world.logs.count("duplicate_seen")),
         ("sent", 1)
     );
     assert_eq!(

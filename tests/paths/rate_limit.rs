@@ -46,7 +46,7 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
 }
 
 #[tokio::test]
-async fn a_mail_with_an_end_leaves_before_it_though_its_domain_was_busy_for_long() {
+async fn a_mail_behind_a_backlog_for_its_domain_leaves_before_its_deadline() {
     let world = rate_limited(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")]).await;
     let crowd: Vec<Json> = (0..9).map(|n| to(&format!("s{n}"), "slow.example")).collect();
     world.record(&crowd).await;

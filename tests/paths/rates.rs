@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    DAY, TestWorld, Wire, look, message_ids, notice_with_key, ok, one_sent, order, post_provider_event, refusal,
-    report, unknown_rows,
+    DAY, DatabaseFault, TestWorld, message_ids, notice_with_key, ok, operator_get, operator_post, post_provider_event,
+    refusal, report, unknown_mails, world_with_sent_mail,
 };
 
 fn counts(of: &Json) -> [i64; 4] {
@@ -15,7 +15,7 @@ fn counts(of: &Json) -> [i64; 4] {
 }
 
 async fn rates(world: &TestWorld, query: &str) -> Json {
-    ok(look(world, &format!("/v1/rates?{query}")).await)
+    ok(operator_get(world, &format!("/v1/rates?{query}")).await)
 }
 
 /// Returns the totals of sent, delivered, bounced and complained mails. Asserts that they are the same before and after
@@ -64,7 +64,7 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
         (1, [4, 3, 1, 1])
     );
     assert_eq!(notice[0]["bouncePercent"], 25.0);
-    let metrics = String::from_utf8(look(&world, "/metrics").await.bytes()).unwrap();
+    let metrics = String::from_utf8(operator_get(&world, "/metrics").await.bytes()).unwrap();
     for (metric, value) in [("sent_total", 4), ("delivered", 3), ("bounced", 1), ("complained", 1)] {
         let line = format!("\nsealpost_{metric}{{family=\"notice\"}} {value}\n");
         assert!(metrics.contains(&line), "{line} in {metrics}");
@@ -74,15 +74,20 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
         ("days=367", "query_invalid"),
         ("family=notices", "family_unknown"),
     ] {
-        assert_eq!(refusal(&look(&world, &format!("/v1/rates?{query}")).await), (422, code));
+        assert_eq!(
+            refusal(&operator_get(&world, &format!("/v1/rates?{query}")).await),
+            (422, code)
+        );
     }
 }
 
 #[tokio::test]
 async fn a_later_event_takes_a_count_back_and_a_repeated_tick_adds_nothing() {
-    let (world, _, message_id) = one_sent().await;
+    let (world, _, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "e1", &message_id, "email.bounced", bounce("Transient")).await;
-    world.transport.next_with("outbox_rates_position", Wire::LoseResponse);
+    world
+        .transport
+        .next_with("outbox_rates_position", DatabaseFault::LoseResponse);
     world.tick().await;
     assert_eq!(total(&world).await, [1, 0, 1, 0]);
     post_provider_event(&world, "e2", &message_id, "email.delivered", json!({})).await;
@@ -94,11 +99,11 @@ async fn a_later_event_takes_a_count_back_and_a_repeated_tick_adds_nothing() {
 #[tokio::test]
 async fn a_verdict_that_is_disproved_is_taken_back_from_its_own_day() {
     let world = TestWorld::new().await;
-    let ids = unknown_rows(&world, 2).await;
+    let ids = unknown_mails(&world, 2).await;
     assert_eq!(total(&world).await, [0; 4]);
     let of_the_other = message_ids(&world).remove(1);
     let verdict = json!({ "verdict": "sent", "messageId": of_the_other, "note": "found" });
-    let resolved = order(&world, &format!("/v1/unknown/{}/resolve", ids[0]), &verdict).await;
+    let resolved = operator_post(&world, &format!("/v1/unknown/{}/resolve", ids[0]), &verdict).await;
     assert_eq!(resolved.status, 200);
     world.clock.advance(DAY);
     post_provider_event(&world, "e1", &of_the_other, "email.delivered", json!({})).await;
@@ -124,7 +129,7 @@ async fn the_time_until_acceptance_counts_from_the_202_or_the_scheduled_time() {
     let times = ["acceptMeanMs", "acceptP50Ms", "acceptP95Ms"].map(|name| all[name].as_i64());
     // The three mails waited 400, 10,000 and 1,000 ms. Percentiles are the upper bounds of histogram buckets.
     assert_eq!(times, [Some(3_800), Some(1_000), Some(15_000)]);
-    let metrics = String::from_utf8(look(&world, "/metrics").await.bytes()).unwrap();
+    let metrics = String::from_utf8(operator_get(&world, "/metrics").await.bytes()).unwrap();
     for line in [
         r#"_bucket{family="notice",le="0.250"} 0"#,
         r#"_bucket{family="notice",le="5.000"} 2"#,
@@ -158,14 +163,14 @@ async fn a_mail_writes_nothing_for_the_rates_and_reading_them_visits_no_mail() {
 }
 
 #[tokio::test]
-async fn an_alarm_comes_before_the_limits_of_the_provider_and_ends_with_its_week() {
+async fn rate_alarms_are_raised_below_the_providers_limits_and_end_after_a_week() {
     let world = TestWorld::new().await;
     world.notices(100).await;
     world.deliver().await;
     let ids = message_ids(&world);
     let alarms = async || {
         world.tick().await;
-        let raised = look(&world, "/v1/alarms").await.body["items"].clone();
+        let raised = operator_get(&world, "/v1/alarms").await.body["items"].clone();
         let raised = raised.as_array().unwrap().iter();
         let mut names: Vec<_> = raised.map(|one| one["alarm"].as_str().unwrap().to_owned()).collect();
         names.sort();

@@ -2,7 +2,7 @@
 
 use serde_json::Value as Json;
 
-use sealpost_testkit::{PRODUCER, TestWorld};
+use sealpost_testkit::{APP, TestWorld};
 
 /// Extracts the example requests: the bodies of `curl -d` commands, and the JSON blocks that are not responses.
 fn requests() -> Vec<Json> {
@@ -26,17 +26,17 @@ fn requests() -> Vec<Json> {
 }
 
 #[tokio::test]
-async fn its_requests_are_accepted_and_their_mails_are_sent() {
+async fn the_documented_requests_are_accepted_and_their_mails_are_sent() {
     let requests = requests();
     assert!(requests.len() >= 3, "{requests:?}");
     let world = TestWorld::new().await;
     for body in &requests {
-        let response = world.post("/v1/intents", PRODUCER, body).await;
+        let response = world.post("/v1/intents", APP, body).await;
         assert_eq!(response.status, 202, "{body}: {}", response.body);
     }
     world
         .run_for(std::time::Duration::from_secs(120), std::time::Duration::from_secs(60))
         .await;
     let all = i64::try_from(requests.len()).expect("a few");
-    assert_eq!(world.count("sent").await, all, "{}", world.notes.text());
+    assert_eq!(world.count("sent").await, all, "{}", world.logs.text());
 }

@@ -9,10 +9,11 @@ use sealpost::ports::World as _;
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
-use crate::flows::renewals::{notice, owe, subjects};
+use crate::flows::renewals::{notice, subjects, submit_notices};
 use crate::send_again::{mentions, sent_again};
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, PRODUCER, TestWorld, Wire, config_with, items, look, notice_to, ok, policy_with, state, without,
+    APP, DAY, DatabaseFault, HOUR, MINUTE, TestWorld, config_with, config_without_family, items, notice_to, ok,
+    operator_get, policy_with, state,
 };
 
 const ADA: &str = "ada@example.com";
@@ -39,21 +40,21 @@ fn to_ada(keys: std::ops::Range<u32>) -> Vec<Json> {
 
 /// Records the intents, and returns for each whether it is within the limit.
 async fn passes(world: &TestWorld, intents: &[Json]) -> Vec<bool> {
-    let provider_events = world.intake(intents).await.unwrap().provider_events;
-    provider_events.iter().map(|receipt| receipt.cause.is_none()).collect()
+    let mails = world.intake(intents).await.unwrap().mails;
+    mails.iter().map(|receipt| receipt.cause.is_none()).collect()
 }
 
 #[tokio::test]
-async fn an_excess_mail_is_never_published_everybody_is_told_and_support_can_send_it() {
+async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it() {
     let world = TestWorld::with(limited_with(2, |family| family.sensitive = true)).await;
-    ok(world.get("/v1/events", PRODUCER).await);
+    ok(world.get("/v1/events", APP).await);
     let mut intents = to_ada(0..2);
     intents.extend([
         notice_to("loud", "Ada <ADA@Example.com>"),
         notice_to("other", "bo@example.com"),
     ]);
-    world.transport.next(Wire::LoseResponse);
-    let stopped = world.submit(PRODUCER, &intents).await.body["intents"][2].clone();
+    world.transport.next(DatabaseFault::LoseResponse);
+    let stopped = world.submit(APP, &intents).await.body["intents"][2].clone();
     assert_eq!(
         [&stopped["status"], &stopped["cause"]],
         ["suppressed", "recipient_limit"]
@@ -62,12 +63,12 @@ async fn an_excess_mail_is_never_published_everybody_is_told_and_support_can_sen
     assert_eq!(passes(&world, &intents).await, [true, true, false, true]);
 
     let id = stopped["id"].as_str().unwrap();
-    let explained = ok(look(&world, &format!("/v1/explain/{id}")).await);
+    let explained = ok(operator_get(&world, &format!("/v1/explain/{id}")).await);
     assert_eq!(
         [&explained["why"], &explained["may"]],
         [&json!("recipient_limit"), &json!([])]
     );
-    let events = ok(world.get("/v1/events", PRODUCER).await).to_string();
+    let events = ok(world.get("/v1/events", APP).await).to_string();
     assert_eq!(events.matches(r#""type":"RecipientLimit""#).count(), 1, "{events}");
 
     let copy = sent_again(&world, id, json!({})).await;
@@ -76,7 +77,7 @@ async fn an_excess_mail_is_never_published_everybody_is_told_and_support_can_sen
 }
 
 #[tokio::test]
-async fn a_loop_raises_one_alarm_gets_no_dearer_and_locks_nobody_out_for_longer() {
+async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_block() {
     let world = TestWorld::with(limited(10)).await.with_groups();
     join_all(to_ada(0..20).chunks(1).map(|one| world.record(one))).await;
     world.deliver().await;
@@ -91,10 +92,10 @@ async fn a_loop_raises_one_alarm_gets_no_dearer_and_locks_nobody_out_for_longer(
     assert!(rows_read[4] * 100 <= rows_read[0] * 101, "{rows_read:?}");
     assert_eq!(world.mailer.accepted(), 10);
     assert_eq!(
-        world.notes.text().matches("recipient_limit").count(),
+        world.logs.text().matches("recipient_limit").count(),
         1,
         "{}",
-        world.notes.text()
+        world.logs.text()
     );
     let is_raised = async || {
         items(&world, "/v1/alarms")
@@ -119,8 +120,8 @@ async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
             let minute = 60 + 10 * u32::try_from(world.random().number() % 150).unwrap();
             intent["notBefore"] = start.plus(minute * MINUTE).to_string().into();
             // The reference model: a mail fits if every 60-minute window around it has fewer than three.
-            let has_room = |from| passed.iter().filter(|at| (from..from + 60).contains(*at)).count() < 3;
-            let fits = (minute - 59..=minute).all(has_room);
+            let is_below_limit = |from| passed.iter().filter(|at| (from..from + 60).contains(*at)).count() < 3;
+            let fits = (minute - 59..=minute).all(is_below_limit);
             passed.extend(fits.then_some(minute));
             wanted.push(fits);
         }
@@ -160,7 +161,7 @@ async fn only_mails_that_may_go_out_count_and_a_new_limit_holds_at_once() {
 }
 
 #[tokio::test]
-async fn only_those_in_to_have_a_limit_each_their_own_also_in_a_new_request() {
+async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     let world = TestWorld::with(limited(1)).await;
     let mail = |to: &str, also: &str| {
         let mut mail = email(to);
@@ -174,7 +175,7 @@ async fn only_those_in_to_have_a_limit_each_their_own_also_in_a_new_request() {
         mail("ada", "team"),
         email("eve")
     ]);
-    let response = ok(world.post("/emails/batch", PRODUCER, &batch).await);
+    let response = ok(world.post("/emails/batch", APP, &batch).await);
     let ids = [0, 1, 2, 3].map(|at| response["data"][at]["id"].as_str().unwrap().to_owned());
     // The provider refuses the batch, so each mail's request is rebuilt. The limited recipients must stay left out.
     world.mailer.fault("refuse", 1);
@@ -183,7 +184,7 @@ async fn only_those_in_to_have_a_limit_each_their_own_also_in_a_new_request() {
     let got = ["team@", "archive@", "eve@"].map(|who| mentions(&world, who).iter().filter(|has| **has).count());
     assert_eq!(got, [1, 2, 3]);
     assert_eq!(world.intent(&ids[1]).await["recipientsLeftOut"], 1);
-    let explained = ok(look(&world, &format!("/v1/explain/{}", ids[1])).await);
+    let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
     assert!(explained["advice"].as_str().unwrap().contains("max_per_recipient"));
     let message = crate::message::message(&world, &ids[1]).await.to_string();
     assert!(message.contains("Recipient 2: It was not sent to them, because they had reached the limit"));
@@ -202,11 +203,7 @@ async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
     let mut mail = email("ada");
     mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);
     let send = async |world: &TestWorld| {
-        let post = async |path, body| {
-            ok(world
-                .call("POST", path, PRODUCER, &[("idempotency-key", path)], &body)
-                .await)
-        };
+        let post = async |path, body| ok(world.call("POST", path, APP, &[("idempotency-key", path)], &body).await);
         let batch = post("/emails/batch", json!([mail, mail])).await;
         [
             batch["data"][0].clone(),
@@ -219,21 +216,21 @@ async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
     assert_eq!(first, [json!({ "id": first[0]["id"] }), stopped(1), stopped(2)]);
     assert_eq!(send(&world).await, first);
     // These settings would refuse a new request.
-    world.config = without("notice", &world.config);
+    world.config = config_without_family("notice", &world.config);
     assert_eq!(send(&world).await, first);
 }
 
 #[tokio::test]
-async fn a_moved_mail_counts_at_its_new_time_or_keeps_its_old_one() {
+async fn a_rescheduled_mail_counts_at_its_new_time_unless_the_limit_refuses_the_move() {
     let world = TestWorld::with(limited(1)).await;
     for refusal in [None, Some("recipient_limit")] {
         let mut mail = email("ada");
         mail["scheduled_at"] = "in 9 hours".into();
-        let sent = ok(world.post("/emails", PRODUCER, &mail).await);
+        let sent = ok(world.post("/emails", APP, &mail).await);
         let path = format!("/emails/{}", sent["id"].as_str().unwrap());
         let move_to = async |time: &str| {
             world
-                .call("PATCH", &path, PRODUCER, &[], &json!({ "scheduled_at": time }))
+                .call("PATCH", &path, APP, &[], &json!({ "scheduled_at": time }))
                 .await
         };
         ok(move_to("in 530 minutes").await);
@@ -246,13 +243,16 @@ async fn a_moved_mail_counts_at_its_new_time_or_keeps_its_old_one() {
 }
 
 #[tokio::test]
-async fn a_correction_takes_the_place_of_the_waiting_mail_or_leaves_it_alone() {
+async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit() {
     let world = TestWorld::with(limited(1)).await;
     let mut other = notice(0, 10);
     other["subscriptionId"] = "another".into();
-    owe(&world, &[notice(0, 6), other]).await;
-    assert_eq!(owe(&world, &[notice(1, 6)]).await["status"], "pending");
-    assert_eq!(owe(&world, &[notice(2, 10)]).await["cause"], "recipient_limit");
+    submit_notices(&world, &[notice(0, 6), other]).await;
+    assert_eq!(submit_notices(&world, &[notice(1, 6)]).await["status"], "pending");
+    assert_eq!(
+        submit_notices(&world, &[notice(2, 10)]).await["cause"],
+        "recipient_limit"
+    );
     assert_eq!(subjects(&world).await.len(), 2);
     assert!(world.mailer.mails()[0].contains("/cancel/1"));
 }
@@ -261,15 +261,15 @@ async fn a_correction_takes_the_place_of_the_waiting_mail_or_leaves_it_alone() {
 async fn a_replay_is_limited_as_its_dry_run_says() {
     let world = TestWorld::with(limited(2)).await;
     let mut body = json!({ "batch": "b", "intents": to_ada(0..5), "dryRun": true });
-    let before = world.everything().await;
-    let forecast = &ok(world.post("/v1/replays", PRODUCER, &body).await)["forecast"];
+    let before = world.dump_database().await;
+    let forecast = &ok(world.post("/v1/replays", APP, &body).await)["forecast"];
     assert_eq!(
         [&forecast["new"]["count"], &forecast["suppressed"]["count"]],
         [5, 3],
         "{forecast}"
     );
-    assert_eq!(world.everything().await, before);
+    assert_eq!(world.dump_database().await, before);
     body["dryRun"] = false.into();
-    world.post("/v1/replays", PRODUCER, &body).await;
+    world.post("/v1/replays", APP, &body).await;
     assert_eq!((world.count("pending").await, world.count("suppressed").await), (2, 3));
 }

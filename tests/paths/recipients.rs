@@ -6,7 +6,7 @@ use sealpost::pipeline::provider_events::consume_events;
 use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_provider_model::binding::event_of;
 use sealpost_testkit::{
-    MINUTE, PRODUCER, TestWorld, config_with, message_ids, notice_with_key, order, policy_with, post_provider_event,
+    APP, MINUTE, TestWorld, config_with, message_ids, notice_with_key, operator_post, policy_with, post_provider_event,
     refusal, state, with_provider,
 };
 use serde_json::{Value as Json, json};
@@ -22,32 +22,32 @@ pub fn to_four(key: &str) -> Json {
 
 /// Returns the initials of each sent mail's recipients as `to/cc/bcc`, such as `ab/c/d`.
 pub fn went_to(world: &TestWorld) -> Vec<String> {
-    let letters = |list: &Json| -> String {
+    let initials = |list: &Json| -> String {
         list.as_array()
             .unwrap()
             .iter()
             .map(|one| &one.as_str().unwrap()[..1])
             .collect()
     };
-    let fields = |mail: &Json| ["to", "cc", "bcc"].map(|name| letters(&mail[name])).join("/");
+    let fields = |mail: &Json| ["to", "cc", "bcc"].map(|name| initials(&mail[name])).join("/");
     world.mailer.messages().iter().map(fields).collect()
 }
 
 /// Returns the initials of those of the four recipients who are suppressed.
 async fn suppressed(world: &TestWorld) -> String {
-    let mut letters = String::new();
+    let mut initials = String::new();
     for address in ["a@one", "b@one", "c@two", "d@three"] {
-        let found = order(
+        let found = operator_post(
             world,
             "/v1/suppressions/look-up",
             &json!({ "address": format!("{address}.example.com") }),
         )
         .await;
         if !found.body["entries"].as_array().unwrap().is_empty() {
-            letters.push_str(&address[..1]);
+            initials.push_str(&address[..1]);
         }
     }
-    letters
+    initials
 }
 
 #[tokio::test]
@@ -78,16 +78,16 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         assert_eq!(mail["attachments"][0]["contentId"], "logo");
         mail["bcc"].take();
         assert!(!mail.to_string().contains("three"));
-        let story = world.intent(&id).await;
+        let details = world.intent(&id).await;
         assert_eq!(
-            (&story["recipients"], &story["recipientsLeftOut"]),
+            (&details["recipients"], &details["recipientsLeftOut"]),
             (&json!(4), &json!(0))
         );
     }
 }
 
 #[tokio::test]
-async fn a_template_takes_the_head_of_its_mail_or_else_of_its_family() {
+async fn a_templated_mail_can_override_its_familys_sender_reply_to_and_subject() {
     let mut world = TestWorld::new().await;
     world.config.policy = policy_with(|family| {
         (family.from, family.reply_to) = (
@@ -127,7 +127,7 @@ async fn a_template_takes_the_head_of_its_mail_or_else_of_its_family() {
 }
 
 #[tokio::test]
-async fn what_cannot_go_out_is_refused_by_its_field() {
+async fn an_unsendable_mail_is_refused_with_the_path_of_the_field() {
     let world = with_provider("cloudflare").await;
     for (family, field, value, path, code) in [
         ("announcement", "cc", json!("c@example.com"), "/cc", "address_several"),
@@ -169,7 +169,7 @@ async fn what_cannot_go_out_is_refused_by_its_field() {
     ] {
         let mut intent = notice_with_key("k");
         (intent["family"], intent[field]) = (json!(family), value);
-        let response = world.submit(PRODUCER, &[intent]).await;
+        let response = world.submit(APP, &[intent]).await;
         assert_eq!(refusal(&response), (422, "intents_invalid"));
         let error = &response.body["errors"][0];
         assert_eq!(
@@ -180,7 +180,7 @@ async fn what_cannot_go_out_is_refused_by_its_field() {
 }
 
 #[tokio::test]
-async fn a_mail_loses_nothing_when_its_family_gets_a_provider_that_cannot_carry_it() {
+async fn a_mail_that_its_new_provider_cannot_send_whole_becomes_a_dead_letter() {
     let mut world = TestWorld::new().await;
     let mut intent = notice_with_key("k");
     intent["replyTo"] = json!(["a@example.com", "b@example.com"]);
@@ -223,7 +223,7 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
 }
 
 #[tokio::test]
-async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_says_so() {
+async fn a_resend_bounce_with_an_unclear_recipient_suppresses_nobody_and_is_flagged() {
     let world = TestWorld::new().await;
     // The event lists only the `to` address, but a `cc` or `bcc` address may have bounced.
     let mut intent = to_four("1");
@@ -231,9 +231,9 @@ async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_sa
     let id = world.record(&[intent]).await.remove(0);
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.bounced", Json::Null).await;
-    let story = world.intent(&id).await;
+    let details = world.intent(&id).await;
     assert_eq!(
-        (&story["delivery"], &story["receipts"][0]["recipientUnclear"]),
+        (&details["delivery"], &details["receipts"][0]["recipientUnclear"]),
         (&json!("bounced"), &json!(true))
     );
     assert_eq!(suppressed(&world).await, "");
@@ -244,7 +244,7 @@ async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_sa
 
 /// Returns the types of the app's events that have `recipientUnclear`.
 async fn unclear_events(world: &TestWorld) -> Vec<Json> {
-    let feed = world.call("GET", "/v1/events", PRODUCER, &[], &Json::Null).await.body;
+    let feed = world.call("GET", "/v1/events", APP, &[], &Json::Null).await.body;
     let events = feed["items"].as_array().unwrap().iter();
     let unclear = events.filter(|event| event["data"]["sealpost"]["recipientUnclear"] == true);
     unclear.map(|event| event["type"].clone()).collect()
@@ -273,9 +273,9 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_res
         &[ReceivedMessage { body, attempts: 1 }],
     )
     .await;
-    let story = world.intent(&id).await;
+    let details = world.intent(&id).await;
     assert_eq!(
-        (&story["status"], &story["receipts"][0]["recipientUnclear"]),
+        (&details["status"], &details["receipts"][0]["recipientUnclear"]),
         (&json!("sent"), &json!(false))
     );
     assert_eq!(suppressed(&world).await, "c");
@@ -287,13 +287,16 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
     let world = TestWorld::new().await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     let person = json!({ "address": "D@three.example.com" });
-    assert_eq!(order(&world, "/v1/recipients/forget", &person).await.body["open"], 1);
+    assert_eq!(
+        operator_post(&world, "/v1/recipients/forget", &person).await.body["open"],
+        1
+    );
     world.deliver().await;
     assert_eq!(
-        order(&world, "/v1/suppressions/look-up", &person).await.body["mails"][0]["id"],
+        operator_post(&world, "/v1/suppressions/look-up", &person).await.body["mails"][0]["id"],
         json!(id)
     );
-    let revealed = order(&world, &format!("/v1/intents/{id}/reveal"), &json!({}))
+    let revealed = operator_post(&world, &format!("/v1/intents/{id}/reveal"), &json!({}))
         .await
         .body;
     assert_eq!(
@@ -304,13 +307,13 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
         )
     );
     assert_eq!(
-        order(&world, "/v1/recipients/forget", &person).await.body["removed"]["letters"],
+        operator_post(&world, "/v1/recipients/forget", &person).await.body["removed"]["letters"],
         1
     );
 }
 
 #[tokio::test]
-async fn the_rate_limit_of_a_domain_counts_a_copy() {
+async fn the_rate_limit_of_a_domain_counts_cc_and_bcc() {
     let world = TestWorld::with(config_with(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")])).await;
     world.record(&[to_four("1")]).await;
     world.deliver().await;

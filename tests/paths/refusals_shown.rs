@@ -2,18 +2,18 @@
 //! contain personal data, so alarms give advice and link to the reply instead of quoting it.
 
 use sealpost::ports::CallResult;
-use sealpost_testkit::{DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, items, look, notice_with_key, ok};
+use sealpost_testkit::{DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, items, notice_with_key, ok, operator_get};
 use serde_json::json;
 
 use crate::browser::Browser;
-use crate::smtp::{SETTINGS, ends};
+use crate::smtp::{SETTINGS, script_dialogue};
 
-const WORDS: &str = "5.7.1 not today, says the gatekeeper";
+const SERVER_REPLY: &str = "5.7.1 not today, says the gatekeeper";
 
 /// Sends a mail that the SMTP server refuses for no recognisable reason. Returns its id.
 async fn refused(world: &TestWorld, key: &str) -> String {
     let id = world.record(&[notice_with_key(key)]).await.remove(0);
-    let report = json!({ "id": "m", "step": "End", "reply": { "code": 554, "text": WORDS }, "refused": [] });
+    let report = json!({ "id": "m", "step": "End", "reply": { "code": 554, "text": SERVER_REPLY }, "refused": [] });
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 554,
         headers: Vec::new(),
@@ -24,7 +24,7 @@ async fn refused(world: &TestWorld, key: &str) -> String {
 }
 
 #[tokio::test]
-async fn the_alarm_of_a_pause_links_to_the_words_and_never_has_them() {
+async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
     for (fallback, code, status, health) in [
         ("", "sending_paused", "retry", 503),
         ("resend", "provider_down", "sent", 200),
@@ -45,7 +45,10 @@ async fn the_alarm_of_a_pause_links_to_the_words_and_never_has_them() {
         world.deliver_ids(&[&id]).await;
         world.tick().await;
         assert_eq!(
-            (world.status(&id).await.as_str(), look(&world, "/health").await.status),
+            (
+                world.status(&id).await.as_str(),
+                operator_get(&world, "/health").await.status
+            ),
             (status, health)
         );
         let path = format!("/dashboard/mail/{id}");
@@ -56,18 +59,18 @@ async fn the_alarm_of_a_pause_links_to_the_words_and_never_has_them() {
         );
         assert_eq!(alarm["alarm"], code);
         assert!(cause["text"].as_str().unwrap().contains("sending limit"), "{cause}");
-        for told in [
+        for shown in [
             alarm.to_string(),
             cause.to_string(),
-            world.notes.carried.take().remove(0).1,
+            world.logs.posted_alarms.take().remove(0).1,
         ] {
-            assert!(told.contains(&link) && !told.contains("gatekeeper"), "{told}");
+            assert!(shown.contains(&link) && !shown.contains("gatekeeper"), "{shown}");
         }
         for page in ["/dashboard", "/dashboard/pauses"] {
             let mut browser = Browser::sign_in(&world).await;
             browser.open(page).await;
-            assert!(!browser.click("See the response").await.contains(WORDS));
-            assert!(browser.submit("Show the mail", &[]).await.contains(WORDS));
+            assert!(!browser.click("See the response").await.contains(SERVER_REPLY));
+            assert!(browser.submit("Show the mail", &[]).await.contains(SERVER_REPLY));
         }
         world.config.public_url = None;
         let alarm = items(&world, "/v1/alarms").await.remove(0);
@@ -89,7 +92,7 @@ async fn a_single_mail_that_is_refused_without_a_reason_has_advice() {
     let cause = items(&world, "/v1/causes").await.remove(0);
     assert_eq!(cause["title"], "The provider refuses these mails");
     assert_eq!(
-        ok(look(&world, &format!("/v1/explain/{id}")).await)["advice"],
+        ok(operator_get(&world, &format!("/v1/explain/{id}")).await)["advice"],
         cause["text"]
     );
 }
@@ -100,9 +103,9 @@ async fn health_shows_an_outage_that_has_held_all_mail_for_ten_minutes() {
     let id = world.notices(1).await.remove(0);
     for troubles in [json!([]), json!(["sending_paused"])] {
         world.tick().await;
-        ends(&world, "Greeting", 0, &[]);
+        script_dialogue(&world, "Greeting", 0, &[]);
         world.deliver_ids(&[&id]).await;
-        assert_eq!(look(&world, "/health").await.body["troubles"], troubles);
+        assert_eq!(operator_get(&world, "/health").await.body["troubles"], troubles);
         world.clock.advance(11 * MINUTE);
     }
 }
@@ -116,7 +119,7 @@ async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
     ]))
     .await;
     world.notices(1).await;
-    ends(&world, "Greeting", 0, &[]);
+    script_dialogue(&world, "Greeting", 0, &[]);
     world.deliver().await;
     world.clock.advance(MINUTE);
     let mut browser = Browser::sign_in(&world).await;
@@ -125,7 +128,7 @@ async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
 }
 
 #[tokio::test]
-async fn a_mail_that_uses_up_its_tries_on_refusals_raises_an_alarm() {
+async fn a_mail_that_uses_up_its_attempts_on_refusals_raises_an_alarm() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("security_error", -1);
@@ -135,13 +138,13 @@ async fn a_mail_that_uses_up_its_tries_on_refusals_raises_an_alarm() {
 }
 
 #[tokio::test]
-async fn a_dialogue_that_died_before_the_handover_cannot_have_sent_the_mail() {
+async fn an_smtp_attempt_that_crashed_before_the_final_dot_is_not_in_doubt() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.notices(1).await.remove(0);
     let before = world.transport.executed();
     // Crash after two transactions: claiming the mail and opening its attempt.
-    sealpost_testkit::die_when(|| world.transport.executed() == before + 2, world.deliver()).await;
-    let attempt = &ok(look(&world, &format!("/v1/explain/{id}")).await)["attempts"][0];
+    sealpost_testkit::crash_when(|| world.transport.executed() == before + 2, world.deliver()).await;
+    let attempt = &ok(operator_get(&world, &format!("/v1/explain/{id}")).await)["attempts"][0];
     assert_eq!(
         json!([attempt["outcome"], attempt["mayHaveGoneOut"]]),
         json!([null, false])

@@ -2,7 +2,9 @@
 //! see a bounce for that recipient only.
 
 use sealpost::ports::CallResult;
-use sealpost_testkit::{DAY, MINUTE, PRODUCER, TestWorld, config_with, id_of, items, look, ok, order, resolve};
+use sealpost_testkit::{
+    APP, DAY, MINUTE, TestWorld, config_with, id_of, items, ok, operator_get, operator_post, resolve,
+};
 use serde_json::{Value as Json, json};
 
 use crate::smtp::SETTINGS;
@@ -25,14 +27,14 @@ async fn refusing(refused: (&str, &str), code: u16) -> (TestWorld, String) {
         body: Some(report.to_string().into_bytes()),
     });
     let mail = json!({ "from": world.config.sender.from, "to": "ada@example.com", "bcc": "archive@example.com", "subject": "Hi", "text": "Hi" });
-    let id = id_of(&world.post("/emails", PRODUCER, &mail).await);
+    let id = id_of(&world.post("/emails", APP, &mail).await);
     world.deliver().await;
     (world, id)
 }
 
 /// The app's events: type, `to` and bounce.
-pub async fn heard(world: &TestWorld) -> Json {
-    let feed = ok(world.get("/v1/events", PRODUCER).await);
+pub async fn feed_events(world: &TestWorld) -> Json {
+    let feed = ok(world.get("/v1/events", APP).await);
     let events = feed["items"].as_array().unwrap().iter();
     events
         .map(|one| json!([one["type"], one["data"]["to"], one["data"]["bounce"]]))
@@ -40,7 +42,7 @@ pub async fn heard(world: &TestWorld) -> Json {
 }
 
 async fn states(world: &TestWorld, id: &str) -> Json {
-    let timeline = ok(look(world, &format!("/v1/intents/{id}/timeline")).await);
+    let timeline = ok(operator_get(world, &format!("/v1/intents/{id}/timeline")).await);
     timeline["recipients"]
         .as_array()
         .unwrap()
@@ -50,7 +52,7 @@ async fn states(world: &TestWorld, id: &str) -> Json {
 }
 
 #[tokio::test]
-async fn the_app_hears_of_a_bounce_that_names_the_one_who_was_refused() {
+async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
     let (ada, archive) = ("ada@example.com", "archive@example.com");
     for (refused, taken, words, kind, suppressions) in [
         (ada, archive, UNKNOWN, "Permanent", 1),
@@ -60,25 +62,25 @@ async fn the_app_hears_of_a_bounce_that_names_the_one_who_was_refused() {
         let (world, id) = refusing((refused, words), 250).await;
         let bounce = json!({ "type": kind, "subType": "General", "message": words });
         assert_eq!(
-            heard(&world).await,
+            feed_events(&world).await,
             json!([["email.sent", [taken], null], ["email.bounced", [refused], bounce]])
         );
         assert_eq!(items(&world, "/v1/suppressions").await.len(), suppressions);
         assert_eq!(world.intent(&id).await["delivery"], "bounced");
-        let email = ok(world.get(&format!("/emails/{id}"), PRODUCER).await);
+        let email = ok(world.get(&format!("/emails/{id}"), APP).await);
         assert_eq!(
             json!([email["to"], email["bcc"], email["last_event"]]),
             json!([[ada], [archive], "bounced"])
         );
         for (person, state) in [(refused, "bounced"), (taken, "sent")] {
-            let found = ok(order(&world, "/v1/mails/search", &json!({ "q": person })).await);
+            let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": person })).await);
             assert_eq!(found["items"][0]["state"], state);
         }
     }
 }
 
 #[tokio::test]
-async fn a_settle_that_is_written_again_repeats_no_bounce_and_undoes_no_lift() {
+async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
     let (world, _) = refusing(("ada@example.com", UNKNOWN), 250).await;
     let settle = world
         .transport
@@ -86,9 +88,9 @@ async fn a_settle_that_is_written_again_repeats_no_bounce_and_undoes_no_lift() {
         .into_iter()
         .rfind(|body| body.contains("INSERT INTO receipts"))
         .unwrap();
-    let (events, then) = (heard(&world).await, world.clock.now().get().to_string());
+    let (events, then) = (feed_events(&world).await, world.clock.now().get().to_string());
     world.clock.advance(MINUTE);
-    ok(order(
+    ok(operator_post(
         &world,
         "/v1/suppressions/lift",
         &json!({ "address": "ada@example.com" }),
@@ -100,13 +102,13 @@ async fn a_settle_that_is_written_again_repeats_no_bounce_and_undoes_no_lift() {
         .transport
         .arrives_late(&settle.replace(&then, &world.clock.now().get().to_string()));
     assert_eq!(
-        (heard(&world).await, items(&world, "/v1/suppressions").await),
+        (feed_events(&world).await, items(&world, "/v1/suppressions").await),
         (events, lifted)
     );
 }
 
 #[tokio::test]
-async fn the_bounce_is_nobody_elses_after_the_retention() {
+async fn after_the_retention_the_bounce_is_not_attributed_to_another_recipient() {
     let (world, id) = refusing(("ada@example.com", FULL), 250).await;
     world.clock.advance(400 * DAY);
     world.tick().await;
@@ -127,7 +129,7 @@ async fn a_bounce_before_a_lost_reply_proves_nothing_and_outlasts_the_verdict() 
     ] {
         let (world, id) = refusing(("ada@example.com", FULL), 0).await;
         world.tick().await;
-        assert_eq!(heard(&world).await[1][0], "email.bounced");
+        assert_eq!(feed_events(&world).await[1][0], "email.bounced");
         ok(resolve(&world, &id, &verdict).await);
         assert_eq!(states(&world, &id).await, json!(wanted));
         assert_eq!(world.intent(&id).await["delivery"] == "bounced", wanted[0] == "bounced");

@@ -1,7 +1,7 @@
 //! Tests that a request refused by `/v1/intents` or `/emails` leaves a note, although no mail is recorded. Operators
 //! find the note in the dashboard's overview and by searching for a recipient.
 
-use sealpost_testkit::{DAY, HOUR, PRODUCER, TestWorld, items, notice_to, order};
+use sealpost_testkit::{APP, DAY, HOUR, TestWorld, items, notice_to, operator_post};
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
@@ -10,7 +10,7 @@ use crate::emails::email;
 async fn refuse(world: &TestWorld, intents: &[Json]) {
     assert_eq!(
         world
-            .post("/v1/intents", PRODUCER, &json!({ "intents": intents }))
+            .post("/v1/intents", APP, &json!({ "intents": intents }))
             .await
             .status,
         422
@@ -24,7 +24,7 @@ fn incomplete(to: &str) -> Json {
 
 /// The family, the code and the count of each refusal that a search for this person finds.
 async fn found(world: &TestWorld, name: &str) -> Json {
-    let response = order(world, "/v1/mails/find", &json!({ "q": format!("{name}@example.com") }))
+    let response = operator_post(world, "/v1/mails/find", &json!({ "q": format!("{name}@example.com") }))
         .await
         .body;
     let all = response["refused"].as_array().unwrap().iter();
@@ -44,7 +44,7 @@ async fn support_finds_refused_receipts_until_forget_or_the_retention() {
     let page = browser.submit("Search", &[("q", "ada@example.com")]).await;
     assert!(page.contains("lack a value that its template needs"));
 
-    let erased = order(
+    let erased = operator_post(
         &world,
         "/v1/recipients/forget",
         &json!({ "address": "ada@example.com" }),
@@ -69,13 +69,7 @@ async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text
     wrong["cc"] = json!(["nobody", "Cy <cy@example.com>; BO@example.com"]);
     let permissive = [("x-batch-validation", "permissive")];
     world
-        .call(
-            "POST",
-            "/emails/batch",
-            PRODUCER,
-            &permissive,
-            &json!([email("ada"), wrong]),
-        )
+        .call("POST", "/emails/batch", APP, &permissive, &json!([email("ada"), wrong]))
         .await;
     assert_eq!(found(&world, "ada").await, json!([]));
     for name in ["bo", "cy"] {
@@ -85,12 +79,12 @@ async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text
     strange["family"] = json!("very_secret");
     refuse(&world, &[strange]).await;
     assert_eq!(found(&world, "di").await, json!([[null, "family_unknown", 1]]));
-    let written = format!("{:?}{}", world.everything().await, world.notes.text());
+    let written = format!("{:?}{}", world.dump_database().await, world.logs.text());
     assert!(!written.contains("very_secret") && !written.contains("di@"));
 }
 
 #[tokio::test]
-async fn the_oldest_notes_make_room() {
+async fn only_the_newest_10000_notes_are_kept() {
     let world = TestWorld::new().await;
     refuse(&world, &[incomplete("ada")]).await;
     // One request leaves at most 1,000 notes, so Ada's is dropped only by the tenth.

@@ -6,7 +6,9 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{MINUTE, TestWorld, config_with, notice_to, notice_with_key, order, without};
+use sealpost_testkit::{
+    MINUTE, TestWorld, config_with, config_without_family, notice_to, notice_with_key, operator_post,
+};
 
 /// Records mails that the queue refuses.
 async fn unpublished(world: &TestWorld, prefix: &str, count: usize) {
@@ -47,10 +49,10 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
             "paused" => {
                 let until = world.clock.now().plus(60 * MINUTE).to_string();
                 let pause = json!({ "scope": "notice", "until": until, "reason": "manual" });
-                assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
+                assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
             }
             "too late" => {}
-            _ => world.config = without("notice", &world.config),
+            _ => world.config = config_without_family("notice", &world.config),
         }
         world.clock.advance(Duration::from_secs(31));
         world.tick().await;
@@ -111,11 +113,11 @@ async fn a_mail_gets_its_turn_however_many_others_come() {
 }
 
 #[tokio::test]
-async fn a_queue_that_refuses_for_hours_uses_up_no_try_and_loses_no_mail() {
+async fn a_queue_outage_of_hours_uses_no_attempt_and_loses_no_mail() {
     let world = TestWorld::new().await;
     world.broker.refuse(true);
     let id = world.notices(1).await.remove(0);
-    assert_eq!(world.notes.count("publish_refused"), 1);
+    assert_eq!(world.logs.count("publish_refused"), 1);
     world.broker.batches.set(0);
     for _ in 0..24 {
         world.clock.advance(5 * MINUTE);

@@ -5,9 +5,9 @@
 use std::cell::Cell;
 use std::time::Duration;
 
-use sealpost_testkit::inside::MIGRATIONS;
+use sealpost_testkit::internals::MIGRATIONS;
 use sealpost_testkit::{
-    HOUR, PRODUCER, TestWorld, message_ids, notice_with_key, order, policy_with, post_provider_event,
+    APP, HOUR, TestWorld, message_ids, notice_with_key, operator_post, policy_with, post_provider_event,
 };
 use serde_json::{Value as Json, json};
 
@@ -45,7 +45,7 @@ impl Person {
             intent
         });
         let replay = json!({ "batch": "b", "dryRun": true, "intents": intents });
-        let forecast = self.world.post("/v1/replays", PRODUCER, &replay).await.body;
+        let forecast = self.world.post("/v1/replays", APP, &replay).await.body;
         let ids = self.world.record(&intents).await;
         self.world.deliver().await;
         let sent: Vec<bool> = self
@@ -73,14 +73,14 @@ impl Person {
     async fn operator(&self, lasts: Option<Duration>) {
         let until = lasts.map(|lasts| self.world.clock.now().plus(lasts).to_string());
         let body = json!({ "address": "ada@example.com", "until": until, "note": "asked" });
-        assert!(order(&self.world, "/v1/suppressions", &body).await.status < 300);
+        assert!(operator_post(&self.world, "/v1/suppressions", &body).await.status < 300);
     }
 
     /// Imports the person twice, and returns how many the first import suppressed.
     async fn import(&self, reason: &str) -> Json {
         let body = json!({ "addresses": ["Ada@example.com"], "reason": reason });
-        let first = order(&self.world, "/v1/suppressions/import", &body).await.body;
-        let second = order(&self.world, "/v1/suppressions/import", &body).await.body;
+        let first = operator_post(&self.world, "/v1/suppressions/import", &body).await.body;
+        let second = operator_post(&self.world, "/v1/suppressions/import", &body).await.body;
         assert_eq!([&second["suppressed"], &second["unchanged"]], [0, 1]);
         first["suppressed"].clone()
     }
@@ -88,8 +88,13 @@ impl Person {
     /// Imports the person in the list `name`, or undoes that import. Asserts that a repetition changes nothing.
     async fn named_import(&self, name: &str, reason: &str, undo: bool) {
         let body = json!({ "addresses": ["Ada@example.com"], "reason": reason, "importId": format!("the-list-{name}"), "undo": undo });
-        assert_eq!(order(&self.world, "/v1/suppressions/import", &body).await.status, 200);
-        let again = order(&self.world, "/v1/suppressions/import", &body).await.body;
+        assert_eq!(
+            operator_post(&self.world, "/v1/suppressions/import", &body)
+                .await
+                .status,
+            200
+        );
+        let again = operator_post(&self.world, "/v1/suppressions/import", &body).await.body;
         assert_eq!(again[if undo { "undone" } else { "suppressed" }], 0);
     }
 
@@ -140,7 +145,7 @@ async fn a_permanent_bounce_stops_all_before_and_after_a_complaint() {
 }
 
 #[tokio::test]
-async fn an_operator_stops_all_for_as_long_as_they_say_before_and_after_a_complaint() {
+async fn an_operators_suppression_stops_all_families_for_its_duration_before_and_after_a_complaint() {
     for (is_first, lasts) in [(true, Some(HOUR)), (false, Some(HOUR)), (true, None), (false, None)] {
         let person = Person::new().await;
         if is_first {
@@ -182,7 +187,7 @@ async fn an_import_leaves_a_lift_alone_and_logs_one_line_if_it_changes_something
     let world = &person.world;
     assert_eq!(person.import("complained").await, 1);
     assert_eq!(person.gets().await, [false, true, true]);
-    order(world, "/v1/suppressions/lift", &json!({ "address": "ada@example.com" })).await;
+    operator_post(world, "/v1/suppressions/lift", &json!({ "address": "ada@example.com" })).await;
     let addresses = [
         "bo@example.com",
         "nobody",
@@ -192,7 +197,7 @@ async fn an_import_leaves_a_lift_alone_and_logs_one_line_if_it_changes_something
     ];
     let list = json!({ "addresses": addresses, "reason": "bounced" });
     assert_eq!(
-        order(world, "/v1/suppressions/import", &list).await.body,
+        operator_post(world, "/v1/suppressions/import", &list).await.body,
         json!({ "families": ["*"], "suppressed": 2, "unchanged": 0, "lifted": [2], "invalid": [1] })
     );
     assert_eq!(person.gets().await, [true; 3]);
@@ -207,7 +212,7 @@ async fn an_imported_unsubscription_stops_only_families_with_a_link() {
     let mut person = Person::new().await;
     person.world.config.policy = policy_with(|family| family.unsubscribe = false);
     let list = json!({ "addresses": ["ada@example.com"], "reason": "unsubscribed" });
-    let refusal = order(&person.world, "/v1/suppressions/import", &list).await;
+    let refusal = operator_post(&person.world, "/v1/suppressions/import", &list).await;
     assert_eq!(refusal.body["code"], "family_unknown");
     person.world.config.policy = policy_with(|family| {
         family.unsubscribe = family.name == "notice";
@@ -256,7 +261,7 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
                 ("wait", _) => person.world.clock.advance(HOUR),
                 ("unnamed", _) => drop(person.import("manual").await),
                 ("lift", _) => drop(
-                    order(
+                    operator_post(
                         &person.world,
                         "/v1/suppressions/lift",
                         &json!({ "address": "ada@example.com" }),

@@ -8,8 +8,8 @@ use sealpost::mail::message::unsubscribe::token;
 use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
 use sealpost_testkit::{
-    MINUTE, PRODUCER, Posted, TestWorld, config_with, event, id_of, look, message_ids, ok, order, post_event,
-    post_provider_event, refusal, resolve,
+    APP, MINUTE, Posted, TestWorld, config_with, event, id_of, message_ids, ok, operator_get, operator_post,
+    post_event, post_provider_event, refusal, resolve,
 };
 use serde_json::{Value as Json, json};
 
@@ -30,7 +30,7 @@ fn config(more: &[(&str, &str)]) -> Config {
 async fn send(world: &TestWorld, key: &str, mail: &Json) -> String {
     id_of(
         &world
-            .call("POST", "/emails", PRODUCER, &[("idempotency-key", key)], mail)
+            .call("POST", "/emails", APP, &[("idempotency-key", key)], mail)
             .await,
     )
 }
@@ -40,7 +40,7 @@ fn types(posted: &[Posted]) -> Vec<&str> {
 }
 
 #[tokio::test]
-async fn a_mail_keeps_its_kind_of_id_and_of_webhook_whatever_the_setting_is_later() {
+async fn a_mail_keeps_its_id_and_webhook_format_when_resend_ids_changes() {
     let mut world = TestWorld::with(config(&[])).await;
     let earlier = send(&world, "1", &email("ada")).await;
     world.config = config(&[UUIDS]);
@@ -54,7 +54,7 @@ async fn a_mail_keeps_its_kind_of_id_and_of_webhook_whatever_the_setting_is_late
     assert_eq!(world.mailer.accepted(), 3);
 
     let posted = world.run_webhook().await;
-    let feed = world.get("/v1/events", PRODUCER).await.body["items"].take();
+    let feed = world.get("/v1/events", APP).await.body["items"].take();
     assert_eq!(posted.len(), 3);
     for (post, mut event) in posted.iter().zip(feed.as_array().unwrap().clone()) {
         assert_eq!(post.headers[0].1, event["id"]);
@@ -74,9 +74,9 @@ async fn a_uuid_works_wherever_an_id_does() {
     let id = send(&world, "1", &mail).await;
     world.run_for(2 * MINUTE, MINUTE).await;
     post_provider_event(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
-    let shown = ok(world.get(&format!("/emails/{}", id.to_uppercase()), PRODUCER).await);
+    let shown = ok(world.get(&format!("/emails/{}", id.to_uppercase()), APP).await);
     assert_eq!((&shown["id"], &shown["last_event"]), (&json!(id), &json!("delivered")));
-    let found = ok(order(&world, "/v1/mails/search", &json!({ "q": id })).await);
+    let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": id })).await);
     assert_eq!(found["items"][0]["id"], id);
     let link = format!("/v1/unsubscribe/{}", token(&world.config.recipient_secret, &id));
     assert!(
@@ -91,7 +91,7 @@ async fn a_uuid_works_wherever_an_id_does() {
             .to_lowercase()
             .contains("announcement")
     );
-    let copy = order(
+    let copy = operator_post(
         &world,
         &format!("/v1/intents/{id}/send-again"),
         &json!({ "note": "asked for" }),
@@ -147,7 +147,7 @@ async fn an_event_has_the_message_id_the_headers_and_the_opening() {
         [message_id, &headers, &open]
     );
     assert_eq!(
-        &ok(world.get(&format!("/emails/{id}"), PRODUCER).await)["message_id"],
+        &ok(world.get(&format!("/emails/{id}"), APP).await)["message_id"],
         message_id
     );
 }
@@ -166,9 +166,9 @@ async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
     world.clock.advance(MINUTE);
     assert_eq!(types(&world.run_webhook().await), ["email.delivered"]);
     assert!(world.sql("SELECT 1 FROM outbox_deliveries", vec![]).await.is_empty());
-    let feed = world.get("/v1/events?limit=100", PRODUCER).await.body;
+    let feed = world.get("/v1/events?limit=100", APP).await.body;
     assert_eq!(feed["items"].as_array().unwrap().len(), 71);
-    let timeline = ok(look(&world, &format!("/v1/intents/{}/timeline", ids[0])).await).to_string();
+    let timeline = ok(operator_get(&world, &format!("/v1/intents/{}/timeline", ids[0])).await).to_string();
     assert!(
         timeline.contains("can read the event sealpost.canceled in its feed"),
         "{timeline}"
@@ -217,7 +217,7 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
     assert_eq!(got, [("a", &broadcast), ("a", &broadcast), ("b", &contact)]);
     let now_s = world.clock.now().get() / 1_000;
     assert_eq!(posted[2].headers[2].1, sign(SECRET, "b", now_s, &contact).unwrap());
-    assert!(!format!("{:?}", world.everything().await).contains("zoe@"));
+    assert!(!format!("{:?}", world.dump_database().await).contains("zoe@"));
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@
 
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, look};
+use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, operator_get};
 
 /// Responses that do not show whether the mail was accepted.
 ///
@@ -33,7 +33,7 @@ const NO_PROOF: &[(&str, Option<bool>, &str, i64)] = &[
 ];
 
 #[tokio::test]
-async fn a_response_that_proves_nothing_is_repeated_with_the_same_bytes_and_finds_the_first_mail() {
+async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail() {
     let world = TestWorld::new().await;
     let ids = world.notices(NO_PROOF.len()).await;
     for (number, (kind, accepts, ..)) in NO_PROOF.iter().enumerate() {
@@ -72,18 +72,18 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
     );
     assert_eq!(world.state(&ids[2]).await.1, "payload_conflict");
     assert_eq!(world.mailer.calls(), 5, "nobody tries another key");
-    assert_eq!(world.notes.count("payload_conflict"), 1);
-    assert_eq!(look(&world, "/v1/pauses").await.body["items"], json!([]));
+    assert_eq!(world.logs.count("payload_conflict"), 1);
+    assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
     let refused = world.intent(&ids[0]).await;
     assert!(
         !refused.to_string().contains("example"),
         "a code, not the provider's text: {refused}"
     );
-    assert!(!world.notes.text().contains("example.com"), "no address in the log");
+    assert!(!world.logs.text().contains("example.com"), "no address in the log");
 }
 
 #[tokio::test]
-async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards() {
+async fn an_account_error_uses_no_attempt_and_all_mails_go_out_afterwards() {
     for (kind, alarm, calls_max) in [
         ("rate_limit", "alarm_raised", 1_000),
         ("daily_quota", "sending_paused", 10),
@@ -106,10 +106,10 @@ async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards(
             world.statuses(&ids).await,
             ["sent"; 20],
             "{kind}: {}",
-            world.notes.text()
+            world.logs.text()
         );
         assert_eq!(world.mailer.accepted(), 20, "{kind}");
-        assert_eq!(world.notes.alarms(), [alarm], "{kind}: one alarm");
+        assert_eq!(world.logs.alarms(), [alarm], "{kind}: one alarm");
     }
 }
 

@@ -4,11 +4,14 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, TestWorld, look, notice_with_key, order, refusal, state, without};
+use sealpost_testkit::{
+    AckOrRetry, HOUR, MINUTE, TestWorld, config_without_family, notice_with_key, operator_get, operator_post, refusal,
+    state,
+};
 
 const RETRY: &str = "/v1/queues/main/retry-dead";
 /// The number of attempts that the family `notice` allows.
-const TRIES: usize = 12;
+const ATTEMPTS_MAX: usize = 12;
 
 fn report(key: &str) -> Json {
     let mut intent = notice_with_key(key);
@@ -18,7 +21,7 @@ fn report(key: &str) -> Json {
 
 /// Calls `retry-dead`, and returns its result for each mail.
 async fn retry(world: &TestWorld, body: &Json) -> Vec<String> {
-    let response = order(world, RETRY, body).await;
+    let response = operator_post(world, RETRY, body).await;
     assert_eq!(response.status, 200, "{}", response.body);
     let items = response.body["items"].as_array().expect("a list").iter();
     items
@@ -34,16 +37,16 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
     let ids = world
         .record(&[notice_with_key("a"), report("b"), notice_with_key("c")])
         .await;
-    world.config = without("report", &newer);
+    world.config = config_without_family("report", &newer);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 3]);
     let stopped = state("dead_letter", "outbox_id_unclaimed");
     assert_eq!(
         (world.state(&ids[1]).await, world.count("sent").await),
         (stopped.clone(), 2)
     );
-    assert_eq!(world.notes.alarms(), ["dead_lettered"]);
+    assert_eq!(world.logs.alarms(), ["dead_lettered"]);
     let entry = format!("/v1/parking/row-{}/replay", ids[1]);
-    let replayed = order(&world, &entry, &json!({})).await;
+    let replayed = operator_post(&world, &entry, &json!({})).await;
     assert_eq!(refusal(&replayed), (409, "still_not_understood"));
     world.run_for(HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&ids[1]).await, stopped, "nobody here can read it");
@@ -56,7 +59,7 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
 }
 
 #[tokio::test]
-async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
+async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() {
     let world = TestWorld::new().await;
     let pledge = json!({
         "family": "pledge_receipt", "key": { "pledgeId": "p" }, "to": "p@example.com",
@@ -64,11 +67,11 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
     });
     let [lost, spoilt, good] = ["lost", "spoilt", "good"].map(notice_with_key);
     let ids = world.record(&[lost, spoilt, pledge, good]).await;
-    world.spoil_content(&ids[0], None).await;
-    world.spoil_content(&ids[1], Some("no letter")).await;
+    world.corrupt_content(&ids[0], None).await;
+    world.corrupt_content(&ids[1], Some("no letter")).await;
     // Remove the data that the template needs, as if the template had changed.
     let without_data = r#"{"v":1,"data":{},"to":{"email":"p@example.com"}}"#;
-    world.spoil_content(&ids[2], Some(without_data)).await;
+    world.corrupt_content(&ids[2], Some(without_data)).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 4]);
     for (id, cause) in ids
         .iter()
@@ -80,7 +83,7 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
         (world.status(&ids[3]).await.as_str(), world.mailer.calls()),
         ("sent", 1)
     );
-    let explained = look(&world, &format!("/v1/explain/{}", ids[2])).await.body;
+    let explained = operator_get(&world, &format!("/v1/explain/{}", ids[2])).await.body;
     let error = &explained["errors"][0];
     assert_eq!(
         (&explained["why"], &error["path"], &error["code"]),
@@ -97,19 +100,19 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
 }
 
 #[tokio::test]
-async fn a_declined_mail_uses_up_its_own_tries_and_a_retry_gives_it_as_many_again() {
+async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
     let world = TestWorld::new().await;
     let ids = world.notices(3).await;
-    let declined = json!({ "kind": "security_error", "count": 2 * TRIES, "match": { "to": "n1@" } });
+    let declined = json!({ "kind": "security_error", "count": 2 * ATTEMPTS_MAX, "match": { "to": "n1@" } });
     world.mailer.rule(&declined);
     world.deliver_due().await;
     assert_eq!(world.count("sent").await, 2, "nobody else is stopped");
     for round in 1..=2 {
         world.run_queue_for(10 * HOUR, 20 * MINUTE).await;
         let mail = world.intent(&ids[1]).await;
-        let told = ["status", "cause", "deadLetterClass"].map(|name| mail[name].as_str().unwrap_or_default());
-        assert_eq!(told, ["dead_letter", "security_error", "recipient"]);
-        assert_eq!(world.mailer.calls(), 2 + round * TRIES);
+        let fields = ["status", "cause", "deadLetterClass"].map(|name| mail[name].as_str().unwrap_or_default());
+        assert_eq!(fields, ["dead_letter", "security_error", "recipient"]);
+        assert_eq!(world.mailer.calls(), 2 + round * ATTEMPTS_MAX);
         assert_eq!(retry(&world, &json!({ "ids": [ids[1]] })).await, ["retried"]);
     }
     world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
@@ -131,7 +134,7 @@ async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_en
     world.run_queue_for(22 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "retry");
     assert!(
-        world.mailer.calls() > TRIES,
+        world.mailer.calls() > ATTEMPTS_MAX,
         "its tries do not run out while the provider knows its key"
     );
     world.run_queue_for(2 * HOUR, 30 * MINUTE).await;
@@ -139,7 +142,7 @@ async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_en
 }
 
 #[tokio::test]
-async fn a_retry_judges_each_mail_as_it_stands_now() {
+async fn a_retry_checks_each_mail_against_current_conditions() {
     let mut world = TestWorld::new().await;
     let newer = world.config.clone();
     let mut late = notice_with_key("late");
@@ -147,10 +150,10 @@ async fn a_retry_judges_each_mail_as_it_stands_now() {
     let mut ids = world
         .record(&[notice_with_key("good"), notice_with_key("gone"), late])
         .await;
-    world.config = without("notice", &newer);
+    world.config = config_without_family("notice", &newer);
     world.deliver().await;
     ids.extend(world.record(&[report("unread")]).await);
-    world.config = without("report", &newer);
+    world.config = config_without_family("report", &newer);
     world.deliver().await;
     assert_eq!(world.count("dead_letter").await, 4);
     world.suppress("GONE@example.com").await;
@@ -177,17 +180,17 @@ async fn a_retry_judges_each_mail_as_it_stands_now() {
 }
 
 #[tokio::test]
-async fn dead_letters_that_cannot_go_on_hide_none_that_can() {
+async fn unreadable_dead_letters_do_not_block_the_retry_of_others() {
     let mut world = TestWorld::new().await;
     let newer = world.config.clone();
     let unread = ["a", "b", "c"].map(report);
     world.record(&unread).await;
-    world.config = without("report", &newer);
+    world.config = config_without_family("report", &newer);
     world.deliver().await;
     let ids = world.notices(3).await;
-    world.config = without("notice", &newer);
+    world.config = config_without_family("notice", &newer);
     world.deliver().await;
-    world.config = without("report", &newer);
+    world.config = config_without_family("report", &newer);
     for _ in 0..2 {
         retry(&world, &json!({ "class": "pipeline", "limit": 2 })).await;
     }

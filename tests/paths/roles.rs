@@ -4,11 +4,13 @@
 use std::collections::BTreeSet;
 
 use sealpost::operate::catalogue::{Need, OPERATIONS, Operation};
-use sealpost_testkit::{TestWorld, config_with, look, notice_with_key, one_sent, refusal, tokens_of, try_config};
+use sealpost_testkit::{
+    TestWorld, config_with, notice_with_key, operator_get, refusal, tokens_of, try_config, world_with_sent_mail,
+};
 use serde_json::{Value as Json, json};
 
 use crate::browser::{Browser, attributes};
-use crate::dashboard::troubled;
+use crate::dashboard::world_with_problems;
 
 /// The operations of a viewer. They are listed independently of the product's catalogue, so that an accidental change
 /// fails here.
@@ -41,8 +43,8 @@ fn arguments(operation: &Operation, id: &str) -> serde_json::Map<String, Json> {
 }
 
 #[tokio::test]
-async fn every_operation_with_every_role_on_every_surface() {
-    let (mut world, id, _) = one_sent().await;
+async fn each_role_may_run_exactly_its_operations_on_every_interface() {
+    let (mut world, id, _) = world_with_sent_mail().await;
     give_roles(&mut world);
     for role in ROLES {
         let (token, mut browser) = (format!("Bearer {role}"), Browser::with_token(&world, role).await);
@@ -53,7 +55,7 @@ async fn every_operation_with_every_role_on_every_surface() {
         let tools = mcp("tools/list", json!({})).await;
         let csrf_token = format!("formWord={}", attributes(&browser.page, " value")[0]);
         for operation in OPERATIONS {
-            let (name, may, before) = (operation.name, may(role, operation.name), world.everything().await);
+            let (name, may, before) = (operation.name, may(role, operation.name), world.dump_database().await);
             let call = operation.call(&arguments(operation, &id)).unwrap();
             let response = match &call.body {
                 Some(body) => {
@@ -95,7 +97,7 @@ async fn every_operation_with_every_role_on_every_surface() {
                 "{role} {name} as a tool"
             );
             assert!(
-                may || world.everything().await == before,
+                may || world.dump_database().await == before,
                 "{role} {name} has written something"
             );
         }
@@ -106,8 +108,8 @@ async fn every_operation_with_every_role_on_every_surface() {
 }
 
 #[tokio::test]
-async fn no_link_leads_to_a_refusal_and_a_viewer_sees_nobody() {
-    let mut world = troubled().await;
+async fn no_link_leads_to_a_refusal_and_a_viewer_sees_no_address() {
+    let mut world = world_with_problems().await;
     give_roles(&mut world);
     world.config.operators.see_personal_data = true;
     for role in ["viewer", "support"] {
@@ -139,7 +141,7 @@ async fn no_link_leads_to_a_refusal_and_a_viewer_sees_nobody() {
 }
 
 #[tokio::test]
-async fn a_session_loses_at_once_what_its_role_has_lost() {
+async fn lowering_a_role_affects_open_sessions_at_once() {
     let mut world = TestWorld::new().await;
     give_roles(&mut world);
     let signed_in = crate::access::send(&world, "/dashboard/sign-in", None, Some("token=operator")).await;
@@ -181,7 +183,7 @@ async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_
         ("PRODUCER_TOKEN_B", &secret("blog", "mail=own")),
     ]))
     .await;
-    let listed = look(&world, "/v1/tokens").await.body;
+    let listed = operator_get(&world, "/v1/tokens").await.body;
     let items = listed["items"].as_array().unwrap().iter();
     let own = items.filter(|token| !token["secret"].as_str().unwrap().ends_with("TOKENS"));
     assert_eq!(
@@ -218,7 +220,7 @@ async fn a_misspelt_name_leaves_no_token_an_admin_and_stops_no_mail() {
     let id = world.notices(1).await.remove(0);
     assert_eq!(
         world
-            .submit(sealpost_testkit::PRODUCER, &[notice_with_key("a")])
+            .submit(sealpost_testkit::APP, &[notice_with_key("a")])
             .await
             .status,
         202

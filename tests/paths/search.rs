@@ -6,14 +6,14 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, TestWorld, config_with, copy_rows, look, message_ids, notice_to, notice_with_key, ok, one_sent, order,
-    post_provider_event, refusal, report, tokens_of,
+    APP, TestWorld, config_with, copy_rows, message_ids, notice_to, notice_with_key, ok, operator_get, operator_post,
+    post_provider_event, refusal, report, tokens_of, world_with_sent_mail,
 };
 
 const SEARCH: &str = "/v1/mails/search";
 
 async fn search(world: &TestWorld, arguments: Json) -> Json {
-    ok(order(world, SEARCH, &arguments).await)
+    ok(operator_post(world, SEARCH, &arguments).await)
 }
 
 fn ids_of(page: &Json) -> Vec<&str> {
@@ -23,7 +23,7 @@ fn ids_of(page: &Json) -> Vec<&str> {
 
 #[tokio::test]
 async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
-    let (world, sent, message_id) = one_sent().await;
+    let (world, sent, message_id) = world_with_sent_mail().await;
     let numbered = |revision: u32| {
         json!({ "family": "notice", "key": { "reference": 4711 }, "revision": revision, "to": "eve@example.com",
             "cc": "ada@example.com", "content": { "subject": "Invoice", "text": "Pay." } })
@@ -33,7 +33,7 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
         .await;
     let key = [("idempotency-key", "order 7")];
     let email = world
-        .call("POST", "/emails", PRODUCER, &key, &crate::emails::email("bob"))
+        .call("POST", "/emails", APP, &key, &crate::emails::email("bob"))
         .await;
     let email = email.body["id"].as_str().unwrap().to_owned();
     let hash = search(&world, json!({ "q": "ada@example.com" })).await["recipientHash"].clone();
@@ -56,7 +56,7 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
 }
 
 #[tokio::test]
-async fn the_key_of_an_app_that_is_kept_apart_is_found_too() {
+async fn the_key_of_an_isolated_app_is_found_too() {
     let tokens = tokens_of(&["shop", "blog"]);
     let settings = [
         ("PRODUCER_TOKENS", tokens.as_str()),
@@ -108,13 +108,16 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
         json!({ "recordedFrom": "7d" }),
         json!({ "q": "x".repeat(2_049) }),
     ] {
-        assert_eq!(refusal(&order(&world, SEARCH, &wrong).await), (422, "query_invalid"));
+        assert_eq!(
+            refusal(&operator_post(&world, SEARCH, &wrong).await),
+            (422, "query_invalid")
+        );
     }
 }
 
 #[tokio::test]
-async fn a_filter_goes_on_behind_the_mails_that_one_page_looks_through() {
-    let (world, sent, _) = one_sent().await;
+async fn a_filtered_search_continues_on_the_next_page_after_its_scan_limit() {
+    let (world, sent, _) = world_with_sent_mail().await;
     // Leave a gap in the sequence numbers that is wider than one page searches.
     world.lose_mails(150_000).await;
     world.record(&[notice_with_key("later")]).await;
@@ -128,7 +131,7 @@ async fn a_filter_goes_on_behind_the_mails_that_one_page_looks_through() {
 async fn a_search_among_many_mails_costs_no_more_than_among_few() {
     let mut costs = Vec::new();
     for copies in [100, 5_000] {
-        let (world, sent, message_id) = one_sent().await;
+        let (world, sent, message_id) = world_with_sent_mail().await;
         copy_rows(
             &world,
             "outbox",
@@ -149,10 +152,10 @@ async fn a_search_among_many_mails_costs_no_more_than_among_few() {
 async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_the_log() {
     let world = TestWorld::new().await;
     let ids = world.notices(3).await;
-    world.spoil_content(&ids[1], None).await;
+    world.corrupt_content(&ids[1], None).await;
     let asked = json!({ "ids": [ids[2], "ntc_nobody123", ids[1], ids[0]], "note": "ticket 7" });
     world.transport.take_requests();
-    let shown = order(&world, "/v1/mails/reveal", &asked).await.body;
+    let shown = operator_post(&world, "/v1/mails/reveal", &asked).await.body;
     assert_eq!(world.transport.take_requests(), 1);
     let wanted = json!([
         { "id": ids[2], "to": ["Ada <n2@example.com>"], "subject": "Subject of n2" },
@@ -160,12 +163,12 @@ async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_t
         { "id": ids[0], "to": ["Ada <n0@example.com>"], "subject": "Subject of n0" },
     ]);
     assert_eq!(shown["items"], wanted);
-    let log = look(&world, "/v1/audit").await.body["items"].clone();
+    let log = operator_get(&world, "/v1/audit").await.body["items"].clone();
     let line = ["action", "selection", "note"].map(|name| log[0][name].as_str().unwrap());
     assert_eq!(line, ["mails_revealed", r#"{"seqs":[3,1]}"#, "ticket 7"]);
     assert_eq!(log.as_array().unwrap().len(), 1);
     for wrong in [json!([]), json!(["ada@example.com"]), json!(vec![&ids[0]; 101])] {
-        let response = order(&world, "/v1/mails/reveal", &json!({ "ids": wrong })).await;
+        let response = operator_post(&world, "/v1/mails/reveal", &json!({ "ids": wrong })).await;
         assert_eq!(refusal(&response), (422, "ids_invalid"));
     }
 }

@@ -10,13 +10,13 @@ use serde_json::{Value as Json, json};
 
 use crate::message::{message, send, with_link};
 use sealpost_testkit::{
-    DAY, PRODUCER, TestWorld, Wire, config_with, file, look, notice_with_key, one_sent, order, refusal, report, state,
-    tokens_of, unknown_row, unreadable,
+    APP, DAY, DatabaseFault, TestWorld, config_with, file, notice_with_key, operator_get, operator_post,
+    pipeline_dead_letters, refusal, report, state, tokens_of, unknown_mail, world_with_sent_mail,
 };
 
 /// Calls `send-again` for a mail, without running the consumer.
 pub async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
-    order(world, &format!("/v1/intents/{id}/send-again"), &arguments).await
+    operator_post(world, &format!("/v1/intents/{id}/send-again"), &arguments).await
 }
 
 /// Calls `send-again`, runs the consumer, and returns the copy's id.
@@ -34,13 +34,13 @@ pub fn mentions(world: &TestWorld, text: &str) -> Vec<bool> {
 }
 
 #[tokio::test]
-async fn each_order_makes_one_new_mail_that_names_the_first_even_if_its_response_is_lost() {
-    let (world, id, _) = one_sent().await;
+async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
+    let (world, id, _) = world_with_sent_mail().await;
     let path = format!("/v1/intents/{id}/send-again");
-    assert_eq!(world.post(&path, PRODUCER, &json!({})).await.status, 401);
+    assert_eq!(world.post(&path, APP, &json!({})).await.status, 401);
     let once = json!({ "orderId": "ticket-0001" });
-    world.transport.next(Wire::Pass);
-    world.transport.next(Wire::LoseResponse);
+    world.transport.next(DatabaseFault::Pass);
+    world.transport.next(DatabaseFault::LoseResponse);
     assert_eq!(
         refusal(&again(&world, &id, once.clone()).await),
         (503, "database_ambiguous")
@@ -62,7 +62,7 @@ async fn each_order_makes_one_new_mail_that_names_the_first_even_if_its_response
     assert_eq!(mails, [mails[0].as_str(); 3]);
     assert_eq!(world.intent(second).await["resendOf"], id);
     assert_eq!(message(&world, &id).await["sentAgainAs"], json!([second, third]));
-    let log = look(&world, "/v1/audit?first=oldest").await.body["items"].clone();
+    let log = operator_get(&world, "/v1/audit?first=oldest").await.body["items"].clone();
     let actions = [0, 1, 2].map(|at| log[at]["action"].as_str().unwrap());
     assert_eq!(actions, ["mail_sent_again", "mail_sent_again", "message_revealed"]);
     assert_eq!(
@@ -73,14 +73,15 @@ async fn each_order_makes_one_new_mail_that_names_the_first_even_if_its_response
 }
 
 #[tokio::test]
-async fn a_corrected_address_gets_it_alone_with_files_that_outlast_the_first_mail() {
+async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_original() {
     let world = TestWorld::new().await.with_file_store();
     let mut intent = report("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
     intent["cc"] = json!("eve@example.com");
     let id = send(&world, intent).await;
     world.pause("report", 9 * DAY).await;
     let new = sent_again(&world, &id, json!({ "to": "ada@example.org" })).await;
-    let forget = async |address: &str| order(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
+    let forget =
+        async |address: &str| operator_post(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
     assert_eq!(forget("ada@example.com").await.body["removed"]["attachments"], 2);
     world.clock.advance(8 * DAY);
     world.tick().await;
@@ -97,8 +98,8 @@ async fn a_corrected_address_gets_it_alone_with_files_that_outlast_the_first_mai
 }
 
 #[tokio::test]
-async fn nobody_gets_it_who_is_suppressed_or_not_allowed() {
-    let (mut world, id, _) = one_sent().await;
+async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
+    let (mut world, id, _) = world_with_sent_mail().await;
     for address in ["n0@example.com", "eve@example.com"] {
         world.suppress(address).await;
     }
@@ -134,10 +135,10 @@ async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window()
 #[tokio::test]
 async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
     let world = TestWorld::new().await;
-    let unknown = unknown_row(&world).await;
+    let unknown = unknown_mail(&world).await;
     let ids = world.record(&["waits", "forgotten", "old"].map(notice_with_key)).await;
     world.deliver_ids(&[&ids[1], &ids[2]]).await;
-    order(
+    operator_post(
         &world,
         "/v1/recipients/forget",
         &json!({ "address": "forgotten@example.com" }),
@@ -161,18 +162,18 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
 
 #[tokio::test]
 async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy() {
-    let (world, id, _) = one_sent().await;
+    let (world, id, _) = world_with_sent_mail().await;
     world.transport.take_requests();
     // Intercept the operation's write, and let it reach the database only after the person's data is erased.
-    world.transport.next(Wire::Pass);
-    world.transport.next(Wire::Refuse);
+    world.transport.next(DatabaseFault::Pass);
+    world.transport.next(DatabaseFault::Refuse);
     again(&world, &id, json!({})).await;
     let write = world.transport.bodies().pop().unwrap();
-    order(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await;
-    let before = world.everything().await;
+    operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await;
+    let before = world.dump_database().await;
     assert!(write.contains("copy_of = "));
     world.transport.arrives_late(&write);
-    assert_eq!(world.everything().await, before);
+    assert_eq!(world.dump_database().await, before);
     assert_eq!(world.sql("SELECT 1 FROM outbox", vec![]).await.len(), 1);
 }
 
@@ -201,7 +202,7 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
     let world = TestWorld::new().await;
     let mut email = crate::emails::email("ada");
     email["headers"] = json!({ "Message-Id": "<own@example.com>", "X-Order": "order-7" });
-    let email = world.post("/emails", PRODUCER, &email).await.body;
+    let email = world.post("/emails", APP, &email).await.body;
     world.deliver().await;
     sent_again(&world, email["id"].as_str().unwrap(), json!({})).await;
     assert_eq!(mentions(&world, "own@example.com"), [true, false]);
@@ -210,7 +211,7 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
 
 /// Calls `retry-dead` for one mail, and returns its result.
 pub async fn retry(world: &TestWorld, id: &str) -> Json {
-    let response = order(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
+    let response = operator_post(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
     response.body["items"][0]["result"].clone()
 }
 
@@ -228,7 +229,7 @@ fn replaced() -> (String, String) {
 #[tokio::test]
 async fn the_copy_of_a_dead_letter_takes_its_place() {
     let mut world = TestWorld::new().await;
-    let id = unreadable(&mut world, 1).await.remove(0);
+    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     let copy = again(&world, &id, json!({})).await.body;
     assert_eq!(
         (&copy["replacesDeadLetter"], world.state(&id).await),
@@ -236,7 +237,7 @@ async fn the_copy_of_a_dead_letter_takes_its_place() {
     );
     assert_eq!(retry(&world, &id).await, "not_dead");
     // An operator who cancels the replaced original does not cancel the copy.
-    order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
+    operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
     for _ in ["while the copy waits", "after it was sent"] {
         assert_eq!(
             refusal(&again(&world, &id, json!({})).await),
@@ -252,7 +253,7 @@ async fn the_copy_of_a_dead_letter_takes_its_place() {
 #[tokio::test]
 async fn the_app_cancels_the_copy_of_its_dead_letter_and_an_operator_can_make_another() {
     let mut world = TestWorld::new().await;
-    let id = unreadable(&mut world, 1).await.remove(0);
+    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     again(&world, &id, json!({})).await;
     assert_eq!(world.cancel(&id).await.body["canceled"], true);
     run_to_the_end(&world).await;
@@ -265,15 +266,15 @@ async fn the_app_cancels_the_copy_of_its_dead_letter_and_an_operator_can_make_an
 async fn of_a_retry_and_a_copy_that_race_only_the_first_counts() {
     for copy_is_late in [true, false] {
         let mut world = TestWorld::new().await;
-        let id = unreadable(&mut world, 1).await.remove(0);
+        let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
         let give = async |is_copy: bool| match is_copy {
             true => drop(again(&world, &id, json!({})).await),
             false => drop(retry(&world, &id).await),
         };
         world.transport.take_requests();
         // Intercept one operation's write, and let it reach the database after the other has finished.
-        world.transport.next(Wire::Pass);
-        world.transport.next(Wire::Refuse);
+        world.transport.next(DatabaseFault::Pass);
+        world.transport.next(DatabaseFault::Refuse);
         give(copy_is_late).await;
         let write = world.transport.bodies().pop().unwrap();
         assert!(write.contains("UPDATE outbox"));
@@ -288,7 +289,7 @@ async fn of_a_retry_and_a_copy_that_race_only_the_first_counts() {
 #[tokio::test]
 async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() {
     let mut world = TestWorld::new().await;
-    let ids = unreadable(&mut world, 2).await;
+    let ids = pipeline_dead_letters(&mut world, 2).await;
     for id in &ids {
         sent_again(&world, id, json!({})).await;
     }
@@ -306,7 +307,7 @@ async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() 
 #[tokio::test]
 async fn a_dead_letter_that_an_earlier_version_copied_for_somebody_else_still_goes_out() {
     let mut world = TestWorld::new().await;
-    let id = unreadable(&mut world, 1).await.remove(0);
+    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
     let as_before = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL WHERE copy_of IS NULL";
@@ -316,17 +317,20 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_somebody_else_still_go
 }
 
 #[tokio::test]
-async fn the_app_hears_of_the_copy_of_its_dead_letter_under_the_id_that_it_was_given() {
+async fn the_app_sees_the_copy_of_its_dead_letter_under_the_original_id() {
     let mut world = TestWorld::new().await;
-    let id = unreadable(&mut world, 1).await.remove(0);
+    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     sent_again(&world, &id, json!({})).await;
-    let producer = sealpost_testkit::PRODUCER;
+    let producer = sealpost_testkit::APP;
     let events = world.get("/v1/events", producer).await.body["items"].take();
-    let told = events.as_array().unwrap().iter();
-    let told: Vec<_> = told
+    let reported = events.as_array().unwrap().iter();
+    let reported: Vec<_> = reported
         .map(|event| json!([event["type"], event["data"]["email_id"]]))
         .collect();
-    assert_eq!(told, [json!(["sealpost.dead_letter", id]), json!(["email.sent", id])]);
+    assert_eq!(
+        reported,
+        [json!(["sealpost.dead_letter", id]), json!(["email.sent", id])]
+    );
     let repeated = json!({ "intents": [sealpost_testkit::notice_with_key("n0")] });
     for response in [
         world.get(&format!("/v1/intents?ids={id}"), producer).await,
@@ -340,13 +344,13 @@ async fn the_app_hears_of_the_copy_of_its_dead_letter_under_the_id_that_it_was_g
 #[tokio::test]
 async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() {
     let mut world = TestWorld::new().await;
-    let first = unknown_row(&world).await;
+    let first = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "it matters" });
-    let resend = order(&world, &format!("/v1/unknown/{first}/resolve"), &verdict)
+    let resend = operator_post(&world, &format!("/v1/unknown/{first}/resolve"), &verdict)
         .await
         .body;
     let known = world.config.clone();
-    world.config = sealpost_testkit::without("notice", &known);
+    world.config = sealpost_testkit::config_without_family("notice", &known);
     world.deliver().await;
     world.config = known;
     let copy = again(&world, resend["id"].as_str().unwrap(), json!({})).await.body;
@@ -360,23 +364,23 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
 #[tokio::test]
 async fn a_dead_letter_stays_sent_when_further_copies_fail_or_wait() {
     let mut world = TestWorld::new().await;
-    let id = unreadable(&mut world, 1).await.remove(0);
+    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     sent_again(&world, &id, json!({})).await;
     world.mailer.fault("refuse", 1);
     let further = sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
     assert_eq!(world.status(&further).await, "failed");
     assert_eq!(again(&world, &id, json!({ "to": "bob@example.com" })).await.status, 202);
-    let told = world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body;
-    assert_eq!(told["intents"][0]["status"], "sent");
+    let reported = world.get(&format!("/v1/intents?ids={id}"), APP).await.body;
+    assert_eq!(reported["intents"][0]["status"], "sent");
 }
 
 #[tokio::test]
-async fn the_dry_run_of_a_replay_tells_the_state_of_a_dead_letters_copy() {
+async fn the_dry_run_of_a_replay_reports_the_state_of_a_dead_letters_copy() {
     let mut world = TestWorld::new().await;
-    let id = unreadable(&mut world, 1).await.remove(0);
+    let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     sent_again(&world, &id, json!({})).await;
     let replay = json!({ "batch": "b", "dryRun": true, "intents": [notice_with_key("n0")] });
-    let response = world.post("/v1/replays", PRODUCER, &replay).await.body;
+    let response = world.post("/v1/replays", APP, &replay).await.body;
     assert_eq!(response["forecast"]["known"]["samples"][0]["status"], "sent");
 }
 
@@ -387,14 +391,14 @@ async fn resends_api_names_only_those_who_got_the_copy_of_a_dead_letter() {
         let mut email = crate::emails::email("ada");
         email["to"] = json!(["ada@example.com", "bo@example.com"]);
         world.mailer.throws("E_RECIPIENT_SUPPRESSED");
-        let email = world.post("/emails", PRODUCER, &email).await.body;
+        let email = world.post("/emails", APP, &email).await.body;
         let id = email["id"].as_str().unwrap();
         world.deliver().await;
         assert_eq!(world.status(id).await, "dead_letter");
         world.suppress("bo@example.com").await;
         sent_again(&world, id, arguments).await;
-        let one = world.get(&format!("/emails/{id}"), PRODUCER).await.body;
-        let list = world.get("/emails", PRODUCER).await.body;
+        let one = world.get(&format!("/emails/{id}"), APP).await.body;
+        let list = world.get("/emails", APP).await.body;
         for shown in [&one, &list["data"][0]] {
             assert_eq!(
                 json!([shown["id"], shown["last_event"], shown["to"]]),

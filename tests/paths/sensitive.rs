@@ -4,8 +4,8 @@
 
 use sealpost::config::policy::Policy;
 use sealpost_testkit::{
-    PRODUCER, TestWorld, config_with, event, file, look, message_ids, notice_with_key, ok, order, policy_with,
-    post_event, post_provider_event, refusal,
+    APP, TestWorld, config_with, event, file, message_ids, notice_with_key, ok, operator_get, operator_post,
+    policy_with, post_event, post_provider_event, refusal,
 };
 use serde_json::{Value as Json, json};
 
@@ -14,7 +14,7 @@ use crate::message::{message, send, with_link};
 use crate::send_again::again;
 
 async fn send_email(world: &TestWorld, email: &Json) -> String {
-    let response = world.post("/emails", PRODUCER, email).await;
+    let response = world.post("/emails", APP, email).await;
     world.finish(&response).await;
     world.deliver().await;
     ok(response)["id"].as_str().unwrap().to_owned()
@@ -35,16 +35,19 @@ async fn assert_no_redirect(world: &TestWorld, id: &str) {
 async fn everything(world: &TestWorld, id: &str) -> Vec<String> {
     let mut all = vec![
         message(world, id).await,
-        ok(order(world, "/v1/mails/reveal", &json!({ "ids": [id] })).await),
-        order(world, &format!("/v1/intents/{id}/file"), &json!({ "position": 0 }))
+        ok(operator_post(world, "/v1/mails/reveal", &json!({ "ids": [id] })).await),
+        operator_post(world, &format!("/v1/intents/{id}/file"), &json!({ "position": 0 }))
             .await
             .body,
     ];
     for path in ["/v1/events", "/emails", &format!("/emails/{id}")] {
-        all.push(world.get(path, PRODUCER).await.body);
+        all.push(world.get(path, APP).await.body);
     }
-    for entry in look(world, "/v1/parking").await.body["items"].as_array().unwrap() {
-        all.push(ok(look(
+    for entry in operator_get(world, "/v1/parking").await.body["items"]
+        .as_array()
+        .unwrap()
+    {
+        all.push(ok(operator_get(
             world,
             &format!("/v1/parking/{}", entry["hash"].as_str().unwrap()),
         )
@@ -54,7 +57,7 @@ async fn everything(world: &TestWorld, id: &str) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn a_stored_mail_is_closed_once_its_family_is_sensitive_or_gone() {
+async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
     let mut world = TestWorld::new().await;
     let mail = json!({
         "to": "ada@example.com", "reply_to": "otter@example.com", "subject": "Say otter", "text": "Or otterly",
@@ -95,7 +98,7 @@ async fn a_stored_mail_is_closed_once_its_family_is_sensitive_or_gone() {
         Box::leak(Box::new(Policy::of(others))),
     ] {
         world.config.policy = policy;
-        let all = everything(&world, &id).await.concat() + &world.notes.text();
+        let all = everything(&world, &id).await.concat() + &world.logs.text();
         assert!(!all.to_lowercase().contains("otter"), "{all}");
         let reason = "554 5.7.1 <ada@example.com>: ****** looks suspicious";
         assert_eq!(all.matches(reason).count(), 2, "on the page and in the event: {all}");
@@ -119,7 +122,7 @@ async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
 }
 
 #[tokio::test]
-async fn input_that_names_no_family_and_no_mail_may_be_sensitive() {
+async fn quarantined_input_of_unknown_origin_is_hidden_if_any_family_is_sensitive() {
     let mut world = TestWorld::new().await;
     let id = send(&world, notice_with_key("ada")).await;
     world
@@ -159,7 +162,7 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
 }
 
 #[tokio::test]
-async fn a_secret_among_the_data_is_one() {
+async fn a_secret_inside_the_template_data_is_hidden_too() {
     let world = TestWorld::new().await;
     let mut intent = with_link();
     intent["data"]["secret"] = intent["secret"].take();

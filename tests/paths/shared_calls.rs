@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use sealpost::ports::CallResult;
 use sealpost_testkit::{
-    Config, TestWorld, click, config_with, die_when, file, message_ids, notice_with_key, order, policy_with,
+    Config, TestWorld, click, config_with, crash_when, file, message_ids, notice_with_key, operator_post, policy_with,
     post_provider_event, refusal, text,
 };
 use serde_json::json;
@@ -102,7 +102,7 @@ fn respond_next(world: &TestWorld, name: &str, message: &str) {
 }
 
 #[tokio::test]
-async fn a_bad_address_shows_that_earlier_calls_were_not_taken_either() {
+async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_refused_too() {
     for (first, mails) in [("internal_error", 3), ("stall", 3), ("death", 3), ("internal_error", 1)] {
         let world = world().await;
         let keys = &["n1", "n0", "n2"][..mails];
@@ -112,7 +112,7 @@ async fn a_bad_address_shows_that_earlier_calls_were_not_taken_either() {
         if first == "death" {
             // The consumer crashes during the call, so its attempts have no outcome.
             refuse_second(&world);
-            assert_eq!(die_when(|| world.mailer.calls() == 1, world.deliver()).await, None);
+            assert_eq!(crash_when(|| world.mailer.calls() == 1, world.deliver()).await, None);
         } else {
             world.mailer.fault(first, 1);
             world.deliver().await;
@@ -176,7 +176,7 @@ async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
             tokio::task::yield_now().await;
         }
         post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
-        world.mailer.let_go.set(true);
+        world.mailer.release_held.set(true);
     };
     let first = [ids[0].as_str()];
     tokio::join!(world.deliver_ids(&first), event);
@@ -191,7 +191,7 @@ async fn stored_requests(world: &TestWorld) -> String {
 }
 
 #[tokio::test]
-async fn a_mail_leaves_a_shared_call_after_its_retention_though_another_is_still_unknown() {
+async fn retention_removes_a_mail_from_a_stored_batch_though_another_is_still_unknown() {
     let world = world().await;
     let ids = world.notices(2).await;
     world.mailer.fault("accept_then_drop", 1);
@@ -207,38 +207,41 @@ async fn a_mail_leaves_a_shared_call_after_its_retention_though_another_is_still
 }
 
 #[tokio::test]
-async fn a_forgotten_mail_leaves_a_shared_call_as_soon_as_that_is_not_repeated_any_more() {
+async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retried() {
     let world = world().await;
     let ids = world.notices(3).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     let messages = message_ids(&world);
     let forget = async |address: &str| {
-        order(&world, "/v1/recipients/forget", &json!({ "address": address }))
+        operator_post(&world, "/v1/recipients/forget", &json!({ "address": address }))
             .await
             .body
     };
 
     post_provider_event(&world, "evt_0", &messages[0], "email.delivered", json!({})).await;
     let before = stored_requests(&world).await;
-    let said = forget("n0@example.com").await;
-    assert_eq!((&said["removed"]["letters"], &said["open"]), (&json!(1), &json!(1)));
-    assert!(said["warning"].as_str().unwrap().contains("shared call"));
+    let result = forget("n0@example.com").await;
+    assert_eq!((&result["removed"]["letters"], &result["open"]), (&json!(1), &json!(1)));
+    assert!(result["warning"].as_str().unwrap().contains("shared call"));
     assert_eq!(stored_requests(&world).await, before, "the others need these bytes");
 
     world.clock.advance(Duration::from_secs(25 * 3_600));
     world.deliver_ids(&[&ids[1]]).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "unknown"]);
     assert!(!stored_requests(&world).await.contains("n0@"));
-    let said = forget("n0@example.com").await;
-    assert_eq!((&said["open"], &said["warning"]), (&json!(0), &json!(null)));
+    let result = forget("n0@example.com").await;
+    assert_eq!((&result["open"], &result["warning"]), (&json!(0), &json!(null)));
 
     post_provider_event(&world, "evt_1", &messages[1], "email.delivered", json!({})).await;
-    let said = forget("n1@example.com").await;
-    assert_eq!((&said["removed"]["sharedCalls"], &said["open"]), (&json!(1), &json!(0)));
+    let result = forget("n1@example.com").await;
+    assert_eq!(
+        (&result["removed"]["sharedCalls"], &result["open"]),
+        (&json!(1), &json!(0))
+    );
     assert!(!stored_requests(&world).await.contains("n1@"));
 
-    let found = order(&world, &format!("/v1/unknown/{}/look-up", ids[2]), &json!({})).await;
+    let found = operator_post(&world, &format!("/v1/unknown/{}/look-up", ids[2]), &json!({})).await;
     assert_eq!(found.body["result"], "sent");
     assert_eq!(
         (stored_requests(&world).await.as_str(), calls_and_mails(&world).1),

@@ -3,7 +3,9 @@
 //! code.
 
 use sealpost::ports::CallResult;
-use sealpost_testkit::{DAY, HOUR, SECOND, TestWorld, config_with, items, look, notice_to, notice_with_key, state};
+use sealpost_testkit::{
+    DAY, HOUR, SECOND, TestWorld, config_with, items, notice_to, notice_with_key, operator_get, state,
+};
 use serde_json::{Value as Json, json};
 
 pub const SETTINGS: &[(&str, &str)] = &[
@@ -17,7 +19,7 @@ const ONE_AT_A_TIME: &[(&str, &str)] = &[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BU
 /// Scripts the next SMTP dialogue to end at `step` with the reply `code`, or without a reply if that is 0.
 ///
 /// `refused` lists the recipients that the server refused on the way, each with the reply's text.
-pub fn ends(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) {
+pub fn script_dialogue(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) {
     let refused = Vec::from_iter(
         refused
             .iter()
@@ -39,7 +41,7 @@ pub async fn partly_refused(world: &TestWorld) -> String {
         json!(["nobody@example.com", "ada@example.com", "full@example.com"]),
     );
     let id = world.record(&[mail]).await.remove(0);
-    ends(
+    script_dialogue(
         world,
         "End",
         250,
@@ -56,7 +58,7 @@ pub async fn partly_refused(world: &TestWorld) -> String {
 async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_suppressed() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = partly_refused(&world).await;
-    let timeline = look(&world, &format!("/v1/intents/{id}/timeline")).await.body;
+    let timeline = operator_get(&world, &format!("/v1/intents/{id}/timeline")).await.body;
     let states = Vec::from_iter(
         timeline["recipients"]
             .as_array()
@@ -71,7 +73,7 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
     let ids = world
         .record(&[notice_to("a", "nobody@example.com"), notice_to("b", "full@example.com")])
         .await;
-    ends(&world, "Recipient", 550, &[("full@example.com", "No such user")]);
+    script_dialogue(&world, "Recipient", 550, &[("full@example.com", "No such user")]);
     world.deliver().await;
     assert_eq!(world.status(&ids[0]).await, "suppressed");
     assert_eq!(world.state(&ids[1]).await, state("failed", "recipient_unknown"));
@@ -80,11 +82,11 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
 
 /// Scripts the next `times` dialogues to end with a 554 that gives no reason.
 pub fn refuses(world: &TestWorld, times: usize) {
-    (0..times).for_each(|_| ends(world, "End", 554, &[]));
+    (0..times).for_each(|_| script_dialogue(world, "End", 554, &[]));
 }
 
 #[tokio::test]
-async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
+async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_mail() {
     let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
     let mails = (0..8).map(|number| notice_to(&format!("k{number}"), format!("p{number}@example.com")));
     let ids = world.record(&Vec::from_iter(mails)).await;
@@ -95,7 +97,7 @@ async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
     world.run_queue_for(HOUR / 3, 30 * SECOND).await;
     assert!(world.mailer.calls() <= 8 + 20, "one probe a minute at most");
     world.mailer.responses.take();
-    ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
+    ids.iter().for_each(|_| script_dialogue(&world, "End", 250, &[]));
     // A refused mail waits five minutes at most, and then for the next tick.
     world.run_queue_for(310 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 8]);
@@ -103,19 +105,19 @@ async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
 }
 
 #[tokio::test]
-async fn a_refusal_in_unknown_words_uses_a_try_only_after_another_mail_was_accepted() {
+async fn an_unexplained_refusal_uses_an_attempt_only_after_another_mail_was_accepted() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.notices(1).await.remove(0);
-    for (is_overtaken, tries) in [(false, 0), (false, 0), (true, 1), (false, 1)] {
+    for (is_overtaken, attempts_used) in [(false, 0), (false, 0), (true, 1), (false, 1)] {
         if is_overtaken {
-            ends(&world, "End", 250, &[]);
+            script_dialogue(&world, "End", 250, &[]);
             world
                 .deliver_ids(&[&world.record(&[notice_with_key("good")]).await[0]])
                 .await;
         }
         refuses(&world, 1);
         world.deliver_ids(&[&id]).await;
-        assert_eq!(world.intent(&id).await["attemptCount"], tries);
+        assert_eq!(world.intent(&id).await["attemptCount"], attempts_used);
         world.clock.advance(HOUR);
     }
     assert!(items(&world, "/v1/pauses").await.is_empty());
@@ -125,8 +127,8 @@ async fn a_refusal_in_unknown_words_uses_a_try_only_after_another_mail_was_accep
 async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
     let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
     let ids = world.notices(6).await;
-    ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
-    assert!(world.die_in_batch_when(|| world.mailer.calls() == 2, SECOND).await);
+    ids.iter().for_each(|_| script_dialogue(&world, "End", 250, &[]));
+    assert!(world.crash_in_batch_when(|| world.mailer.calls() == 2, SECOND).await);
     world.run_queue_for(120 * SECOND, 10 * SECOND).await;
     assert_eq!(
         world.statuses(&ids).await,
@@ -136,17 +138,17 @@ async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
 }
 
 #[tokio::test]
-async fn a_server_that_cannot_be_reached_pauses_briefly_and_uses_no_try() {
+async fn an_unreachable_server_pauses_sending_briefly_and_uses_no_attempt() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.notices(1).await.remove(0);
-    ends(&world, "Greeting", 0, &[]);
+    script_dialogue(&world, "Greeting", 0, &[]);
     world.deliver_all_due().await;
     let mail = world.intent(&id).await;
     assert_eq!(
         json!([mail["cause"], mail["lastError"], mail["attemptCount"]]),
         json!(["paused", "unreachable", 0])
     );
-    ends(&world, "End", 250, &[]);
+    script_dialogue(&world, "End", 250, &[]);
     world.run_without_ticks(6 * SECOND).await;
     assert_eq!(world.status(&id).await, "sent");
     assert!(items(&world, "/v1/pauses").await.is_empty());
@@ -158,24 +160,24 @@ async fn a_mail_that_ends_every_connection_keeps_no_other_back() {
     let bad = world.record(&[notice_with_key("bad")]).await.remove(0);
     for _ in 0..8 {
         world.clock.advance(HOUR);
-        ends(&world, "Recipient", 421, &[]);
+        script_dialogue(&world, "Recipient", 421, &[]);
         world.deliver_ids(&[&bad]).await;
     }
     let good = world.record(&[notice_with_key("good")]).await.remove(0);
-    ends(&world, "End", 250, &[]);
+    script_dialogue(&world, "End", 250, &[]);
     world.deliver_ids(&[&good]).await;
     assert_eq!(world.statuses(&[bad, good]).await, ["retry", "sent"]);
 }
 
 #[tokio::test]
-async fn a_server_that_takes_no_content_uses_no_try_and_hands_over_to_the_fallback() {
+async fn a_connection_lost_during_the_content_uses_no_attempt_and_moves_to_the_fallback() {
     for (fallback, wanted) in [
         ("", state("retry", "unreachable")),
         ("resend", state("sent", "accepted")),
     ] {
         let world = TestWorld::with(config_with(&[&[("FALLBACK_PROVIDER", fallback)], SETTINGS].concat())).await;
         let id = world.notices(1).await.remove(0);
-        ends(&world, "Content", 0, &[]);
+        script_dialogue(&world, "Content", 0, &[]);
         world.deliver_all_due().await;
         assert_eq!(world.intent(&id).await["attemptCount"], 0);
         world.run_without_ticks(2 * SECOND).await;
@@ -212,7 +214,7 @@ async fn a_mail_that_cannot_move_on_does_not_keep_the_fallback_paused() {
         headers: Vec::new(),
         body: Some(br#"{"statusCode":401,"name":"missing_api_key","message":""}"#.to_vec()),
     });
-    ends(&world, "Content", 0, &[]);
+    script_dialogue(&world, "Content", 0, &[]);
     world.deliver_ids(&[&id]).await;
     world.clock.advance(2 * SECOND);
     world.deliver_ids(&[&id]).await;
@@ -230,7 +232,7 @@ async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
     let ids = world
         .record(&[notice_to("a", json!(["no@example.com", "yes@example.com"]))])
         .await;
-    ends(&world, "End", 0, &[("no@example.com", "5.1.1 User unknown")]);
+    script_dialogue(&world, "End", 0, &[("no@example.com", "5.1.1 User unknown")]);
     world.deliver().await;
     let mail = world.intent(&ids[0]).await;
     assert_eq!(
@@ -241,18 +243,18 @@ async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
 }
 
 #[tokio::test]
-async fn nothing_misses_the_events_of_a_provider_that_has_none() {
+async fn missing_events_are_not_reported_for_a_provider_that_has_none() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.record(&[notice_with_key("a")]).await.remove(0);
-    ends(&world, "End", 250, &[]);
+    script_dialogue(&world, "End", 250, &[]);
     world.deliver().await;
     world.clock.advance(DAY + 3 * HOUR);
     world.tick().await;
-    assert_eq!(look(&world, "/health").await.body["troubles"], json!([]));
+    assert_eq!(operator_get(&world, "/health").await.body["troubles"], json!([]));
     assert_eq!(items(&world, "/v1/undelivered").await, [] as [Json; 0]);
     assert_eq!(items(&world, "/v1/reconciliation").await[0]["notHeardOf"], 0);
     assert_eq!(
-        look(&world, &format!("/v1/explain/{id}")).await.body["why"],
+        operator_get(&world, &format!("/v1/explain/{id}")).await.body["why"],
         "taken_without_reports"
     );
     assert_eq!(

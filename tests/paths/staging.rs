@@ -4,7 +4,7 @@
 //! `went_to` abbreviates a mail's recipients to their initials, as `to/cc/bcc`.
 
 use sealpost::config::Config;
-use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, message_ids, notice_to, post_provider_event};
+use sealpost_testkit::{APP, MINUTE, TestWorld, config_with, message_ids, notice_to, post_provider_event};
 use serde_json::{Value as Json, json};
 
 use crate::recipients::{to_four, went_to};
@@ -20,13 +20,13 @@ fn staging(redirect_to: &str) -> Config {
 async fn by_every_way(world: &TestWorld) {
     world.record(&[to_four("1")]).await;
     let email = json!({ "to": "x@example.com", "subject": "s", "text": "t" });
-    assert_eq!(world.post("/emails", PRODUCER, &email).await.status, 200);
+    assert_eq!(world.post("/emails", APP, &email).await.status, 200);
     world.put_in_letterbox("letter-1", &to_four("2").to_string()).await;
     world.run_for(MINUTE, MINUTE).await;
 }
 
 #[tokio::test]
-async fn everybody_else_is_left_out() {
+async fn disallowed_recipients_are_left_out() {
     let world = TestWorld::with(staging("")).await;
     by_every_way(&world).await;
     assert_eq!(went_to(&world), ["b/c/", "b/c/"]);
@@ -37,7 +37,7 @@ async fn everybody_else_is_left_out() {
 }
 
 #[tokio::test]
-async fn everybody_else_is_replaced_and_is_not_blamed_for_a_bounce() {
+async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
     let world = TestWorld::with(staging("r@example.com")).await;
     by_every_way(&world).await;
     assert_eq!(went_to(&world), ["r//", "rb/c/", "rb/c/"]);
@@ -74,7 +74,7 @@ async fn everybody_else_is_replaced_and_is_not_blamed_for_a_bounce() {
 }
 
 #[tokio::test]
-async fn a_request_that_was_frozen_before_does_not_go_out_as_it_is() {
+async fn a_request_frozen_before_the_setting_is_not_sent_to_disallowed_recipients() {
     for (fault, status, mails) in [
         ("rate_limit", "sent", vec!["b/c/"]),
         ("bad_gateway_html", "unknown", vec![]),
@@ -93,7 +93,7 @@ async fn a_request_that_was_frozen_before_does_not_go_out_as_it_is() {
 }
 
 #[tokio::test]
-async fn no_header_names_somebody_else_even_if_the_request_was_frozen_before() {
+async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_request() {
     let harmless = [
         ("X-Entity-Ref-ID", "Größe 7"),
         ("X-Copy", "b@one.example.com"),

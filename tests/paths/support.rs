@@ -2,8 +2,8 @@
 //! it to a corrected address, and erasing a person's data.
 
 use sealpost_testkit::{
-    DAY, Request, TestWorld, config_with, file, items, message_ids, notice_to, ok, order, post_provider_event, refusal,
-    report, state,
+    DAY, Request, TestWorld, config_with, file, items, message_ids, notice_to, ok, operator_post, post_provider_event,
+    refusal, report, state,
 };
 use serde_json::{Value as Json, json};
 
@@ -12,7 +12,7 @@ use crate::roles::give_roles;
 
 /// Returns the provider's stored texts about a mail, each as a pair of its occasion and the text.
 async fn reports(world: &TestWorld, id: &str) -> Json {
-    let message = ok(order(world, &format!("/v1/intents/{id}/message"), &json!({})).await);
+    let message = ok(operator_post(world, &format!("/v1/intents/{id}/message"), &json!({})).await);
     let reports = message["reports"].as_array().unwrap().iter();
     reports.map(|report| json!([report["about"], report["text"]])).collect()
 }
@@ -81,7 +81,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
 }
 
 #[tokio::test]
-async fn a_file_is_only_ever_a_download_and_none_is_given_out_beside_a_secret() {
+async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret() {
     let world = TestWorld::new().await.with_file_store();
     let files = json!([
         file("a\u{e4} b.html", 4),
@@ -90,7 +90,7 @@ async fn a_file_is_only_ever_a_download_and_none_is_given_out_beside_a_secret() 
     ]);
     let id = world.record(&[report("1", files)]).await.remove(0);
     let ask = async |id: &str, position: u8| {
-        order(
+        operator_post(
             &world,
             &format!("/v1/intents/{id}/file"),
             &json!({ "position": position }),
@@ -132,22 +132,22 @@ async fn a_file_is_only_ever_a_download_and_none_is_given_out_beside_a_secret() 
             vec![],
         )
         .await;
-    let withheld = order(&world, &format!("/v1/intents/{id}/file"), &json!({ "position": 0 })).await;
+    let withheld = operator_post(&world, &format!("/v1/intents/{id}/file"), &json!({ "position": 0 })).await;
     assert_eq!(refusal(&withheld), (403, "file_withheld"));
 }
 
 #[tokio::test]
-async fn the_words_of_a_refusal_are_kept_as_long_as_the_content() {
+async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
     let world = TestWorld::new().await;
     world.mailer.fault("refuse", 1);
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
-    let told = reports(&world, &id).await;
+    let texts = reports(&world, &id).await;
     assert!(
-        told[0][0] == "attempt" && told[0][1].as_str().unwrap().len() > 10,
-        "{told}"
+        texts[0][0] == "attempt" && texts[0][1].as_str().unwrap().len() > 10,
+        "{texts}"
     );
-    ok(order(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await);
+    ok(operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await);
     assert!(
         world
             .sql("SELECT 1 FROM attempts WHERE reply IS NOT NULL", vec![])
@@ -170,7 +170,7 @@ async fn the_words_of_a_refusal_are_kept_as_long_as_the_content() {
     world.tick().await;
     assert!(
         !world
-            .everything()
+            .dump_database()
             .await
             .iter()
             .any(|text| text.contains("Mailbox full"))
@@ -178,7 +178,7 @@ async fn the_words_of_a_refusal_are_kept_as_long_as_the_content() {
 }
 
 #[tokio::test]
-async fn erasing_cancels_what_waits_for_the_person_alone_and_never_calls_a_doubtful_mail_canceled() {
+async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unknown() {
     let world = TestWorld::new().await;
     let doubtful = world
         .record(&[notice_to("doubtful", "ada@example.com")])
@@ -192,7 +192,7 @@ async fn erasing_cancels_what_waits_for_the_person_alone_and_never_calls_a_doubt
         notice_to("other", "bo@example.com"),
     ];
     let ids = world.record(&mails).await;
-    let forget = async |arguments: Json| ok(order(&world, "/v1/recipients/forget", &arguments).await);
+    let forget = async |arguments: Json| ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
     let plain = forget(json!({ "address": "ada@example.com" })).await;
     assert_eq!((&plain["canceled"], &plain["open"]), (&json!(0), &json!(3)));
     let done = forget(json!({ "recipientHash": plain["recipientHash"], "cancelWaiting": true })).await;
@@ -208,18 +208,20 @@ async fn erasing_cancels_what_waits_for_the_person_alone_and_never_calls_a_doubt
 
 #[tokio::test]
 async fn erasing_by_hash_can_be_repeated_after_a_lost_response() {
-    let (world, id, _) = sealpost_testkit::one_sent().await;
-    let hash = &sealpost_testkit::look(&world, &format!("/v1/explain/{id}")).await.body["recipientHash"];
+    let (world, id, _) = sealpost_testkit::world_with_sent_mail().await;
+    let hash = &sealpost_testkit::operator_get(&world, &format!("/v1/explain/{id}"))
+        .await
+        .body["recipientHash"];
     let arguments = json!({ "recipientHash": hash, "orderId": "ticket-4711" });
-    ok(order(&world, "/v1/recipients/forget", &arguments).await);
+    ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
     assert_eq!(
-        refusal(&order(&world, "/v1/recipients/forget", &arguments).await),
+        refusal(&operator_post(&world, "/v1/recipients/forget", &arguments).await),
         (409, "order_known")
     );
 }
 
 #[tokio::test]
-async fn erasing_is_one_step_from_the_person_s_page() {
+async fn erasing_is_one_step_from_the_persons_page() {
     let world = TestWorld::new().await;
     let id = world.record(&[notice_to("waits", "ada@example.com")]).await.remove(0);
     let mut browser = Browser::sign_in(&world).await;
@@ -229,7 +231,7 @@ async fn erasing_is_one_step_from_the_person_s_page() {
     assert!(!review.contains("pledges"));
     browser.submit("Erase the person's data", &[]).await;
     assert_eq!(world.status(&id).await, "canceled");
-    assert!(!world.everything().await.iter().any(|text| text.contains("ada@")));
+    assert!(!world.dump_database().await.iter().any(|text| text.contains("ada@")));
 }
 
 #[tokio::test]
@@ -239,7 +241,7 @@ async fn erasing_asks_about_pledges_where_there_are_some() {
         world
             .post(
                 "/v1/flows/pledges",
-                sealpost_testkit::PRODUCER,
+                sealpost_testkit::APP,
                 &crate::deployments::pledge()
             )
             .await
@@ -261,9 +263,9 @@ async fn erasing_asks_about_pledges_where_there_are_some() {
 }
 
 #[tokio::test]
-async fn a_refusal_names_the_cure() {
+async fn a_validation_error_suggests_the_fix() {
     let world = TestWorld::new().await;
-    for (change, cure) in [
+    for (change, advice) in [
         (json!({ "family": "notise" }), "The nearest is notice."),
         (json!({ "family": "Notices" }), "The nearest is notice."),
         (json!({ "family": "xyz" }), "that is configured."),
@@ -288,25 +290,25 @@ async fn a_refusal_names_the_cure() {
             .as_object_mut()
             .unwrap()
             .extend(change.as_object().unwrap().clone());
-        let errors = world.submit(sealpost_testkit::PRODUCER, &[intent]).await.body["errors"].clone();
+        let errors = world.submit(sealpost_testkit::APP, &[intent]).await.body["errors"].clone();
         assert!(
             errors[0]["detail"]
                 .as_str()
-                .is_some_and(|detail| detail.ends_with(cure)),
+                .is_some_and(|detail| detail.ends_with(advice)),
             "{change}: {errors}"
         );
     }
 }
 
 #[tokio::test]
-async fn a_mail_s_page_shows_its_inline_images() {
+async fn a_mails_page_shows_its_inline_images() {
     const PIXEL: &str = "R0lGODlhAQABAIAAAP8AAAAAACwAAAAAAQABAAACAkQBADs=";
     let mut world = TestWorld::new().await;
     world.config.operators.see_personal_data = true;
     let mut mail = crate::emails::email("ada");
     mail["html"] = json!("<img src='cid:logo' width=80><p>Hello</p><img src='cid:lost' alt=Map>");
     mail["attachments"] = json!([{ "filename": "logo.gif", "content": PIXEL, "content_id": "logo" }]);
-    let id = ok(world.post("/emails", sealpost_testkit::PRODUCER, &mail).await)["id"].clone();
+    let id = ok(world.post("/emails", sealpost_testkit::APP, &mail).await)["id"].clone();
     let mut browser = Browser::sign_in(&world).await;
     let page = browser.submit("Search", &[("q", id.as_str().unwrap())]).await;
     assert!(page.contains(PIXEL) && page.contains("hidden or not stored"));
@@ -326,7 +328,7 @@ async fn the_overview_says_what_was_wrong_with_refused_mails() {
     for to in ["Ada", "ada@example"] {
         let mut mail = crate::emails::email("ada");
         mail["to"] = json!(to);
-        world.post("/emails", sealpost_testkit::PRODUCER, &mail).await;
+        world.post("/emails", sealpost_testkit::APP, &mail).await;
     }
     let page = Browser::sign_in(&world).await.page;
     assert!(page.contains("An address has no @") && page.contains("after the @ is incomplete"));
@@ -334,7 +336,7 @@ async fn the_overview_says_what_was_wrong_with_refused_mails() {
 }
 
 #[tokio::test]
-async fn an_order_for_the_first_recipient_alone_is_not_one_for_all() {
+async fn an_operation_id_for_one_recipient_cannot_be_reused_for_all_or_the_reverse() {
     let world = TestWorld::new().await;
     let id = crate::message::send(&world, crate::recipients::to_four("k")).await;
     let alone = Some("a@one.example.com");

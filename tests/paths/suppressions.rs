@@ -4,8 +4,8 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    MINUTE, PRODUCER, Request, TestWorld, Wire, config_with, look, notice_to, notice_with_key, one_sent, order,
-    post_provider_event, state,
+    APP, DatabaseFault, MINUTE, Request, TestWorld, config_with, notice_to, notice_with_key, operator_get,
+    operator_post, post_provider_event, state, world_with_sent_mail,
 };
 
 fn announcement(key: &str, to: &str) -> Json {
@@ -15,7 +15,7 @@ fn announcement(key: &str, to: &str) -> Json {
     intent
 }
 
-fn ended(cause: &str) -> (String, String) {
+fn suppressed_with(cause: &str) -> (String, String) {
     ("suppressed".to_owned(), cause.to_owned())
 }
 
@@ -39,7 +39,7 @@ async fn click(world: &TestWorld, path: &str) {
 }
 
 #[tokio::test]
-async fn every_spelling_of_a_suppressed_address_is_blocked_and_a_tag_makes_another_recipient() {
+async fn every_spelling_of_a_suppressed_address_is_blocked_but_not_a_plus_alias() {
     let world = TestWorld::new().await;
     world.suppress("Reader@Example.com").await;
     world.suppress("reader@b\u{fc}cher.example").await;
@@ -56,14 +56,14 @@ async fn every_spelling_of_a_suppressed_address_is_blocked_and_a_tag_makes_anoth
         .await;
     world.deliver().await;
     for id in &ids[..5] {
-        assert_eq!(world.state(id).await, ended("recipient_suppressed"));
+        assert_eq!(world.state(id).await, suppressed_with("recipient_suppressed"));
     }
     assert_eq!((world.count("sent").await, world.mailer.calls()), (2, 2));
 }
 
 #[tokio::test]
-async fn whoever_is_suppressed_when_a_mail_is_due_does_not_get_it_however_long_it_waited() {
-    let (world, _, message_id) = one_sent().await;
+async fn a_suppression_also_stops_scheduled_and_retried_mails() {
+    let (world, _, message_id) = world_with_sent_mail().await;
     let [mut soon, mut later] = ["soon", "later"].map(|key| notice_to(key, "N0@Example.COM"));
     soon["notBefore"] = json!("2026-01-01T00:00:30Z");
     later["notBefore"] = json!("2026-01-01T00:30:00Z");
@@ -77,7 +77,7 @@ async fn whoever_is_suppressed_when_a_mail_is_due_does_not_get_it_however_long_i
     post_provider_event(&world, "evt_1", &message_id, "email.complained", json!({})).await;
     world.run_queue_for(40 * MINUTE, 10 * MINUTE).await;
     for id in &ids {
-        assert_eq!(world.state(id).await, ended("recipient_suppressed"));
+        assert_eq!(world.state(id).await, suppressed_with("recipient_suppressed"));
     }
     assert_eq!(world.mailer.calls(), 2, "nobody was called again");
 }
@@ -85,14 +85,14 @@ async fn whoever_is_suppressed_when_a_mail_is_due_does_not_get_it_however_long_i
 #[tokio::test]
 async fn a_suppression_holds_for_its_family_until_its_end_or_until_it_is_lifted() {
     let world = TestWorld::new().await;
-    let suppress = async |body: Json| assert_eq!(order(&world, "/v1/suppressions", &body).await.status, 200);
+    let suppress = async |body: Json| assert_eq!(operator_post(&world, "/v1/suppressions", &body).await.status, 200);
     suppress(json!({ "address": "n0@example.com", "family": "invitation" })).await;
     suppress(json!({ "address": "n1@example.com", "until": "2026-01-01T00:10:00Z" })).await;
     suppress(json!({ "address": "n2@example.com" })).await;
     suppress(json!({ "address": "n3@example.com" })).await;
     world.clock.advance(10 * MINUTE);
     let lift = json!({ "address": "N2@example.com" });
-    assert_eq!(order(&world, "/v1/suppressions/lift", &lift).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     let ids = world.notices(4).await;
     world.deliver().await;
     for (id, status) in ids.iter().zip(["sent", "sent", "sent", "suppressed"]) {
@@ -101,7 +101,7 @@ async fn a_suppression_holds_for_its_family_until_its_end_or_until_it_is_lifted(
 }
 
 #[tokio::test]
-async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else() {
+async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
     let world = TestWorld::new().await;
     let send = async |key: &str| {
         let id = world.record(&[announcement(key, "a")]).await.remove(0);
@@ -119,7 +119,7 @@ async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else
     ];
     let ids = world.record(&others).await;
     let calls = world.mailer.calls();
-    world.transport.next(Wire::LoseResponse);
+    world.transport.next(DatabaseFault::LoseResponse);
     for _ in 0..2 {
         click(&world, &path).await;
     }
@@ -127,19 +127,19 @@ async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else
     assert_eq!(world.state(&may_have_gone_out).await, unknown);
     assert_eq!(
         (world.status(&sent).await.as_str(), world.state(&ids[0]).await),
-        ("sent", ended("unsubscribed"))
+        ("sent", suppressed_with("unsubscribed"))
     );
     world.run_queue_for(10 * MINUTE, 5 * MINUTE).await;
     assert_eq!([world.status(&ids[1]).await, world.status(&ids[2]).await], ["sent"; 2]);
     assert_eq!(world.mailer.calls(), calls + 2);
 
     let lift = json!({ "address": "a@example.com", "family": "announcement" });
-    assert_eq!(order(&world, "/v1/suppressions/lift", &lift).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     let wanted = send("after the lift").await;
     assert_eq!(world.status(&wanted).await, "sent");
     click(&world, &path).await;
     let unwanted = send("after another click").await;
-    assert_eq!(world.state(&unwanted).await, ended("recipient_suppressed"));
+    assert_eq!(world.state(&unwanted).await, suppressed_with("recipient_suppressed"));
 }
 
 #[tokio::test]
@@ -157,7 +157,7 @@ async fn the_others_get_a_waiting_mail_whose_first_recipient_unsubscribes() {
 }
 
 #[tokio::test]
-async fn whoever_unsubscribed_subscribes_again_by_the_page_or_in_the_app() {
+async fn a_recipient_can_resubscribe_on_the_page_or_through_the_app() {
     let world = TestWorld::new().await;
     let send = async |key: &str| {
         let id = world.record(&[announcement(key, "a")]).await.remove(0);
@@ -183,7 +183,7 @@ async fn whoever_unsubscribed_subscribes_again_by_the_page_or_in_the_app() {
 
     post(b"List-Unsubscribe=One-Click").await;
     let wish = json!({ "to": "A@example.com", "family": "announcement" });
-    let again = world.post("/v1/resubscribe", PRODUCER, &wish).await.body;
+    let again = world.post("/v1/resubscribe", APP, &wish).await.body;
     assert_eq!(
         again,
         json!({ "family": "announcement", "subscribed": true, "suppressedFor": null })
@@ -192,8 +192,8 @@ async fn whoever_unsubscribed_subscribes_again_by_the_page_or_in_the_app() {
 
     // Resubscribing undoes only an unsubscription, never a complaint.
     let complaint = json!({ "address": "a@example.com", "family": "announcement", "reason": "complained" });
-    assert_eq!(order(&world, "/v1/suppressions", &complaint).await.status, 200);
-    let again = world.post("/v1/resubscribe", PRODUCER, &wish).await.body;
+    assert_eq!(operator_post(&world, "/v1/suppressions", &complaint).await.status, 200);
+    let again = world.post("/v1/resubscribe", APP, &wish).await.body;
     assert_eq!(
         (&again["subscribed"], &again["suppressedFor"]),
         (&json!(false), &json!("complained"))
@@ -234,11 +234,11 @@ async fn a_click_after_an_import_outlasts_its_undo() {
     world.run_queue_for(MINUTE, MINUTE).await;
     let mut list =
         json!({ "addresses": ["a@example.com", "b@example.com"], "reason": "unsubscribed", "importId": "the-list" });
-    order(&world, "/v1/suppressions/import", &list).await;
+    operator_post(&world, "/v1/suppressions/import", &list).await;
     click(&world, &link(&world)).await;
     list["undo"] = json!(true);
     assert_eq!(
-        order(&world, "/v1/suppressions/import", &list).await.body["unchanged"],
+        operator_post(&world, "/v1/suppressions/import", &list).await.body["unchanged"],
         1
     );
     let ids = world.record(&["a", "b"].map(|to| announcement(to, to))).await;
@@ -247,13 +247,13 @@ async fn a_click_after_an_import_outlasts_its_undo() {
     // An undo without an `importId` must be refused, and never be run as an import.
     list["importId"] = Json::Null;
     assert_eq!(
-        order(&world, "/v1/suppressions/import", &list).await.body["code"],
+        operator_post(&world, "/v1/suppressions/import", &list).await.body["code"],
         "selection_invalid"
     );
 }
 
 #[tokio::test]
-async fn the_list_has_the_newest_first_and_a_released_cursor_goes_on_by_hash() {
+async fn the_list_is_newest_first_but_an_older_releases_cursor_still_pages_by_hash() {
     let world = TestWorld::new().await;
     for number in 0..6 {
         world.suppress(&format!("n{number}@example.com")).await;
@@ -262,7 +262,7 @@ async fn the_list_has_the_newest_first_and_a_released_cursor_goes_on_by_hash() {
     let all = async |mut after: Json, member: &str| {
         let mut values = Vec::new();
         while let Some(cursor) = after.as_str() {
-            let page = look(&world, &format!("/v1/suppressions?limit=1&after={cursor}"))
+            let page = operator_get(&world, &format!("/v1/suppressions?limit=1&after={cursor}"))
                 .await
                 .body;
             values.push(page["items"][0][member].to_string());

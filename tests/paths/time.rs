@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, Config, Family, HOUR, MINUTE, Millis, PRODUCER, SECOND, TestWorld, config_with, envelope, id_of,
-    notice_with_key, order, policy_with, refusal, state, without,
+    APP, AckOrRetry, Config, Family, HOUR, MINUTE, Millis, SECOND, TestWorld, config_with, config_without_family,
+    envelope, id_of, notice_with_key, operator_post, policy_with, refusal, state,
 };
 
 /// Quiet hours from 21:00 to 07:00, in minutes after midnight.
@@ -70,7 +70,7 @@ async fn window(world: &TestWorld, id: &str) -> [Json; 2] {
 }
 
 /// Returns how many attempts a mail has, how many of them count towards its limit, and how often a consumer claimed it.
-async fn spent(world: &TestWorld, id: &str) -> [u64; 3] {
+async fn attempt_and_claim_counts(world: &TestWorld, id: &str) -> [u64; 3] {
     let intent = world.intent(id).await;
     let attempts = intent["attempts"].as_array().expect("a list").len() as u64;
     let number = |name: &str| intent[name].as_u64().expect("a number");
@@ -166,7 +166,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
 }
 
 #[tokio::test]
-async fn a_mail_whose_window_closes_before_it_could_leave_says_so_at_once() {
+async fn a_mail_whose_window_closes_before_it_could_leave_expires_at_intake() {
     let world = quiet_world("2026-01-05T22:00:00Z", &[]).await;
     let mut ids = Vec::new();
     for (members, status) in [
@@ -193,7 +193,7 @@ async fn a_mail_whose_window_closes_before_it_could_leave_says_so_at_once() {
 
 /// An end-to-end test runs the same vectors in workerd, with the platform's own time zone data.
 #[tokio::test]
-async fn quiet_hours_end_when_the_recipients_clock_says_so() {
+async fn quiet_hours_follow_the_recipients_time_zone() {
     let vectors: Vec<Json> = serde_json::from_str(include_str!("../e2e/quiet-hours.json")).unwrap();
     assert!(vectors.len() > 20);
     let world = quiet_world("2026-01-01T12:00:00Z", &[]).await;
@@ -228,7 +228,7 @@ async fn quiet_hours_end_when_the_recipients_clock_says_so() {
 
 /// New York goes from 2:00 to 3:00 on 8 March, and from 2:00 back to 1:00 on 1 November.
 #[tokio::test]
-async fn a_time_that_a_clock_skips_or_shows_twice_loses_no_mail_and_sends_none_twice() {
+async fn a_daylight_saving_change_neither_loses_nor_repeats_a_mail() {
     // Columns: the quiet hours in minutes after midnight, when the mail is recorded, and when it may leave.
     for (hours, recorded, opens) in [
         ((22 * 60, 150), "2026-03-08T05:00:00Z", "2026-03-08T07:00:00.000Z"),
@@ -245,7 +245,7 @@ async fn a_time_that_a_clock_skips_or_shows_twice_loses_no_mail_and_sends_none_t
 }
 
 #[tokio::test]
-async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_the_morning() {
+async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt() {
     let world = quiet_world("2026-01-05T20:50:00Z", &[]).await;
     let awake = json!({ "timeZone": "Asia/Tokyo", "notBefore": "2026-01-05T22:00:00Z" });
     let ids = [
@@ -255,7 +255,7 @@ async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_th
     ];
     world.mailer.fault("security_error", 2);
     world.deliver().await;
-    assert_eq!(spent(&world, &ids[0]).await, [1, 1, 1]);
+    assert_eq!(attempt_and_claim_counts(&world, &ids[0]).await, [1, 1, 1]);
     go_to(&world, "2026-01-05T23:30:00Z");
     world.transport.take_requests();
     assert_eq!(
@@ -268,12 +268,20 @@ async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_th
         "there is nothing to write afterwards"
     );
     assert_eq!(world.state(&ids[0]).await, state("retry", "outside_hours"));
-    assert_eq!(spent(&world, &ids[0]).await, [1, 1, 2], "no attempt, no try");
+    assert_eq!(
+        attempt_and_claim_counts(&world, &ids[0]).await,
+        [1, 1, 2],
+        "no attempt, no try"
+    );
     // It is morning in Tokyo, so the third mail goes out. The second expires at its deadline during the night.
     world.run_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
     world.run_for(5 * HOUR, 10 * MINUTE).await;
-    assert_eq!(spent(&world, &ids[0]).await, [1, 1, 2], "nobody asks all night");
+    assert_eq!(
+        attempt_and_claim_counts(&world, &ids[0]).await,
+        [1, 1, 2],
+        "nobody asks all night"
+    );
     go_to(&world, "2026-01-06T06:59:30Z");
     assert_eq!(
         world.deliver_ids(&[&ids[0]]).await,
@@ -284,7 +292,7 @@ async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_th
 }
 
 #[tokio::test]
-async fn the_hours_are_looked_at_again_just_before_the_call() {
+async fn quiet_hours_are_checked_again_just_before_the_call() {
     // The rate limit spaces calls a second apart, so the third would start after 21:00.
     let settings = [("PACE_PER_SECOND", "1"), ("CALLS_AT_ONCE", "2"), ("LEASE_MS", "700000")];
     let world = quiet_world("2026-01-05T20:59:58Z", &settings).await;
@@ -295,7 +303,7 @@ async fn the_hours_are_looked_at_again_just_before_the_call() {
     for id in &ids[2..] {
         assert_eq!(world.state(id).await, state("retry", "outside_hours"));
         assert_eq!(world.attempts(id).await, [("not_sent".to_owned(), 0)]);
-        assert_eq!(spent(&world, id).await[1], 0, "no try was used up");
+        assert_eq!(attempt_and_claim_counts(&world, id).await[1], 0, "no try was used up");
     }
     world.run_for(11 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 4]);
@@ -304,7 +312,7 @@ async fn the_hours_are_looked_at_again_just_before_the_call() {
 /// A mail whose response was lost is retried in the morning only if the provider still remembers its idempotency key.
 /// `short` reduces that time from a day to four hours.
 #[tokio::test]
-async fn a_mail_in_doubt_waits_for_the_morning_while_the_provider_still_knows_it_then() {
+async fn a_mail_in_doubt_is_retried_after_quiet_hours_only_within_the_providers_window() {
     let short = [
         ("PROVIDER_WINDOW_MS", "18000000"),
         ("PROVIDER_WINDOW_MARGIN_MS", "3600000"),
@@ -333,7 +341,7 @@ async fn a_mail_in_doubt_waits_for_the_morning_while_the_provider_still_knows_it
 }
 
 #[tokio::test]
-async fn a_window_that_has_closed_stays_closed_whoever_brings_the_mail_again() {
+async fn no_retry_or_replay_sends_a_mail_after_its_deadline() {
     const CLOSES: &str = "2026-01-01T02:00:00Z";
     let mut world = TestWorld::new().await;
     let known = world.config.clone();
@@ -343,14 +351,14 @@ async fn a_window_that_has_closed_stays_closed_whoever_brings_the_mail_again() {
     }
     world.broker.take();
     // A version that does not know their family makes dead letters of the first three.
-    world.config = without("notice", &known);
+    world.config = config_without_family("notice", &known);
     world.deliver_ids(&[&ids[0], &ids[1], &ids[2]]).await;
     world.config = known;
     assert_eq!(world.state(&ids[0]).await, state("dead_letter", "outbox_id_unclaimed"));
     go_to(&world, CLOSES);
-    let retried = order(&world, "/v1/queues/outbox/retry-dead", &json!({ "ids": [&ids[0]] })).await;
+    let retried = operator_post(&world, "/v1/queues/outbox/retry-dead", &json!({ "ids": [&ids[0]] })).await;
     assert_eq!(retried.body["items"][0]["result"], "expired", "{}", retried.body);
-    let replayed = order(&world, &format!("/v1/parking/row-{}/replay", ids[1]), &json!({})).await;
+    let replayed = operator_post(&world, &format!("/v1/parking/row-{}/replay", ids[1]), &json!({})).await;
     assert_eq!(replayed.body["row"]["result"], "expired", "{}", replayed.body);
     world.deliver_dead(&[envelope(&ids[3])]).await;
     world.run_for(HOUR, 10 * MINUTE).await;
@@ -361,7 +369,7 @@ async fn a_window_that_has_closed_stays_closed_whoever_brings_the_mail_again() {
 }
 
 #[tokio::test]
-async fn a_stored_zone_that_cannot_be_read_ends_its_own_mail_and_can_be_mended() {
+async fn an_unknown_stored_time_zone_stops_only_its_own_mail_and_can_be_fixed() {
     let world = quiet_world("2026-01-01T12:00:00Z", &[]).await;
     let mut ids = Vec::new();
     for (key, zone) in [("bad", "Africa/Lagos"), ("doubtful", "Africa/Lagos"), ("good", "UTC")] {
@@ -378,7 +386,7 @@ async fn a_stored_zone_that_cannot_be_read_ends_its_own_mail_and_can_be_mended()
     assert_eq!(world.state(&ids[1]).await, state("unknown", "time_zone_unknown"));
     assert_eq!(world.status(&ids[2]).await, "sent");
     world.change_contents("Mars/Olympus", "Asia/Tokyo").await;
-    let retried = order(&world, "/v1/queues/outbox/retry-dead", &json!({ "ids": [&ids[0]] })).await;
+    let retried = operator_post(&world, "/v1/queues/outbox/retry-dead", &json!({ "ids": [&ids[0]] })).await;
     assert_eq!(retried.body["items"][0]["result"], "retried", "{}", retried.body);
     // In Tokyo it is night now.
     world.tick().await;
@@ -401,7 +409,7 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
         .rule(&json!({ "kind": "service_unavailable", "match": { "to": "n1@" } }));
     world.deliver().await;
     go_to(&world, "2026-01-05T23:30:00Z");
-    world.config = without("notice", &known);
+    world.config = config_without_family("notice", &known);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
     assert_eq!(world.state(&ids[0]).await, state("retry", "held"));
     assert_eq!(world.status(&ids[1]).await, "sent", "its time runs");
@@ -464,7 +472,7 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
     for lifetime in [Some(600), Some(86_400), None] {
         world.config.policy = policy_with(|family| family.expires_after_s = lifetime);
         for (path, body) in &requests {
-            responses.extend(crate::deployments::ask(&world, PRODUCER, path, body).await);
+            responses.extend(crate::deployments::ask(&world, APP, path, body).await);
         }
         world.run_for(HOUR, 20 * MINUTE).await;
     }
@@ -472,12 +480,12 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
         (crate::deployments::mails(&world).await, world.count("expired").await),
         (5, 5)
     );
-    let again = order(&world, &format!("/v1/intents/{}/send-again", responses[0]), &json!({})).await;
+    let again = operator_post(&world, &format!("/v1/intents/{}/send-again", responses[0]), &json!({})).await;
     assert_eq!(refusal(&again).1, "window_closed");
 }
 
 #[tokio::test]
-async fn the_default_deadline_of_a_content_counts_from_when_the_app_wrote_it() {
+async fn the_default_deadline_of_a_letterbox_row_counts_from_when_the_app_wrote_it() {
     // The last two rows have an implausible `created_at` (in the future, or in seconds), so the current time counts.
     for (minutes_ago, unit_ms, deadline, status) in [
         (4, 1, "01T12:06", "sent"),
@@ -493,7 +501,7 @@ async fn the_default_deadline_of_a_content_counts_from_when_the_app_wrote_it() {
         world
             .sql("UPDATE letterbox SET created_at = ?1", vec![written.into()])
             .await;
-        let woken = world.post("/v1/wake", PRODUCER, &json!({ "ids": ["letter-1"] })).await;
+        let woken = world.post("/v1/wake", APP, &json!({ "ids": ["letter-1"] })).await;
         let id = woken.body["intents"][0]["id"].as_str().unwrap();
         world.run_for(MINUTE, MINUTE).await;
         assert_eq!(window(&world, id).await[1], on_the(deadline));
@@ -508,16 +516,14 @@ async fn the_default_deadline_moves_with_a_rescheduled_mail() {
         crate::emails::email("ada"),
         &json!({ "scheduled_at": on_the("01T15:00") }),
     );
-    let id = id_of(&world.post("/emails", PRODUCER, &mail).await);
+    let id = id_of(&world.post("/emails", APP, &mail).await);
     for (at, deadline) in [
         ("01T18:00", "01T18:10"),
         ("01T13:00", "01T13:10"),
         ("01T23:00", "02T07:10"),
     ] {
         let body = json!({ "scheduled_at": on_the(at) });
-        world
-            .call("PATCH", &format!("/emails/{id}"), PRODUCER, &[], &body)
-            .await;
+        world.call("PATCH", &format!("/emails/{id}"), APP, &[], &body).await;
         assert_eq!(window(&world, &id).await, [on_the(at), on_the(deadline)]);
     }
     for at in ["01T23:00", "02T07:00"] {

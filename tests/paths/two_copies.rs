@@ -3,16 +3,16 @@
 //! copy.
 
 use sealpost_testkit::{
-    Config, HOUR, MINUTE, SECOND, TestWorld, config_with, items, look, message_ids, notice_with_key, ok, order,
-    policy_with, post_provider_event, queue_provider_event, resolve,
+    Config, HOUR, MINUTE, SECOND, TestWorld, config_with, items, message_ids, notice_with_key, ok, operator_get,
+    operator_post, policy_with, post_provider_event, queue_provider_event, resolve,
 };
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
-use crate::refused_recipients::heard;
+use crate::refused_recipients::feed_events;
 
 /// The two combinations of a main provider and its fallback.
-const WAYS: [[&str; 2]; 2] = [["resend", "cloudflare"], ["cloudflare", "resend"]];
+const PROVIDER_PAIRS: [[&str; 2]; 2] = [["resend", "cloudflare"], ["cloudflare", "resend"]];
 
 /// Creates a mail whose first copy was accepted, but whose response was lost. The second copy has not been sent yet.
 async fn first_copy([own, fallback]: [&str; 2]) -> (TestWorld, String) {
@@ -41,7 +41,7 @@ async fn second_copy(world: &TestWorld, id: &str) {
 }
 
 /// Delivers an event of `provider` about the accepted message with the index `copy`.
-async fn tell(world: &TestWorld, provider: &str, copy: usize, kind: &str) {
+async fn send_event(world: &TestWorld, provider: &str, copy: usize, kind: &str) {
     let message = &message_ids(world)[copy];
     if provider == "resend" {
         post_provider_event(
@@ -65,7 +65,7 @@ async fn proof(world: &TestWorld, id: &str) -> Json {
 
 #[tokio::test]
 async fn page_timeline_and_explain_say_that_it_was_sent_twice() {
-    let (world, id) = first_copy(WAYS[0]).await;
+    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
     assert!(
         world.intent(&id).await["secondCopy"]["text"]
             .as_str()
@@ -74,18 +74,21 @@ async fn page_timeline_and_explain_say_that_it_was_sent_twice() {
     );
     second_copy(&world, &id).await;
     let text = "No clear response came from resend, so the mail was sent a second time, through cloudflare. The recipient may have two copies.";
-    let explained = ok(look(&world, &format!("/v1/explain/{id}")).await);
+    let explained = ok(operator_get(&world, &format!("/v1/explain/{id}")).await);
     assert_eq!(explained["secondCopy"]["text"], text);
-    assert_eq!([0, 1].map(|at| explained["attempts"][at]["provider"].clone()), WAYS[0]);
+    assert_eq!(
+        [0, 1].map(|at| explained["attempts"][at]["provider"].clone()),
+        PROVIDER_PAIRS[0]
+    );
     let mut browser = Browser::sign_in(&world).await;
     let page = browser.open(&format!("/dashboard/mail/{id}")).await;
     assert_eq!(page.matches(text).count(), 2, "at the top, and in the timeline");
 }
 
 #[tokio::test]
-async fn an_event_before_the_second_copy_spares_it() {
-    let (world, id) = first_copy(WAYS[0]).await;
-    tell(&world, "resend", 0, "email.delivered").await;
+async fn an_event_about_the_first_copy_prevents_the_second() {
+    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
+    send_event(&world, "resend", 0, "email.delivered").await;
     second_copy(&world, &id).await;
     assert_eq!(
         proof(&world, &id).await,
@@ -99,7 +102,7 @@ async fn an_event_before_the_second_copy_spares_it() {
 
 /// Sends both copies. An event about the first arrives during the second call, so the mail keeps the first message id.
 async fn proved_during_the_second_call() -> (TestWorld, String) {
-    let (world, id) = first_copy(WAYS[0]).await;
+    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
     world.mailer.hold_next.set(true);
     tokio::join!(second_copy(&world, &id), async {
         for _ in 0..1_000 {
@@ -109,8 +112,8 @@ async fn proved_during_the_second_call() -> (TestWorld, String) {
             (world.mailer.accepted(), world.status(&id).await.as_str()),
             (2, "processing")
         );
-        tell(&world, "resend", 0, "email.sent").await;
-        world.mailer.let_go.set(true);
+        send_event(&world, "resend", 0, "email.sent").await;
+        world.mailer.release_held.set(true);
     });
     (world, id)
 }
@@ -119,8 +122,8 @@ async fn proved_during_the_second_call() -> (TestWorld, String) {
 async fn a_dropped_second_copy_counts_unless_the_first_is_delivered() {
     for (first, delivery, alarms) in [("email.failed", "failed", 1), ("email.delivered", "delivered", 0)] {
         let (world, id) = proved_during_the_second_call().await;
-        tell(&world, "cloudflare", 1, "email.failed").await;
-        tell(&world, "resend", 0, first).await;
+        send_event(&world, "cloudflare", 1, "email.failed").await;
+        send_event(&world, "resend", 0, first).await;
         world.tick().await;
         assert_eq!(world.intent(&id).await["delivery"], delivery);
         assert_eq!(items(&world, "/v1/alarms").await.len(), alarms);
@@ -128,39 +131,39 @@ async fn a_dropped_second_copy_counts_unless_the_first_is_delivered() {
 }
 
 #[tokio::test]
-async fn an_event_during_the_second_call_keeps_its_own_provider_and_both_copies_are_heard() {
+async fn a_mail_proved_during_the_second_call_keeps_its_first_provider_and_gets_events_of_both() {
     let (world, id) = proved_during_the_second_call().await;
-    tell(&world, "resend", 0, "email.failed").await;
-    tell(&world, "cloudflare", 1, "email.delivered").await;
+    send_event(&world, "resend", 0, "email.failed").await;
+    send_event(&world, "cloudflare", 1, "email.delivered").await;
     assert_eq!(
         proof(&world, &id).await,
         json!(["resend", message_ids(&world)[0], "delivered"])
     );
-    assert!(!heard(&world).await.to_string().contains("email.failed"));
+    assert!(!feed_events(&world).await.to_string().contains("email.failed"));
     let mail = world.intent(&id).await;
     assert_eq!(mail["secondCopy"]["provider"], "cloudflare");
     assert!(!mail.to_string().contains("duplicate_seen"));
-    assert_eq!(world.notes.alarms(), [""; 0]);
+    assert_eq!(world.logs.alarms(), [""; 0]);
 }
 
 #[tokio::test]
 async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
-    for ways in WAYS {
-        let (world, id) = first_copy(ways).await;
+    for providers in PROVIDER_PAIRS {
+        let (world, id) = first_copy(providers).await;
         second_copy(&world, &id).await;
-        tell(&world, ways[0], 0, "email.bounced").await;
+        send_event(&world, providers[0], 0, "email.bounced").await;
         assert_eq!(
             proof(&world, &id).await,
-            json!([ways[1], message_ids(&world)[1], "bounced"])
+            json!([providers[1], message_ids(&world)[1], "bounced"])
         );
         assert_eq!(items(&world, "/v1/suppressions").await.len(), 1);
-        assert_eq!(world.notes.alarms(), [""; 0]);
+        assert_eq!(world.logs.alarms(), [""; 0]);
     }
 }
 
 /// Sends another mail with the same recipient and subject through Cloudflare, and loses the response. Cloudflare's
 /// events are matched by those two fields, so the mails could be confused.
-async fn unclear_and_alike(world: &mut TestWorld) -> String {
+async fn similar_unknown_mail(world: &mut TestWorld) -> String {
     world.config = sealpost_testkit::with_provider("cloudflare").await.config;
     world.lift("provider:cloudflare").await;
     let mut alike = notice_with_key("a");
@@ -172,30 +175,30 @@ async fn unclear_and_alike(world: &mut TestWorld) -> String {
 }
 
 #[tokio::test]
-async fn a_first_copy_that_an_event_has_named_stands_in_the_way_of_no_proof() {
-    let (mut world, id) = first_copy(WAYS[1]).await;
+async fn an_identified_first_copy_does_not_keep_an_event_from_proving_a_similar_mail() {
+    let (mut world, id) = first_copy(PROVIDER_PAIRS[1]).await;
     second_copy(&world, &id).await;
-    tell(&world, "cloudflare", 0, "email.delivered").await;
-    let other = unclear_and_alike(&mut world).await;
-    tell(&world, "cloudflare", 0, "email.bounced").await;
+    send_event(&world, "cloudflare", 0, "email.delivered").await;
+    let other = similar_unknown_mail(&mut world).await;
+    send_event(&world, "cloudflare", 0, "email.bounced").await;
     assert_eq!(world.intent(&id).await["delivery"], "bounced");
     assert_eq!(world.status(&other).await, "unknown");
-    tell(&world, "cloudflare", 2, "email.delivered").await;
+    send_event(&world, "cloudflare", 2, "email.delivered").await;
     assert_eq!(world.status(&other).await, "sent");
 }
 
 #[tokio::test]
 async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
-    let (mut world, id) = first_copy(WAYS[1]).await;
+    let (mut world, id) = first_copy(PROVIDER_PAIRS[1]).await;
     second_copy(&world, &id).await;
-    let other = unclear_and_alike(&mut world).await;
-    tell(&world, "cloudflare", 0, "email.delivered").await;
+    let other = similar_unknown_mail(&mut world).await;
+    send_event(&world, "cloudflare", 0, "email.delivered").await;
     assert_eq!(world.status(&other).await, "unknown");
 }
 
 #[tokio::test]
 async fn a_look_up_finds_the_first_copy_of_an_unknown_mail() {
-    let (world, id) = first_copy(WAYS[0]).await;
+    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
     world.mailer.fault("accept_then_drop", 1);
     second_copy(&world, &id).await;
     assert_eq!(world.status(&id).await, "unknown");
@@ -207,8 +210,8 @@ async fn a_look_up_finds_the_first_copy_of_an_unknown_mail() {
 }
 
 #[tokio::test]
-async fn canceled_between_the_copies_it_is_unknown_and_can_be_judged_and_forgotten() {
-    let (world, id) = first_copy(WAYS[0]).await;
+async fn a_mail_canceled_between_its_copies_is_unknown_and_can_be_resolved_and_forgotten() {
+    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
     world.cancel(&id).await;
     second_copy(&world, &id).await;
     assert_eq!(
@@ -222,10 +225,10 @@ async fn canceled_between_the_copies_it_is_unknown_and_can_be_judged_and_forgott
     )
     .await);
     assert_eq!(proof(&world, &id).await, json!(["resend", "m1", null]));
-    ok(order(&world, "/v1/recipients/forget", &json!({ "address": "a@example.com" })).await);
+    ok(operator_post(&world, "/v1/recipients/forget", &json!({ "address": "a@example.com" })).await);
     assert!(
         !world
-            .everything()
+            .dump_database()
             .await
             .iter()
             .any(|text| text.contains("a@example.com"))

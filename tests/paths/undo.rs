@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 
 use crate::send_again::{again, run_to_the_end};
 use sealpost_testkit::{
-    DAY, PRODUCER, TestWorld, Wire, bulk, notice_with_key, ok, order, refusal, resolve, unknown_row,
+    APP, DAY, DatabaseFault, TestWorld, bulk, notice_with_key, ok, operator_post, refusal, resolve, unknown_mail,
     without_quiet_hours,
 };
 
@@ -15,7 +15,7 @@ const RETRY: &str = "/v1/queues/main/retry-dead";
 
 async fn purge(world: &TestWorld, limit: usize) -> Json {
     world.clock.advance(Duration::from_secs(1));
-    ok(order(
+    ok(operator_post(
         world,
         "/v1/queues/main/purge",
         &json!({ "note": "wrong", "limit": limit }),
@@ -25,7 +25,7 @@ async fn purge(world: &TestWorld, limit: usize) -> Json {
 
 /// Calls `retry-dead`, and returns the `why` of each selected mail.
 async fn undo(world: &TestWorld, selection: Json) -> Vec<Json> {
-    let items = ok(order(world, RETRY, &selection).await)["items"].take();
+    let items = ok(operator_post(world, RETRY, &selection).await)["items"].take();
     items
         .as_array()
         .unwrap()
@@ -35,7 +35,7 @@ async fn undo(world: &TestWorld, selection: Json) -> Vec<Json> {
 }
 
 #[tokio::test]
-async fn the_printed_command_brings_back_one_purge_with_its_dates() {
+async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_schedule() {
     let world = TestWorld::new().await;
     world.record(&[notice_with_key("earlier")]).await;
     purge(&world, 2).await;
@@ -44,7 +44,7 @@ async fn the_printed_command_brings_back_one_purge_with_its_dates() {
     let ids = world.record(&mails).await;
     let first_page = json!({ "note": "wrong", "limit": 1, "dryRun": true });
     assert_eq!(
-        ok(order(&world, "/v1/queues/main/purge", &first_page).await)["scheduled"],
+        ok(operator_post(&world, "/v1/queues/main/purge", &first_page).await)["scheduled"],
         1
     );
     let last = purge(&world, 3).await;
@@ -59,10 +59,10 @@ async fn the_printed_command_brings_back_one_purge_with_its_dates() {
     dry_run["dryRun"] = json!(true);
     assert_eq!(undo(&world, dry_run).await, ["retried_by_operator"; 3]);
     assert_eq!(world.count("canceled").await, 5);
-    for wire in [Wire::Pass, Wire::Pass, Wire::LoseResponse] {
+    for wire in [DatabaseFault::Pass, DatabaseFault::Pass, DatabaseFault::LoseResponse] {
         world.transport.next(wire);
     }
-    assert_eq!(order(&world, RETRY, &selection).await.status, 503);
+    assert_eq!(operator_post(&world, RETRY, &selection).await.status, 503);
     run_to_the_end(&world).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
     assert!(undo(&world, selection).await.is_empty());
@@ -72,16 +72,16 @@ async fn the_printed_command_brings_back_one_purge_with_its_dates() {
 }
 
 #[tokio::test]
-async fn what_somebody_has_ended_since_the_purge_stays_so() {
+async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     let world = TestWorld::new().await;
     let ids = world.notices(6).await;
     purge(&world, 6).await;
     assert_eq!(world.cancel(&ids[0]).await.body["canceled"], true);
     world.suppress("n1@example.com").await;
-    order(&world, "/v1/recipients/forget", &json!({ "address": "n2@example.com" })).await;
+    operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n2@example.com" })).await;
     again(&world, &ids[3], json!({})).await;
     let backfill = json!({ "batch": "b", "mode": "backfill", "intents": [notice_with_key("n4")] });
-    world.post("/v1/replays", PRODUCER, &backfill).await;
+    world.post("/v1/replays", APP, &backfill).await;
     assert_eq!(
         undo(&world, json!({ "scope": "purged" })).await,
         [
@@ -100,12 +100,12 @@ async fn what_somebody_has_ended_since_the_purge_stays_so() {
 #[tokio::test]
 async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     let world = TestWorld::new().await;
-    let judged = unknown_row(&world).await;
+    let judged = unknown_mail(&world).await;
     ok(resolve(&world, &judged, &json!({ "verdict": "not_sent", "note": "drop it" })).await);
     let ids = world.record(&["a", "b"].map(notice_with_key)).await;
     world.mailer.fault("refuse", 2);
     world.deliver().await;
-    let page = ok(order(&world, RETRY, &json!({ "scope": "failed", "limit": 1 })).await);
+    let page = ok(operator_post(&world, RETRY, &json!({ "scope": "failed", "limit": 1 })).await);
     assert_eq!(page["items"][0]["why"], "was_unknown");
     let rest = json!({ "scope": "failed", "after": page["next"] });
     assert_eq!(undo(&world, rest).await, ["retried_by_operator"; 2]);
@@ -115,7 +115,10 @@ async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
         json!({ "scope": "failed", "ids": ids }),
         json!({ "app": "shop", "limit": 1 }),
     ] {
-        assert_eq!(refusal(&order(&world, RETRY, &wrong).await), (422, "selection_invalid"));
+        assert_eq!(
+            refusal(&operator_post(&world, RETRY, &wrong).await),
+            (422, "selection_invalid")
+        );
     }
 }
 

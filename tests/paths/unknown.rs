@@ -3,7 +3,9 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{HOUR, MINUTE, TestWorld, Wire, notice_with_key, refusal, resolve, state, unknown_row};
+use sealpost_testkit::{
+    DatabaseFault, HOUR, MINUTE, TestWorld, notice_with_key, refusal, resolve, state, unknown_mail,
+};
 
 fn not_sent() -> Json {
     json!({ "verdict": "not_sent", "note": "the provider's support says so" })
@@ -31,8 +33,8 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
     ];
     for (verdict, status, mails) in &verdicts {
         let world = TestWorld::new().await;
-        let id = unknown_row(&world).await;
-        world.transport.next(Wire::LoseResponse);
+        let id = unknown_mail(&world).await;
+        world.transport.next(DatabaseFault::LoseResponse);
         let lost = resolve(&world, &id, verdict).await;
         assert_eq!(refusal(&lost), (503, "database_ambiguous"), "{verdict}");
         assert_eq!(world.status(&id).await, *status);
@@ -75,7 +77,7 @@ async fn a_response_that_comes_after_a_verdict_is_still_proof() {
             world.deliver_ids(&[&id]).await;
             assert_eq!(world.status(&id).await, "unknown");
             assert!(resolve(&world, &id, &verdict).await.status < 300);
-            world.mailer.let_go.set(true);
+            world.mailer.release_held.set(true);
         };
         tokio::join!(world.deliver(), meanwhile);
         assert_eq!(world.state(&id).await, state("sent", "accepted"), "{verdict}");
@@ -91,7 +93,7 @@ async fn a_response_that_comes_after_a_verdict_is_still_proof() {
 }
 
 #[tokio::test]
-async fn what_is_sent_again_obeys_suppressions_and_windows_like_any_other_mail() {
+async fn a_resend_obeys_suppressions_and_deadlines() {
     for status in ["suppressed", "expired"] {
         let world = TestWorld::new().await;
         let mut intent = notice_with_key("n0");
@@ -119,7 +121,7 @@ async fn what_is_sent_again_obeys_suppressions_and_windows_like_any_other_mail()
 #[tokio::test]
 async fn a_mail_can_be_sent_again_many_times_each_under_another_key() {
     let world = TestWorld::new().await;
-    let mut id = unknown_row(&world).await;
+    let mut id = unknown_mail(&world).await;
     for times in 1..=11 {
         id = sent_again(&world, &id).await;
         world.mailer.fault("accept_then_drop", 1);

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use sealpost_testkit::{AckOrRetry, Config, PRODUCER, TestWorld, config_with, die_when, notice_with_key, policy_with};
+use sealpost_testkit::{APP, AckOrRetry, Config, TestWorld, config_with, crash_when, notice_with_key, policy_with};
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
@@ -36,7 +36,7 @@ fn calls(world: &TestWorld, start: i64) -> Vec<i64> {
 }
 
 async fn send(world: &TestWorld, mail: &Json) -> String {
-    let response = world.post("/emails", PRODUCER, mail).await;
+    let response = world.post("/emails", APP, mail).await;
     world.finish(&response).await;
     response.body["id"].as_str().unwrap().to_owned()
 }
@@ -48,7 +48,7 @@ async fn fill_the_rate_limit(world: &TestWorld) {
 }
 
 #[tokio::test]
-async fn an_urgent_mail_is_sent_before_its_message_comes_and_a_scheduled_one_is_not() {
+async fn an_urgent_mail_is_sent_without_waiting_for_the_queue_unless_it_is_scheduled() {
     let world = world().await;
     let mut later = notice_with_key("later");
     later["notBefore"] = json!(world.clock.now().plus(Duration::from_secs(10)).to_string());
@@ -79,7 +79,7 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
 }
 
 #[tokio::test]
-async fn after_a_death_or_a_failure_a_message_brings_the_mail() {
+async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
     let world = world().await;
     world.mailer.fault("rate_limit", 1);
     let id = world.record(&[notice_with_key("refused")]).await.remove(0);
@@ -96,7 +96,7 @@ async fn after_a_death_or_a_failure_a_message_brings_the_mail() {
     world.deliver_ids(&[&id]).await;
     let intents = [notice_with_key("cut")];
     assert!(
-        die_when(|| calls(&world, 0).len() == 3, world.record(&intents))
+        crash_when(|| calls(&world, 0).len() == 3, world.record(&intents))
             .await
             .is_none()
     );

@@ -3,8 +3,8 @@
 
 use sealpost::mail::message::unsubscribe;
 use sealpost_testkit::{
-    DAY, PRODUCER, TestWorld, config_with, event, file, look, message_ids, notice_with_key, order, policy_with,
-    post_event, post_provider_event, queue_provider_event,
+    APP, DAY, TestWorld, config_with, event, file, message_ids, notice_with_key, operator_get, operator_post,
+    policy_with, post_event, post_provider_event, queue_provider_event,
 };
 use serde_json::{Value as Json, json};
 
@@ -15,7 +15,7 @@ use crate::recipients::to_four;
 const HIDDEN: &str = "https://hidden.invalid/";
 
 async fn feed(world: &TestWorld) -> Vec<Json> {
-    let page = world.get("/v1/events?limit=100", PRODUCER).await.body;
+    let page = world.get("/v1/events?limit=100", APP).await.body;
     let events = page["items"].as_array().unwrap().iter();
     events.map(|event| event["data"].clone()).collect()
 }
@@ -34,9 +34,9 @@ async fn states(world: &TestWorld) -> String {
     let mut states = Vec::new();
     for address in ["a@one", "b@one", "c@two", "d@three"] {
         let q = format!("{address}.example.com");
-        let found = order(world, "/v1/mails/search", &json!({ "q": q })).await.body;
+        let found = operator_post(world, "/v1/mails/search", &json!({ "q": q })).await.body;
         let Some(mail) = found["items"].get(0) else { continue };
-        let person = order(world, "/v1/suppressions/look-up", &json!({ "address": q })).await;
+        let person = operator_post(world, "/v1/suppressions/look-up", &json!({ "address": q })).await;
         for name in ["status", "delivery"] {
             assert_eq!(person.body["mails"][0][name], mail[name]);
         }
@@ -47,7 +47,7 @@ async fn states(world: &TestWorld) -> String {
 }
 
 /// Posts a provider event about one recipient of the newest mail.
-async fn hear_of(world: &TestWorld, address: &str, kind: &str, mut extra: Json) {
+async fn post_event_for(world: &TestWorld, address: &str, kind: &str, mut extra: Json) {
     extra["to"] = json!([format!("{address}.example.com")]);
     let mail = message_ids(world).pop().unwrap();
     let id = format!("{mail}-{address}-{kind}").replace('.', "-");
@@ -92,8 +92,8 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
 
     let strange = event(&world, &mail, "email.opened", &Json::Null).replace("opened", "teleported");
     post_event(&world, "t", &strange).await;
-    let entry = look(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
-    let quarantined = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
+    let entry = operator_get(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
+    let quarantined = operator_get(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
     assert!(
         quarantined.body["body"]
             .as_str()
@@ -117,8 +117,8 @@ async fn an_unreadable_event_shows_no_unsubscribe_link_of_a_mail_without_a_templ
     let strange = event(&world, &message_ids(&world)[0], "email.opened", &Json::Null).replace("opened", "teleported");
     let token = unsubscribe::token(&world.config.recipient_secret, &id);
     post_event(&world, "t", &strange).await;
-    let entry = look(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
-    let quarantined = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
+    let entry = operator_get(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
+    let quarantined = operator_get(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
     assert!(strange.contains(&token));
     assert_eq!(
         quarantined.body["body"],
@@ -140,7 +140,7 @@ async fn the_copy_of_a_revision_hides_what_the_revision_hides() {
     let world = TestWorld::new().await;
     send(&world, with_code(0, "first11")).await;
     let id = send(&world, with_code(1, "other22")).await;
-    order(&world, &format!("/v1/intents/{id}/send-again"), &json!({})).await;
+    operator_post(&world, &format!("/v1/intents/{id}/send-again"), &json!({})).await;
     world.tick().await;
     world.deliver().await;
     assert_eq!(feed(&world).await[2]["subject"], "Use *** by 2027");
@@ -174,7 +174,7 @@ async fn a_revision_keeps_the_names_of_its_tags() {
 }
 
 #[tokio::test]
-async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
+async fn text_that_may_be_a_secret_is_hidden_when_the_secret_is_not_known() {
     let world = TestWorld::new().await;
     send(&world, with_code(0, "first11")).await;
     let id = send(&world, with_code(1, "other22")).await;
@@ -186,13 +186,13 @@ async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
     assert_eq!(clicked(&world, "https://example.com/old/11tsrif").await, HIDDEN);
     let harmless = "https://example.com/manage?a=1&b=2";
     assert_eq!(clicked(&world, harmless).await, harmless);
-    world.spoil_content(&id, Some(r#"{"v":2}"#)).await;
+    world.corrupt_content(&id, Some(r#"{"v":2}"#)).await;
     assert_eq!(clicked(&world, "https://example.com/c/first11").await, "");
     assert!(!json!(feed(&world).await).to_string().contains("first11"));
 }
 
 #[tokio::test]
-async fn who_was_left_out_is_told_as_it_was_when_the_mail_went_out() {
+async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     let world = TestWorld::new().await;
     world.suppress("a@one.example.com").await;
     world.suppress("d@three.example.com").await;
@@ -200,13 +200,13 @@ async fn who_was_left_out_is_told_as_it_was_when_the_mail_went_out() {
     for field in ["to", "cc", "bcc"] {
         email[field] = to_four("1")[field].clone();
     }
-    let response = world.post("/emails", PRODUCER, &email).await;
+    let response = world.post("/emails", APP, &email).await;
     world.finish(&response).await;
     world.deliver().await;
     let id = response.body["id"].as_str().unwrap();
-    hear_of(&world, "b@one", "email.delivered", json!({})).await;
+    post_event_for(&world, "b@one", "email.delivered", json!({})).await;
     let lift = json!({ "address": "a@one.example.com", "note": "asked" });
-    assert_eq!(order(&world, "/v1/suppressions/lift", &lift).await.status, 200);
+    assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     world.suppress("b@one.example.com").await;
 
     let (to, left_out) = (
@@ -214,12 +214,14 @@ async fn who_was_left_out_is_told_as_it_was_when_the_mail_went_out() {
         json!(["a@one.example.com", "d@three.example.com"]),
     );
     assert_eq!(feed(&world).await[0]["to"], to);
-    let got = world.get(&format!("/emails/{id}"), PRODUCER).await.body;
+    let got = world.get(&format!("/emails/{id}"), APP).await.body;
     assert_eq!(
         json!([got["to"], got["cc"], got["bcc"]]),
         json!([to, email["cc"].as_str().map(|cc| [cc]), null])
     );
-    let listed = order(&world, "/v1/mails/reveal", &json!({ "ids": [id] })).await.body;
+    let listed = operator_post(&world, "/v1/mails/reveal", &json!({ "ids": [id] }))
+        .await
+        .body;
     for shown in [&message(&world, id).await, &listed["items"][0]] {
         assert_eq!((&shown["to"], &shown["leftOut"]), (&to, &left_out));
     }
@@ -247,25 +249,25 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
     let world = TestWorld::new().await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     world.deliver().await;
-    hear_of(&world, "a@one", "email.delivered", json!({})).await;
+    post_event_for(&world, "a@one", "email.delivered", json!({})).await;
     assert_eq!(states(&world).await, "delivered sent sent sent");
-    hear_of(&world, "b@one", "email.bounced", json!({})).await;
+    post_event_for(&world, "b@one", "email.bounced", json!({})).await;
     assert_eq!(states(&world).await, "delivered bounced sent sent");
-    assert_eq!(world.notes.count("receipt_recipient_unclear"), 0);
+    assert_eq!(world.logs.count("receipt_recipient_unclear"), 0);
     for (state, found) in [("delivered", 1), ("bounced", 0)] {
         let search = json!({ "q": "a@one.example.com", "state": state });
-        let page = order(&world, "/v1/mails/search", &search).await.body;
+        let page = operator_post(&world, "/v1/mails/search", &search).await.body;
         assert_eq!(page["items"].as_array().unwrap().len(), found, "{state}");
     }
-    let explained = look(&world, &format!("/v1/explain/{id}")).await.body;
+    let explained = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
     assert!(explained["text"].as_str().unwrap().contains("at least one"));
-    let told = look(&world, &format!("/v1/intents/{id}/timeline"))
+    let timeline = operator_get(&world, &format!("/v1/intents/{id}/timeline"))
         .await
         .body
         .to_string();
     assert!(
-        told.contains("Recipient 2: It bounced") && !told.contains('@'),
-        "{told}"
+        timeline.contains("Recipient 2: It bounced") && !timeline.contains('@'),
+        "{timeline}"
     );
 
     world.clock.advance(8 * DAY);
@@ -275,27 +277,27 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
     world.deliver().await;
     assert_eq!(crate::recipients::went_to(&world)[1], "a/c/d");
     // With only one address in `to`, the event could also be about a `cc` or `bcc` recipient.
-    hear_of(&world, "a@one", "email.bounced", json!({})).await;
+    post_event_for(&world, "a@one", "email.bounced", json!({})).await;
     assert_eq!(states(&world).await, "sent? suppressed sent? sent?");
-    assert_eq!(world.notes.count("receipt_recipient_unclear"), 1);
+    assert_eq!(world.logs.count("receipt_recipient_unclear"), 1);
 }
 
 /// A general transient bounce of a mail that was delivered is treated as an out-of-office reply.
 #[tokio::test]
-async fn only_a_recipients_own_delivery_makes_their_bounce_an_absence_note() {
+async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipient() {
     let world = TestWorld::new().await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     world.deliver().await;
     let bounce = |subtype| json!({ "bounce": { "type": "Transient", "subType": subtype } });
-    hear_of(&world, "a@one", "email.delivered", json!({})).await;
-    hear_of(&world, "b@one", "email.bounced", bounce("General")).await;
+    post_event_for(&world, "a@one", "email.delivered", json!({})).await;
+    post_event_for(&world, "b@one", "email.bounced", bounce("General")).await;
     assert_eq!(world.intent(&id).await["delivery"], "bounced");
     assert_eq!(states(&world).await, "delivered bounced sent sent");
-    hear_of(&world, "b@one", "email.delivered", json!({})).await;
+    post_event_for(&world, "b@one", "email.delivered", json!({})).await;
     assert_eq!(world.intent(&id).await["delivery"], "delivered");
-    hear_of(&world, "a@one", "email.bounced", bounce("MailboxFull")).await;
+    post_event_for(&world, "a@one", "email.bounced", bounce("MailboxFull")).await;
     assert_eq!(states(&world).await, "bounced delivered sent sent");
-    let rates = look(&world, "/v1/rates").await.body;
+    let rates = operator_get(&world, "/v1/rates").await.body;
     assert_eq!(
         json!([rates["total"]["delivered"], rates["total"]["bounced"]]),
         json!([0, 1])
@@ -303,25 +305,25 @@ async fn only_a_recipients_own_delivery_makes_their_bounce_an_absence_note() {
 }
 
 #[tokio::test]
-async fn that_one_recipient_opened_it_says_nothing_of_anothers_bounce() {
+async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
     let world = TestWorld::new().await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     world.deliver().await;
-    hear_of(&world, "a@one", "email.opened", json!({})).await;
+    post_event_for(&world, "a@one", "email.opened", json!({})).await;
     let bounce = json!({ "bounce": { "type": "Transient", "subType": "General" } });
-    hear_of(&world, "b@one", "email.bounced", bounce).await;
+    post_event_for(&world, "b@one", "email.bounced", bounce).await;
     assert_eq!(world.intent(&id).await["delivery"], "bounced");
     assert_eq!(states(&world).await, "delivered bounced sent sent");
 }
 
 #[tokio::test]
-async fn a_delivery_to_everybody_makes_anybodys_bounce_an_absence_note() {
+async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_auto_reply() {
     let world = TestWorld::new().await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     world.deliver().await;
     let everybody = json!({ "to": ["a@one.example.com", "b@one.example.com"] });
     post_provider_event(&world, "evt_all", &message_ids(&world)[0], "email.delivered", everybody).await;
-    hear_of(
+    post_event_for(
         &world,
         "b@one",
         "email.bounced",
@@ -333,7 +335,7 @@ async fn a_delivery_to_everybody_makes_anybodys_bounce_an_absence_note() {
 }
 
 #[tokio::test]
-async fn cloudflares_soft_bounce_is_no_absence_note() {
+async fn cloudflares_soft_bounce_never_counts_as_an_auto_reply() {
     let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
     let id = world.record(&[notice_with_key("ada")]).await.remove(0);
     world.deliver().await;

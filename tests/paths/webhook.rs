@@ -4,7 +4,7 @@
 use sealpost::config::Config;
 use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
-use sealpost_testkit::{MINUTE, PRODUCER, Posted, TestWorld, config_with, items, order, refusal, tokens_of};
+use sealpost_testkit::{APP, MINUTE, Posted, TestWorld, config_with, items, operator_post, refusal, tokens_of};
 use serde_json::{Value as Json, json};
 
 const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
@@ -36,7 +36,7 @@ async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secre
     let (world, ids) = sent(70).await;
     let posted = world.run_webhook().await;
     assert_eq!(posted.len(), ids.len());
-    let feed = world.get("/v1/events?limit=100", PRODUCER).await.body;
+    let feed = world.get("/v1/events?limit=100", APP).await.body;
     let now_s = world.clock.now().get() / 1_000;
     for (post, event) in posted.iter().zip(feed["items"].as_array().unwrap()) {
         assert_eq!((post.url.as_str(), &post.event), ("https://app.example/hook/", event));
@@ -57,7 +57,7 @@ async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secre
 }
 
 #[tokio::test]
-async fn a_refused_event_holds_no_other_back_raises_an_alarm_and_is_sent_again_after_its_day() {
+async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for_an_operator() {
     let (world, ids) = sent(3).await;
     let refused = ids[0].clone();
     world.app.responds(move |post| {
@@ -95,7 +95,7 @@ async fn a_refused_event_holds_no_other_back_raises_an_alarm_and_is_sent_again_a
     );
 
     world.app.responds(|_| Ok(200));
-    let retry = async |event: &Json| order(&world, "/v1/webhook/retry", &json!({ "event": event })).await;
+    let retry = async |event: &Json| operator_post(&world, "/v1/webhook/retry", &json!({ "event": event })).await;
     assert_eq!(refusal(&retry(&json!(ids[0])).await), (422, "selection_invalid"));
     assert_eq!(retry(&listed[0]["event"]).await.body["retried"], 1);
     assert_eq!(world.run_webhook().await[0].event["id"], listed[0]["event"]);
@@ -158,7 +158,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
 }
 
 #[tokio::test]
-async fn retention_takes_no_event_from_the_webhook_and_a_new_webhook_gets_no_old_ones() {
+async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones() {
     let (mut world, ids) = sent(1).await;
     world.clock.advance(6 * MINUTE);
     assert!(world.run_webhook().await.is_empty());

@@ -6,7 +6,7 @@
 use serde_json::{Value as Json, json};
 
 use crate::program::{Mail, Program, sha256};
-use crate::{HOUR, compare, list, members, members_if_any, open, open_whole, records, repeat_all, text};
+use crate::{HOUR, compare, list, members, members_if_any, open, open_unchanged, records, repeat_all, text};
 
 /// Data losses that a careless migration could cause, each with the start of the fault that must be reported.
 pub const LOSSES: &[(&str, &str)] = &[
@@ -113,23 +113,23 @@ async fn correct_renewals(program: &Program, record: &Json) -> Vec<String> {
 #[tokio::test]
 async fn a_correction_finds_the_notice_that_was_stored() {
     for record in records_with_apps() {
-        let faults = correct_renewals(&open_whole(&record).await, &record).await;
+        let faults = correct_renewals(&open_unchanged(&record).await, &record).await;
         assert_eq!(faults, Vec::<String>::new());
     }
 }
 
 #[tokio::test]
-async fn a_repeated_order_finds_the_same_copy() {
+async fn a_repeated_send_again_returns_the_same_copy() {
     for record in records_with_apps() {
-        let (program, mails) = (open_whole(&record).await, &record["mails"]);
+        let (program, mails) = (open_unchanged(&record).await, &record["mails"]);
         let to_another = json!({ "to": "copy@example.com", "orderId": "copy-of-a-sent-mail" });
         let to_the_same = json!({ "orderId": "copy-of-a-dead-letter" });
-        for (first, order, copy) in [
+        for (first, operation, copy) in [
             ("shop_intent", to_another, "copy"),
             ("dead_recipient_copied", to_the_same, "copy_of_dead"),
         ] {
             let path = format!("/v1/intents/{}/send-again", text(&mails[first]["id"]));
-            let (status, response) = program.order(&path, &order).await;
+            let (status, response) = program.operation(&path, &operation).await;
             assert_eq!(
                 (status, &response["id"]),
                 (200, &mails[copy]["id"]),
@@ -142,21 +142,23 @@ async fn a_repeated_order_finds_the_same_copy() {
 #[tokio::test]
 async fn every_event_that_no_endpoint_has_accepted_is_posted() {
     for record in records_with_apps() {
-        let program = open_whole(&record).await;
+        let program = open_unchanged(&record).await;
         program.run_for(HOUR, HOUR).await;
         let posted = program.post_events().await;
         let events = members(&record["feeds"]).values().flat_map(|feed| members(feed).keys());
-        let owed: Vec<&String> = events
+        let undelivered: Vec<&String> = events
             .filter(|id| !list(&record["posted"]).contains(&json!(id)))
             .collect();
         assert!(
-            owed.len()
+            undelivered.len()
                 >= list(&record["lists"]["/v1/webhook/undelivered?limit=100"]["items"])
                     .len()
                     .max(1)
         );
-        let lost = owed.iter().filter(|id| posted.iter().all(|event| event["id"] != ***id));
-        assert_eq!(lost.count(), 0, "{owed:#?}");
+        let lost = undelivered
+            .iter()
+            .filter(|id| posted.iter().all(|event| event["id"] != ***id));
+        assert_eq!(lost.count(), 0, "{undelivered:#?}");
     }
 }
 
@@ -189,7 +191,7 @@ async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
                 format!("{}@example.com", stage.replace('_', "-")),
             );
             let (_, response) = program.request(&mail["request"]).await;
-            let (_, found) = program.order("/v1/mails/search", &json!({ "q": address })).await;
+            let (_, found) = program.operation("/v1/mails/search", &json!({ "q": address })).await;
             if list(&found["items"]).len() != 1 || !response.to_string().contains(text(&mail["id"])) {
                 faults.push(format!("{stage}: the same request makes another mail: {response}"));
             }
@@ -202,18 +204,18 @@ async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
 #[tokio::test]
 async fn a_dead_letter_that_was_sent_again_is_not_retried() {
     for record in records_with_apps() {
-        let program = open_whole(&record).await;
+        let program = open_unchanged(&record).await;
         let dead = json!({ "ids": [record["mails"]["dead_recipient_copied"]["id"]] });
-        let (_, response) = program.order("/v1/queues/main/retry-dead", &dead).await;
+        let (_, response) = program.operation("/v1/queues/main/retry-dead", &dead).await;
         assert_ne!(response["items"][0]["result"], "retried");
         assert_eq!(response["items"][0]["id"], dead["ids"][0], "{response}");
     }
 }
 
 #[tokio::test]
-async fn stored_events_tell_no_secret_and_name_nobody_who_was_left_out() {
+async fn stored_events_contain_no_secret_and_no_omitted_recipient() {
     for record in records_with_apps() {
-        let events = feed(&open_whole(&record).await, "producer").await;
+        let events = feed(&open_unchanged(&record).await, "producer").await;
         assert!(!events.to_string().contains("/cancel/shop_renewal"));
         let id = &record["mails"]["several"]["id"];
         let sent = members(&events).values().find(|event| event["data"]["email_id"] == *id);

@@ -6,7 +6,7 @@
 use serde_json::Value as Json;
 
 /// Pairs of stages: an original mail, and the replacement whose state its id reports.
-pub const IN_ITS_PLACE: [(&str, &str); 8] = [
+pub const REPLACEMENTS: [(&str, &str); 8] = [
     ("unknown_then_sent_again", "sent_again"),
     ("dead_recipient_copied", "copy_of_dead"),
     ("dead_recipient_chain", "copy_of_copy"),
@@ -22,8 +22,8 @@ const STATE: &str = "status cause deadLetterClass delivery deliveryAt deliveryDe
 
 /// Corrects each original's status response (`answer`), its entries in lists, and the ids in the event feed.
 pub fn correct(record: &mut Json) {
-    for (first, later) in IN_ITS_PLACE {
-        let (id, told) = (
+    for (first, later) in REPLACEMENTS {
+        let (id, reported) = (
             record["mails"][first]["id"].clone(),
             record["mails"][later]["answer"].clone(),
         );
@@ -32,8 +32,8 @@ pub fn correct(record: &mut Json) {
         }
         let mail = &mut record["mails"][first];
         mail["wasReplaced"] = (mail["answer"]["cause"] == "replaced_by_copy").into();
-        for name in STATE.split(' ').filter(|name| told.get(name).is_some()) {
-            mail["answer"][name] = told[name].clone();
+        for name in STATE.split(' ').filter(|name| reported.get(name).is_some()) {
+            mail["answer"][name] = reported[name].clone();
         }
         let lists = record["lists"].as_object_mut().expect("lists").values_mut();
         let polled = lists
@@ -41,7 +41,7 @@ pub fn correct(record: &mut Json) {
             .flatten();
         for mail in polled.filter(|mail| mail["id"] == id) {
             for name in ["status", "cause", "updatedAt"] {
-                mail[name] = told[name].clone();
+                mail[name] = reported[name].clone();
             }
         }
         let feed = record
@@ -49,7 +49,7 @@ pub fn correct(record: &mut Json) {
             .and_then(Json::as_object_mut)
             .into_iter()
             .flatten();
-        for (_, event) in feed.filter(|(_, event)| event["data"]["email_id"] == told["id"]) {
+        for (_, event) in feed.filter(|(_, event)| event["data"]["email_id"] == reported["id"]) {
             event["data"]["email_id"] = id.clone();
         }
     }

@@ -18,7 +18,7 @@
 
 mod apps;
 mod corrected;
-mod guards;
+mod limits;
 mod program;
 
 use std::collections::BTreeSet;
@@ -39,7 +39,7 @@ const HOUR: Duration = Duration::from_secs(3_600);
 
 /// The expected state two days after the upgrade, with the stages that must reach it. The provider must have accepted
 /// each `sent` or `unknown` mail exactly once, and no other mail.
-const ENDS: &[(&str, &str)] = &[
+const FINAL_STATES: &[(&str, &str)] = &[
     (
         "sent",
         "past_retention unknown_then_sent sent_again sent sent_scheduled sent_sent sent_delayed sent_delivered sent_failed \
@@ -141,12 +141,12 @@ async fn open(record: &Json, change: &str, settings: &[(&str, &str)]) -> Program
     let tables = format!("{}{change};", text(&record["tables"]));
     let program = Program::open(&tables, &record["recordedAt"], &settings).await;
     for (key, content) in members_if_any(&record["files"]) {
-        program.keep_file(key, text(content));
+        program.store_file(key, text(content));
     }
     program
 }
 
-async fn open_whole(record: &Json) -> Program {
+async fn open_unchanged(record: &Json) -> Program {
     open(record, "", &[]).await
 }
 
@@ -250,16 +250,19 @@ async fn faults(program: &Program, record: &Json) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn everything_that_was_stored_is_answered_as_before() {
+async fn responses_about_stored_data_are_unchanged() {
     for record in records() {
-        assert_eq!(faults(&open_whole(&record).await, &record).await, Vec::<String>::new());
+        assert_eq!(
+            faults(&open_unchanged(&record).await, &record).await,
+            Vec::<String>::new()
+        );
     }
 }
 
 #[tokio::test]
 async fn the_rates_count_the_mails_that_a_release_has_sent() {
     for record in records() {
-        let program = open_whole(&record).await;
+        let program = open_unchanged(&record).await;
         let sent = program.get("/v1/mails?which=sent&limit=100").await;
         let count = |words: &[&str]| {
             let mails = list(&sent["items"]).iter();
@@ -281,7 +284,7 @@ async fn the_rates_count_the_mails_that_a_release_has_sent() {
 }
 
 #[tokio::test]
-async fn a_migration_that_loses_a_column_is_told_by_name() {
+async fn the_comparison_detects_a_migration_that_loses_data() {
     for record in records() {
         let losses = [LOSSES, if apps::has_apps(&record) { apps::LOSSES } else { &[] }].concat();
         let mut changes: Vec<&str> = losses.iter().map(|(change, _)| *change).collect();
@@ -290,15 +293,18 @@ async fn a_migration_that_loses_a_column_is_told_by_name() {
             changes.push("UPDATE outbox SET published_at = 0 WHERE published_at > 0");
         }
         let program = open(&record, &changes.join(";\n"), &[]).await;
-        let told = faults(&program, &record).await;
+        let reported = faults(&program, &record).await;
         for (change, fault) in losses {
-            assert!(told.iter().any(|told| told.starts_with(fault)), "{change}: {told:#?}");
+            assert!(
+                reported.iter().any(|reported| reported.starts_with(fault)),
+                "{change}: {reported:#?}"
+            );
         }
     }
 }
 
 #[tokio::test]
-async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() {
+async fn the_newer_key_secret_finds_every_mail_recorded_since_the_rotation() {
     for record in records() {
         let (later, _) = text(&record["settings"]["KEY_SECRETS"])
             .split_once(',')
@@ -313,18 +319,24 @@ async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() 
 }
 
 /// Checks that a mail reached the state `end`, and that the provider accepted it as often as that state implies.
-async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str, mail: &Json) -> Vec<String> {
+async fn check_final_state(
+    program: &Program,
+    at_provider: &[Mail],
+    stage: &str,
+    end: &str,
+    mail: &Json,
+) -> Vec<String> {
     let id = text(&mail["id"]);
     let mut now = program.get(&format!("/v1/intents/{id}")).await;
     // For a mail that was sent again, the API reports its replacement's state. Read its own from the database.
-    if stage == "chain_to_waiting" || corrected::IN_ITS_PLACE.iter().any(|(first, _)| *first == stage) {
+    if stage == "chain_to_waiting" || corrected::REPLACEMENTS.iter().any(|(first, _)| *first == stage) {
         assert_eq!(now["status"], "sent", "the id of {stage}");
         let own = format!("SELECT json_object('status', status, 'cause', cause) FROM outbox WHERE id = '{id}'");
         now = program.app(own).await.remove(0);
     }
-    let of_it: Vec<&Mail> = at_provider.iter().filter(|sent| sent.message_id.contains(id)).collect();
+    let matching: Vec<&Mail> = at_provider.iter().filter(|sent| sent.message_id.contains(id)).collect();
     let before = list(&mail["accepted"]).iter().map(|taken| text(&taken["id"]));
-    let ids: BTreeSet<&str> = before.chain(of_it.iter().map(|sent| sent.id.as_str())).collect();
+    let ids: BTreeSet<&str> = before.chain(matching.iter().map(|sent| sent.id.as_str())).collect();
     let mut faults = Vec::new();
     if now["status"] != end {
         faults.push(format!(
@@ -347,21 +359,21 @@ async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str,
         frozen["idempotencyKey"] == sent.key.as_str() && frozen["bodySha256"] == sent.body_sha256.as_str()
     };
     // `bound_` stages use Cloudflare's binding, which has no idempotency key or raw body to compare.
-    if !frozen.is_null() && !stage.starts_with("bound_") && !of_it.iter().all(|sent| same(&sent)) {
+    if !frozen.is_null() && !stage.starts_with("bound_") && !matching.iter().all(|sent| same(&sent)) {
         faults.push(format!("{stage}: its request was frozen, and another one went out"));
     }
     faults
 }
 
 #[tokio::test]
-async fn every_mail_comes_to_its_end() {
+async fn every_stored_mail_reaches_its_expected_final_state() {
     for record in records() {
         let mails = members(&record["mails"]);
-        let program = open_whole(&record).await;
+        let program = open_unchanged(&record).await;
         for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
             list(&mail["accepted"])
                 .iter()
-                .for_each(|taken| program.provider_took(&mail["frozen"], taken));
+                .for_each(|taken| program.seed_provider(&mail["frozen"], taken));
         }
         // This intent has an `id` of its own. While its mail waits, an intent with that `id` and another key is a
         // duplicate.
@@ -374,12 +386,12 @@ async fn every_mail_comes_to_its_end() {
         program.run_for(40 * HOUR, 4 * HOUR).await;
         let at_provider = program.mails();
         let (mut faults, mut ended) = (Vec::new(), 0);
-        for (end, stages) in ENDS {
+        for (end, stages) in FINAL_STATES {
             for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
                 // From 0.4.0 on, the release itself has canceled the dead letter that it copied.
                 let is_replaced = mails[stage]["wasReplaced"] == true;
                 let end = if is_replaced { "canceled" } else { end };
-                faults.extend(end_of(&program, &at_provider, stage, end, &mails[stage]).await);
+                faults.extend(check_final_state(&program, &at_provider, stage, end, &mails[stage]).await);
                 ended += 1;
             }
         }
@@ -439,9 +451,9 @@ async fn every_mail_comes_to_its_end() {
 }
 
 #[tokio::test]
-async fn what_waits_for_a_person_can_still_be_decided() {
+async fn stored_quarantine_entries_and_dead_letters_can_be_retried() {
     for record in records() {
-        let program = open_whole(&record).await;
+        let program = open_unchanged(&record).await;
         program.run_for(12 * HOUR, 4 * HOUR).await;
         let fix = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
         program.app(fix.to_owned()).await;
@@ -453,13 +465,13 @@ async fn what_waits_for_a_person_can_still_be_decided() {
             .filter(|entry| entry["source"] != "outbox")
         {
             let path = format!("/v1/parking/{}/replay", text(&entry["hash"]));
-            if program.order(&path, &json!({})).await.0 == 200 {
+            if program.operation(&path, &json!({})).await.0 == 200 {
                 replayed.push(text(&entry["reason"]));
             }
         }
         assert_eq!(replayed, ["address_at_missing", "receipt_time_invalid"]);
         let dead = json!({ "ids": [record["mails"]["dead_recipient"]["id"]] });
-        let (_, retried) = program.order("/v1/queues/main/retry-dead", &dead).await;
+        let (_, retried) = program.operation("/v1/queues/main/retry-dead", &dead).await;
         assert_eq!(retried["items"][0]["result"], "retried", "{retried}");
         program.run_for(2 * HOUR, HOUR).await;
         let at_provider = program.mails();
@@ -482,16 +494,16 @@ async fn what_waits_for_a_person_can_still_be_decided() {
 }
 
 #[tokio::test]
-async fn what_is_only_counted_or_remembered_stays() {
+async fn operation_ids_suppression_history_and_counters_survive() {
     for record in records() {
-        let program = open_whole(&record).await;
+        let program = open_unchanged(&record).await;
         let mut pauses = list(&record["lists"]["/v1/pauses"]["items"]).iter();
         let until = &pauses.find(|pause| pause["scope"] == "invitation").expect("its pause")["until"];
-        let order = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
-        let (_, response) = program.order("/v1/pauses", &order).await;
+        let operation = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
+        let (_, response) = program.operation("/v1/pauses", &operation).await;
         assert_eq!(response["code"], "order_known", "{response}");
         let whom = json!({ "address": "lifted@example.com" });
-        let (_, response) = program.order("/v1/suppressions/look-up", &whom).await;
+        let (_, response) = program.operation("/v1/suppressions/look-up", &whom).await;
         let history: Vec<&str> = list(&response["history"])
             .iter()
             .map(|change| text(&change["change"]))
@@ -499,7 +511,7 @@ async fn what_is_only_counted_or_remembered_stays() {
         assert_eq!(history, ["suppressed", "lifted"]);
         // One duplicate was submitted in a replay, and one by the app `club`.
         let duplicates = if apps::has_apps(&record) { 2.0 } else { 1.0 };
-        for (figure, count) in [
+        for (metric, count) in [
             (r#"sealpost_expired_total{family="notice"}"#, 1.0),
             (r#"sealpost_suppressed_total{family="announcement"}"#, 1.0),
             (
@@ -507,7 +519,7 @@ async fn what_is_only_counted_or_remembered_stays() {
                 duplicates,
             ),
         ] {
-            assert_eq!(program.figure(figure).await, Some(count), "{figure}");
+            assert_eq!(program.metric(metric).await, Some(count), "{metric}");
         }
     }
 }

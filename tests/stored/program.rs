@@ -13,7 +13,7 @@ use sealpost_provider_model::list::Validation;
 use sealpost_provider_model::model::{Call, Next};
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{OPERATOR, PRODUCER, TestWorld, config_with, look, policy_with};
+use sealpost_testkit::{APP, OPERATOR, TestWorld, config_with, operator_get, policy_with};
 
 /// A mail that the provider accepted.
 #[derive(Debug)]
@@ -49,7 +49,7 @@ impl Program {
     /// Loads the SQL dump `tables`, sets the clock to the recording's time `at`, and applies the current migrations.
     pub async fn open(tables: &str, at: &Json, settings: &[(&str, &str)]) -> Self {
         let world = TestWorld::with(config_with(settings)).await.with_file_store();
-        world.transport.start_anew(tables);
+        world.transport.replace_database(tables);
         let ahead = unix_ms(at) - world.clock.now().get();
         world
             .clock
@@ -70,7 +70,7 @@ impl Program {
     /// Returns the body of a GET, with an app's or an operator's token as the path requires.
     pub async fn get(&self, path: &str) -> Json {
         let of_apps = path.starts_with("/v1/intents") || path.starts_with("/v1/flows");
-        let token = if of_apps { PRODUCER } else { OPERATOR };
+        let token = if of_apps { APP } else { OPERATOR };
         self.world.get(path, token).await.body
     }
 
@@ -92,7 +92,7 @@ impl Program {
     }
 
     /// Puts a file that was stored into the file store.
-    pub fn keep_file(&self, key: &str, content: &str) {
+    pub fn store_file(&self, key: &str, content: &str) {
         let mut objects = self.world.files().objects.borrow_mut();
         objects.insert(
             key.to_owned(),
@@ -113,14 +113,14 @@ impl Program {
     }
 
     /// Sends a POST as an operator, and returns the status and body.
-    pub async fn order(&self, path: &str, body: &Json) -> (u16, Json) {
+    pub async fn operation(&self, path: &str, body: &Json) -> (u16, Json) {
         let response = self.world.post(path, OPERATOR, body).await;
         (response.status, response.body)
     }
 
     /// The value of one sample in `/metrics`.
-    pub async fn figure(&self, name: &str) -> Option<f64> {
-        let metrics = String::from_utf8(look(&self.world, "/metrics").await.bytes()).expect("text");
+    pub async fn metric(&self, name: &str) -> Option<f64> {
+        let metrics = String::from_utf8(operator_get(&self.world, "/metrics").await.bytes()).expect("text");
         let samples = metrics.lines().filter_map(|line| line.rsplit_once(' '));
         let mut found = samples.filter(|(sample, _)| *sample == name);
         found.next().and_then(|(_, value)| value.parse().ok())
@@ -135,7 +135,7 @@ impl Program {
 
     /// Gives the fake provider a request that was accepted before the recording, so that it recognises the idempotency
     /// key.
-    pub fn provider_took(&self, request: &Json, mail: &Json) {
+    pub fn seed_provider(&self, request: &Json, mail: &Json) {
         let text = |of: &Json, name: &str| of[name].as_str().unwrap_or_else(|| panic!("{name}: {of}")).to_owned();
         let (key, body) = (text(request, "idempotencyKey"), text(request, "body"));
         let call = Call {

@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 use super::client::Client;
 use super::exit::{BROKEN, DONE};
 use super::host::{Host, Stream};
-use super::operate::respond;
+use super::operate::print_response;
 use sealpost::mail::proof::chain::{BEGINNING, Line, link};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::Operation;
@@ -25,12 +25,12 @@ const PAGE_LINES: u32 = 100;
 pub(super) async fn verify(
     client: &Client<'_, impl Host>,
     operation: &Operation,
-    noted: Option<&str>,
+    saved_link: Option<&str>,
 ) -> anyhow::Result<u8> {
     let say = |text: &str| client.host.write(Stream::Output, &format!("{text}\n"));
     let mut chain = BEGINNING.to_owned();
     let mut last_seq = 0;
-    let mut is_there = noted.is_none();
+    let mut has_found_link = saved_link.is_none();
     // New lines get their link from a job that runs every minute. `waiting` counts the lines that have none yet.
     let (mut linked, mut waiting) = (0_u64, 0_u64);
     let mut after = Value::Null;
@@ -41,7 +41,7 @@ pub(super) async fn verify(
         arguments.insert("after".to_owned(), after);
         let response = client.ask(&operation.call(&arguments)?).await?;
         if response.is_refused() {
-            return Ok(respond(client.host, operation, &response, false));
+            return Ok(print_response(client.host, operation, &response, false));
         }
         let items = response.body.get("items").and_then(Value::as_array);
         for item in items.context("the response has no lines of the log")? {
@@ -69,14 +69,14 @@ pub(super) async fn verify(
                         ));
                         return Ok(BROKEN);
                     }
-                    is_there |= noted.is_some_and(|noted| noted.eq_ignore_ascii_case(given));
+                    has_found_link |= saved_link.is_some_and(|saved_link| saved_link.eq_ignore_ascii_case(given));
                     linked += 1;
                 }
                 None => waiting += 1,
             }
         }
         after = response.body.get("next").cloned().unwrap_or_default();
-        if after.is_null() && !is_there {
+        if after.is_null() && !has_found_link {
             say("broken: no line has the link that you noted, so lines were taken out or written anew");
             return Ok(BROKEN);
         }

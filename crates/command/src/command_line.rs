@@ -32,12 +32,12 @@ pub(super) const SUPPRESS: &str = "suppress";
 pub(super) const LIFT: &str = "lift-suppression";
 const LIST: &str = "file";
 /// The argument that holds a search query.
-const SOUGHT: &str = "q";
+const SEARCH_TEXT: &str = "q";
 
 /// Builds the whole command. `variable` looks up an environment variable; if an argument's variable is set, its value
 /// becomes the argument's default.
 pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
-    let known = |argument: Arg| {
+    let with_env_default = |argument: Arg| {
         let named = argument.get_env().and_then(|name| variable(name.to_str()?));
         match named.filter(|value| !value.is_empty()) {
             Some(value) => argument.default_value(value).hide_default_value(true).required(false),
@@ -51,7 +51,7 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
         .after_help(EXIT_CODES)
         .subcommand_required(true)
         .arg_required_else_help(true)
-        .subcommands(verbs.map(|verb| verb.mut_args(known)));
+        .subcommands(verbs.map(|verb| verb.mut_args(with_env_default)));
     grouped(command)
 }
 
@@ -91,18 +91,18 @@ fn verb(operation: &'static Operation) -> Command {
         );
     }
     if command.get_name() == LIFT {
-        let of_one = ["address", "recipientHash", "createdAt"];
+        let single_recipient_args = ["address", "recipientHash", "createdAt"];
         command = command.args([
             Arg::new(LIST)
                 .long(LIST)
                 .value_name("FILE")
-                .conflicts_with_all(of_one)
+                .conflicts_with_all(single_recipient_args)
                 .help("As an admin, take back the import of this file; give the same --reason and --family as then"),
             Arg::new("reason")
                 .long("reason")
                 .value_name("REASON")
                 .requires(LIST)
-                .conflicts_with_all(of_one)
+                .conflicts_with_all(single_recipient_args)
                 .value_parser(["bounced", "complained", "unsubscribed", "manual"])
                 .help("The --reason of the import"),
         ]);
@@ -180,7 +180,7 @@ fn arg(operation: &'static Operation, argument: &'static Argument) -> Arg {
         Need::Default(text) => arg.default_value(text),
     };
     // The text of a search and a required argument of the path are positional; all others are options.
-    let arg = if argument.name == SOUGHT {
+    let arg = if argument.name == SEARCH_TEXT {
         arg.value_name("TEXT")
     } else if argument.is_in(operation.path) && argument.need == Need::Required {
         arg
@@ -241,7 +241,7 @@ pub(super) fn verifies(operation: &Operation, matches: &ArgMatches) -> bool {
 }
 
 /// The value of `audit verify --since`: a hash from an earlier run, which the operator log must still contain.
-pub(super) fn noted(matches: &ArgMatches) -> Option<&str> {
+pub(super) fn saved_link(matches: &ArgMatches) -> Option<&str> {
     matches.get_one::<String>(SINCE).map(String::as_str)
 }
 
@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_may_be_words_of_their_own() {
+    fn ids_may_be_separate_arguments() {
         let command = command(|_| None);
         let typed = ["sealpost", "retry-dead", "--ids", "a", "b,c", "--yes"];
         let matches = command.try_get_matches_from(typed).unwrap();
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn what_reveals_takes_a_yes_that_it_does_not_need() {
+    fn reveal_accepts_a_hidden_yes_flag() {
         let mut command = command(|_| None);
         let asked = |verb: &str| command.clone().try_get_matches_from(["sealpost", verb, "ntc_1", "-y"]);
         assert!(asked("reveal").is_ok());

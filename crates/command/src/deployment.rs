@@ -24,16 +24,16 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(15);
 /// `deployed.json` or `deployed-ENVIRONMENT.json`.
 #[derive(Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Kept {
+pub(super) struct SavedDeployment {
     pub(super) worker_url: Option<String>,
     pub(super) operator_token: Option<String>,
     key_secrets: Option<String>,
     recipient_secret: Option<String>,
 }
 
-impl Kept {
+impl SavedDeployment {
     /// Reads the file of the local servers that `sealpost dev` runs.
-    pub(super) fn of_stack(host: &impl Host) -> Self {
+    pub(super) fn of_dev_server(host: &impl Host) -> Self {
         Self::read(host, &path(host, "dev")).unwrap_or_default()
     }
 
@@ -63,8 +63,8 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
     let project = project(host);
     let named = project.as_ref().and_then(|all| all.get("env")?.get(environment));
     let is_top_level = named.is_none() && environment == "production";
-    let kept = Kept::read(host, &path(host, &format!("deployed-{environment}")))
-        .or_else(|| Kept::read(host, &path(host, "deployed")).filter(|_| is_top_level))
+    let saved = SavedDeployment::read(host, &path(host, &format!("deployed-{environment}")))
+        .or_else(|| SavedDeployment::read(host, &path(host, "deployed")).filter(|_| is_top_level))
         .unwrap_or_default();
     let table = if is_top_level { project.as_ref() } else { named };
     let others = project
@@ -76,18 +76,18 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
     // send a command meant for staging to production.
     let is_own =
         |url: &&str| environment == "production" || addresses.iter().filter(|other| *other == url).count() == 1;
-    let urls = [table.and_then(public_url).filter(is_own), kept.worker_url.as_deref()];
+    let urls = [table.and_then(public_url).filter(is_own), saved.worker_url.as_deref()];
     let urls = distinct(urls.map(|url| Some(url?.trim().trim_end_matches('/'))));
     ensure!(
         !urls.is_empty(),
         "this folder has no address of {environment}: it needs a valid wrangler.toml with the PUBLIC_URL of that environment, which no other may share. Or give --url in place of --env"
     );
-    let tokens = distinct([kept.operator_token.as_deref(), token.as_deref().map(str::trim)]);
+    let tokens = distinct([saved.operator_token.as_deref(), token.as_deref().map(str::trim)]);
     let pairs = Vec::from_iter(
         urls.iter()
             .flat_map(|url| tokens.iter().map(move |token| (*url, *token))),
     );
-    let (url, token) = best(host, &pairs).await.with_context(|| {
+    let (url, token) = choose_credentials(host, &pairs).await.with_context(|| {
         format!("this folder has no operator token of {environment}: set SEALPOST_OPERATOR_TOKEN. `sealpost token add NAME --role admin --env {environment}` makes one")
     })?;
     Ok(Settings {
@@ -109,7 +109,7 @@ fn distinct(texts: [Option<&str>; 2]) -> Vec<&str> {
 
 /// Chooses among (URL, token) pairs by trying them. It prefers the first with admin rights, then the first that a
 /// Worker accepts at all, then simply the first. A single pair is returned untested.
-async fn best<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a str, &'a str)> {
+async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a str, &'a str)> {
     let mut known = None;
     for &(url, token) in pairs.iter().filter(|_| pairs.len() > 1) {
         // This endpoint changes nothing, and checks the token even while the database is closed or down. Only an admin
@@ -147,20 +147,20 @@ pub(super) fn secrets(host: &impl Host) -> Value {
         .chain(environments.map(|(name, _)| format!("deployed-{name}")));
     let files = names
         .map(|name| path(host, &name))
-        .filter_map(|path| Some((Kept::read(host, &path)?, path)));
-    let variables = Kept {
+        .filter_map(|path| Some((SavedDeployment::read(host, &path)?, path)));
+    let variables = SavedDeployment {
         key_secrets: host.variable("KEY_SECRETS"),
         recipient_secret: host.variable("RECIPIENT_SECRET"),
-        ..Kept::default()
+        ..SavedDeployment::default()
     };
     Value::from_iter(
         files
             .chain([(variables, "the environment".to_owned())])
-            .map(|(kept, place)| {
-                let ring = kept
+            .map(|(saved, place)| {
+                let ring = saved
                     .key_secrets
                     .and_then(|text| KeyRing::parse(text.trim().trim_end_matches([',', ' '])).ok());
-                let recipient = kept
+                let recipient = saved
                     .recipient_secret
                     .and_then(|text| Secret::parse(&format!("recipient:{}", text.trim())).ok());
                 json!({

@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::client::Client;
 use super::command_line::JSON;
 use super::host::{Host, Stream};
-use super::operate::respond;
+use super::operate::print_response;
 use sealpost::operate::catalogue::{Call, Operation};
 
 /// The name of the operation in the Worker's API.
@@ -24,7 +24,7 @@ pub(super) fn output() -> Arg {
 
 /// Runs the subcommand, and returns the exit code. A small attachment arrives as base64 in the JSON response. For a
 /// large one that response has only the size, and a second request fetches the bytes.
-pub(super) async fn give(
+pub(super) async fn download(
     client: &Client<'_, impl Host>,
     operation: &Operation,
     call: &Call,
@@ -34,7 +34,7 @@ pub(super) async fn give(
     let mut response = client.ask(call).await?;
     let is_printable = path.is_none() && response.body.get(CONTENT).is_some_and(Value::is_string);
     if response.is_refused() || is_printable {
-        return Ok(respond(host, operation, &response, json));
+        return Ok(print_response(host, operation, &response, json));
     }
     let members = response
         .body
@@ -62,7 +62,7 @@ pub(super) async fn give(
     } else if json {
         members.insert(CONTENT.to_owned(), STANDARD.encode(&bytes).into());
     }
-    let code = respond(host, operation, &response, json);
+    let code = print_response(host, operation, &response, json);
     if path.is_none() && !json {
         // The content is printed separately, because it is too long for the table of fields.
         host.write(Stream::Output, &format!("{}\n", STANDARD.encode(&bytes)));

@@ -10,17 +10,17 @@ use super::show::printable;
 use sealpost::operate::catalogue::{self, place};
 
 /// A name and its value as text.
-pub(super) type Fact = (String, String);
+pub(super) type Field = (String, String);
 
 /// Members that hold prose, which may be wrapped.
-const SENTENCES: [&str; 1] = ["text"];
+const PROSE_FIELDS: [&str; 1] = ["text"];
 /// The narrowest width to which prose is wrapped.
 const SENTENCE_COLUMNS_MIN: usize = 20;
 /// The spaces on a `label  value` line: one before the label, and two after it.
 const AROUND_NAME: usize = 3;
 
 /// Formats entries as a table if it fits the terminal's `width`, and otherwise as a block of lines for each entry.
-pub(super) fn entries(entries: &[Vec<Fact>], width: Option<usize>) -> String {
+pub(super) fn entries(entries: &[Vec<Field>], width: Option<usize>) -> String {
     let table = table(entries);
     // Each column has a space on both sides, of which the last is not printed.
     let columns = table.column_max_content_widths().into_iter();
@@ -29,13 +29,13 @@ pub(super) fn entries(entries: &[Vec<Fact>], width: Option<usize>) -> String {
         return lines(table.lines());
     }
     let names = longest_name(entries.iter().flatten());
-    let blocks: Vec<String> = entries.iter().map(|facts| block(facts, names, width)).collect();
+    let blocks: Vec<String> = entries.iter().map(|fields| block(fields, names, width)).collect();
     blocks.join("\n\n")
 }
 
 /// Formats fields as aligned `label  value` lines.
-pub(super) fn facts(facts: &[Fact], width: Option<usize>) -> String {
-    block(facts, longest_name(facts.iter()), width)
+pub(super) fn fields(fields: &[Field], width: Option<usize>) -> String {
+    block(fields, longest_name(fields.iter()), width)
 }
 
 /// The display label for a JSON field. A nested name such as `dead.pipeline` becomes `Dead: Pipeline`.
@@ -44,7 +44,7 @@ pub(super) fn label(name: &str) -> String {
     printable(&labels.join(": "))
 }
 
-fn table(entries: &[Vec<Fact>]) -> Table {
+fn table(entries: &[Vec<Field>]) -> Table {
     let mut seen = HashSet::new();
     let all = entries.iter().flatten().map(|(name, _)| name.as_str());
     let mut names: Vec<&str> = all.filter(|name| seen.insert(*name)).collect();
@@ -54,28 +54,30 @@ fn table(entries: &[Vec<Fact>]) -> Table {
         .load_style(NOTHING)
         .set_content_arrangement(ContentArrangement::Disabled)
         .set_header(names.iter().map(|name| label(name)));
-    for facts in entries {
-        let value = |wanted: &&str| facts.iter().find(|(name, _)| name == wanted);
+    for fields in entries {
+        let value = |wanted: &&str| fields.iter().find(|(name, _)| name == wanted);
         table.add_row(names.iter().map(|name| value(name).map_or("", |(_, value)| value)));
     }
     table
 }
 
 /// Formats one line for each field. `names` is the width of the label column.
-fn block(facts: &[Fact], names: usize, width: Option<usize>) -> String {
+fn block(fields: &[Field], names: usize, width: Option<usize>) -> String {
     let next_line = format!("\n{}", " ".repeat(names + AROUND_NAME));
     let capacity = width.map(|width| width.saturating_sub(names + AROUND_NAME));
-    lines(facts.iter().map(|(name, value)| {
+    lines(fields.iter().map(|(name, value)| {
         let value = match capacity {
-            Some(capacity) if SENTENCES.contains(&name.as_str()) => wrapped(value, capacity.max(SENTENCE_COLUMNS_MIN)),
+            Some(capacity) if PROSE_FIELDS.contains(&name.as_str()) => {
+                wrapped(value, capacity.max(SENTENCE_COLUMNS_MIN))
+            }
             _ => value.clone(),
         };
         format!(" {:<names$}  {}", label(name), value.replace('\n', &next_line))
     }))
 }
 
-fn longest_name<'a>(facts: impl Iterator<Item = &'a Fact>) -> usize {
-    facts
+fn longest_name<'a>(fields: impl Iterator<Item = &'a Field>) -> usize {
+    fields
         .map(|(name, _)| label(name).chars().count())
         .max()
         .unwrap_or_default()
@@ -109,15 +111,15 @@ fn wrapped(sentence: &str, capacity: usize) -> String {
 mod tests {
     use super::*;
 
-    fn fact(name: &str, value: &str) -> Fact {
+    fn field(name: &str, value: &str) -> Field {
         (name.to_owned(), value.to_owned())
     }
 
     #[test]
     fn a_table_that_does_not_fit_is_a_block_for_each_entry() {
         let two = [
-            vec![fact("id", "ntc_1"), fact("lastError", "none")],
-            vec![fact("id", "ntc_2")],
+            vec![field("id", "ntc_1"), field("lastError", "none")],
+            vec![field("id", "ntc_2")],
         ];
         let table = " ID     Last error\n ntc_1  none\n ntc_2";
         assert_eq!(entries(&two, None), table);
@@ -129,8 +131,8 @@ mod tests {
     #[test]
     fn columns_keep_their_places_where_the_first_entry_lacks_some() {
         let two = [
-            vec![fact("to", "pending")],
-            vec![fact("from", "pending"), fact("to", "sent")],
+            vec![field("to", "pending")],
+            vec![field("from", "pending"), field("to", "sent")],
         ];
         assert_eq!(entries(&two, None), " From     To\n          pending\n pending  sent");
     }
@@ -139,20 +141,20 @@ mod tests {
     fn sentences_are_wrapped_between_words_and_nothing_else_is() {
         let hash = "0123456789abcdef".repeat(4);
         let all = [
-            fact("hash", &hash),
-            fact("note", "two words, and three more"),
-            fact("text", "Look each up at the provider, and decide."),
+            field("hash", &hash),
+            field("note", "two words, and three more"),
+            field("text", "Look each up at the provider, and decide."),
         ];
-        let shown = facts(&all, Some(30));
+        let shown = fields(&all, Some(30));
         let wanted = format!(
             " Hash  {hash}\n Note  two words, and three more\n Text  Look each up at the\n       provider, and decide."
         );
         assert_eq!(shown, wanted);
-        assert_eq!(facts(&all, None).lines().count(), 3);
+        assert_eq!(fields(&all, None).lines().count(), 3);
     }
 
     #[test]
     fn the_lines_of_a_value_stand_below_each_other() {
-        assert_eq!(facts(&[fact("note", "a\nb")], None), " Note  a\n       b");
+        assert_eq!(fields(&[field("note", "a\nb")], None), " Note  a\n       b");
     }
 }

@@ -76,7 +76,7 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
             let mut options: Map<_, _> = given.ids().filter_map(typed).collect();
             if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS | command_line::LIFT = verb {
                 let worker = settings::read(host, given).await?;
-                if deployment::Kept::of_stack(host).worker_url.as_ref() != Some(&worker.url) {
+                if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
                     options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());
                 }
                 options.extend([
@@ -101,6 +101,9 @@ fn explain(host: &impl Host, error: &Error) -> u8 {
         Some(_) => text.ansi().to_string(),
         None => text.to_string(),
     };
-    host.write(stream, &format!("{}\n", text.trim_end().replace(show::turns_text, "")));
+    host.write(
+        stream,
+        &format!("{}\n", text.trim_end().replace(show::changes_text_direction, "")),
+    );
     u8::try_from(error.exit_code()).unwrap_or(FAILED)
 }

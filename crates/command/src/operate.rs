@@ -27,17 +27,17 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         settings: settings::read(host, matches).await?,
     };
     if command_line::verifies(operation, matches) {
-        return audit::verify(&client, operation, command_line::noted(matches)).await;
+        return audit::verify(&client, operation, command_line::saved_link(matches)).await;
     }
     let arguments = command_line::arguments(operation, matches, host.now())?;
-    if restored::is_asked(operation, matches) {
+    if restored::is_requested(operation, matches) {
         return restored::resolve(&client, operation, arguments, matches).await;
     }
-    if undo::is_asked(operation, &arguments) {
+    if undo::is_requested(operation, &arguments) {
         return undo::run(&client, operation, arguments, matches).await;
     }
     if operation.name == file::FILE {
-        return file::give(&client, operation, &operation.call(&arguments)?, matches).await;
+        return file::download(&client, operation, &operation.call(&arguments)?, matches).await;
     }
     let json = matches.get_flag(command_line::JSON);
     if operation.effect == Effect::Changes {
@@ -53,7 +53,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
             // Repeat the dry run, because the data may have changed while the user was reading the first one.
             let now = ask(&client, operation, &with_dry_run(&arguments)).await?;
             if confirmed_part(&now.body) != confirmed_part(&dry_run.body) {
-                say(
+                print_status(
                     host,
                     "nothing was changed: by now it would come to something else. Look again.",
                 );
@@ -73,7 +73,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
                 outcome(host, operation, &response, json)
             }
             Outcome::Done => {
-                say(
+                print_status(
                     host,
                     "it was carried out; the response to it was lost. `sealpost audit` shows what it did.",
                 );
@@ -82,7 +82,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         });
     }
     let Some(seconds) = command_line::watch(operation, matches) else {
-        return Ok(respond(
+        return Ok(print_response(
             host,
             operation,
             &ask(&client, operation, &arguments).await?,
@@ -117,7 +117,7 @@ async fn ask(
 }
 
 /// Prints a status message to standard error.
-pub(super) fn say(host: &impl Host, sentence: &str) {
+pub(super) fn print_status(host: &impl Host, sentence: &str) {
     host.write(Stream::Errors, &format!("sealpost: {sentence}\n"));
 }
 
@@ -126,7 +126,7 @@ pub(super) async fn is_confirmed(host: &impl Host, dry_run: &Value) -> bool {
     let preview = show::text(dry_run, width(host, Stream::Errors));
     let response = host.ask(&format!("{preview}\nDo it? [y/N] ")).await;
     if response.is_none() {
-        say(
+        print_status(
             host,
             "nothing was changed. Say --yes to do it, or --dry-run to see what it would do.",
         );
@@ -136,7 +136,7 @@ pub(super) async fn is_confirmed(host: &impl Host, dry_run: &Value) -> bool {
 
 /// Prints the response to a change, and returns the exit code, which is `NO_EFFECT` if no mail was affected.
 fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
-    let code = respond(host, operation, response, json);
+    let code = print_response(host, operation, response, json);
     if !response.is_refused() && had_no_effect(&response.body) {
         NO_EFFECT
     } else {
@@ -145,7 +145,7 @@ fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: b
 }
 
 /// Prints a response, and returns the exit code.
-pub(super) fn respond(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
+pub(super) fn print_response(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
     print(host, operation, response, json);
     code(response)
 }
@@ -157,14 +157,14 @@ fn print(host: &impl Host, operation: &Operation, response: &Response, json: boo
     }
     if response.is_refused() {
         let text = |name: &str| response.body.get(name).and_then(Value::as_str).unwrap_or_default();
-        say(
+        print_status(
             host,
             &show::printable(&format!("{} ({})", text("detail"), text("code"))),
         );
         return true;
     }
     let shown = show::text(
-        &views::for_people(operation, &response.body),
+        &views::for_terminal(operation, &response.body),
         width(host, Stream::Output),
     );
     host.write(Stream::Output, &format!("{shown}\n"))

@@ -14,7 +14,7 @@ use super::client::Client;
 use super::command_line::{DRY, JSON, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::{Host, Stream};
-use super::operate::{is_confirmed, respond, say, width};
+use super::operate::{is_confirmed, print_response, print_status, width};
 use super::send::{Outcome, send};
 use super::show;
 use sealpost::operate::catalogue::Operation;
@@ -46,7 +46,7 @@ pub(super) fn with_arguments(command: Command) -> Command {
         )
 }
 
-pub(super) fn is_asked(operation: &Operation, matches: &ArgMatches) -> bool {
+pub(super) fn is_requested(operation: &Operation, matches: &ArgMatches) -> bool {
     operation.name == RESOLVE && matches.get_flag(RESTORED)
 }
 
@@ -79,7 +79,7 @@ pub(super) async fn resolve(
     loop {
         let listed = client.ask(&list.call(&page)?).await?;
         if listed.is_refused() {
-            return Ok(respond(host, list, &listed, as_json));
+            return Ok(print_response(host, list, &listed, as_json));
         }
         for mail in listed.body.get("items").and_then(Value::as_array).into_iter().flatten() {
             let text = |name| mail.get(name).and_then(Value::as_str).unwrap_or_default();
@@ -110,7 +110,7 @@ pub(super) async fn resolve(
     let mut refused = Vec::new();
     for (place, id) in ids.iter().enumerate() {
         if place > 0 && place % PAGE_MAILS == 0 {
-            say(host, &format!("{place} of {} mails", ids.len()));
+            print_status(host, &format!("{place} of {} mails", ids.len()));
         }
         arguments.insert(ID.to_owned(), id.as_str().into());
         match send(client, operation, &arguments).await? {
@@ -118,7 +118,7 @@ pub(super) async fn resolve(
                 refused.push(json!({ "id": id, "refused": response.body.get("code") }));
             }
             Outcome::Responded(response) if response.is_refused() => {
-                return Ok(respond(host, operation, &response, as_json));
+                return Ok(print_response(host, operation, &response, as_json));
             }
             Outcome::Responded(_) | Outcome::Done => {}
         }

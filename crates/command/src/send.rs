@@ -11,9 +11,9 @@ use super::host::Host;
 use sealpost::operate::catalogue::{ORDER_ID, Operation};
 
 /// The maximum number of attempts.
-const TRIES_MAX: u32 = 3;
+const ATTEMPTS_MAX: u32 = 3;
 /// The delay between attempts, long enough for a busy database or a deployment to finish.
-const PAUSE: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// Random bytes of an operation's id, enough to rule out collisions.
 const ID_BYTES: usize = 12;
 
@@ -37,16 +37,16 @@ pub(super) async fn send(
     let mut arguments = arguments.clone();
     arguments.insert(ORDER_ID.to_owned(), id()?.into());
     let call = operation.call(&arguments)?;
-    let mut tries = 1;
+    let mut attempts = 1;
     loop {
         match client.ask(&call).await {
             // `order_known` means that the Worker has already run an operation with this id.
-            Ok(response) if tries > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
+            Ok(response) if attempts > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
             Ok(response) => return Ok(Outcome::Responded(response)),
-            Err(error) if tries == 1 && error.is::<NothingWritten>() => return Err(error),
-            Err(_) if tries < TRIES_MAX => {
-                tries += 1;
-                client.host.sleep(PAUSE).await;
+            Err(error) if attempts == 1 && error.is::<NothingWritten>() => return Err(error),
+            Err(_) if attempts < ATTEMPTS_MAX => {
+                attempts += 1;
+                client.host.sleep(RETRY_DELAY).await;
             }
             Err(error) => {
                 return Err(error).context(

@@ -5,7 +5,7 @@ use anyhow::Context as _;
 use clap::{Arg, ArgMatches};
 use serde::Deserialize;
 
-use super::deployment::{self, Kept};
+use super::deployment::{self, SavedDeployment};
 use super::host::Host;
 use super::tools::{TOKEN, URL};
 
@@ -72,7 +72,7 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
     };
     let (url, token) = match (given(URL).or(file.url), given(TOKEN).or(file.token)) {
         (None, None) => {
-            let stack = Kept::of_stack(host);
+            let stack = SavedDeployment::of_dev_server(host);
             (stack.worker_url, stack.operator_token)
         }
         given => given,

@@ -4,7 +4,7 @@
 use jiff::SignedDuration;
 use serde_json::{Map, Value};
 
-use super::layout::{self, Fact, label};
+use super::layout::{self, Field, label};
 use sealpost::operate::catalogue::{names_entry, place};
 
 /// A response's main list, which is printed without a heading.
@@ -13,7 +13,7 @@ const ITEMS: &str = "items";
 /// An object, split into single values and lists.
 #[derive(Default)]
 struct Object<'a> {
-    facts: Vec<Fact>,
+    fields: Vec<Field>,
     /// Its lists of objects.
     lists: Vec<(String, &'a [Value])>,
 }
@@ -25,8 +25,8 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
     };
     let object = Object::of(members);
     let mut parts = Vec::new();
-    if !object.facts.is_empty() {
-        parts.push(layout::facts(&object.facts, width));
+    if !object.fields.is_empty() {
+        parts.push(layout::fields(&object.fields, width));
     }
     for (name, items) in &object.lists {
         let heading = if name == ITEMS {
@@ -38,7 +38,7 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
     }
     // Print "nothing" if the response has only empty lists and identifying fields, such as the requested day.
     let only_names = object
-        .facts
+        .fields
         .iter()
         .all(|(name, _)| names_entry(name) || *name == "lookedBackTo");
     let has_empty = members
@@ -53,10 +53,10 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
 /// Appends a list with its heading to `parts`, followed by any lists nested in its entries.
 fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<String>) {
     let objects: Vec<Object<'_>> = items.iter().filter_map(Value::as_object).map(Object::of).collect();
-    let (facts, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.facts, object.lists)).unzip();
-    parts.push(format!("{heading}{}", layout::entries(&facts, width)));
-    for (facts, lists) in facts.iter().zip(lists) {
-        let owner = facts
+    let (fields, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.fields, object.lists)).unzip();
+    parts.push(format!("{heading}{}", layout::entries(&fields, width)));
+    for (fields, lists) in fields.iter().zip(lists) {
+        let owner = fields
             .first()
             .map(|(_, value)| format!(" of {value}"))
             .unwrap_or_default();
@@ -73,7 +73,7 @@ impl<'a> Object<'a> {
             object.take(name.clone(), value);
         }
         object
-            .facts
+            .fields
             .sort_by(|(one, _), (other, _)| place(one).cmp(&place(other)));
         object
     }
@@ -96,7 +96,7 @@ impl<'a> Object<'a> {
                 };
                 // Empty values get no line or column.
                 if !text.is_empty() {
-                    self.facts.push((name, text));
+                    self.fields.push((name, text));
                 }
             }
         }
@@ -123,7 +123,7 @@ fn duration(ms: i64) -> String {
 }
 
 /// Whether a character changes the direction of text, so that a terminal shows what follows in another order.
-pub(super) const fn turns_text(character: char) -> bool {
+pub(super) const fn changes_text_direction(character: char) -> bool {
     matches!(character, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
@@ -133,7 +133,7 @@ pub(super) fn printable(text: &str) -> String {
     let shown = text.chars().filter_map(|character| match character {
         '\n' => Some('\n'),
         '\t' => Some(' '),
-        _ if character == '\r' || turns_text(character) => None,
+        _ if character == '\r' || changes_text_direction(character) => None,
         _ if character.is_control() => Some('\u{fffd}'),
         _ => Some(character),
     });
@@ -144,7 +144,7 @@ pub(super) fn printable(text: &str) -> String {
 pub(super) fn json(value: &Value) -> String {
     let mut text = String::new();
     for character in value.to_string().chars() {
-        if character.is_control() || turns_text(character) {
+        if character.is_control() || changes_text_direction(character) {
             text.push_str(&format!("\\u{:04x}", u32::from(character)));
         } else {
             text.push(character);
@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn facts_are_labels_and_values() {
+    fn fields_are_labels_and_values() {
         let body = json!({ "ready": 3, "dead": { "pipeline": 1, "recipient": 0 }, "pendingAgeMs": 61_200, "paused": false, "cause": null });
         assert_eq!(
             text(&body, None),
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn no_character_turns_the_text_or_moves_the_cursor() {
+    fn control_and_direction_characters_are_not_printed() {
         let body =
             json!({ "note": "a\u{202e}b\u{2067}\u{200f}\u{61c}c\u{1b}\u{9b}", "x\u{202e}": [{ "id": "\u{202d}d" }] });
         assert_eq!(text(&body, None), " Note  abc\u{fffd}\u{fffd}\n\nX:\n ID\n d");
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn what_names_an_entry_comes_first() {
+    fn identifying_fields_come_first() {
         let entry = json!({ "action": "pause_set", "chain": "15", "seq": 1 });
         assert_eq!(text(&entry, None), " Number  1\n Action  pause_set\n Chain   15");
         let shown = text(&json!({ "items": [entry] }), None);

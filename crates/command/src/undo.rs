@@ -14,7 +14,7 @@ use super::client::{Client, Response};
 use super::command_line::{DRY, JSON, YES};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED};
 use super::host::Host;
-use super::operate::{is_confirmed, respond, say};
+use super::operate::{is_confirmed, print_response, print_status};
 use super::send::{Outcome, send};
 use sealpost::operate::catalogue::{DRY_RUN, Operation};
 
@@ -22,7 +22,7 @@ use sealpost::operate::catalogue::{DRY_RUN, Operation};
 const PROGRESS_MAILS: usize = 1_000;
 
 /// Whether this module handles the command. With `--limit` the user wants only one page, which needs no loop.
-pub(super) fn is_asked(operation: &Operation, arguments: &Map<String, Value>) -> bool {
+pub(super) fn is_requested(operation: &Operation, arguments: &Map<String, Value>) -> bool {
     operation.name == "retry_dead"
         && arguments.get("scope").is_some_and(|scope| scope != "dead")
         && !arguments.contains_key("limit")
@@ -34,20 +34,22 @@ pub(super) async fn run(
     arguments: Map<String, Value>,
     matches: &ArgMatches,
 ) -> anyhow::Result<u8> {
-    let only_looks = matches.get_flag(DRY);
-    let looks_first = only_looks || !matches.get_flag(YES);
-    let mut total = all_pages(client, operation, arguments.clone(), looks_first).await?;
-    if looks_first && !only_looks && !total.is_refused() {
+    let is_dry_run_only = matches.get_flag(DRY);
+    let starts_with_dry_run = is_dry_run_only || !matches.get_flag(YES);
+    let mut total = all_pages(client, operation, arguments.clone(), starts_with_dry_run).await?;
+    if starts_with_dry_run && !is_dry_run_only && !total.is_refused() {
         if !is_confirmed(client.host, &total.body).await {
             return Ok(NOT_CONFIRMED);
         }
         total = all_pages(client, operation, arguments, false).await?;
     }
     let is_zero = |name| total.body.get(name) == Some(&json!(0));
-    Ok(match respond(client.host, operation, &total, matches.get_flag(JSON)) {
-        DONE if is_zero("retried") && !is_zero("stayed") => NO_EFFECT,
-        code => code,
-    })
+    Ok(
+        match print_response(client.host, operation, &total, matches.get_flag(JSON)) {
+            DONE if is_zero("retried") && !is_zero("stayed") => NO_EFFECT,
+            code => code,
+        },
+    )
 }
 
 /// Sends the operation for every page, and returns the totals or the first refusal. `stayed` counts the mails that
@@ -65,7 +67,7 @@ async fn all_pages(
             .await
             .context("it is safe to run this command again")?;
         let Outcome::Responded(mut page) = sent else {
-            say(client.host, "a response was lost, so the count will be too low");
+            print_status(client.host, "a response was lost, so the count will be too low");
             continue;
         };
         if page.is_refused() {
@@ -79,11 +81,11 @@ async fn all_pages(
             if text("why") == "maybe_replaced" {
                 let advice =
                     "stays, because a later mail to its recipient may replace it; if none does, use send-again";
-                say(client.host, &format!("{} {advice}", text("id")));
+                print_status(client.host, &format!("{} {advice}", text("id")));
             }
             mails += 1;
             if mails.is_multiple_of(PROGRESS_MAILS) {
-                say(client.host, &format!("{mails} mails so far"));
+                print_status(client.host, &format!("{mails} mails so far"));
             }
         }
         let Some(next) = page.body.get("next").filter(|next| !next.is_null()) else {

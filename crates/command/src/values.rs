@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn an_end_may_be_so_long_from_now() {
+    fn until_accepts_a_duration_from_now() {
         let now: Timestamp = "2026-12-17T14:30:00.5Z".parse().unwrap();
         let until = argument("pause", "until");
         for (typed, wanted) in [
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn every_other_time_may_be_so_long_ago() {
+    fn other_times_accept_a_duration_into_the_past() {
         let now: Timestamp = "2026-12-17T14:30:00Z".parse().unwrap();
         for (operation, name) in [
             ("purge", "recordedUntil"),

@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 use sealpost::operate::catalogue::Operation;
 
 /// Returns the part of an operation's response that is printed.
-pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
+pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
     match operation.name {
         "rates" => rates(body),
         "search" | "find" => {
@@ -15,13 +15,13 @@ pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
             shown.insert("items".to_owned(), list(body, "items").map(row).collect());
             Value::Object(shown)
         }
-        "timeline" => Value::Object(course(body)),
+        "timeline" => Value::Object(timeline_view(body)),
         "message" => {
             let head = [
                 "from", "to", "cc", "bcc", "leftOut", "replyTo", "subject", "notice", "hidden", "files", "tags",
                 "reports",
             ];
-            let mut shown = course(body);
+            let mut shown = timeline_view(body);
             shown.extend(pick(body, &head));
             let part = ["text", "html"].iter().find_map(|name| body.get(name)?.as_str());
             shown.insert("wording".to_owned(), part.into());
@@ -32,7 +32,7 @@ pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
 }
 
 /// Selects a mail's state, its numbered recipients and the steps of its timeline.
-fn course(body: &Value) -> Map<String, Value> {
+fn timeline_view(body: &Value) -> Map<String, Value> {
     let mut shown = pick(body, &["id", "family", "state"]);
     let each = list(body, "recipients").zip(1..).map(|(one, number): (_, u32)| {
         let mut row = pick(one, &["address", "state"]);
@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     fn shown(operation: &str, body: &Value) -> String {
-        crate::show::text(&for_people(Operation::named(operation).unwrap(), body), Some(80))
+        crate::show::text(&for_terminal(Operation::named(operation).unwrap(), body), Some(80))
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
 #[test]
-fn words_and_exit_code_pass_through() {
+fn arguments_and_exit_code_pass_through() {
     let folder = tempfile::tempdir().unwrap();
     let node = folder.path().join("node");
     std::fs::write(&node, "#!/bin/sh\nprintf '%s\\n' \"$@\"\nexit 6\n").unwrap();

@@ -5,7 +5,7 @@
 //! empty string for the default files, which have no language in their name (`body.html`).
 
 /// Pairs of codes that mean the same language.
-const SAME: [[&str; 2]; 5] = [["he", "iw"], ["id", "in"], ["yi", "ji"], ["fil", "tl"], ["nb", "no"]];
+const EQUIVALENT_CODES: [[&str; 2]; 5] = [["he", "iw"], ["id", "in"], ["yi", "ji"], ["fil", "tl"], ["nb", "no"]];
 
 /// Languages with two scripts, from CLDR's likely subtags: (language, usual script, other script, regions that use the
 /// other script).
@@ -20,7 +20,7 @@ const SCRIPTS: [(&str, &str, &str, &str); 6] = [
 
 /// For a language without a translation, the related translations that its readers understand. The first matching row
 /// applies.
-const NEIGHBOURS: [(&str, &[&str]); 5] = [
+const RELATED_LANGUAGES: [(&str, &[&str]); 5] = [
     ("zh-mo", &["zh-hk", "zh-hant-hk", "zh-tw", "zh-hant-tw"]),
     (
         "zh-hant",
@@ -40,7 +40,9 @@ pub struct IsOwn(pub bool);
 /// The list always contains the empty key. Keys after it matter only if there are no default files.
 pub fn keys(tag: &str, IsOwn(is_own): IsOwn) -> Vec<String> {
     let mut keys = spellings(tag);
-    let row = NEIGHBOURS.iter().find(|(of, _)| keys.iter().any(|key| key == of));
+    let row = RELATED_LANGUAGES
+        .iter()
+        .find(|(of, _)| keys.iter().any(|key| key == of));
     let neighbours = row.into_iter().flat_map(|(_, neighbours)| *neighbours);
     keys.extend(is_own.then(String::new));
     keys.extend(neighbours.map(|key| (*key).to_owned()));
@@ -70,7 +72,11 @@ fn spellings(tag: &str) -> Vec<String> {
         if is_other { other } else { usual }
     });
     let script = script.or(likely);
-    let same = SAME.iter().filter(|codes| codes.contains(&language)).flatten().copied();
+    let same = EQUIVALENT_CODES
+        .iter()
+        .filter(|codes| codes.contains(&language))
+        .flatten()
+        .copied();
     let mut keys = Vec::new();
     for code in [language].into_iter().chain(same.filter(|code| *code != language)) {
         for narrower in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {

@@ -74,7 +74,7 @@ impl Host for Machine {
     }
 
     async fn exchange(&self, request: Request) -> Result<Reply, NoReply> {
-        let asked = serde_json::json!({
+        let request_json = serde_json::json!({
             "method": request.method,
             "url": request.url,
             "token": request.token,
@@ -84,7 +84,7 @@ impl Host for Machine {
             "answerBytesMax": request.response_bytes_max,
         });
         // The promise resolves to `[status, body]`, or rejects with an error code.
-        match self.exchange(&asked.to_string()).await {
+        match self.exchange(&request_json.to_string()).await {
             Ok(response) => {
                 let response = Array::from(&response);
                 Ok(Reply {

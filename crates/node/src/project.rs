@@ -129,8 +129,8 @@ fn previews_of(
         }
         // Generated placeholder data may not suit the template, so it fails the build only if the template itself is
         // broken.
-        let is_the_templates = result.is_err_and(|invalid| invalid.error == RenderError::TemplateFailed);
-        (preview, error.filter(|_| samples.file.is_some() || is_the_templates))
+        let is_template_broken = result.is_err_and(|invalid| invalid.error == RenderError::TemplateFailed);
+        (preview, error.filter(|_| samples.file.is_some() || is_template_broken))
     };
     let all = samples
         .samples

@@ -1,7 +1,7 @@
 //! The checks that the fake Resend API runs before every endpoint: `User-Agent`, API key and rate limit.
 
 use super::model::Call;
-use super::rate::{Pass, Rate};
+use super::rate::{Rate, RateDecision};
 use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
@@ -25,13 +25,18 @@ const INVALID_PREFIX: &str = "re_invalid";
 ///
 /// # Errors
 /// The rate limit's result and the error response. Only a 429 has the `ratelimit-*` headers.
-pub fn admit(rate: &mut Rate, now: Millis, call: &Call<'_>, purpose: Purpose) -> Result<Pass, (Pass, Reply)> {
+pub fn admit(
+    rate: &mut Rate,
+    now: Millis,
+    call: &Call<'_>,
+    purpose: Purpose,
+) -> Result<RateDecision, (RateDecision, Reply)> {
     if call.user_agent.is_none_or(|agent| agent.trim().is_empty()) {
         // This error comes from the proxy in front of Resend, so it is plain text instead of Resend's JSON.
-        return Err((Pass::none(), Reply::text(403, "error code: 1010")));
+        return Err((RateDecision::none(), Reply::text(403, "error code: 1010")));
     }
-    if let Err(refusal) = key_opens(call.authorization, purpose) {
-        return Err((Pass::none(), refusal.reply()));
+    if let Err(refusal) = check_api_key(call.authorization, purpose) {
+        return Err((RateDecision::none(), refusal.reply()));
     }
     let pass = rate.pass(now);
     if pass.allowed {
@@ -41,7 +46,7 @@ pub fn admit(rate: &mut Rate, now: Millis, call: &Call<'_>, purpose: Purpose) ->
     }
 }
 
-fn key_opens(authorization: Option<&str>, purpose: Purpose) -> Result<(), Refusal> {
+fn check_api_key(authorization: Option<&str>, purpose: Purpose) -> Result<(), Refusal> {
     let Some(authorization) = authorization.filter(|value| !value.trim().is_empty()) else {
         let text = "Missing API key in the authorization header. Include the following header in your request: \
                     `Authorization: Bearer YOUR_API_KEY`.";
@@ -84,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_open_the_endpoints_that_they_are_for() {
+    fn api_keys_are_checked_for_format_and_permission() {
         let cases = [
             (None, Purpose::Send, 401, "missing_api_key"),
             (Some("Bearer re_live"), Purpose::Send, 200, ""),
@@ -105,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_without_a_user_agent_is_turned_away_before_its_key_is_read() {
+    fn a_missing_user_agent_is_refused_before_the_api_key_is_checked() {
         assert_eq!(refusal(None, None, Purpose::Send), (403, "error code: 1010".into()));
         assert_eq!(refusal(Some("Bearer re_a"), Some(" "), Purpose::Send).0, 403);
     }

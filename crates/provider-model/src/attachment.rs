@@ -36,7 +36,7 @@ pub struct Attached {
 
 /// Checks the `attachments` of a send.
 pub(super) fn check(list: &Value) -> Result<Vec<Attached>, Refusal> {
-    list.as_array().ok_or_else(no_content)?.iter().map(one).collect()
+    list.as_array().ok_or_else(no_content)?.iter().map(check_one).collect()
 }
 
 fn no_content() -> Refusal {
@@ -44,7 +44,7 @@ fn no_content() -> Refusal {
     Refusal::new(422, ErrorName::InvalidAttachment, text)
 }
 
-fn one(item: &Value) -> Result<Attached, Refusal> {
+fn check_one(item: &Value) -> Result<Attached, Refusal> {
     let text = |name: &str| {
         let text = item.get(name).and_then(Value::as_str);
         text.filter(|text| !text.is_empty()).map(str::to_owned)
@@ -58,8 +58,10 @@ fn one(item: &Value) -> Result<Attached, Refusal> {
         return Err(no_content());
     }
     let filename = text("filename").unwrap_or_else(|| "attachment".to_owned());
-    let ending = filename.rsplit_once('.').map(|(_, ending)| ending.to_ascii_lowercase());
-    if ending.is_some_and(|ending| FILE_TYPES_REFUSED.contains(&ending.as_str())) {
+    let extension = filename
+        .rsplit_once('.')
+        .map(|(_, extension)| extension.to_ascii_lowercase());
+    if extension.is_some_and(|extension| FILE_TYPES_REFUSED.contains(&extension.as_str())) {
         let text = "This file type is not supported as an attachment.";
         return Err(Refusal::new(422, ErrorName::InvalidAttachment, text));
     }

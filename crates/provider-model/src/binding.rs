@@ -35,7 +35,7 @@ pub fn request_of(message: &[u8]) -> Result<Vec<u8>, &'static str> {
     }
     check_limits(&message)?;
     let mut request = Map::new();
-    for (name, resends) in [
+    for (name, resend_name) in [
         ("from", "from"),
         ("replyTo", "reply_to"),
         ("to", "to"),
@@ -48,7 +48,7 @@ pub fn request_of(message: &[u8]) -> Result<Vec<u8>, &'static str> {
             Some(one) => mailbox(one),
             None => continue,
         };
-        request.insert(resends.to_owned(), value);
+        request.insert(resend_name.to_owned(), value);
     }
     for name in ["subject", "html", "text", "headers"] {
         request.extend(message.remove(name).map(|value| (name.to_owned(), value)));
@@ -133,7 +133,7 @@ pub fn result_of(reply: &Reply) -> Reply {
     if reply.status < 300 {
         return Reply::json(200, json!({ "messageId": at(&body, "/id") }).to_string());
     }
-    let says = |words: &str| {
+    let mentions = |words: &str| {
         at(&body, "/message")
             .as_str()
             .is_some_and(|message| message.contains(words))
@@ -141,8 +141,8 @@ pub fn result_of(reply: &Reply) -> Reply {
     let code = match (reply.status, at(&body, "/name").as_str().unwrap_or_default()) {
         (429, "daily_quota_exceeded" | "monthly_quota_exceeded") => "E_DAILY_LIMIT_EXCEEDED",
         (429, _) => "E_RATE_LIMIT_EXCEEDED",
-        (403, _) if says("only send testing emails") => "E_RECIPIENT_NOT_ALLOWED",
-        (403, _) if says("is not verified") => "E_SENDER_DOMAIN_NOT_CONFIGURED",
+        (403, _) if mentions("only send testing emails") => "E_RECIPIENT_NOT_ALLOWED",
+        (403, _) if mentions("is not verified") => "E_SENDER_DOMAIN_NOT_CONFIGURED",
         (401 | 403, _) => "E_ACCOUNT_SUSPENDED",
         (413, _) => "E_CONTENT_TOO_LARGE",
         (400 | 422 | 451, _) => "E_VALIDATION_ERROR",

@@ -16,7 +16,7 @@ use serde_json::json;
 
 use super::deliver;
 use super::fault::{DELAY_MS_MAX, Fault, Rule};
-use super::http::whole;
+use super::http::to_response;
 use super::ledger::Seen;
 use super::response::Reply;
 use super::shared::{Shared, Waiting};
@@ -33,13 +33,13 @@ pub(super) fn routes() -> Router<Arc<Shared>> {
         .route("/accepted", get(accepted))
         .route("/requests", get(requests))
         .merge(deliver::routes())
-        .layer(middleware::from_fn(own_pages_only))
+        .layer(middleware::from_fn(same_origin_only))
 }
 
 /// Refuses cross-origin requests. Otherwise any site open in the developer's browser could control this server.
-async fn own_pages_only(request: Request, next: Next) -> Response {
+async fn same_origin_only(request: Request, next: Next) -> Response {
     if is_foreign(request.headers()) {
-        return wrong(
+        return error_response(
             StatusCode::FORBIDDEN,
             "a page of another origin may not drive the provider model",
         );
@@ -64,25 +64,25 @@ fn is_foreign(headers: &HeaderMap) -> bool {
     }
 }
 
-pub(super) fn wrong(status: StatusCode, text: &str) -> Response {
-    whole(Reply::json(status.as_u16(), json!({ "error": text }).to_string()))
+pub(super) fn error_response(status: StatusCode, text: &str) -> Response {
+    to_response(Reply::json(status.as_u16(), json!({ "error": text }).to_string()))
 }
 
-pub(super) fn done(value: &impl Serialize) -> Response {
+pub(super) fn json_response(value: &impl Serialize) -> Response {
     match serde_json::to_string(value) {
-        Ok(body) => whole(Reply::json(200, body)),
-        Err(_) => wrong(StatusCode::INTERNAL_SERVER_ERROR, "the answer could not be written"),
+        Ok(body) => to_response(Reply::json(200, body)),
+        Err(_) => error_response(StatusCode::INTERNAL_SERVER_ERROR, "the answer could not be written"),
     }
 }
 
 /// Parses a JSON body regardless of its content type, so that a plain `curl -d` works.
-pub(super) fn order<T: DeserializeOwned>(body: &[u8]) -> Result<T, String> {
+pub(super) fn parse_body<T: DeserializeOwned>(body: &[u8]) -> Result<T, String> {
     serde_json::from_slice(body).map_err(|error| error.to_string())
 }
 
 /// Responds with 400 and the reason.
-pub(super) fn senseless(reason: &str) -> Response {
-    wrong(StatusCode::BAD_REQUEST, reason)
+pub(super) fn bad_request(reason: &str) -> Response {
+    error_response(StatusCode::BAD_REQUEST, reason)
 }
 
 #[derive(Serialize)]
@@ -94,7 +94,7 @@ struct FaultsNow<'a> {
 
 async fn faults(State(shared): State<Arc<Shared>>) -> Response {
     let waiting = shared.waiting();
-    done(&FaultsNow {
+    json_response(&FaultsNow {
         rules: shared.model().faults().rules(),
         waiting,
     })
@@ -102,30 +102,30 @@ async fn faults(State(shared): State<Arc<Shared>>) -> Response {
 
 async fn add_faults(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
     let is_list = body.iter().find(|byte| !byte.is_ascii_whitespace()) == Some(&b'[');
-    let ordered = if is_list {
-        order::<Vec<Fault>>(&body)
+    let parsed = if is_list {
+        parse_body::<Vec<Fault>>(&body)
     } else {
-        order::<Fault>(&body).map(|fault| vec![fault])
+        parse_body::<Fault>(&body).map(|fault| vec![fault])
     };
-    let faults = match ordered {
+    let faults = match parsed {
         Ok(faults) => faults,
-        Err(reason) => return senseless(&reason),
+        Err(reason) => return bad_request(&reason),
     };
     let mut model = shared.model();
     match model.faults().add(faults) {
-        Ok(()) => done(&json!({ "rules": model.faults().rules().len() })),
-        Err(error) => senseless(&error.to_string()),
+        Ok(()) => json_response(&json!({ "rules": model.faults().rules().len() })),
+        Err(error) => bad_request(&error.to_string()),
     }
 }
 
 async fn clear_faults(State(shared): State<Arc<Shared>>) -> Response {
     shared.model().faults().clear();
-    done(&json!({ "rules": 0 }))
+    json_response(&json!({ "rules": 0 }))
 }
 
 /// Resumes the requests that the faults `hold` and `hold_accepted` have suspended.
 async fn release(State(shared): State<Arc<Shared>>) -> Response {
-    done(&json!({ "released": shared.release() }))
+    json_response(&json!({ "released": shared.release() }))
 }
 
 #[derive(Deserialize)]
@@ -135,13 +135,13 @@ struct LatencyRequest {
 }
 
 async fn latency(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    match order::<LatencyRequest>(&body) {
+    match parse_body::<LatencyRequest>(&body) {
         Ok(LatencyRequest { ms }) if ms <= DELAY_MS_MAX => {
             shared.set_latency(ms);
-            done(&json!({ "ms": ms }))
+            json_response(&json!({ "ms": ms }))
         }
-        Ok(LatencyRequest { .. }) => senseless("ms is at most 600000"),
-        Err(reason) => senseless(&reason),
+        Ok(LatencyRequest { .. }) => bad_request("ms is at most 600000"),
+        Err(reason) => bad_request(&reason),
     }
 }
 
@@ -152,12 +152,12 @@ struct RateRequest {
 }
 
 async fn rate(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    match order::<RateRequest>(&body) {
+    match parse_body::<RateRequest>(&body) {
         Ok(RateRequest { per_second }) => {
             shared.model().set_rate_limit(per_second);
-            done(&json!({ "perSecond": per_second }))
+            json_response(&json!({ "perSecond": per_second }))
         }
-        Err(reason) => senseless(&reason),
+        Err(reason) => bad_request(&reason),
     }
 }
 
@@ -169,7 +169,7 @@ struct ClockRequest {
 }
 
 async fn clock(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    match order::<ClockRequest>(&body) {
+    match parse_body::<ClockRequest>(&body) {
         Ok(ClockRequest {
             advance_ms: Some(by_ms),
             now_ms: None,
@@ -178,27 +178,27 @@ async fn clock(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
             advance_ms: None,
             now_ms: Some(now_ms),
         }) => shared.set_clock(now_ms),
-        Ok(ClockRequest { .. }) => return senseless("give one of advanceMs and nowMs"),
-        Err(reason) => return senseless(&reason),
+        Ok(ClockRequest { .. }) => return bad_request("give one of advanceMs and nowMs"),
+        Err(reason) => return bad_request(&reason),
     }
-    done(&json!({ "nowMs": shared.now().get() }))
+    json_response(&json!({ "nowMs": shared.now().get() }))
 }
 
 async fn reset(State(shared): State<Arc<Shared>>) -> Response {
     shared.reset();
-    done(&json!({ "reset": true }))
+    json_response(&json!({ "reset": true }))
 }
 
 async fn state(State(shared): State<Arc<Shared>>) -> Response {
     let waiting = shared.waiting();
     let model = shared.model();
-    let (counts, provider_event) = (model.ledger().counts(), model.event_counts());
+    let (counts, event_counts) = (model.ledger().counts(), model.event_counts());
     drop(model);
-    done(&json!({
+    json_response(&json!({
         "nowMs": shared.now().get(),
         "latencyMs": shared.latency_ms(),
         "counts": counts,
-        "news": provider_event,
+        "news": event_counts,
         "held": waiting.held,
         "stalled": waiting.stalled,
     }))
@@ -207,7 +207,7 @@ async fn state(State(shared): State<Arc<Shared>>) -> Response {
 async fn accepted(State(shared): State<Arc<Shared>>) -> Response {
     let model = shared.model();
     let dropped = model.ledger().counts().accepted_dropped;
-    whole(Reply::json(200, model.ledger().accepted_json()).with_header("sealpost-dropped", dropped.to_string()))
+    to_response(Reply::json(200, model.ledger().accepted_json()).with_header("sealpost-dropped", dropped.to_string()))
 }
 
 async fn requests(State(shared): State<Arc<Shared>>) -> Response {
@@ -215,7 +215,7 @@ async fn requests(State(shared): State<Arc<Shared>>) -> Response {
     let dropped = model.ledger().counts().requests_dropped;
     let list: Vec<&Seen> = model.ledger().requests().iter().collect();
     match serde_json::to_string(&list) {
-        Ok(body) => whole(Reply::json(200, body).with_header("sealpost-dropped", dropped.to_string())),
-        Err(_) => wrong(StatusCode::INTERNAL_SERVER_ERROR, "the answer could not be written"),
+        Ok(body) => to_response(Reply::json(200, body).with_header("sealpost-dropped", dropped.to_string())),
+        Err(_) => error_response(StatusCode::INTERNAL_SERVER_ERROR, "the answer could not be written"),
     }
 }

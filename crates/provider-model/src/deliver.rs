@@ -14,9 +14,9 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::binding::event_of;
-use super::control::{done, order, senseless, wrong};
+use super::control::{bad_request, error_response, json_response, parse_body};
+use super::event_loop::{event_url, fresh_event_id, signing_time_s};
 use super::platform::{SignedEvent, post as post_event};
-use super::postman::{fresh_event_id, place, signing_time_s};
 use super::shared::{Shared, Webhook};
 use super::webhook::{WebhookError, sign};
 
@@ -27,15 +27,15 @@ pub(super) fn routes() -> Router<Arc<Shared>> {
 }
 
 async fn webhook(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    let webhook = match order::<Webhook>(&body) {
+    let webhook = match parse_body::<Webhook>(&body) {
         Ok(webhook) => webhook,
-        Err(reason) => return senseless(&reason),
+        Err(reason) => return bad_request(&reason),
     };
     // Report an invalid secret here, rather than when the first event is signed.
     if let Err(error) = sign(&webhook.secret, "check", 0, "") {
-        return senseless(&error.to_string());
+        return bad_request(&error.to_string());
     }
-    let response = done(&json!({ "url": webhook.url }));
+    let response = json_response(&json!({ "url": webhook.url }));
     shared.set_webhook(Some(webhook));
     response
 }
@@ -64,18 +64,18 @@ struct DeliverRequest {
 }
 
 async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    let wanted = match order::<DeliverRequest>(&body) {
+    let wanted = match parse_body::<DeliverRequest>(&body) {
         Ok(wanted) => wanted,
-        Err(reason) => return senseless(&reason),
+        Err(reason) => return bad_request(&reason),
     };
     let Some(target) = shared.webhook() else {
-        return wrong(
+        return error_response(
             StatusCode::CONFLICT,
             "no webhook is configured: POST /_/webhook {url, secret} first",
         );
     };
     let Some(svix_id) = wanted.svix_id.or_else(fresh_event_id) else {
-        return wrong(
+        return error_response(
             StatusCode::INTERNAL_SERVER_ERROR,
             "the machine has no randomness to give",
         );
@@ -99,19 +99,19 @@ async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
     let signed = event.and_then(|body| Ok((sign(&secret, &svix_id, timestamp_s, &body)?, body)));
     let (signature, body) = match signed {
         Ok(signed) => signed,
-        Err(error) => return senseless(&error.to_string()),
+        Err(error) => return bad_request(&error.to_string()),
     };
     let provider_event = SignedEvent {
-        url: place(target.url, is_binding),
+        url: event_url(target.url, is_binding),
         svix_id: svix_id.clone(),
         timestamp_s,
         signature: signature.clone(),
         body: body.clone(),
     };
     match post_event(provider_event).await {
-        Ok(status) => done(&json!({
+        Ok(status) => json_response(&json!({
             "status": status, "svixId": svix_id, "timestampS": timestamp_s, "signature": signature, "body": body,
         })),
-        Err(text) => wrong(StatusCode::BAD_GATEWAY, &text),
+        Err(text) => error_response(StatusCode::BAD_GATEWAY, &text),
     }
 }

@@ -20,29 +20,29 @@ pub enum Wire {
 }
 
 /// The requests per second that an injected 429 names if the model has no rate limit.
-const USUAL_LIMIT: u32 = 10;
+const DEFAULT_LIMIT: u32 = 10;
 /// The default `Retry-After` of an injected 429, in seconds. It is the length of Resend's rate limit window.
-const USUAL_RETRY_AFTER_S: u64 = 1;
+const DEFAULT_RETRY_AFTER_S: u64 = 1;
 
 /// Returns the response to a request that `fault` hits.
 ///
 /// `normal` is the response without the fault, which the kinds that accept the mail need. `to` and `per_second` are
 /// quoted in error messages.
-pub fn respond(fault: &Fault, honest: Option<Reply>, to: &[String], per_second: u32) -> (Reply, Wire) {
+pub fn respond(fault: &Fault, normal: Option<Reply>, to: &[String], per_second: u32) -> (Reply, Wire) {
     let recipient = to.first().map_or("", String::as_str);
-    let limit = if per_second == 0 { USUAL_LIMIT } else { per_second };
+    let limit = if per_second == 0 { DEFAULT_LIMIT } else { per_second };
     let error = |status, name, message: &str| Refusal::new(status, name, message).reply();
     // The fallback is never used: callers pass a normal response for every kind that reads it.
-    let honest = || honest.clone().unwrap_or_else(|| Reply::empty(200));
+    let normal = || normal.clone().unwrap_or_else(|| Reply::empty(200));
     let (reply, wire) = match fault.kind {
-        FaultKind::Slow | FaultKind::Hold => (honest(), Wire::Whole),
-        FaultKind::HoldAccepted => (honest(), Wire::AfterRelease),
+        FaultKind::Slow | FaultKind::Hold => (normal(), Wire::Whole),
+        FaultKind::HoldAccepted => (normal(), Wire::AfterRelease),
         FaultKind::AcceptThenDrop | FaultKind::RefuseConnection => (Reply::empty(200), Wire::Cut),
         FaultKind::AcceptThenStall | FaultKind::Stall => (Reply::empty(200), Wire::Stall),
-        FaultKind::StallBodyAccepted => (honest(), Wire::StallBody),
+        FaultKind::StallBodyAccepted => (normal(), Wire::StallBody),
         FaultKind::StallAfterHeaders => (Reply::json(200, ""), Wire::StallBody),
         FaultKind::TruncatedJson => {
-            let mut reply = honest();
+            let mut reply = normal();
             reply.body = half(&reply.body);
             (reply, Wire::Whole)
         }
@@ -106,7 +106,7 @@ pub fn respond(fault: &Fault, honest: Option<Reply>, to: &[String], per_second: 
             Wire::Whole,
         ),
     };
-    let usual = (fault.kind == FaultKind::RateLimit).then_some(RetryAfter::Seconds(USUAL_RETRY_AFTER_S));
+    let usual = (fault.kind == FaultKind::RateLimit).then_some(RetryAfter::Seconds(DEFAULT_RETRY_AFTER_S));
     match fault.retry_after.clone().or(usual) {
         Some(value) => (reply.with_header("retry-after", value.header()), wire),
         None => (reply, wire),
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn retry_after_is_the_rules_own_or_the_rate_limits_usual_one() {
+    fn retry_after_comes_from_the_rule_and_has_a_default_only_for_rate_limits() {
         let mut fault = Fault::once(FaultKind::RateLimit);
         assert_eq!(respond(&fault, None, &[], 0).0.header("retry-after"), Some("1"));
         fault.retry_after = Some(RetryAfter::Text("Wed, 21 Oct 2026 07:28:00 GMT".into()));

@@ -24,7 +24,7 @@ use super::model::{Call, Next, Outcome};
 use super::read::PageQuery;
 use super::response::{ErrorName, Refusal, Reply};
 use super::shared::{Options, Shared};
-use super::{control, platform, postman};
+use super::{control, event_loop, platform};
 
 /// Resend's limit on a mail with its attachments in base64, in bytes.
 const BODY_BYTES_MAX: usize = 40 * 1024 * 1024;
@@ -42,7 +42,7 @@ pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::R
 
     use super::wire::CutListener;
 
-    let (app, _, rounds) = server(options);
+    let (app, _, post_events) = server(options);
     let with_cut = async |ConnectInfo(cut): ConnectInfo<Cut>, mut request: Request, handler: Handler| {
         request.extensions_mut().insert(cut);
         handler.run(request).await
@@ -51,7 +51,7 @@ pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::R
     let server = axum::serve(CutListener(listener), app.into_make_service_with_connect_info::<Cut>());
     tokio::select! {
         ended = server.into_future() => ended,
-        never = rounds => match never {},
+        never = post_events => match never {},
     }
 }
 
@@ -63,18 +63,18 @@ pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallibl
     let app = Router::new()
         .route("/emails", post(send).get(list))
         .route("/emails/batch", post(send_list))
-        .route("/binding", post(send_bound))
+        .route("/binding", post(send_by_binding))
         .route("/emails/{id}", get(read))
         .nest("/_", control::routes())
         .fallback(unknown)
         .method_not_allowed_fallback(wrong_method)
         .with_state(Arc::clone(&shared));
-    (app, Feed(Arc::clone(&shared)), postman::rounds(shared))
+    (app, Feed(Arc::clone(&shared)), event_loop::post_events(shared))
 }
 
 /// The headers that the model reads, and which endpoint was called. Invalid UTF-8 becomes replacement characters.
 #[derive(Debug)]
-struct Asking {
+struct RequestHead {
     authorization: Option<String>,
     user_agent: Option<String>,
     idempotency_key: Option<String>,
@@ -83,7 +83,7 @@ struct Asking {
     is_binding: bool,
 }
 
-impl Asking {
+impl RequestHead {
     fn of(headers: &HeaderMap) -> Self {
         let text = |name: HeaderName| {
             headers
@@ -113,25 +113,29 @@ impl Asking {
 }
 
 async fn send(State(shared): State<Arc<Shared>>, Extension(cut): Extension<Cut>, request: Request) -> Response {
-    let asking = Asking::of(request.headers());
-    take(shared, cut, asking, request).await
+    let head = RequestHead::of(request.headers());
+    handle_send(shared, cut, head, request).await
 }
 
 async fn send_list(State(shared): State<Arc<Shared>>, Extension(cut): Extension<Cut>, request: Request) -> Response {
-    let asking = Asking {
+    let head = RequestHead {
         is_list: true,
-        ..Asking::of(request.headers())
+        ..RequestHead::of(request.headers())
     };
-    take(shared, cut, asking, request).await
+    handle_send(shared, cut, head, request).await
 }
 
 /// `POST /binding`: stands in for Cloudflare's email binding when the Worker runs locally.
-async fn send_bound(State(shared): State<Arc<Shared>>, Extension(cut): Extension<Cut>, request: Request) -> Response {
-    let asking = Asking {
+async fn send_by_binding(
+    State(shared): State<Arc<Shared>>,
+    Extension(cut): Extension<Cut>,
+    request: Request,
+) -> Response {
+    let head = RequestHead {
         authorization: Some("Bearer re_binding".to_owned()),
         user_agent: Some("binding".to_owned()),
         is_binding: true,
-        ..Asking::of(request.headers())
+        ..RequestHead::of(request.headers())
     };
     let body = match whole_body(request)
         .await
@@ -139,9 +143,9 @@ async fn send_bound(State(shared): State<Arc<Shared>>, Extension(cut): Extension
         .and_then(|body| request_of(&body))
     {
         Ok(body) => Bytes::from(body),
-        Err(code) => return whole(Reply::json(400, json!({ "code": code }).to_string())),
+        Err(code) => return to_response(Reply::json(400, json!({ "code": code }).to_string())),
     };
-    match platform::apart(work(Arc::clone(&shared), asking, body)).await {
+    match platform::run_detached(run_send(Arc::clone(&shared), head, body)).await {
         Some(outcome) => {
             let reply = result_of(&outcome.reply);
             let wire = outcome.wire;
@@ -151,20 +155,20 @@ async fn send_bound(State(shared): State<Arc<Shared>>, Extension(cut): Extension
     }
 }
 
-async fn take(shared: Arc<Shared>, cut: Cut, asking: Asking, request: Request) -> Response {
-    let endpoint = if asking.is_list { "/emails/batch" } else { "/emails" };
+async fn handle_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: Request) -> Response {
+    let endpoint = if head.is_list { "/emails/batch" } else { "/emails" };
     let Some(body) = whole_body(request).await else {
         let text = "The request body is too large or was cut off.";
         let refusal = Refusal::new(413, ErrorName::PayloadTooLarge, text);
-        let call = asking.call(b"");
-        return whole(
+        let call = head.call(b"");
+        return to_response(
             shared
                 .model()
-                .turn_away(shared.now(), &call, "POST", endpoint, &refusal),
+                .refuse_request(shared.now(), &call, "POST", endpoint, &refusal),
         );
     };
     // A separate task, because a real provider finishes the send even if the client disconnects.
-    match platform::apart(work(Arc::clone(&shared), asking, body)).await {
+    match platform::run_detached(run_send(Arc::clone(&shared), head, body)).await {
         Some(outcome) => deliver(&shared, &cut, outcome).await,
         None => closed(&cut),
     }
@@ -186,7 +190,7 @@ async fn whole_body(request: Request) -> Option<Bytes> {
 }
 
 /// Runs one send through the model, and waits wherever the latency or a fault requires it.
-async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
+async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcome {
     let Ok(id) = fresh_id() else {
         let text = "The machine has no randomness to give.";
         let reply = Refusal::new(500, ErrorName::InternalServerError, text).reply();
@@ -195,8 +199,8 @@ async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
             wire: Wire::Whole,
         };
     };
-    let arrival = shared.model().arrive(shared.now(), &asking.call(&body));
-    shared.travel(arrival.wait_ms).await;
+    let arrival = shared.model().arrive(shared.now(), &head.call(&body));
+    shared.simulate_latency(arrival.wait_ms).await;
     let (ticket, held) = match arrival.next {
         Next::Responded(outcome) => return outcome,
         Next::Running { ticket, held } => (ticket, held),
@@ -207,7 +211,7 @@ async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
     let outcome = shared.model().finish(shared.now(), ticket, &id);
     // Schedule events for every id that this send may have assigned. Unused ids, as after a repeated request, are
     // ignored.
-    let mails = if asking.is_list { MAILS_MAX } else { 1 };
+    let mails = if head.is_list { MAILS_MAX } else { 1 };
     for place in 0..mails {
         shared.follow(&id_at(&id, place));
     }
@@ -227,9 +231,11 @@ async fn work(shared: Arc<Shared>, asking: Asking, body: Bytes) -> Outcome {
 }
 
 async fn read(State(shared): State<Arc<Shared>>, Path(id): Path<String>, headers: HeaderMap) -> Response {
-    shared.travel(0).await;
-    let reply = shared.model().get(shared.now(), &Asking::of(&headers).call(b""), &id);
-    whole(reply)
+    shared.simulate_latency(0).await;
+    let reply = shared
+        .model()
+        .get(shared.now(), &RequestHead::of(&headers).call(b""), &id);
+    to_response(reply)
 }
 
 #[derive(Deserialize)]
@@ -240,7 +246,7 @@ struct ListQuery {
 }
 
 async fn list(State(shared): State<Arc<Shared>>, Query(query): Query<ListQuery>, headers: HeaderMap) -> Response {
-    shared.travel(0).await;
+    shared.simulate_latency(0).await;
     let query = PageQuery {
         limit: query.limit,
         after: query.after,
@@ -248,33 +254,33 @@ async fn list(State(shared): State<Arc<Shared>>, Query(query): Query<ListQuery>,
     };
     let reply = shared
         .model()
-        .list(shared.now(), &Asking::of(&headers).call(b""), &query);
-    whole(reply)
+        .list(shared.now(), &RequestHead::of(&headers).call(b""), &query);
+    to_response(reply)
 }
 
 async fn unknown(State(shared): State<Arc<Shared>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
     let refusal = Refusal::new(404, ErrorName::NotFound, "The requested endpoint does not exist");
-    turn_away(&shared, &method, &uri, &headers, &refusal)
+    refuse_request(&shared, &method, &uri, &headers, &refusal)
 }
 
 async fn wrong_method(State(shared): State<Arc<Shared>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
     let text = "This endpoint does not support the specified HTTP method.";
     let refusal = Refusal::new(405, ErrorName::MethodNotAllowed, text);
-    turn_away(&shared, &method, &uri, &headers, &refusal)
+    refuse_request(&shared, &method, &uri, &headers, &refusal)
 }
 
-fn turn_away(shared: &Shared, method: &Method, uri: &Uri, headers: &HeaderMap, refusal: &Refusal) -> Response {
-    let asking = Asking::of(headers);
+fn refuse_request(shared: &Shared, method: &Method, uri: &Uri, headers: &HeaderMap, refusal: &Refusal) -> Response {
+    let head = RequestHead::of(headers);
     let reply = shared
         .model()
-        .turn_away(shared.now(), &asking.call(b""), method.as_str(), uri.path(), refusal);
-    whole(reply)
+        .refuse_request(shared.now(), &head.call(b""), method.as_str(), uri.path(), refusal);
+    to_response(reply)
 }
 
 /// Sends the response, or closes or stalls the connection, as `outcome.wire` specifies.
 async fn deliver(shared: &Arc<Shared>, cut: &Cut, outcome: Outcome) -> Response {
     match outcome.wire {
-        Wire::Whole | Wire::AfterRelease => whole(outcome.reply),
+        Wire::Whole | Wire::AfterRelease => to_response(outcome.reply),
         Wire::Cut => closed(cut),
         Wire::Stall => {
             shared.stall().await;
@@ -291,7 +297,7 @@ fn closed(cut: &Cut) -> Response {
 }
 
 /// Converts the model's reply to an HTTP response. Invalid header values are omitted.
-pub(super) fn whole(reply: Reply) -> Response {
+pub(super) fn to_response(reply: Reply) -> Response {
     let body = reply.body.clone();
     with_body(&reply, Body::from(body))
 }

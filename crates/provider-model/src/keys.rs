@@ -22,7 +22,7 @@ pub type BodyHash = String;
 
 /// The state of an idempotency key when a request arrives.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Known {
+pub enum KeyState {
     /// The key is new or has expired.
     Free,
     /// The first request with this key is still in progress.
@@ -49,13 +49,13 @@ pub struct Keys {
 
 impl Keys {
     /// Returns the state of `key` for a request whose body has the hash `body`.
-    pub fn look_up(&self, now: Millis, key: &str, body: &str) -> Known {
+    pub fn look_up(&self, now: Millis, key: &str, body: &str) -> KeyState {
         match self.entries.get(key) {
-            None => Known::Free,
-            Some(Entry::Running) => Known::Running,
-            Some(Entry::Done { at, .. }) if is_over(now, *at) => Known::Free,
-            Some(Entry::Done { body: used, id, .. }) if used == body => Known::Same(id.clone()),
-            Some(Entry::Done { .. }) => Known::Other,
+            None => KeyState::Free,
+            Some(Entry::Running) => KeyState::Running,
+            Some(Entry::Done { at, .. }) if is_expired(now, *at) => KeyState::Free,
+            Some(Entry::Done { body: used, id, .. }) if used == body => KeyState::Same(id.clone()),
+            Some(Entry::Done { .. }) => KeyState::Other,
         }
     }
 
@@ -91,7 +91,7 @@ impl Keys {
     /// Deletes expired keys. Moving the clock back only delays the deletion, and `look_up` checks expiry itself.
     fn forget_old(&mut self, now: Millis) {
         while let Some((at, key)) = self.by_age.front() {
-            if !is_over(now, *at) {
+            if !is_expired(now, *at) {
                 return;
             }
             // The key may have been used again since: then its entry is younger and stays.
@@ -103,7 +103,7 @@ impl Keys {
     }
 }
 
-fn is_over(now: Millis, at: Millis) -> bool {
+fn is_expired(now: Millis, at: Millis) -> bool {
     now.get().saturating_sub(at.get()) >= KEY_LIFE_MS
 }
 
@@ -115,23 +115,23 @@ mod tests {
     fn a_key_lives_24_hours_to_the_millisecond() {
         let mut keys = Keys::default();
         keys.lock("k");
-        assert_eq!(keys.look_up(Millis::new(0), "k", "a"), Known::Running);
+        assert_eq!(keys.look_up(Millis::new(0), "k", "a"), KeyState::Running);
         keys.complete(Millis::new(0), "k", "a", "id-1");
         let last = Millis::new(KEY_LIFE_MS - 1);
-        assert_eq!(keys.look_up(last, "k", "a"), Known::Same("id-1".into()));
-        assert_eq!(keys.look_up(last, "k", "b"), Known::Other);
-        assert_eq!(keys.look_up(Millis::new(KEY_LIFE_MS), "k", "a"), Known::Free);
+        assert_eq!(keys.look_up(last, "k", "a"), KeyState::Same("id-1".into()));
+        assert_eq!(keys.look_up(last, "k", "b"), KeyState::Other);
+        assert_eq!(keys.look_up(Millis::new(KEY_LIFE_MS), "k", "a"), KeyState::Free);
     }
 
     #[test]
-    fn a_key_used_again_after_its_life_is_not_forgotten_with_the_old_use() {
+    fn a_key_reused_after_expiry_survives_the_cleanup_of_its_first_use() {
         let mut keys = Keys::default();
         keys.complete(Millis::new(0), "k", "a", "id-1");
         keys.complete(Millis::new(KEY_LIFE_MS), "k", "b", "id-2");
         keys.complete(Millis::new(KEY_LIFE_MS + 1), "other", "c", "id-3");
         assert_eq!(
             keys.look_up(Millis::new(KEY_LIFE_MS + 1), "k", "b"),
-            Known::Same("id-2".into())
+            KeyState::Same("id-2".into())
         );
         assert_eq!(keys.entries.len(), 2);
         assert_eq!(keys.by_age.len(), 2);
@@ -142,6 +142,6 @@ mod tests {
         let mut keys = Keys::default();
         keys.lock("k");
         keys.free("k");
-        assert_eq!(keys.look_up(Millis::new(0), "k", "b"), Known::Free);
+        assert_eq!(keys.look_up(Millis::new(0), "k", "b"), KeyState::Free);
     }
 }

@@ -76,7 +76,7 @@ pub enum Accepts {
     /// The mail is never accepted.
     Never,
     /// The fault rule's `accepts` field decides. The value here is the default.
-    Unless(bool),
+    ByDefault(bool),
 }
 
 impl FaultKind {
@@ -91,14 +91,14 @@ impl FaultKind {
             | Self::Hold
             | Self::HoldAccepted => Accepts::Always,
             // A 200 with JSON comes from the provider itself, which accepted the mail but omitted its id.
-            Self::OkWithoutId | Self::OkNullId => Accepts::Unless(true),
+            Self::OkWithoutId | Self::OkNullId => Accepts::ByDefault(true),
             // These responses usually come from a proxy, or from the provider before it accepted the mail.
             Self::OkHtml
             | Self::NoContent
             | Self::InternalError
             | Self::ServiceUnavailable
             | Self::BadGatewayHtml
-            | Self::ConflictHtml => Accepts::Unless(false),
+            | Self::ConflictHtml => Accepts::ByDefault(false),
             Self::Stall
             | Self::StallAfterHeaders
             | Self::RefuseConnection

@@ -16,7 +16,7 @@ pub struct Rate {
 
 /// The rate limit's decision about one request, and the values for its `ratelimit-*` headers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Pass {
+pub struct RateDecision {
     /// Whether the request may go on.
     pub allowed: bool,
     limit: u32,
@@ -35,7 +35,7 @@ impl Rate {
     }
 
     /// Counts one request. Refused requests do not use up the window.
-    pub fn pass(&mut self, now: Millis) -> Pass {
+    pub fn pass(&mut self, now: Millis) -> RateDecision {
         let age = now.get().saturating_sub(self.opened.get());
         // A negative age means that the clock was moved back.
         if !(0..WINDOW_MS).contains(&age) {
@@ -47,7 +47,7 @@ impl Rate {
         if allowed {
             self.used = self.used.saturating_add(1);
         }
-        Pass {
+        RateDecision {
             allowed,
             limit: self.per_second,
             remaining: self.per_second.saturating_sub(self.used),
@@ -56,7 +56,7 @@ impl Rate {
     }
 }
 
-impl Pass {
+impl RateDecision {
     /// The result for a request that was refused before the rate limit was checked.
     pub const fn none() -> Self {
         Self {
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn headers_tell_what_is_left() {
+    fn headers_report_the_remaining_requests() {
         let mut rate = Rate::new(2);
         rate.pass(Millis::new(0));
         let marked = rate.pass(Millis::new(10)).mark(Reply::empty(200));

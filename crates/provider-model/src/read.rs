@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::access::{Purpose, admit};
-use super::ledger::{Fate, Seen, Sent};
+use super::ledger::{RequestOutcome, Seen, Sent};
 use super::model::{Call, Model};
 use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
@@ -11,7 +11,7 @@ use sealpost::mail::time::Millis;
 /// Resend's limit on a page, in mails.
 pub const PAGE_MAX: usize = 100;
 /// The default page size.
-const PAGE_USUAL: usize = 20;
+const PAGE_DEFAULT: usize = 20;
 
 /// The query parameters of `GET /emails`, not yet validated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,7 +29,7 @@ impl Model {
     pub fn get(&mut self, now: Millis, call: &Call<'_>, id: &str) -> Reply {
         self.read(now, call, format!("/emails/{id}"), |model| {
             match model.ledger.find(id) {
-                Some(sent) => Ok(whole(sent)),
+                Some(sent) => Ok(details(sent)),
                 None => Err(Refusal::new(404, ErrorName::NotFound, "Email not found")),
             }
         })
@@ -41,8 +41,15 @@ impl Model {
     }
 
     /// Records and refuses a request with a wrong method, path or size. Authentication and the rate limit come first.
-    pub fn turn_away(&mut self, now: Millis, call: &Call<'_>, method: &str, path: &str, refusal: &Refusal) -> Reply {
-        self.look(now, call, method, path.to_owned(), |_| Err(refusal.clone()))
+    pub fn refuse_request(
+        &mut self,
+        now: Millis,
+        call: &Call<'_>,
+        method: &str,
+        path: &str,
+        refusal: &Refusal,
+    ) -> Reply {
+        self.handle(now, call, method, path.to_owned(), |_| Err(refusal.clone()))
     }
 
     fn read(
@@ -52,11 +59,11 @@ impl Model {
         path: String,
         respond: impl FnOnce(&Self) -> Result<Value, Refusal>,
     ) -> Reply {
-        self.look(now, call, "GET", path, respond)
+        self.handle(now, call, "GET", path, respond)
     }
 
     /// Records the request, checks its API key and the rate limit, and calls `respond` if both pass.
-    fn look(
+    fn handle(
         &mut self,
         now: Millis,
         call: &Call<'_>,
@@ -73,7 +80,7 @@ impl Model {
             body_sha256: None,
             status: None,
             to: Vec::new(),
-            outcome: Fate::Running,
+            outcome: RequestOutcome::Running,
             fault: None,
             id: None,
         });
@@ -84,14 +91,18 @@ impl Model {
                 Err(refusal) => refusal.reply(),
             }),
         };
-        let fate = if reply.status < 400 { Fate::Read } else { Fate::Refused };
+        let fate = if reply.status < 400 {
+            RequestOutcome::Read
+        } else {
+            RequestOutcome::Refused
+        };
         self.ledger.close(n, fate, Some(reply.status), None);
         reply
     }
 
     fn page(&self, query: &PageQuery) -> Result<Value, Refusal> {
         let limit = match &query.limit {
-            None => PAGE_USUAL,
+            None => PAGE_DEFAULT,
             Some(text) => match text.parse::<usize>() {
                 Ok(limit) if (1..=PAGE_MAX).contains(&limit) => limit,
                 _ => return Err(Refusal::field("The `limit` must be a number from 1 to 100.")),
@@ -125,14 +136,14 @@ impl Model {
         let data: Vec<Value> = sent
             .range(start..start.saturating_add(size))
             .rev()
-            .map(|sent| Value::Object(line(sent)))
+            .map(|sent| Value::Object(summary(sent)))
             .collect();
         Ok(json!({ "object": "list", "has_more": has_more, "data": data }))
     }
 }
 
 /// The fields of a mail in `GET /emails`.
-fn line(sent: &Sent) -> Map<String, Value> {
+fn summary(sent: &Sent) -> Map<String, Value> {
     let mail = &sent.mail;
     let list = |addresses: &[String]| {
         if addresses.is_empty() {
@@ -161,8 +172,8 @@ fn line(sent: &Sent) -> Map<String, Value> {
 }
 
 /// The fields of a mail in `GET /emails/{id}`.
-fn whole(sent: &Sent) -> Value {
-    let mut fields = line(sent);
+fn details(sent: &Sent) -> Value {
+    let mut fields = summary(sent);
     fields.insert("object".to_owned(), json!("email"));
     fields.insert("html".to_owned(), json!(sent.mail.html));
     fields.insert("text".to_owned(), json!(sent.mail.text));

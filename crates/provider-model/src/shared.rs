@@ -10,9 +10,9 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Notify, watch};
 
+use super::event_loop::fresh_event_id;
 use super::model::{Model, Settings};
 use super::platform::{sleep, wall_ms};
-use super::postman::fresh_event_id;
 use sealpost::mail::time::Millis;
 
 /// The longest time that a request is held or stalled, in milliseconds. It exceeds every client's timeout.
@@ -68,7 +68,7 @@ pub(super) struct Shared {
     latency_ms: AtomicU64,
     signals: watch::Sender<Signals>,
     /// Wakes the loop that posts events, when events are added or the clock is moved.
-    provider_event: Notify,
+    event_signal: Notify,
     held: AtomicU64,
     stalled: AtomicU64,
 }
@@ -100,7 +100,7 @@ impl Shared {
             clock_offset_ms: AtomicI64::new(0),
             latency_ms: AtomicU64::new(options.latency_ms),
             signals: watch::Sender::new(Signals::default()),
-            provider_event: Notify::new(),
+            event_signal: Notify::new(),
             held: AtomicU64::new(0),
             stalled: AtomicU64::new(0),
             options,
@@ -124,14 +124,14 @@ impl Shared {
         let _ = self
             .clock_offset_ms
             .fetch_update(Ordering::SeqCst, Ordering::SeqCst, add);
-        self.provider_event.notify_one();
+        self.event_signal.notify_one();
     }
 
     /// Sets the provider's clock; it runs on from there.
     pub(super) fn set_clock(&self, now_ms: i64) {
         self.clock_offset_ms
             .store(now_ms.saturating_sub(wall_ms()), Ordering::SeqCst);
-        self.provider_event.notify_one();
+        self.event_signal.notify_one();
     }
 
     pub(super) fn latency_ms(&self) -> u64 {
@@ -143,7 +143,7 @@ impl Shared {
     }
 
     /// Sleeps for the configured latency plus `extra_ms`, the delay of an injected fault.
-    pub(super) async fn travel(&self, extra_ms: u64) {
+    pub(super) async fn simulate_latency(&self, extra_ms: u64) {
         let ms = self.latency_ms().saturating_add(extra_ms);
         if ms > 0 {
             sleep(Duration::from_millis(ms)).await;
@@ -162,13 +162,13 @@ impl Shared {
     pub(super) fn follow(&self, id: &str) {
         if self.webhook().is_some_and(|webhook| webhook.auto) {
             self.model().follow(self.now(), id, fresh_event_id);
-            self.provider_event.notify_one();
+            self.event_signal.notify_one();
         }
     }
 
     /// Waits until events are added or the clock is moved.
-    pub(super) async fn event_stirred(&self) {
-        self.provider_event.notified().await;
+    pub(super) async fn events_changed(&self) {
+        self.event_signal.notified().await;
     }
 
     pub(super) fn waiting(&self) -> Waiting {

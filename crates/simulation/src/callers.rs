@@ -13,7 +13,7 @@ use serde_json::{Value as Json, json};
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::OTHERS;
+use super::faults::OTHER_FAULTS;
 use super::ledger::{self, Replayed};
 use super::oracle::Role;
 use super::ports::Worker;
@@ -23,15 +23,15 @@ use super::sim::Sim;
 use super::urgent::after_the_response;
 
 /// The most attempts that a caller makes for one request.
-const TRIES_MAX: u32 = 5;
+const ATTEMPTS_MAX: u32 = 5;
 /// The longest that a caller waits for a response, in ms.
 const WAIT_MAX_MS: i64 = 30_000;
 /// A last-minute request comes at most this long before its mail's send window closes, in ms.
 const LAST_MOMENT_MS: u32 = 15_000;
 /// A last-minute request comes at most this long before quiet hours begin, in ms. Sending takes about as long.
-const EVENING_MS: u32 = 2_000;
+const BEFORE_QUIET_HOURS_MS: u32 = 2_000;
 /// How often a caller polls for its response, in ms.
-const LOOK_MS: i64 = 200;
+const POLL_MS: i64 = 200;
 
 /// The result of a request, as the caller sees it.
 #[derive(Clone, Debug)]
@@ -73,12 +73,15 @@ pub fn start(sim: &Rc<Sim>) {
                 facts.push((setting.facts[other as usize].clone(), false));
             }
             let mut at = i64::from(sim.choices.below(Subject::Callers, spread));
-            let (often, moment) = if fact.times.quiet.is_some() {
-                (800, EVENING_MS)
+            let (permille, moment) = if fact.times.quiet.is_some() {
+                (800, BEFORE_QUIET_HOURS_MS)
             } else {
                 (300, LAST_MOMENT_MS)
             };
-            if let Some(end) = fact.last_moment.filter(|_| sim.choices.chance(Subject::Callers, often)) {
+            if let Some(end) = fact
+                .last_moment
+                .filter(|_| sim.choices.chance(Subject::Callers, permille))
+            {
                 // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
                 at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, moment))).max(0);
             }
@@ -102,7 +105,7 @@ fn crowd(sim: &Rc<Sim>) {
 }
 
 /// Submits these facts in one request, in the background.
-pub fn state(sim: &Rc<Sim>, facts: Vec<Fact>) {
+pub fn submit(sim: &Rc<Sim>, facts: Vec<Fact>) {
     let request = Request {
         facts: facts.into_iter().map(|fact| (fact, false)).collect(),
     };
@@ -111,11 +114,11 @@ pub fn state(sim: &Rc<Sim>, facts: Vec<Fact>) {
 }
 
 /// Registers facts that were not planned at the start of the run with the oracle, and submits them.
-pub fn state_new(sim: &Rc<Sim>, facts: &[Fact]) {
+pub fn submit_new(sim: &Rc<Sim>, facts: &[Fact]) {
     for fact in facts {
         sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
     }
-    state(sim, facts.to_vec());
+    submit(sim, facts.to_vec());
 }
 
 /// Submits every fact again. Used after retention has ended, when duplicates must still be recognised.
@@ -131,11 +134,11 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
 
 /// Sends a request, retries it with back-off, and passes the result to the oracle.
 async fn call(sim: &Rc<Sim>, request: Request) {
-    for attempt in 0..TRIES_MAX {
+    for attempt in 0..ATTEMPTS_MAX {
         let impatient = sim.mix().is_some() && sim.choices.chance(Subject::Callers, 100);
         let wait = if impatient { 40 } else { WAIT_MAX_MS };
         let asked_at = sim.now();
-        match ask(sim, &request, wait).await {
+        match attempt_request(sim, &request, wait).await {
             Some(CallerResponse::Accepted(ids)) => {
                 for ((fact, _), id) in request.facts.iter().zip(&ids) {
                     sim.oracle.told(&fact.name, id, asked_at, sim.now());
@@ -146,7 +149,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
                 for ((fact, other), item) in request.facts.iter().zip(&items) {
                     if item.changed {
                         let one = vec![(fact.clone(), *other)];
-                        contradiction(sim, &Request { facts: one });
+                        check_conflict(sim, &Request { facts: one });
                     } else {
                         sim.oracle.told(&fact.name, &item.id, asked_at, sim.now());
                     }
@@ -154,7 +157,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
                 return;
             }
             Some(CallerResponse::OtherFingerprint) => {
-                contradiction(sim, &request);
+                check_conflict(sim, &request);
                 return;
             }
             // A rolled-back version lacks a family, so this refusal is correct and the caller retries.
@@ -170,15 +173,15 @@ async fn call(sim: &Rc<Sim>, request: Request) {
             }
             Some(CallerResponse::Failed | CallerResponse::Cut) => {}
             // The caller gave up waiting. Count that for the coverage report, and retry.
-            None => sim.counted(OTHERS[6]),
+            None => sim.count_fault(OTHER_FAULTS[6]),
         }
         sim.kernel.sleep(1_000 << attempt).await;
     }
 }
 
 /// Checks a conflict response: it is correct only if both versions of one of the facts were submitted.
-fn contradiction(sim: &Rc<Sim>, request: &Request) {
-    sim.counted(OTHERS[7]);
+fn check_conflict(sim: &Rc<Sim>, request: &Request) {
+    sim.count_fault(OTHER_FAULTS[7]);
     sim.oracle.report().checked(Invariant::I2);
     let stated = sim
         .oracle
@@ -190,7 +193,7 @@ fn contradiction(sim: &Rc<Sim>, request: &Request) {
 }
 
 /// Makes one attempt on a random instance, which may crash. Returns `None` if no response came within `wait_ms`.
-async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerResponse> {
+async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerResponse> {
     // Replayed mails wait for the relay, which may not run while a scenario measures latency, so avoid replays then.
     let replayed = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
     for (fact, other) in &request.facts {
@@ -218,14 +221,14 @@ async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerRes
         )
     });
     let response = Rc::new(RefCell::new(None));
-    let dies_in = sim.mix().and_then(|mix| {
+    let crashes_in = sim.mix().and_then(|mix| {
         sim.choices
-            .chance(Subject::Deaths, mix.death_permille)
-            .then(|| sim.choices.below(Subject::Deaths, 9) + 1)
+            .chance(Subject::Crashes, mix.crash_permille)
+            .then(|| sim.choices.below(Subject::Crashes, 9) + 1)
     });
     let (cut, world) = (Rc::clone(&response), Rc::clone(sim));
-    let on_death: Box<dyn FnOnce()> = Box::new(move || {
-        world.counted(OTHERS[0]);
+    let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+        world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
         cut.borrow_mut().get_or_insert(CallerResponse::Cut);
     });
@@ -236,12 +239,12 @@ async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerRes
         handle(&worker, &intents, replayed, &told).await;
     };
     sim.kernel
-        .spawn_mortal(instance.group, dies_in, Some(on_death), handler);
+        .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
     let until = sim.now() + wait_ms;
     loop {
-        sim.kernel.sleep(LOOK_MS.min(wait_ms)).await;
+        sim.kernel.sleep(POLL_MS.min(wait_ms)).await;
         if let Some(response) = response.borrow().clone() {
-            sim.note(|| format!("#{invocation} answered {}", shown(&response)));
+            sim.note(|| format!("#{invocation} answered {}", describe(&response)));
             return Some(response);
         }
         if sim.now() >= until {
@@ -251,7 +254,7 @@ async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerRes
     }
 }
 
-fn shown(response: &CallerResponse) -> String {
+fn describe(response: &CallerResponse) -> String {
     match response {
         CallerResponse::Accepted(ids) => format!("202 {}", ids.join(" ")),
         CallerResponse::Replayed(items) => {
@@ -296,11 +299,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
             return;
         }
     };
-    let ids = accepted
-        .provider_events
-        .iter()
-        .map(|receipt| receipt.id.clone())
-        .collect();
+    let ids = accepted.mails.iter().map(|receipt| receipt.id.clone()).collect();
     told.replace(Some(if replayed && worker.sim.planted.intake.is_none() {
         CallerResponse::Replayed(items)
     } else {

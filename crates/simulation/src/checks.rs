@@ -10,7 +10,7 @@ const CHECKS: &[Check] = &[
     ("progress::the_line_says_how_far_it_is", super::progress::check_progress),
     ("runner::threads_change_nothing", super::runner::check_threads),
     ("runner::a_stopped_run_has_a_beginning", super::runner::check_stop),
-    ("same::a_seed_always_runs_the_same", super::same::check_same),
+    ("same::a_seed_always_runs_the_same", super::determinism::check_same),
     ("shrink::a_planted_bug_becomes_small", super::shrink::check_shrinks),
     ("shrink::a_panic_is_a_find", super::shrink::check_panics),
     (
@@ -19,7 +19,7 @@ const CHECKS: &[Check] = &[
     ),
     ("finds::a_file_is_read_as_it_was_written", super::finds::check_text),
     ("finds::a_find_fails_until_it_is_mended", super::finds::check_replay),
-    ("command::the_words_are_understood", super::command::check_words),
+    ("command::the_words_are_understood", super::command::check_arguments),
 ];
 
 /// Runs the checks whose names contain one of the filters, or all; returns whether they passed.

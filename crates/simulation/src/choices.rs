@@ -27,21 +27,21 @@ pub enum Subject {
     /// Skipped and overlapping cron ticks, and the instance that runs an invocation.
     Schedule,
     /// Crashes of invocations and instances.
-    Deaths,
+    Crashes,
     /// Suppressions and pauses that are written directly into the database.
     Operators,
     /// Network latency.
     Latency,
     /// Provider events, and requests by operators and recipients.
-    EventKind,
+    EventsAndPeople,
     /// Send windows, quiet hours and the run's start time.
     Times,
     /// App-chosen ids, replays, backfills and revisions.
     Ledger,
     /// Rate limits, operators' pauses, and the recovery from a pause.
-    Pace,
+    RateLimits,
     /// Intents that apps write into the letterbox table.
-    Letters,
+    Letterbox,
     /// Several recipients, large files and their store, Resend's API.
     Whole,
     /// Events for apps, and faults of their webhook and feed.

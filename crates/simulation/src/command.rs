@@ -11,7 +11,7 @@ use clap::{Args, CommandFactory, Parser, Subcommand};
 
 use super::lane::Lane;
 use super::planted::Planted;
-use super::{checks, exhaustive, finds, interleave, planted, runner, same, seeds};
+use super::{checks, determinism, exhaustive, finds, interleave, planted, runner, seeds};
 
 #[derive(Debug, Parser)]
 #[command(
@@ -19,7 +19,7 @@ use super::{checks, exhaustive, finds, interleave, planted, runner, same, seeds}
     bin_name = "npm run simulate --",
     disable_help_subcommand = true
 )]
-struct Words {
+struct Cli {
     #[command(subcommand)]
     mode: Mode,
 }
@@ -27,29 +27,29 @@ struct Words {
 #[derive(Debug, Subcommand)]
 enum Mode {
     /// Runs one simulation for each seed. The word `seeds` may be left out.
-    Seeds(SeedWords),
+    Seeds(SeedArgs),
     /// Replays every saved run that once found a bug.
     Finds,
     /// Runs some seeds several times and compares their traces.
-    Same(RangeWords),
+    Same(RangeArgs),
     /// Checks that the simulation catches each planted (deliberately inserted) bug.
-    Planted(PlantedWords),
+    Planted(PlantedArgs),
     /// Injects every fault at every step of every code path.
     ///
     /// One argument filters the paths by name. A path's full name and a fault plan repeat one run with its trace.
-    Exhaustive(Leftover),
+    Exhaustive(TrailingArgs),
     /// Runs pairs of invocations on one mail in every order, up to a bound.
     ///
     /// One argument filters the pairs by name. A pair's full name, granularity, provider response and scheduling
     /// decisions repeat one run with its trace.
-    Interleavings(Leftover),
+    Interleavings(TrailingArgs),
     /// Prints a hash of the results of some seeds, to compare them between processes.
     #[command(hide = true)]
-    Digest(RangeWords),
+    Digest(RangeArgs),
 }
 
 #[derive(Debug, Args)]
-struct PlantedWords {
+struct PlantedArgs {
     /// The most seeds to try for each bug.
     #[arg(long, default_value_t = 8_000)]
     seeds: u64,
@@ -62,13 +62,13 @@ struct PlantedWords {
 }
 
 #[derive(Debug, Args)]
-struct Leftover {
+struct TrailingArgs {
     #[arg(trailing_var_arg = true)]
     words: Vec<String>,
 }
 
 #[derive(Debug, Args)]
-struct RangeWords {
+struct RangeArgs {
     #[arg(long, default_value_t = 0)]
     from: u64,
     #[arg(long, default_value_t = 50)]
@@ -77,7 +77,7 @@ struct RangeWords {
 
 /// The arguments of the `seeds` mode.
 #[derive(Debug, Args)]
-pub struct SeedWords {
+pub struct SeedArgs {
     /// How many seeds.
     #[arg(long, default_value_t = 1_000)]
     pub seeds: u64,
@@ -117,7 +117,7 @@ pub struct SeedWords {
     pub threads: usize,
 }
 
-impl SeedWords {
+impl SeedArgs {
     /// Creates one thread's executor of runs, configured by these arguments.
     pub fn lane(&self) -> Lane {
         let lane = Lane::new(self.planted.unwrap_or(&planted::NOTHING));
@@ -160,7 +160,7 @@ const MODES: [&str; 9] = [
 ];
 
 /// Parses the arguments into a mode, `Ok(Ok(..))`, or into name filters for the self-tests, `Ok(Err(..))`.
-fn understood(mut words: Vec<String>) -> Result<Result<Words, Vec<String>>, clap::Error> {
+fn parse_arguments(mut words: Vec<String>) -> Result<Result<Cli, Vec<String>>, clap::Error> {
     let first = words.first().map(String::as_str).unwrap_or_default();
     let seeds = first
         .split('=')
@@ -172,32 +172,32 @@ fn understood(mut words: Vec<String>) -> Result<Result<Words, Vec<String>>, clap
         words.retain(|word| !word.starts_with('-'));
         return Ok(Err(words));
     }
-    let words = Words::try_parse_from(std::iter::once("simulation".to_owned()).chain(words))?;
+    let words = Cli::try_parse_from(std::iter::once("simulation".to_owned()).chain(words))?;
     if let Mode::Seeds(seeds) = &words.mode
         && seeds.seed.is_none()
         && (seeds.trace || seeds.keep.is_some())
     {
         let what = "--trace and --keep are about one seed: name it with --seed";
-        return Err(Words::command().error(ErrorKind::MissingRequiredArgument, what));
+        return Err(Cli::command().error(ErrorKind::MissingRequiredArgument, what));
     }
     Ok(Ok(words))
 }
 
 /// Runs the mode that the arguments select.
 pub fn main() -> ExitCode {
-    let mode = match understood(std::env::args().skip(1).collect()) {
+    let mode = match parse_arguments(std::env::args().skip(1).collect()) {
         Ok(Ok(words)) => words.mode,
-        Ok(Err(filters)) => return code(checks::run(&filters)),
+        Ok(Err(filters)) => return exit_code(checks::run(&filters)),
         Err(error) => error.exit(),
     };
     match mode {
         Mode::Seeds(words) => seeds::run(&words),
-        Mode::Finds => code(replay()),
-        Mode::Same(RangeWords { from, seeds }) => code(compare(from, seeds)),
-        Mode::Planted(words) => code(hunt(&words)),
-        Mode::Exhaustive(Leftover { words }) => {
+        Mode::Finds => exit_code(replay()),
+        Mode::Same(RangeArgs { from, seeds }) => exit_code(compare(from, seeds)),
+        Mode::Planted(words) => exit_code(hunt(&words)),
+        Mode::Exhaustive(TrailingArgs { words }) => {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            code(
+            exit_code(
                 match words.as_slice() {
                     [] => exhaustive::main(None),
                     [only] => exhaustive::main(Some(only)),
@@ -205,9 +205,9 @@ pub fn main() -> ExitCode {
                 } == 0,
             )
         }
-        Mode::Interleavings(Leftover { words }) => {
+        Mode::Interleavings(TrailingArgs { words }) => {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
-            code(
+            exit_code(
                 match words.as_slice() {
                     [] => interleave::main(None),
                     [name, grain, response, decisions] => interleave::repeat(name, grain, response, decisions),
@@ -215,14 +215,17 @@ pub fn main() -> ExitCode {
                 } == 0,
             )
         }
-        Mode::Digest(RangeWords { from, seeds }) => {
-            println!("{}", same::digest(from..from + seeds, Lane::new(&planted::NOTHING)));
+        Mode::Digest(RangeArgs { from, seeds }) => {
+            println!(
+                "{}",
+                determinism::digest(from..from + seeds, Lane::new(&planted::NOTHING))
+            );
             ExitCode::SUCCESS
         }
     }
 }
 
-fn code(good: bool) -> ExitCode {
+fn exit_code(good: bool) -> ExitCode {
     if good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
@@ -235,7 +238,7 @@ fn replay() -> bool {
     wrong.is_empty()
 }
 
-fn hunt(words: &PlantedWords) -> bool {
+fn hunt(words: &PlantedArgs) -> bool {
     let lines = planted::run_all(words.seeds, &words.only);
     let caught = lines.iter().filter(|line| line.caught).count();
     for line in &lines {
@@ -254,7 +257,7 @@ fn hunt(words: &PlantedWords) -> bool {
 }
 
 fn compare(from: u64, seeds: u64) -> bool {
-    let compared = same::compare(from..from + seeds);
+    let compared = determinism::compare(from..from + seeds);
     match &compared {
         Ok(()) => println!("{seeds} seeds ran the same each time"),
         Err(error) => println!("{error}"),
@@ -263,10 +266,10 @@ fn compare(from: u64, seeds: u64) -> bool {
 }
 
 /// Self-test: parses valid commands and the arguments of `cargo test`, and rejects invalid combinations.
-pub fn check_words() {
-    let words = |text: &str| understood(text.split_whitespace().map(str::to_owned).collect());
+pub fn check_arguments() {
+    let words = |text: &str| parse_arguments(text.split_whitespace().map(str::to_owned).collect());
     let seeds = |text: &str| match words(text) {
-        Ok(Ok(Words {
+        Ok(Ok(Cli {
             mode: Mode::Seeds(words),
         })) => words,
         other => panic!("{text}: {other:?}"),
@@ -276,7 +279,7 @@ pub fn check_words() {
     assert_eq!(seeds("--seeds=5 --from 7").from, 7);
     assert!(seeds("--seeds 5 --shrink").shrink);
     assert!(seeds("seeds --seed 9 --trace").trace);
-    assert!(matches!(words("finds"), Ok(Ok(Words { mode: Mode::Finds }))));
+    assert!(matches!(words("finds"), Ok(Ok(Cli { mode: Mode::Finds }))));
     for filters in ["", "some_test --nocapture", "some_test -q --test-threads=1"] {
         assert!(matches!(words(filters), Ok(Err(names)) if names.len() <= 1 && names.iter().all(|n| n == "some_test")));
     }

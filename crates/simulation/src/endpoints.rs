@@ -16,7 +16,7 @@ use serde_json::Value as Json;
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::OTHERS;
+use super::faults::OTHER_FAULTS;
 use super::oracle::Role;
 use super::ports::Worker;
 use super::sim::{Instance, Sim};
@@ -25,7 +25,7 @@ use super::urgent::after_the_response;
 /// The client's timeout, in ms.
 const WAIT_MS: i64 = 15_000;
 /// How often the client polls for the response, in ms.
-const LOOK_MS: i64 = 500;
+const POLL_MS: i64 = 500;
 /// An injected crash happens within this many awaits of the handler.
 const AWAITS: u32 = 5;
 
@@ -34,7 +34,7 @@ pub const EVENTS_QUEUE: &str = "the queue of events";
 
 /// One request.
 #[derive(Clone, Debug, Default)]
-pub struct Ask {
+pub struct SimRequest {
     pub method: &'static str,
     pub path: String,
     pub body: String,
@@ -52,45 +52,45 @@ pub struct Ask {
 pub type Responded = Option<(u16, Json)>;
 
 /// Makes a request to some instance, and waits for its response.
-pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Responded {
+pub async fn send_request(sim: &Rc<Sim>, role: Role, what: &SimRequest) -> Responded {
     let (_, instance) = sim.any_instance();
-    let dies_in = sim.mix().and_then(|mix| {
+    let crashes_in = sim.mix().and_then(|mix| {
         sim.choices
-            .chance(Subject::EventKind, mix.death_permille)
-            .then(|| sim.choices.below(Subject::EventKind, AWAITS) + 1)
+            .chance(Subject::EventsAndPeople, mix.crash_permille)
+            .then(|| sim.choices.below(Subject::EventsAndPeople, AWAITS) + 1)
     });
-    ask_instance(sim, role, what, instance, dies_in).await
+    request_instance(sim, role, what, instance, crashes_in).await
 }
 
 /// Sends a request to the given instance. With `Some(n)`, the handler crashes at its n-th await.
-pub async fn ask_instance(
+pub async fn request_instance(
     sim: &Rc<Sim>,
     role: Role,
-    what: &Ask,
+    what: &SimRequest,
     instance: Instance,
-    dies_in: Option<u32>,
+    crashes_in: Option<u32>,
 ) -> Responded {
     let worker = Worker::new(sim, role, instance);
     let invocation = worker.who.invocation;
     sim.note(|| format!("{} to #{invocation} ({})", what.path, instance.program.name()));
     let responded: Rc<RefCell<Option<Responded>>> = Rc::default();
     let (cut, world) = (Rc::clone(&responded), Rc::clone(sim));
-    let on_death: Box<dyn FnOnce()> = Box::new(move || {
-        world.counted(OTHERS[0]);
+    let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+        world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
         cut.borrow_mut().get_or_insert(None);
     });
-    let (what, told) = (what.clone(), Rc::clone(&responded));
+    let (what, response_slot) = (what.clone(), Rc::clone(&responded));
     let handler = async move {
         // This first await allows a crash before the handler has done anything.
         worker.sim.kernel.sleep(1).await;
-        handle(&worker, instance, &what, &told).await;
+        handle(&worker, instance, &what, &response_slot).await;
     };
     sim.kernel
-        .spawn_mortal(instance.group, dies_in, Some(on_death), handler);
+        .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
     let until = sim.now() + WAIT_MS;
     loop {
-        sim.kernel.sleep(LOOK_MS).await;
+        sim.kernel.sleep(POLL_MS).await;
         if let Some(responded) = responded.borrow().clone() {
             return responded;
         }
@@ -101,7 +101,7 @@ pub async fn ask_instance(
 }
 
 /// Imitates the Worker's handler: responds, and then does the background work, such as publishing mails.
-async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<Option<Responded>>) {
+async fn handle(worker: &Worker, instance: Instance, what: &SimRequest, response_slot: &RefCell<Option<Responded>>) {
     let config = worker.config();
     if what.path == EVENTS_QUEUE {
         let event = ReceivedMessage {
@@ -116,7 +116,7 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
             [AckOrRetry::Retry { delay_seconds: 60 }] => 425,
             _ => 503,
         };
-        told.replace(Some(Some((status, Json::Null))));
+        response_slot.replace(Some(Some((status, Json::Null))));
         return;
     }
     let signature = what.signature.iter().flatten().map(String::as_str);
@@ -138,16 +138,19 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
     };
     let response = respond_whole(worker, &config, &request).await;
     let invocation = worker.who.invocation;
-    let said = response.body["result"]
+    let result_code = response.body["result"]
         .as_str()
         .or(response.body["code"].as_str())
         .unwrap_or_default();
     worker
         .sim
-        .note(|| format!("#{invocation} answers {} {said}", response.status));
-    worker.sim.oracle.public_text("an answer", &response.body.to_string());
+        .note(|| format!("#{invocation} answers {} {result_code}", response.status));
+    worker
+        .sim
+        .oracle
+        .check_no_personal_data("an answer", &response.body.to_string());
     let starts_webhook = response.starts_webhook(what.method);
-    told.replace(Some(Some((response.status, response.body))));
+    response_slot.replace(Some(Some((response.status, response.body))));
     after_the_response(worker, &config, &response.to_publish).await;
     if starts_webhook {
         apps::wake(&worker.sim);

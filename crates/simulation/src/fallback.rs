@@ -13,7 +13,7 @@ use super::faults::provider_name;
 use super::setting::{Profile, Program};
 use super::sim::Sim;
 
-const ABOUT: Subject = Subject::Fallback;
+const SUBJECT: Subject = Subject::Fallback;
 /// How many runs in 1,000 have a fallback, by primary provider. Resend is the primary in most runs, so its share is
 /// lower.
 const RESEND_RUNS_PERMILLE: u32 = 150;
@@ -83,16 +83,16 @@ impl Fallback {
             "cloudflare" => BINDING_RUNS_PERMILLE,
             _ => OTHER_RUNS_PERMILLE,
         };
-        if !choices.chance(ABOUT, permille) {
+        if !choices.chance(SUBJECT, permille) {
             return Self::default();
         }
         let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != own));
         let other = choices.one(Subject::Routes, &others);
-        let mut down = BTreeMap::from([(own, choices.one(ABOUT, &OUTAGES[..4]))]);
+        let mut down = BTreeMap::from([(own, choices.one(SUBJECT, &OUTAGES[..4]))]);
         down.extend(
             choices
-                .chance(ABOUT, 600)
-                .then(|| (other, choices.one(ABOUT, &OUTAGES))),
+                .chance(SUBJECT, 600)
+                .then(|| (other, choices.one(SUBJECT, &OUTAGES))),
         );
         for (provider, kinds) in &mut down {
             if PROVIDERS[2..].contains(provider) && choices.chance(Subject::Routes, 500) {
@@ -100,10 +100,12 @@ impl Fallback {
             }
         }
         Self {
-            outage_ms: choices.one(ABOUT, &[0, 60_000, 300_000, 1_800_000, 1_800_000]),
+            outage_ms: choices.one(SUBJECT, &[0, 60_000, 300_000, 1_800_000, 1_800_000]),
             down,
-            versions: std::array::from_fn(|_| !choices.chance(ABOUT, 200)),
-            spared: choices.chance(ABOUT, 400).then(|| choices.one(ABOUT, &[own, other])),
+            versions: std::array::from_fn(|_| !choices.chance(SUBJECT, 200)),
+            spared: choices
+                .chance(SUBJECT, 400)
+                .then(|| choices.one(SUBJECT, &[own, other])),
             routes: Routes {
                 other,
                 at_least_once: choices.chance(Subject::Routes, 400),
@@ -151,7 +153,7 @@ impl Fallback {
         let is_on = !sim.quiet.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
         let kinds = self.down.get(provider).filter(|_| is_on);
         let in_the_scene = self.in_the_scene.borrow().get(provider).copied();
-        let kind = in_the_scene.or(kinds.map(|kinds| sim.choices.one(ABOUT, kinds)))?;
+        let kind = in_the_scene.or(kinds.map(|kinds| sim.choices.one(SUBJECT, kinds)))?;
         Some((Fault::once(kind), provider_name(kind)))
     }
 }

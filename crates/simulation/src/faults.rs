@@ -98,7 +98,7 @@ pub const QUEUE: [&str; 6] = [
 ];
 
 /// Crashes, outages, and faults of cron, clocks and callers.
-pub const OTHERS: [&str; 13] = [
+pub const OTHER_FAULTS: [&str; 13] = [
     "death: at an await",
     "death: of an instance with all it does",
     "schedule: tick skipped",
@@ -146,7 +146,7 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
     all.extend(super::ports::smtp::FAULTS.iter().map(|(_, name, ..)| *name));
     all.extend(super::ports::ses::FAULTS.iter().map(|(_, name, _)| *name));
     all.extend(QUEUE);
-    all.extend(OTHERS);
+    all.extend(OTHER_FAULTS);
     all.extend(super::deploys::CHANGES);
     all.extend(WEBHOOKS);
     all.extend(FILE_STORE);
@@ -167,9 +167,9 @@ pub struct Mix {
     /// In the order of [`QUEUE`].
     pub queue_permille: [u32; 6],
     /// The probability that an invocation crashes.
-    pub death_permille: u32,
+    pub crash_permille: u32,
     /// How many times a whole instance crashes.
-    pub instance_deaths: u32,
+    pub instance_crashes: u32,
     /// The probability that a cron tick is skipped.
     pub skip_permille: u32,
     /// The probability that two cron ticks run at once.
@@ -224,10 +224,10 @@ impl Mix {
             }
         }
         if choices.chance(setting, 600) {
-            mix.death_permille = choices.one(setting, &[50, 150, 300]);
+            mix.crash_permille = choices.one(setting, &[50, 150, 300]);
         }
         if choices.chance(setting, 300) {
-            mix.instance_deaths = 1 + choices.below(setting, 4);
+            mix.instance_crashes = 1 + choices.below(setting, 4);
         }
         if choices.chance(setting, 300) {
             mix.skip_permille = choices.one(setting, &[200, 500]);

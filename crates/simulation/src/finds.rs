@@ -48,7 +48,7 @@ impl Find {
         assert!(written.iter().all(Result::is_ok), "a text takes everything");
         for (name, tape) in NAMES.iter().zip(&self.tapes) {
             if !tape.is_empty() {
-                text.push_str(&format!("tape {name}: {}\n", short(tape)));
+                text.push_str(&format!("tape {name}: {}\n", encode_tape(tape)));
             }
         }
         text.push_str("trace:\n");
@@ -82,14 +82,14 @@ impl Find {
             let subject = name
                 .strip_prefix("tape ")
                 .and_then(|name| NAMES.iter().position(|known| *known == name));
-            find.tapes[subject.ok_or(format!("nothing is called \"{name}\""))?] = long(tape)?;
+            find.tapes[subject.ok_or(format!("nothing is called \"{name}\""))?] = decode_tape(tape)?;
         }
         Ok(find)
     }
 }
 
 /// Run-length encodes a tape: `0*12 5 7*2` means twelve zeros, a five and two sevens.
-fn short(tape: &[u32]) -> String {
+fn encode_tape(tape: &[u32]) -> String {
     let runs = tape.chunk_by(|one, other| one == other).map(|run| match run.len() {
         1 => run[0].to_string(),
         times => format!("{}*{times}", run[0]),
@@ -98,7 +98,7 @@ fn short(tape: &[u32]) -> String {
 }
 
 /// Decodes a run-length encoded tape.
-fn long(text: &str) -> Result<Vec<u32>, String> {
+fn decode_tape(text: &str) -> Result<Vec<u32>, String> {
     let mut tape = Vec::new();
     for word in text.split_whitespace() {
         let (value, times) = word.split_once('*').unwrap_or((word, "1"));

@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::{Context, Poll, Wake, Waker};
 
 /// The most rounds of dropping tasks at the end of a run. Dropping a task can spawn another.
-const ENDINGS_MAX: usize = 8;
+const DROP_ROUNDS_MAX: usize = 8;
 
 /// Names a task.
 pub type TaskId = u64;
@@ -26,9 +26,9 @@ struct Task {
     /// The Worker instance whose crash kills this task. 0 marks the simulation's own tasks, which never crash.
     group: u64,
     /// The task crashes when it has returned `Pending` this many more times.
-    dies_in: Option<u32>,
+    crashes_in: Option<u32>,
     /// Called after the task has crashed.
-    on_death: Option<Box<dyn FnOnce()>>,
+    on_crash: Option<Box<dyn FnOnce()>>,
     ready: Arc<Ready>,
 }
 
@@ -89,30 +89,30 @@ impl Kernel {
         self.scheduler.replace(scheduler);
     }
 
-    fn fresh(&self) -> u64 {
+    fn next_id(&self) -> u64 {
         self.order.set(self.order.get() + 1);
         self.order.get()
     }
 
     /// Starts a task, to be polled at the current time. Group 0 is for tasks that belong to no Worker instance.
     pub fn spawn(self: &Rc<Self>, group: u64, work: impl Future<Output = ()> + 'static) -> TaskId {
-        self.spawn_mortal(group, None, None, work)
+        self.spawn_crashable(group, None, None, work)
     }
 
     /// Starts a task that crashes with its group or, given `Some(n)`, at its n-th suspension (counted from 1).
-    pub fn spawn_mortal(
+    pub fn spawn_crashable(
         self: &Rc<Self>,
         group: u64,
-        dies_in: Option<u32>,
-        on_death: Option<Box<dyn FnOnce()>>,
+        crashes_in: Option<u32>,
+        on_crash: Option<Box<dyn FnOnce()>>,
         work: impl Future<Output = ()> + 'static,
     ) -> TaskId {
-        let id = self.fresh();
+        let id = self.next_id();
         let task = Task {
             work: Some(Box::pin(work)),
             group,
-            dies_in,
-            on_death,
+            crashes_in,
+            on_crash,
             ready: Arc::new(Ready(AtomicBool::new(true))),
         };
         self.tasks.borrow_mut().insert(id, task);
@@ -131,7 +131,7 @@ impl Kernel {
     }
 
     fn add_sleeper(&self, at: i64, task: TaskId, waker: Waker, fired: Rc<Cell<bool>>) {
-        let id = self.fresh();
+        let id = self.next_id();
         self.sleepers.borrow_mut().insert(id, Sleeper { waker, fired, task });
         self.heap.borrow_mut().push(Reverse((at, id)));
     }
@@ -168,15 +168,15 @@ impl Kernel {
     pub fn kill(self: &Rc<Self>, id: TaskId) {
         if id == self.running.get() {
             if let Some(task) = self.tasks.borrow_mut().get_mut(&id) {
-                task.dies_in = Some(1);
+                task.crashes_in = Some(1);
             }
             return;
         }
         let task = self.tasks.borrow_mut().remove(&id);
         if let Some(mut task) = task {
             drop(task.work.take());
-            if let Some(on_death) = task.on_death.take() {
-                on_death();
+            if let Some(on_crash) = task.on_crash.take() {
+                on_crash();
             }
         }
     }
@@ -202,7 +202,7 @@ impl Kernel {
 
     /// Drops all remaining tasks. They and the simulation state form `Rc` cycles, so every run would otherwise leak.
     pub fn end(&self) {
-        for _ in 0..ENDINGS_MAX {
+        for _ in 0..DROP_ROUNDS_MAX {
             // Dropping a task can spawn another, hence the loop.
             let tasks = self.tasks.take();
             self.sleepers.take();
@@ -225,7 +225,7 @@ impl Kernel {
     }
 
     /// The tasks that run on a Worker instance.
-    pub fn mortals(&self) -> Vec<TaskId> {
+    pub fn worker_tasks(&self) -> Vec<TaskId> {
         let tasks = self.tasks.borrow();
         tasks
             .iter()
@@ -302,7 +302,7 @@ impl Kernel {
         self.running.set(before);
         let mut tasks = self.tasks.borrow_mut();
         let Some(task) = tasks.get_mut(&id) else { return };
-        let dies = match (&outcome, &mut task.dies_in) {
+        let crashes = match (&outcome, &mut task.crashes_in) {
             (Poll::Ready(()), _) => {
                 tasks.remove(&id);
                 return;
@@ -315,7 +315,7 @@ impl Kernel {
         };
         task.work = Some(work);
         drop(tasks);
-        if dies {
+        if crashes {
             self.kill(id);
         }
     }

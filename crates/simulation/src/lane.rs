@@ -77,18 +77,18 @@ impl Ran {
 }
 
 thread_local! {
-    static WATCHED: Cell<bool> = const { Cell::new(false) };
-    static LAST_WORDS: RefCell<String> = const { RefCell::new(String::new()) };
+    static IS_IN_RUN: Cell<bool> = const { Cell::new(false) };
+    static PANIC_MESSAGE: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 /// Installs a panic hook that stores the message of a panic inside a run. Other panics are printed as usual.
-fn listen() {
+fn install_panic_hook() {
     static LISTENING: Once = Once::new();
     LISTENING.call_once(|| {
         let usual = std::panic::take_hook();
         std::panic::set_hook(Box::new(move |panic| {
-            if WATCHED.get() {
-                LAST_WORDS.set(panic.to_string().replace('\n', " "));
+            if IS_IN_RUN.get() {
+                PANIC_MESSAGE.set(panic.to_string().replace('\n', " "));
             } else {
                 usual(panic);
             }
@@ -106,7 +106,7 @@ pub struct Lane {
 
 impl Lane {
     pub fn new(planted: &'static Planted) -> Self {
-        listen();
+        install_panic_hook();
         Self {
             store: None,
             planted,
@@ -132,9 +132,9 @@ impl Lane {
         let planted = self.planted;
         let store = self.store.take().unwrap_or_else(|| Rc::new(self.open()));
         let made = choices.clone();
-        WATCHED.set(true);
+        IS_IN_RUN.set(true);
         let outcome = catch_unwind(AssertUnwindSafe(|| run::run(choices, &store, planted, keep_trace)));
-        WATCHED.set(false);
+        IS_IN_RUN.set(false);
         let trace = Trace::newest();
         self.store = Some(store);
         match outcome {
@@ -153,8 +153,8 @@ impl Lane {
                 }
             }
             Err(_) => {
-                let what = LAST_WORDS.take();
-                trace.last_words(&format!("BROKEN {}: {what}", Kind::Panic.name()));
+                let what = PANIC_MESSAGE.take();
+                trace.append_line(&format!("BROKEN {}: {what}", Kind::Panic.name()));
                 Ran {
                     broken: vec![Broken {
                         kind: Kind::Panic,

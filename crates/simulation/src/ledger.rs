@@ -149,7 +149,7 @@ pub async fn take(
         changed: item.outcome == Outcome::Changed,
     });
     let accepted = Accepted {
-        provider_events: Vec::new(),
+        mails: Vec::new(),
         to_publish: done.to_publish,
     };
     Ok((items.collect(), accepted))

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use serde_json::json;
 
 use super::choices::Subject;
-use super::endpoints::{Ask, ask};
+use super::endpoints::{SimRequest, send_request};
 use super::ledger;
 use super::oracle::Role;
 use super::report::Invariant;
@@ -25,19 +25,19 @@ const MINTED_FROM: u64 = 1_000_000;
 
 /// Starts the apps of a run.
 pub fn start(sim: &Rc<Sim>) {
-    if !sim.choices.chance(Subject::Letters, RUNS_PERMILLE) {
+    if !sim.choices.chance(Subject::Letterbox, RUNS_PERMILLE) {
         return;
     }
     let spread = u32::try_from(sim.setting.active_ms.min(240_000)).expect("short");
     for (number, fact) in sim.setting.facts.iter().enumerate() {
-        if !sim.choices.chance(Subject::Letters, FACTS_PERMILLE) {
+        if !sim.choices.chance(Subject::Letterbox, FACTS_PERMILLE) {
             continue;
         }
-        let times = 1 + sim.choices.below(Subject::Letters, 2);
+        let times = 1 + sim.choices.below(Subject::Letterbox, 2);
         for time in 0..times {
             let id = format!("letter-{number}-{time}");
-            let at = i64::from(sim.choices.below(Subject::Letters, spread));
-            let other = sim.choices.chance(Subject::Letters, 60);
+            let at = i64::from(sim.choices.below(Subject::Letterbox, spread));
+            let other = sim.choices.chance(Subject::Letterbox, 60);
             let (world, fact) = (Rc::clone(sim), fact.clone());
             sim.kernel.spawn(0, async move {
                 world.kernel.sleep(at).await;
@@ -59,18 +59,18 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
     sim.oracle.report().event("letter: put into the letterbox");
     // An app that lost the response to its commit repeats the insert.
-    if sim.choices.chance(Subject::Letters, 200) {
+    if sim.choices.chance(Subject::Letterbox, 200) {
         sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     }
-    if sim.choices.chance(Subject::Letters, 300) {
-        let what = Ask {
+    if sim.choices.chance(Subject::Letterbox, 300) {
+        let what = SimRequest {
             method: "POST",
             path: "/v1/wake".to_owned(),
             body: json!({ "ids": [id] }).to_string(),
             authorization: Some("Bearer producer"),
-            ..Ask::default()
+            ..SimRequest::default()
         };
-        if ask(sim, Role::Intake, &what)
+        if send_request(sim, Role::Intake, &what)
             .await
             .is_some_and(|(status, _)| status == 200)
         {
@@ -101,7 +101,7 @@ pub fn end(sim: &Rc<Sim>) {
                 let contradicted =
                     code == "key_known_with_other_meaning" && sim.oracle.stated_both([fact.as_str()].into_iter());
                 let too_old = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
-                if !contradicted && !too_old && !sim.seen.is_new_content(id) {
+                if !contradicted && !too_old && !sim.seen.is_new_letterbox_row(id) {
                     let what = format!("{id} ({fact}) was refused as {code}");
                     sim.oracle.violation(Invariant::I1, what);
                 }

@@ -17,15 +17,19 @@
 mod apps;
 mod bystander;
 mod callers;
+mod campaign;
 mod checks;
 mod choices;
 mod command;
 mod deploys;
+mod determinism;
 mod endpoints;
 mod exhaustive;
 mod fallback;
 mod faults;
 mod finds;
+mod full_messages;
+mod group_commit;
 mod interleave;
 mod kernel;
 mod lane;
@@ -39,14 +43,13 @@ mod people;
 mod planted;
 mod ports;
 mod progress;
+mod provider_events;
 mod queue;
 mod rate_limited;
 mod recovery;
 mod report;
 mod run;
 mod runner;
-mod rush;
-mod same;
 mod scenes;
 mod schedule;
 mod script;
@@ -58,11 +61,8 @@ mod stage;
 mod stop;
 mod store;
 mod times;
-mod together;
 mod trace;
 mod urgent;
-mod webhooks;
-mod whole;
 
 fn main() -> std::process::ExitCode {
     command::main()

@@ -22,13 +22,13 @@ use super::oracle::Call;
 use super::ports::ms;
 use super::rate_limited::Buckets;
 use super::report::Invariant::{A1, A3, F2, F3};
-use super::scenes::{state, wait};
+use super::scenes::{submit, wait};
 use super::schedule::{self, TICK_MS};
 use super::setting::{PLAIN_FAMILY, Program};
 use super::sim::Sim;
 use super::{recovery, run};
 
-const ABOUT: Subject = Subject::Routes;
+const SUBJECT: Subject = Subject::Routes;
 /// The number of the scene's first fact.
 const FACTS_FROM: u32 = 950;
 /// The interval between two mails, in ticks.
@@ -50,7 +50,7 @@ const BLIND_TICKS: i64 = 30;
 /// The interval without probing mails grows with the age of the pause, up to this many ticks.
 const BLIND_TICKS_MAX: i64 = 240;
 /// The faults used for Resend and Cloudflare. SMTP and SES get every fault except the refusal of a single mail.
-const OF_THE_OTHERS: [Kind; 8] = [
+const API_FAULTS: [Kind; 8] = [
     Kind::InvalidKey,
     Kind::UnverifiedDomain,
     Kind::DailyQuota,
@@ -67,7 +67,7 @@ struct Scene<'a> {
     own: &'static str,
     fault: Kind,
     /// Whether a working fallback exists.
-    has_a_way_out: bool,
+    has_working_fallback: bool,
     family: &'static str,
     facts: Vec<String>,
 }
@@ -78,9 +78,9 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     let providers = &sim.config(Program::Last).providers;
     let (own, fallback) = (providers.usual, providers.fallback);
     let takes_mime = |provider| ["smtp", "ses"].contains(&provider);
-    let is_wanted = fallback.is_some() || (takes_mime(own) && sim.choices.chance(ABOUT, 500));
+    let is_wanted = fallback.is_some() || (takes_mime(own) && sim.choices.chance(SUBJECT, 500));
     let is_slow = [Buckets::Domain, Buckets::Family, Buckets::Each].contains(&sim.setting.rate_limit);
-    let is_untimed = is_slow || recovery::is_hindered(sim);
+    let is_untimed = is_slow || recovery::has_other_delays(sim);
     if !is_wanted {
         return false;
     }
@@ -88,15 +88,15 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         .iter()
         .map(|(kind, _)| *kind)
         .filter(|kind| *kind != Kind::Refuse);
-    let faults = Vec::from_iter(faults.filter(|kind| takes_mime(own) || OF_THE_OTHERS.contains(kind)));
+    let faults = Vec::from_iter(faults.filter(|kind| takes_mime(own) || API_FAULTS.contains(kind)));
     // For SMTP and SES, the fault `Conflict` simulates a sandbox account, which refuses every recipient.
-    let in_its_sandbox = fallback.filter(|fallback| takes_mime(fallback) && sim.choices.chance(ABOUT, 300));
+    let sandboxed_fallback = fallback.filter(|fallback| takes_mime(fallback) && sim.choices.chance(SUBJECT, 300));
     let mut scene = Scene {
         sim,
         own,
-        fault: sim.choices.one(ABOUT, &faults),
-        has_a_way_out: fallback.is_some() && in_its_sandbox.is_none(),
-        family: sim.choices.one(ABOUT, &[PLAIN_FAMILY, "invitation"]),
+        fault: sim.choices.one(SUBJECT, &faults),
+        has_working_fallback: fallback.is_some() && sandboxed_fallback.is_none(),
+        family: sim.choices.one(SUBJECT, &[PLAIN_FAMILY, "invitation"]),
         facts: Vec::new(),
     };
     let down = &sim.setting.fallback.in_the_scene;
@@ -112,25 +112,25 @@ pub fn play(sim: &Rc<Sim>) -> bool {
                 .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id);
             fallback == Some("cloudflare") && content.is_some_and(|content| has_two_reply_addresses(&content))
         });
-        sim.oracle.has_left(&fact, A3, "although a provider works");
+        sim.oracle.check_sent(&fact, A3, "although a provider works");
     } else {
-        scene.returns();
-        scene.has_one_bad_mail();
+        scene.check_return_to_primary();
+        scene.check_refused_mail();
         sim.note(|| format!("an outage of {own} begins"));
         down.borrow_mut().insert(own, scene.fault);
         down.borrow_mut()
-            .extend(in_its_sandbox.map(|fallback| (fallback, Kind::Conflict)));
+            .extend(sandboxed_fallback.map(|fallback| (fallback, Kind::Conflict)));
         let began = sim.now();
-        for _ in 0..sim.choices.one(ABOUT, &[1, 4, 13]) {
+        for _ in 0..sim.choices.one(SUBJECT, &[1, 4, 13]) {
             scene.sends_in_the_outage(began);
         }
         sim.note(|| format!("the outage of {own} ends"));
         down.borrow_mut().remove(own);
-        scene.recovers();
+        scene.check_recovery();
     }
     down.take();
     run::settle(sim);
-    scene.returns();
+    scene.check_return_to_primary();
     sim.recovery.is_timed.set(false);
     true
 }
@@ -138,7 +138,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
 impl Scene<'_> {
     fn new_mail(&mut self) -> String {
         let number = FACTS_FROM + self.facts.len() as u32;
-        let fact = state(self.sim, number..number + 1, self.family).remove(0).name;
+        let fact = submit(self.sim, number..number + 1, self.family).remove(0).name;
         self.facts.push(fact.clone());
         fact
     }
@@ -160,10 +160,10 @@ impl Scene<'_> {
     }
 
     /// Sometimes sends a mail that the provider refuses. It must fail at once, without delaying the next mail.
-    fn has_one_bad_mail(&mut self) {
+    fn check_refused_mail(&mut self) {
         let sim = self.sim;
-        if sim.choices.chance(ABOUT, 300) {
-            let bad = state(sim, FACTS_FROM - 1..FACTS_FROM, self.family).remove(0);
+        if sim.choices.chance(SUBJECT, 300) {
+            let bad = submit(sim, FACTS_FROM - 1..FACTS_FROM, self.family).remove(0);
             sim.scenes.refused.replace(Some(bad.to));
             wait(sim, MOVED_MS);
             if sim.oracle.row_of(&bad.name).is_none_or(|row| row.status != "failed") {
@@ -174,7 +174,7 @@ impl Scene<'_> {
             }
             let next = self.new_mail();
             wait(sim, MOVED_MS);
-            sim.oracle.has_left(&next, A3, "after one bad mail");
+            sim.oracle.check_sent(&next, A3, "after one bad mail");
         }
     }
 
@@ -201,9 +201,9 @@ impl Scene<'_> {
             sim.oracle
                 .violation(A3, format!("nobody has waited for the last reply to {fact}"));
         }
-        if self.has_a_way_out {
+        if self.has_working_fallback {
             if !is_in_doubt || sim.setting.fallback.routes.twice().contains(&self.family) {
-                sim.oracle.has_left(&fact, A3, "although the fallback works");
+                sim.oracle.check_sent(&fact, A3, "although the fallback works");
             }
             sim.oracle.report().checked(F2);
             let allowed = 1 + (began - since) / (BLIND_TICKS * TICK_MS);
@@ -225,7 +225,7 @@ impl Scene<'_> {
     }
 
     /// Checks that the waiting mails go out once the outage is over.
-    fn recovers(&self) {
+    fn check_recovery(&self) {
         let oracle = &self.sim.oracle;
         let has_gone = |fact: &String| {
             oracle
@@ -248,7 +248,7 @@ impl Scene<'_> {
             .iter()
             .filter(|fact| !self.is_in_doubt(fact) && !is_given_up(fact))
         {
-            oracle.has_left(fact, A3, "long after the outage");
+            oracle.check_sent(fact, A3, "long after the outage");
         }
     }
 
@@ -258,7 +258,7 @@ impl Scene<'_> {
     }
 
     /// Checks F3 while all providers work. A health check must end the pause or, if it is inconclusive, the next mail.
-    fn returns(&mut self) {
+    fn check_return_to_primary(&mut self) {
         let sim = self.sim;
         self.waits_for_the_pauses();
         self.ticks(APART_TICKS, || sim.store.pauses().is_empty());
@@ -274,7 +274,7 @@ impl Scene<'_> {
         }
         let fact = self.new_mail();
         wait(sim, MOVED_MS);
-        sim.oracle.has_left(&fact, F3, "although all works");
+        sim.oracle.check_sent(&fact, F3, "although all works");
         for scope in sim
             .store
             .pauses()

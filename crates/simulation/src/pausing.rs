@@ -9,16 +9,16 @@ use sealpost::mail::time::Millis;
 use serde_json::json;
 
 use super::choices::Subject;
-use super::people::give;
+use super::people::post_operation;
 use super::sim::Sim;
 
 /// How many of a thousand runs have such operators.
 const PAUSING_PERMILLE: u32 = 300;
 /// The scopes to pause: a family, or `*` for all mail.
 const SCOPES: [&str; 6] = ["*", "notice", "campaign", "invitation", "report", "*"];
-/// An operator polls for the chosen moment at this interval in ms, at most `LOOKS_MAX` times.
-const LOOK_MS: i64 = 37;
-const LOOKS_MAX: u32 = 2_000;
+/// An operator polls for the chosen moment at this interval in ms, at most `POLLS_MAX` times.
+const POLL_MS: i64 = 37;
+const POLLS_MAX: u32 = 2_000;
 /// Operators begin within this time after the start, in ms, when most mails are under way.
 const BUSY_MS: u32 = 240_000;
 
@@ -47,7 +47,7 @@ const MOMENTS: [Moment; 5] = [
 
 /// Starts the operators.
 pub fn start(sim: &Rc<Sim>) {
-    let about = Subject::Pace;
+    let about = Subject::RateLimits;
     if !sim.choices.chance(about, PAUSING_PERMILLE) {
         return;
     }
@@ -64,7 +64,7 @@ pub fn start(sim: &Rc<Sim>) {
 
 /// Pauses one scope once or twice, and usually lifts the pause early.
 async fn operator(sim: &Rc<Sim>) {
-    let about = Subject::Pace;
+    let about = Subject::RateLimits;
     let scope = sim.choices.one(about, &SCOPES);
     for _ in 0..=sim.choices.below(about, 2) {
         moment(sim, &MOMENTS[..3]).await;
@@ -82,10 +82,10 @@ async fn operator(sim: &Rc<Sim>) {
 
 /// Waits for a moment of one of these kinds.
 async fn moment(sim: &Rc<Sim>, kinds: &[Moment]) {
-    let about = Subject::Pace;
+    let about = Subject::RateLimits;
     let kind = sim.choices.one(about, kinds);
     let after = sim.choices.one(about, &[0, 0, 5, 20, 200]);
-    for _ in 0..LOOKS_MAX {
+    for _ in 0..POLLS_MAX {
         let has = |status: &str, cause: &str| {
             let rows = sim.oracle.rows();
             let mut alike = rows.values().filter(|row| row.status == status);
@@ -101,16 +101,16 @@ async fn moment(sim: &Rc<Sim>, kinds: &[Moment]) {
         if is_there || sim.quiet.get() {
             break;
         }
-        sim.kernel.sleep(LOOK_MS).await;
+        sim.kernel.sleep(POLL_MS).await;
     }
     sim.kernel.sleep(after).await;
 }
 
 async fn pause(sim: &Rc<Sim>, scope: &'static str, lasts: i64) {
     let until = sim.now() + lasts;
-    let order = json!({ "scope": scope, "until": Millis::new(until).to_string(), "reason": "maintenance" });
+    let operation = json!({ "scope": scope, "until": Millis::new(until).to_string(), "reason": "maintenance" });
     // 422 is expected if a rolled-back version lacks the family, or if a retry arrives after `until`.
-    let response = give(sim, "operator: pauses", "/v1/pauses".to_owned(), &order, &[422]).await;
+    let response = post_operation(sim, "operator: pauses", "/v1/pauses".to_owned(), &operation, &[422]).await;
     if response.is_some_and(|response| response["scope"] == scope) {
         sim.oracle.is_paused(scope, until);
     }
@@ -118,7 +118,7 @@ async fn pause(sim: &Rc<Sim>, scope: &'static str, lasts: i64) {
 
 /// Lifts a pause, as an operator does.
 pub async fn lift(sim: &Rc<Sim>, scope: &'static str) {
-    sim.oracle.is_to_be_lifted(scope);
+    sim.oracle.lift_requested(scope);
     let path = format!("/v1/pauses/{scope}/lift");
-    give(sim, "operator: lifts a pause", path, &json!({}), &[404]).await;
+    post_operation(sim, "operator: lifts a pause", path, &json!({}), &[404]).await;
 }

@@ -10,7 +10,7 @@ use sealpost::mail::message::unsubscribe::token;
 use serde_json::{Value as Json, json};
 
 use super::choices::{Choices, Subject};
-use super::endpoints::{Ask, ask};
+use super::endpoints::{SimRequest, send_request};
 use super::oracle::Role;
 use super::report::Invariant;
 use super::setting::Program;
@@ -18,10 +18,10 @@ use super::sim::Sim;
 use super::store::OutboxRow;
 
 const OPERATOR: &str = "Bearer operator";
-const PRODUCER: &str = "Bearer producer";
+const APP: &str = "Bearer producer";
 /// The most attempts for one request, and the wait between two attempts in ms.
-const TRIES_MAX: u32 = 4;
-const AGAIN_MS: i64 = 20_000;
+const ATTEMPTS_MAX: u32 = 4;
+const RETRY_MS: i64 = 20_000;
 /// If the provider has no mail this long after the last call, in ms, none was sent: every running call has ended by
 /// then.
 const KNOWN_AFTER_MS: i64 = 300_000;
@@ -29,21 +29,21 @@ const KNOWN_AFTER_MS: i64 = 300_000;
 /// How busy people are in one run.
 pub struct People {
     /// The number of random operations during the fault phase.
-    orders: u32,
+    operations: u32,
     /// Whether operators resolve unknown mails and dead letters after the fault phase.
     tidy: bool,
 }
 
 impl People {
     pub fn draw(choices: &Choices) -> Self {
-        let active = choices.chance(Subject::EventKind, 500);
+        let active = choices.chance(Subject::EventsAndPeople, 500);
         Self {
-            orders: if active {
-                1 + choices.below(Subject::EventKind, 8)
+            operations: if active {
+                1 + choices.below(Subject::EventsAndPeople, 8)
             } else {
                 0
             },
-            tidy: choices.chance(Subject::EventKind, 500),
+            tidy: choices.chance(Subject::EventsAndPeople, 500),
         }
     }
 }
@@ -51,8 +51,8 @@ impl People {
 /// Schedules random operations for the fault phase.
 pub fn start(sim: &Rc<Sim>) {
     let active = u32::try_from(sim.setting.active_ms).expect("hours");
-    for _ in 0..sim.people.orders {
-        let at = i64::from(sim.choices.below(Subject::EventKind, active));
+    for _ in 0..sim.people.operations {
+        let at = i64::from(sim.choices.below(Subject::EventsAndPeople, active));
         let world = Rc::clone(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
@@ -68,7 +68,7 @@ pub fn tidy(sim: &Rc<Sim>) -> bool {
     }
     sim.note(|| "people tidy up".to_owned());
     let rows = sim.oracle.rows();
-    for row in rows.values().filter(|row| asks(row)) {
+    for row in rows.values().filter(|row| needs_verdict(row)) {
         let (world, row) = (Rc::clone(sim), row.clone());
         sim.kernel.spawn(0, async move { judge(&world, &row).await });
     }
@@ -79,7 +79,7 @@ pub fn tidy(sim: &Rc<Sim>) -> bool {
     true
 }
 
-fn asks(row: &OutboxRow) -> bool {
+fn needs_verdict(row: &OutboxRow) -> bool {
     row.status == "unknown" && row.resolved_at.is_none()
 }
 
@@ -89,12 +89,12 @@ async fn act(sim: &Rc<Sim>) {
     let any = |sim: &Sim| {
         let at = sim
             .choices
-            .below(Subject::EventKind, u32::try_from(rows.len()).expect("few")) as usize;
+            .below(Subject::EventsAndPeople, u32::try_from(rows.len()).expect("few")) as usize;
         rows.values().nth(at).cloned()
     };
-    match sim.choices.below(Subject::EventKind, 9) {
+    match sim.choices.below(Subject::EventsAndPeople, 9) {
         0 | 1 => {
-            if let Some(row) = rows.values().find(|row| asks(row)) {
+            if let Some(row) = rows.values().find(|row| needs_verdict(row)) {
                 judge(sim, row).await;
             }
         }
@@ -108,7 +108,7 @@ async fn act(sim: &Rc<Sim>) {
                 .cloned();
             if let Some(row) = row.or_else(|| any(sim)) {
                 let order = json!({ "recipientHash": row.recipient_hash, "note": "somebody called" });
-                give(
+                post_operation(
                     sim,
                     "operator: lifts",
                     "/v1/suppressions/lift".to_owned(),
@@ -122,7 +122,7 @@ async fn act(sim: &Rc<Sim>) {
             if let Some(row) = any(sim) {
                 sim.oracle.suppressed_by_hand(&row.recipient_hash);
                 let order = json!({ "recipientHash": row.recipient_hash, "family": "*" });
-                give(sim, "operator: suppresses", "/v1/suppressions".to_owned(), &order, &[]).await;
+                post_operation(sim, "operator: suppresses", "/v1/suppressions".to_owned(), &order, &[]).await;
             }
         }
         5 => {
@@ -136,11 +136,11 @@ async fn act(sim: &Rc<Sim>) {
             }
         }
         8 => {
-            let scope = ["pending", "dead", "all"][sim.choices.below(Subject::EventKind, 3) as usize];
+            let scope = ["pending", "dead", "all"][sim.choices.below(Subject::EventsAndPeople, 3) as usize];
             let order =
-                json!({ "scope": scope, "limit": 1 + sim.choices.below(Subject::EventKind, 3), "note": "over" });
+                json!({ "scope": scope, "limit": 1 + sim.choices.below(Subject::EventsAndPeople, 3), "note": "over" });
             let path = "/v1/queues/main/purge".to_owned();
-            give(sim, "operator: purges", path, &order, &[]).await;
+            post_operation(sim, "operator: purges", path, &order, &[]).await;
             if scope == "pending" || order["limit"] == 1 {
                 undo(sim).await;
             }
@@ -153,7 +153,7 @@ async fn act(sim: &Rc<Sim>) {
             );
             if let Some(hash) = hash {
                 let path = format!("/v1/parking/{hash}/replay");
-                give(sim, "operator: replays", path, &json!({}), &[409]).await;
+                post_operation(sim, "operator: replays", path, &json!({}), &[409]).await;
             }
         }
     }
@@ -161,7 +161,7 @@ async fn act(sim: &Rc<Sim>) {
 
 /// After a short wait, sends one purged or failed mail again, and then retries all of them in bulk.
 async fn undo(sim: &Rc<Sim>) {
-    sim.kernel.sleep(AGAIN_MS).await;
+    sim.kernel.sleep(RETRY_MS).await;
     let rows = sim.oracle.rows();
     let has_ended = |row: &&OutboxRow| (row.cause == "purged" || row.status == "failed") && row.seq % 2 == 0;
     if let Some(row) = rows.values().find(has_ended) {
@@ -169,14 +169,14 @@ async fn undo(sim: &Rc<Sim>) {
     }
     for scope in ["purged", "failed"] {
         let path = "/v1/queues/main/retry-dead".to_owned();
-        give(sim, "operator: brings back", path, &json!({ "scope": scope }), &[]).await;
+        post_operation(sim, "operator: brings back", path, &json!({ "scope": scope }), &[]).await;
     }
 }
 
 /// Cancels a mail as its app. 409 means that it is too late.
 pub async fn cancel(sim: &Rc<Sim>, row: &OutboxRow) {
     let path = format!("/v1/intents/{}/cancel", row.id);
-    give_as(sim, PRODUCER, "producer: cancels", path, &json!({}), &[409]).await;
+    post_operation_as(sim, APP, "producer: cancels", path, &json!({}), &[409]).await;
 }
 
 /// Sends every second dead letter again, and then retries them all.
@@ -193,12 +193,12 @@ async fn fix_dead(sim: &Rc<Sim>) {
 
 pub async fn send_again(sim: &Rc<Sim>, id: &str) {
     let path = format!("/v1/intents/{id}/send-again");
-    give(sim, "operator: sends again", path, &json!({}), &[409]).await;
+    post_operation(sim, "operator: sends again", path, &json!({}), &[409]).await;
 }
 
 pub async fn retry_dead(sim: &Rc<Sim>) {
     let path = "/v1/queues/outbox/retry-dead".to_owned();
-    give(sim, "operator: retries", path, &json!({ "limit": 100 }), &[]).await;
+    post_operation(sim, "operator: retries", path, &json!({ "limit": 100 }), &[]).await;
 }
 
 /// Resolves an `unknown` mail as a truthful operator would.
@@ -210,22 +210,22 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     let mails = sim.oracle.mails_of(&row.id);
     let certain = sim.quiet.get() && sim.oracle.last_call(row) + KNOWN_AFTER_MS < sim.now();
     let order = match mails.first() {
-        Some(id) if sim.choices.chance(Subject::EventKind, 500) => {
+        Some(id) if sim.choices.chance(Subject::EventsAndPeople, 500) => {
             json!({ "verdict": "sent", "messageId": id, "note": "seen there" })
         }
-        Some(_) if sim.choices.chance(Subject::EventKind, 500) => {
+        Some(_) if sim.choices.chance(Subject::EventsAndPeople, 500) => {
             let path = format!("/v1/unknown/{}/look-up", row.id);
-            give(sim, "operator: looks up", path, &json!({}), &[409]).await;
+            post_operation(sim, "operator: looks up", path, &json!({}), &[409]).await;
             return;
         }
-        None if certain && sim.choices.chance(Subject::EventKind, 500) => {
+        None if certain && sim.choices.chance(Subject::EventsAndPeople, 500) => {
             sim.oracle.ruled_out(row);
             json!({ "verdict": "not_sent", "note": "it is not there" })
         }
         _ => json!({ "verdict": "send_again", "note": "it matters" }),
     };
     let verdict = order["verdict"].as_str().unwrap_or_default().to_owned();
-    let Some(response) = give(sim, "operator: judges", path, &order, &[409]).await else {
+    let Some(response) = post_operation(sim, "operator: judges", path, &order, &[409]).await else {
         return;
     };
     if verdict == "send_again" && response["id"].is_string() {
@@ -240,7 +240,7 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
         let row = path.split('/').nth(3).unwrap_or_default().to_owned();
-        let response = give(&world, "operator: judges", path, &order, &[409]).await;
+        let response = post_operation(&world, "operator: judges", path, &order, &[409]).await;
         if let Some(again) = response
             .as_ref()
             .and_then(|response| response["resendOf"].as_str().and(response["id"].as_str()))
@@ -252,11 +252,17 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
 
 /// Posts an operation as an operator, with retries. Returns the body of a 2xx response, or of one whose status is in
 /// `also`.
-pub async fn give(sim: &Rc<Sim>, name: &'static str, path: String, order: &Json, also: &[u16]) -> Option<Json> {
-    give_as(sim, OPERATOR, name, path, order, also).await
+pub async fn post_operation(
+    sim: &Rc<Sim>,
+    name: &'static str,
+    path: String,
+    order: &Json,
+    also: &[u16],
+) -> Option<Json> {
+    post_operation_as(sim, OPERATOR, name, path, order, also).await
 }
 
-async fn give_as(
+async fn post_operation_as(
     sim: &Rc<Sim>,
     token: &'static str,
     name: &'static str,
@@ -265,15 +271,15 @@ async fn give_as(
     also: &[u16],
 ) -> Option<Json> {
     sim.oracle.report().event(name);
-    let what = Ask {
+    let what = SimRequest {
         method: "POST",
         path,
         body: order.to_string(),
         authorization: Some(token),
-        ..Ask::default()
+        ..SimRequest::default()
     };
-    for _ in 0..TRIES_MAX {
-        match ask(sim, Role::People, &what).await {
+    for _ in 0..ATTEMPTS_MAX {
+        match send_request(sim, Role::People, &what).await {
             Some((status, body)) if (200..300).contains(&status) || also.contains(&status) => return Some(body),
             Some((status @ 400..=499, body)) => {
                 let what = format!("{name}: a right order was refused with {status} {}", body["code"]);
@@ -282,7 +288,7 @@ async fn give_as(
             }
             _ => {}
         }
-        sim.kernel.sleep(AGAIN_MS).await;
+        sim.kernel.sleep(RETRY_MS).await;
     }
     None
 }
@@ -300,16 +306,16 @@ pub async fn click(sim: &Rc<Sim>, row: &OutboxRow) {
     sim.oracle.report().event("recipient: unsubscribes");
     sim.oracle.suppressed_by_hand(&row.recipient_hash);
     let secret = &sim.config(Program::First).recipient_secret;
-    let what = Ask {
+    let what = SimRequest {
         method: "POST",
         path: format!("/v1/unsubscribe/{}", token(secret, &row.id)),
         body: "List-Unsubscribe=One-Click".to_owned(),
-        ..Ask::default()
+        ..SimRequest::default()
     };
-    for _ in 0..TRIES_MAX {
-        if let Some((200, _)) = ask(sim, Role::People, &what).await {
+    for _ in 0..ATTEMPTS_MAX {
+        if let Some((200, _)) = send_request(sim, Role::People, &what).await {
             return;
         }
-        sim.kernel.sleep(AGAIN_MS).await;
+        sim.kernel.sleep(RETRY_MS).await;
     }
 }

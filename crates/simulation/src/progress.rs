@@ -9,7 +9,7 @@ const EVERY: Duration = Duration::from_secs(5);
 /// The progress of one long job.
 pub struct Progress {
     began: Instant,
-    said: Instant,
+    printed_at: Instant,
     unit: &'static str,
     all: u64,
     done: u64,
@@ -22,7 +22,7 @@ impl Progress {
         let now = now();
         Self {
             began: now,
-            said: now,
+            printed_at: now,
             unit,
             all,
             done: 0,
@@ -46,10 +46,10 @@ impl Progress {
 
     /// Prints a progress line if the interval has passed.
     pub fn tick(&mut self) {
-        if self.said.elapsed() < EVERY {
+        if self.printed_at.elapsed() < EVERY {
             return;
         }
-        self.said = now();
+        self.printed_at = now();
         eprintln!("  {}", self.line(self.began.elapsed()));
     }
 
@@ -64,11 +64,11 @@ impl Progress {
     }
 
     fn line(&self, elapsed: Duration) -> String {
-        let rate_limit = self.done as f64 / elapsed.as_secs_f64().max(0.001);
+        let speed = self.done as f64 / elapsed.as_secs_f64().max(0.001);
         let left = if self.done == 0 {
             "time left unknown".to_owned()
         } else {
-            let left = self.all.saturating_sub(self.done) as f64 / rate_limit;
+            let left = self.all.saturating_sub(self.done) as f64 / speed;
             format!("about {} left", span(left as u64))
         };
         let found = self
@@ -76,7 +76,7 @@ impl Progress {
             .map(|found| format!("{found} violations so far, "))
             .unwrap_or_default();
         format!(
-            "{} of {} {}, {rate_limit:.1} a second, {found}{left}",
+            "{} of {} {}, {speed:.1} a second, {found}{left}",
             self.done, self.all, self.unit
         )
     }

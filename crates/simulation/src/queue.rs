@@ -14,7 +14,7 @@ use sealpost_in_memory::queue::{self, Message, received};
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::{OTHERS, QUEUE};
+use super::faults::{OTHER_FAULTS, QUEUE};
 use super::kernel::TaskId;
 use super::oracle::Role;
 use super::ports::Worker;
@@ -28,9 +28,9 @@ const COPIES_MAX: u32 = 60;
 /// The least delay before a crashed consumer's messages are redelivered.
 const VISIBLE_AFTER_MS: i64 = 10_000;
 /// The most tasks that poll for a free consumer at once.
-const LOOKS_MAX: u32 = 20;
+const POLLS_MAX: u32 = 20;
 /// Invalid messages: foreign input, an unknown envelope version, and a mail that does not exist.
-const STRANGE: [&str; 4] = [
+const INVALID_MESSAGES: [&str; 4] = [
     "hello",
     r#"{"kind":"sealpost-outbox","version":99,"outboxId":"ntc_00000000000000000000"}"#,
     r#"{"kind":"sealpost-outbox","version":1,"outboxId":"ntc_00000000000000000000000000"}"#,
@@ -50,7 +50,7 @@ pub struct Queue {
     /// Whether automatic delivery is off, so that a scripted test can deliver by hand.
     held: Cell<bool>,
     /// The number of tasks that are polling for a free consumer.
-    looks: Cell<u32>,
+    polls: Cell<u32>,
 }
 
 impl Queue {
@@ -63,7 +63,7 @@ impl Queue {
             consumers: Cell::new(0),
             copies: Cell::new(0),
             held: Cell::new(false),
-            looks: Cell::new(0),
+            polls: Cell::new(0),
         }
     }
 
@@ -100,11 +100,11 @@ impl Queue {
         } else {
             i64::from(sim.choices.below(Subject::Queue, 2_000)) + 1
         };
-        self.look(sim, delay_ms + wait);
+        self.schedule_delivery(sim, delay_ms + wait);
     }
 
     /// Schedules a delivery attempt.
-    fn look(&self, sim: &Rc<Sim>, wait_ms: i64) {
+    fn schedule_delivery(&self, sim: &Rc<Sim>, wait_ms: i64) {
         let (later, role) = (Rc::clone(sim), self.role);
         sim.kernel.spawn(0, async move {
             later.kernel.sleep(wait_ms).await;
@@ -114,16 +114,16 @@ impl Queue {
 
     /// Retries a delivery because all consumers are busy. One delivery takes a whole batch, so a few retries are
     /// enough.
-    fn look_again(&self, sim: &Rc<Sim>) {
-        if self.looks.get() >= LOOKS_MAX {
+    fn retry_delivery(&self, sim: &Rc<Sim>) {
+        if self.polls.get() >= POLLS_MAX {
             return;
         }
-        self.looks.set(self.looks.get() + 1);
+        self.polls.set(self.polls.get() + 1);
         let (later, role) = (Rc::clone(sim), self.role);
         sim.kernel.spawn(0, async move {
             later.kernel.sleep(500).await;
             let queue = Self::of(&later, role);
-            queue.looks.set(queue.looks.get() - 1);
+            queue.polls.set(queue.polls.get() - 1);
             queue.deliver(&later);
         });
     }
@@ -145,7 +145,7 @@ impl Queue {
     pub fn hold(&self, sim: &Rc<Sim>, held: bool) {
         self.held.set(held);
         if !held && self.len() > 0 {
-            self.look(sim, 1);
+            self.schedule_delivery(sim, 1);
         }
     }
 
@@ -154,7 +154,7 @@ impl Queue {
             return;
         }
         if self.consumers.get() >= CONSUMERS_MAX {
-            self.look_again(sim);
+            self.retry_delivery(sim);
             return;
         }
         let batch = self.batch(sim);
@@ -179,14 +179,14 @@ impl Queue {
                 instance.program.name()
             )
         });
-        let dies_in = sim.mix().and_then(|mix| {
+        let crashes_in = sim.mix().and_then(|mix| {
             sim.choices
-                .chance(Subject::Deaths, mix.death_permille)
-                .then(|| sim.choices.below(Subject::Deaths, 16) + 1)
+                .chance(Subject::Crashes, mix.crash_permille)
+                .then(|| sim.choices.below(Subject::Crashes, 16) + 1)
         });
         let (world, messages) = (Rc::clone(sim), batch.clone());
-        let on_death: Box<dyn FnOnce()> = Box::new(move || {
-            world.counted(OTHERS[0]);
+        let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+            world.count_fault(OTHER_FAULTS[0]);
             world.note(|| format!("#{invocation} dies with {} messages", messages.len()));
             let queue = Self::of(&world, role);
             queue.consumers.set(queue.consumers.get() - 1);
@@ -195,11 +195,11 @@ impl Queue {
             }
             for message in messages {
                 let wait = VISIBLE_AFTER_MS + i64::from(world.choices.below(Subject::Queue, 60_000));
-                queue.again(&world, message, wait);
+                queue.redeliver(&world, message, wait);
             }
         });
         sim.kernel
-            .spawn_mortal(instance.group, dies_in, Some(on_death), handle(worker, role, batch))
+            .spawn_crashable(instance.group, crashes_in, Some(on_crash), handle(worker, role, batch))
     }
 
     /// Takes the due messages and injects faults. The numbers are indexes into the fault list `QUEUE`.
@@ -213,11 +213,11 @@ impl Queue {
         batch.retain(|message| {
             let vanishes = chance(3);
             if vanishes {
-                sim.counted(QUEUE[3]);
+                sim.count_fault(QUEUE[3]);
                 sim.note(|| format!("{}: a message vanishes", self.name));
             } else if chance(2) && self.copies.get() < COPIES_MAX {
                 self.copies.set(self.copies.get() + 1);
-                sim.counted(QUEUE[2]);
+                sim.count_fault(QUEUE[2]);
                 twice.push(message.clone());
             }
             !vanishes
@@ -227,21 +227,24 @@ impl Queue {
             self.put(sim, message.body, delay, message.deliveries);
         }
         if batch.len() > 1 && chance(4) {
-            sim.counted(QUEUE[4]);
+            sim.count_fault(QUEUE[4]);
             let at = sim
                 .choices
                 .below(Subject::Queue, u32::try_from(batch.len()).expect("few")) as usize;
             batch.rotate_left(at);
         }
         if !batch.is_empty() && chance(5) {
-            sim.counted(QUEUE[5]);
-            batch.push(Message::new(sim.choices.one(Subject::Queue, &STRANGE).to_owned(), now));
+            sim.count_fault(QUEUE[5]);
+            batch.push(Message::new(
+                sim.choices.one(Subject::Queue, &INVALID_MESSAGES).to_owned(),
+                now,
+            ));
         }
         batch
     }
 
     /// Redelivers an unacknowledged message, or gives up on it if its retries are used up.
-    fn again(&self, sim: &Rc<Sim>, message: Message, wait_ms: i64) {
+    fn redeliver(&self, sim: &Rc<Sim>, message: Message, wait_ms: i64) {
         let deliveries = message.deliveries + 1;
         // A low retry limit is itself a fault, so scenarios that measure latency use the 100 of wrangler.toml.
         let max_retries = if sim.recovery.is_timed.get() {
@@ -296,7 +299,9 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
         match decisions.get(number) {
             // Cloudflare treats a message without a decision as acknowledged.
             Some(AckOrRetry::Acknowledge) | None => acknowledged += 1,
-            Some(AckOrRetry::Retry { delay_seconds }) => queue.again(&sim, message, i64::from(*delay_seconds) * 1_000),
+            Some(AckOrRetry::Retry { delay_seconds }) => {
+                queue.redeliver(&sim, message, i64::from(*delay_seconds) * 1_000)
+            }
         }
     }
     sim.note(|| format!("#{} acknowledges {acknowledged}", worker.who.invocation));

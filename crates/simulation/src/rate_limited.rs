@@ -62,7 +62,7 @@ impl Buckets {
         }
     }
 
-    const fn of_a_family(self) -> u32 {
+    const fn family_rate(self) -> u32 {
         match self {
             Self::AsTheProfile | Self::Provider | Self::Domain | Self::Defaults | Self::Tight => 0,
             Self::Family => 2,
@@ -73,33 +73,36 @@ impl Buckets {
     /// Sets the families' `rate_per_minute`.
     pub fn kinds(self, mut kinds: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
         for kind in &mut kinds {
-            kind.family.rate_per_minute = self.of_a_family();
+            kind.family.rate_per_minute = self.family_rate();
         }
         kinds
     }
 }
 
 /// How many rate-limited runs in 1,000 have a burst of mails.
-const RUSHES_PERMILLE: u32 = 500;
+const BURSTS_PERMILLE: u32 = 500;
 /// The families and recipient domains of a burst.
-const RUSHING: [&str; 4] = ["notice", "invitation", "report", BATCH_FAMILY];
+const BURST_FAMILIES: [&str; 4] = ["notice", "invitation", "report", BATCH_FAMILY];
 const DOMAINS: [&str; 3] = ["example.org", "example.net", "example.com"];
 /// The number of a burst's first fact.
-const RUSH_FROM: u32 = 300;
+const BURST_FROM: u32 = 300;
 
 impl Setting {
     /// Randomly adds rate limits, except to a run with a large backlog (`crowd`), which would take hours to send.
     pub fn perhaps_rate_limited(mut self, choices: &Choices) -> Self {
-        let about = Subject::Pace;
+        let about = Subject::RateLimits;
         if !choices.chance(about, RATE_LIMITED_PERMILLE) || self.crowd > 0 {
             return self;
         }
         self.rate_limit = choices.one(about, &RATE_LIMITS[1..5]);
-        if choices.chance(about, RUSHES_PERMILLE) {
+        if choices.chance(about, BURSTS_PERMILLE) {
             let count = 4 + choices.below(about, 6);
             // The burst has mails of all families, or of a single one.
-            let kinds = choices.one(about, &[&RUSHING[..], &RUSHING[..1], &RUSHING[3..]]);
-            self.facts.extend((RUSH_FROM..RUSH_FROM + count).map(|number| {
+            let kinds = choices.one(
+                about,
+                &[&BURST_FAMILIES[..], &BURST_FAMILIES[..1], &BURST_FAMILIES[3..]],
+            );
+            self.facts.extend((BURST_FROM..BURST_FROM + count).map(|number| {
                 let fact = fact_of(number, choices.one(about, kinds), (None, None), true);
                 fact.at_domain(choices.one(about, &DOMAINS))
             }));
@@ -117,17 +120,17 @@ impl Setting {
 
 /// Submits the run's burst, if it has one, in a single request.
 pub fn start(sim: &Rc<Sim>) {
-    let is_rushing = |fact: &&Fact| {
+    let is_in_burst = |fact: &&Fact| {
         let number = fact
             .name
             .rsplit(' ')
             .next()
             .and_then(|number| number.parse::<u32>().ok());
-        number.is_some_and(|number| (RUSH_FROM..RUSH_FROM + 100).contains(&number))
+        number.is_some_and(|number| (BURST_FROM..BURST_FROM + 100).contains(&number))
     };
-    let facts: Vec<Fact> = sim.setting.facts.iter().filter(is_rushing).cloned().collect();
+    let facts: Vec<Fact> = sim.setting.facts.iter().filter(is_in_burst).cloned().collect();
     if !facts.is_empty() {
-        super::callers::state(sim, facts);
+        super::callers::submit(sim, facts);
     }
 }
 

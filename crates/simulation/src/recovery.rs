@@ -42,20 +42,20 @@ const REDELIVERY_MS: i64 = 70_000;
 
 /// A way in which a probe fails.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Mishap {
+enum ProbeFailure {
     Provider(FaultKind),
     /// The Worker crashes after recording the attempt.
-    Death,
+    Crash,
 }
 
 /// Failures that leave open whether the key works.
-const NO_RESULT: [Mishap; 6] = [
-    Mishap::Provider(FaultKind::ServiceUnavailable),
-    Mishap::Provider(FaultKind::RateLimit),
-    Mishap::Provider(FaultKind::Stall),
-    Mishap::Provider(FaultKind::RefuseConnection),
-    Mishap::Provider(FaultKind::AcceptThenDrop),
-    Mishap::Death,
+const NO_RESULT: [ProbeFailure; 6] = [
+    ProbeFailure::Provider(FaultKind::ServiceUnavailable),
+    ProbeFailure::Provider(FaultKind::RateLimit),
+    ProbeFailure::Provider(FaultKind::Stall),
+    ProbeFailure::Provider(FaultKind::RefuseConnection),
+    ProbeFailure::Provider(FaultKind::AcceptThenDrop),
+    ProbeFailure::Crash,
 ];
 
 /// The faults of the scene.
@@ -65,7 +65,7 @@ pub struct Recovery {
     pub is_timed: Cell<bool>,
     key_is_wrong: Cell<bool>,
     /// The failures for the next calls, in order.
-    to_come: RefCell<VecDeque<Mishap>>,
+    to_come: RefCell<VecDeque<ProbeFailure>>,
     /// The bodies of the calls that got one of these failures.
     hit: RefCell<Vec<String>>,
     /// When all other mails must be sent.
@@ -75,15 +75,15 @@ pub struct Recovery {
 impl Recovery {
     /// Whether the Worker that is about to send this body must crash.
     pub fn kills(&self, sim: &Sim, body: &str) -> bool {
-        let dies = self.to_come.borrow().front() == Some(&Mishap::Death);
-        dies && self.next(sim, body).is_some()
+        let crashes = self.to_come.borrow().front() == Some(&ProbeFailure::Crash);
+        crashes && self.next(sim, body).is_some()
     }
 
     /// Returns the fault for the call with this body, if any, and its name.
     pub fn fault_of(&self, sim: &Sim, body: &str) -> Option<(Fault, &'static str)> {
         let kind = if self.key_is_wrong.get() {
             FaultKind::InvalidKey
-        } else if let Mishap::Provider(kind) = self.next(sim, body)? {
+        } else if let ProbeFailure::Provider(kind) = self.next(sim, body)? {
             kind
         } else {
             unreachable!("a worker that dies makes no call")
@@ -92,13 +92,13 @@ impl Recovery {
     }
 
     /// Takes the next planned failure, and extends the deadline by the time that it costs.
-    fn next(&self, sim: &Sim, body: &str) -> Option<Mishap> {
-        let mishap = self.to_come.borrow_mut().pop_front()?;
+    fn next(&self, sim: &Sim, body: &str) -> Option<ProbeFailure> {
+        let failure = self.to_come.borrow_mut().pop_front()?;
         let timeout = sim.config(Program::Last).timing.provider_timeout;
-        let (lasts, event) = match mishap {
-            Mishap::Death => (REDELIVERY_MS, "recovery: a prober died"),
-            Mishap::Provider(FaultKind::Refuse) => (0, "recovery: a probe was refused"),
-            Mishap::Provider(kind) => (
+        let (lasts, event) = match failure {
+            ProbeFailure::Crash => (REDELIVERY_MS, "recovery: a prober died"),
+            ProbeFailure::Provider(FaultKind::Refuse) => (0, "recovery: a probe was refused"),
+            ProbeFailure::Provider(kind) => (
                 i64::try_from(timeout.as_millis()).expect("short") * i64::from(kind == FaultKind::Stall),
                 "recovery: a probe had no result",
             ),
@@ -106,14 +106,16 @@ impl Recovery {
         sim.oracle.report().event(event);
         self.hit.borrow_mut().push(body.to_owned());
         self.deadline.set(self.deadline.get().max(sim.now() + lasts + SOON_MS));
-        Some(mishap)
+        Some(failure)
     }
 }
 
 /// Runs the scenario in some runs. Returns whether it ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
-    let about = Subject::Pace;
-    if !sim.choices.chance(about, RECOVERY_PERMILLE) || sim.setting.rate_limit != Buckets::default() || is_hindered(sim)
+    let about = Subject::RateLimits;
+    if !sim.choices.chance(about, RECOVERY_PERMILLE)
+        || sim.setting.rate_limit != Buckets::default()
+        || has_other_delays(sim)
     {
         return false;
     }
@@ -134,7 +136,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         scene
             .to_come
             .borrow_mut()
-            .push_back(Mishap::Provider(FaultKind::Refuse));
+            .push_back(ProbeFailure::Provider(FaultKind::Refuse));
     }
     let operator = Rc::clone(sim);
     sim.kernel.spawn(0, async move { pausing::lift(&operator, "*").await });
@@ -151,7 +153,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         .iter()
         .filter(|fact| !hit.iter().any(|body| body.contains(&fact.to)))
     {
-        sim.oracle.has_left(&fact.name, Invariant::P4, "after the last fault");
+        sim.oracle.check_sent(&fact.name, Invariant::P4, "after the last fault");
     }
     scene.to_come.take();
     scene.is_timed.set(false);
@@ -160,7 +162,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
 
 /// Whether latency cannot be measured: a version uses another provider account, a pause is active or just over, or I1
 /// (nothing is lost) is already violated.
-pub fn is_hindered(sim: &Sim) -> bool {
+pub fn has_other_delays(sim: &Sim) -> bool {
     let pauses = sim.store.pauses();
     sim.setting.programs.contains(&Program::OtherAccount)
         || pauses.values().any(|pause| pause.until + SOON_MS > sim.now())
@@ -171,6 +173,6 @@ fn new_mails(sim: &Rc<Sim>) -> Vec<Fact> {
     let facts: Vec<Fact> = FACTS
         .map(|number| fact_of(number, "notice", (None, None), true))
         .collect();
-    callers::state_new(sim, &facts);
+    callers::submit_new(sim, &facts);
     facts
 }

@@ -186,7 +186,7 @@ impl Invariant {
 
 /// Situations that a long simulation must reach at least once. Otherwise the invariants about them would hold
 /// trivially.
-pub const BOUND: &[&str] = &[
+pub const REQUIRED_EVENTS: &[&str] = &[
     "pace: the provider's kept a call back",
     "pace: a family's kept a call back",
     "pace: a domain's kept a call back",
@@ -330,7 +330,7 @@ impl Report {
                 .map(|name| format!("arrow {name}")),
         );
         let ways = super::deploys::WAYS.iter().map(|(_, event)| event);
-        let bound = BOUND
+        let bound = REQUIRED_EVENTS
             .iter()
             .chain(ways)
             .chain(super::limits::CHANGES.as_flattened())

@@ -16,8 +16,11 @@ use sealpost::mail::providers::pause_scope;
 use super::apps;
 use super::bystander;
 use super::callers;
+use super::campaign;
 use super::choices::{Choices, Tapes};
 use super::deploys;
+use super::full_messages;
+use super::group_commit;
 use super::ledger;
 use super::letterbox;
 use super::limits;
@@ -29,16 +32,13 @@ use super::planted::Planted;
 use super::rate_limited;
 use super::recovery;
 use super::report::{Invariant, Report};
-use super::rush;
 use super::scenes;
 use super::schedule;
 use super::setting::{HELD_FAMILY, Program, Setting};
 use super::sim::Sim;
 use super::store::OutboxRow;
 use super::store::Store;
-use super::together;
 use super::urgent;
-use super::whole;
 
 /// The violation message for a run that exceeds `STEPS_MAX`.
 pub const NEVER_ENDS: &str = "the run never ends";
@@ -82,16 +82,16 @@ fn play(sim: &Rc<Sim>) {
     callers::start(sim);
     ledger::start(sim);
     letterbox::start(sim);
-    together::start(sim);
+    campaign::start(sim);
     rate_limited::start(sim);
     schedule::start(sim);
     people::start(sim);
     pausing::start(sim);
-    whole::start(sim);
+    full_messages::start(sim);
     urgent::start(sim);
     apps::start(sim);
     deploys::start(sim);
-    rush::start(sim);
+    group_commit::start(sim);
     limits::start(sim);
     let end = sim.now() + sim.setting.active_ms;
     run_until(sim, end);
@@ -105,20 +105,20 @@ fn play(sim: &Rc<Sim>) {
     }
     if !is_caught(sim) {
         scenes::play(sim);
-        rush::play(sim);
+        group_commit::play(sim);
         limits::bounces::play(sim);
     }
-    if sim.setting.after_life {
-        after_life(sim);
+    if sim.setting.after_retention {
+        after_retention(sim);
     }
     deploys::end(sim);
-    whole::end(sim);
+    full_messages::end(sim);
     apps::end(sim);
 }
 
 /// Runs everything that happens before a time.
 pub fn run_until(sim: &Rc<Sim>, end: i64) {
-    while sim.kernel.next_at().is_some_and(|at| at <= end) && !runs_in_circles(sim) && !is_caught(sim) {
+    while sim.kernel.next_at().is_some_and(|at| at <= end) && !exceeds_step_limit(sim) && !is_caught(sim) {
         sim.kernel.step();
     }
     sim.kernel.skip_to(end);
@@ -129,7 +129,7 @@ fn is_caught(sim: &Sim) -> bool {
     sim.planted.is_planted() && sim.oracle.has_broken(sim.planted.breaks)
 }
 
-fn runs_in_circles(sim: &Rc<Sim>) -> bool {
+fn exceeds_step_limit(sim: &Rc<Sim>) -> bool {
     let circles = sim.kernel.steps() > STEPS_MAX;
     if circles {
         sim.oracle.violation(Invariant::I1, NEVER_ENDS.to_owned());
@@ -148,7 +148,7 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
     sim.note(|| "all is quiet".to_owned());
     // Record which mails wait for a pause, so that they do not count as overdue as soon as it ends.
     for row in sim.oracle.rows().values() {
-        waited_for_a_pause(sim, row);
+        had_reason_to_wait(sim, row);
         // A bulk mail's row does not show that the queue has refused it, so measure its delay from now.
         if row.bulk && ["pending", "retry"].contains(&row.status.as_str()) {
             sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
@@ -160,7 +160,7 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
             schedule::fire(sim);
             run_until(sim, sim.now() + schedule::TICK_MS);
         }
-        nobody_is_late(sim);
+        check_none_overdue(sim);
     }
     deploy_last(sim);
     for _ in 0..ROUNDS_MAX {
@@ -175,7 +175,7 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
         if open.is_empty() && idle && letterbox::are_closed(sim) {
             break;
         }
-        nobody_is_late(sim);
+        check_none_overdue(sim);
         // Skip ahead to the next due mail, because the ticks until then would find nothing.
         let due = open.iter().filter_map(|row| waits_until(sim, row)).min();
         if let Some(due) = due.filter(|due| *due > sim.now() + 2 * schedule::TICK_MS && idle) {
@@ -193,12 +193,12 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
 }
 
 /// Checks I12: in the quiet phase, a due mail is handled within a few ticks, whatever other mails do.
-fn nobody_is_late(sim: &Rc<Sim>) {
+fn check_none_overdue(sim: &Rc<Sim>) {
     let allowed = LATE_TICKS_MAX * schedule::TICK_MS;
     for row in sim.oracle.rows().values() {
         sim.oracle.report().checked(Invariant::I12);
         // Held and paused mails are expected to wait.
-        if ["held", "paused"].contains(&row.cause.as_str()) || waited_for_a_pause(sim, row) {
+        if ["held", "paused"].contains(&row.cause.as_str()) || had_reason_to_wait(sim, row) {
             continue;
         }
         if sim.oracle.due_since(row).is_some_and(|at| at + allowed < sim.now()) {
@@ -227,7 +227,7 @@ fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
 }
 
 /// Whether a mail has a valid reason to wait, or had one within the last few ticks. Records the time if it has one now.
-fn waited_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
+fn had_reason_to_wait(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     if waits_for_a_pause(sim, row) || waits_for_its_family(sim, row) || rate_limited::waits_for_others(sim, row) {
         sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
     }
@@ -253,9 +253,13 @@ fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     const PAUSED_UNTIL: &str = "SELECT coalesce(max(until), 0) FROM pauses WHERE scope IN ('*', ?1)";
     let (pauses, instances) = (sim.store.pauses(), sim.instances.borrow());
     let end_of = |provider| pauses.get(&pause_scope(provider)).map_or(0, |pause| pause.until);
-    let of_providers = instances
-        .iter()
-        .filter_map(|one| sim.config(one.program).providers.ways_of(&row.family).map(end_of).min());
+    let of_providers = instances.iter().filter_map(|one| {
+        sim.config(one.program)
+            .providers
+            .candidates_for(&row.family)
+            .map(end_of)
+            .min()
+    });
     of_providers.fold(sim.store.one_number(PAUSED_UNTIL, &row.family), i64::max)
 }
 
@@ -280,7 +284,7 @@ fn deploy_last(sim: &Rc<Sim>) {
 
 /// Skips past retention, which deletes the content, and repeats all queue messages and requests. No mail may go out
 /// twice.
-fn after_life(sim: &Rc<Sim>) {
+fn after_retention(sim: &Rc<Sim>) {
     run_until(sim, sim.now() + WEEK_AND_MORE_MS);
     sim.oracle.report().event("a week later");
     sim.note(|| "a week later".to_owned());
@@ -297,12 +301,12 @@ fn after_life(sim: &Rc<Sim>) {
 /// Ends a run: searches the database and queues for leaked personal data, and collects the results.
 pub fn finish(sim: &Rc<Sim>) -> Outcome {
     for (table, text) in sim.store.public_texts() {
-        sim.oracle.public_text(&table, &text);
+        sim.oracle.check_no_personal_data(&table, &text);
     }
     for body in sim.main.bodies().into_iter().chain(sim.dead.bodies()) {
-        sim.oracle.public_text("a message", &body);
+        sim.oracle.check_no_personal_data("a message", &body);
     }
-    sim.oracle.last_events(&sim.store);
+    sim.oracle.check_last_events(&sim.store);
     let violations = sim.oracle.violations();
     let mut report = sim.oracle.report().clone();
     report.seeds = 1;

@@ -17,7 +17,7 @@ const CHUNK: u64 = 8;
 /// The capacity of the channel for finished chunks.
 const WAITING_MAX: usize = 64;
 /// How often the callback is called while no result arrives.
-const LOOK: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// A violation or panic, and the seed that produced it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub struct Chunk {
 }
 
 /// The argument of the progress callback.
-pub enum EventKind {
+pub enum Update {
     /// More seeds are done; chunks come in order and without a gap.
     Done(Chunk),
     /// No new result has arrived.
@@ -52,7 +52,7 @@ pub fn run(
     threads: usize,
     lane: impl Fn() -> Lane + Sync,
     stop: &AtomicBool,
-    mut hear: impl FnMut(EventKind),
+    mut on_update: impl FnMut(Update),
 ) {
     let next = AtomicU64::new(seeds.start);
     let (send, receive) = sync_channel::<Chunk>(WAITING_MAX);
@@ -72,15 +72,15 @@ pub fn run(
         drop(send);
         let (mut early, mut due) = (BTreeMap::new(), seeds.start);
         loop {
-            match receive.recv_timeout(LOOK) {
+            match receive.recv_timeout(POLL_INTERVAL) {
                 Ok(chunk) => {
                     early.insert(chunk.seeds.start, chunk);
                     while let Some(chunk) = early.remove(&due) {
                         due = chunk.seeds.end;
-                        hear(EventKind::Done(chunk));
+                        on_update(Update::Done(chunk));
                     }
                 }
-                Err(RecvTimeoutError::Timeout) => hear(EventKind::Waiting),
+                Err(RecvTimeoutError::Timeout) => on_update(Update::Waiting),
                 Err(RecvTimeoutError::Disconnected) => return,
             }
         }
@@ -99,7 +99,7 @@ fn chunk(lane: &mut Lane, seeds: Range<u64>) -> Chunk {
 
 /// Calls `work` for each index below `count` on all cores, and returns the results in order. `own` creates each
 /// thread's state.
-pub fn side_by_side<L, T: Send>(
+pub fn parallel_map<L, T: Send>(
     count: usize,
     own: impl Fn() -> L + Sync,
     work: impl Fn(&L, usize) -> T + Sync,
@@ -134,8 +134,8 @@ pub fn check_threads() {
             threads,
             || Lane::new(&super::shrink::PANICS),
             &never,
-            |provider_events| {
-                if let EventKind::Done(chunk) = provider_events {
+            |update| {
+                if let Update::Done(chunk) = update {
                     assert_eq!(chunk.seeds.start, due, "in order and without a gap");
                     due = chunk.seeds.end;
                     report.add(&chunk.report);
@@ -165,8 +165,8 @@ pub fn check_stop() {
         2,
         || Lane::new(&ENDS_AT_ONCE),
         &stop,
-        |provider_events| {
-            if let EventKind::Done(chunk) = provider_events {
+        |update| {
+            if let Update::Done(chunk) = update {
                 assert_eq!(chunk.seeds.start, due);
                 due = chunk.seeds.end;
                 stop.store(true, Ordering::Relaxed);

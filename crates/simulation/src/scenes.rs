@@ -17,7 +17,7 @@ use super::report::Invariant;
 use super::run::{run_until, settle};
 use super::setting::{Fact, PLAIN_FAMILY, Profile, Program};
 use super::sim::Sim;
-use super::urgent::{ABOUT, STOPS, Urgency, facts};
+use super::urgent::{STOPS, SUBJECT, Urgency, facts};
 use super::{callers, people, recovery};
 
 /// The time allowed until an urgent mail is accepted, in ms: four round trips of up to 60 ms, doubled in case a queue
@@ -63,7 +63,7 @@ impl Scenes {
 /// Runs one random scenario among those whose invariant applies under the run's settings.
 pub fn play(sim: &Rc<Sim>) {
     let setting = &sim.setting;
-    if setting.urgency == Urgency::None || recovery::is_hindered(sim) {
+    if setting.urgency == Urgency::None || recovery::has_other_delays(sim) {
         return;
     }
     // These profiles allow too few subrequests to send a mail right after the response.
@@ -73,7 +73,7 @@ pub fn play(sim: &Rc<Sim>) {
     // Even a pause that has run out makes all mails wait for its probe.
     let is_free = sim.store.pauses().is_empty();
     sim.recovery.is_timed.set(true);
-    match sim.choices.below(ABOUT, 4) {
+    match sim.choices.below(SUBJECT, 4) {
         0 if is_free && sends_at_once && has_a_slot => behind_a_backlog(sim),
         1 if is_free && setting.rate_limit == Buckets::Tight => in_a_flood(sim),
         // A paused provider's mails would not share a call, and the arranged fault could hit a call that is never
@@ -83,7 +83,7 @@ pub fn play(sim: &Rc<Sim>) {
     }
     sim.recovery.is_timed.set(false);
     settle(sim);
-    if sim.choices.chance(ABOUT, 300) {
+    if sim.choices.chance(SUBJECT, 300) {
         over_a_dead_letter(sim);
     }
 }
@@ -92,7 +92,7 @@ pub fn play(sim: &Rc<Sim>) {
 fn over_a_dead_letter(sim: &Rc<Sim>) {
     sim.note(|| "a dead letter, and three operators".to_owned());
     sim.scenes.next.set(Some(FaultKind::RateLimit));
-    let fact = state(sim, 1_400..1_401, PLAIN_FAMILY).remove(0);
+    let fact = submit(sim, 1_400..1_401, PLAIN_FAMILY).remove(0);
     wait(sim, STOPPED_AFTER_MS);
     let Some(row) = sim.oracle.row_of(&fact.name) else {
         return settle(sim);
@@ -103,7 +103,7 @@ fn over_a_dead_letter(sim: &Rc<Sim>) {
     settle(sim);
     for retries in [false, true, false] {
         let (world, id) = (Rc::clone(sim), row.id.clone());
-        let after = sim.choices.one(ABOUT, &OPERATORS_AFTER_MS);
+        let after = sim.choices.one(SUBJECT, &OPERATORS_AFTER_MS);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(after).await;
             match retries {
@@ -117,9 +117,9 @@ fn over_a_dead_letter(sim: &Rc<Sim>) {
 }
 
 /// Submits one new mail for each number, in one request, and returns their facts.
-pub fn state(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
+pub fn submit(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
     let facts = facts(numbers, family);
-    callers::state_new(sim, &facts);
+    callers::submit_new(sim, &facts);
     facts
 }
 
@@ -130,14 +130,14 @@ pub fn wait(sim: &Rc<Sim>, ms: i64) {
 fn behind_a_backlog(sim: &Rc<Sim>) {
     sim.note(|| "a backlog, and urgent mails".to_owned());
     // Enough requests to keep every consumer busy.
-    state(sim, 1_000..1_015, PLAIN_FAMILY);
+    submit(sim, 1_000..1_015, PLAIN_FAMILY);
     for (number, others) in [(1_100, 1_015..1_030), (1_101, 0..0)] {
         // The first urgent mail shares its request with ordinary ones, so that one consumer may get them together.
         let mut urgent = facts(number..number + 1, sim.setting.urgency.urgent()[0]);
         urgent.extend(facts(others, PLAIN_FAMILY));
-        callers::state_new(sim, &urgent);
+        callers::submit_new(sim, &urgent);
         wait(sim, AT_ONCE_MS);
-        sim.oracle.has_left(&urgent[0].name, Invariant::P5, "and is urgent");
+        sim.oracle.check_sent(&urgent[0].name, Invariant::P5, "and is urgent");
         if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
             sim.oracle.report().event("urgent: went past a backlog");
         }
@@ -149,18 +149,18 @@ fn in_a_flood(sim: &Rc<Sim>) {
     sim.note(|| "a flood of urgent mails".to_owned());
     let comes_in = sim
         .choices
-        .below(ABOUT, FLOOD_SECONDS - THROUGH_A_FLOOD_MS as u32 / 1_000 + 1);
+        .below(SUBJECT, FLOOD_SECONDS - THROUGH_A_FLOOD_MS as u32 / 1_000 + 1);
     let mut others = Vec::new();
     for second in 0..comes_in + THROUGH_A_FLOOD_MS as u32 / 1_000 {
         let from = 1_200 + second * FLOOD_MAILS_A_SECOND;
-        state(sim, from..from + FLOOD_MAILS_A_SECOND, sim.setting.urgency.urgent()[0]);
+        submit(sim, from..from + FLOOD_MAILS_A_SECOND, sim.setting.urgency.urgent()[0]);
         if second == comes_in {
-            others = state(sim, 1_000..1_002, PLAIN_FAMILY);
+            others = submit(sim, 1_000..1_002, PLAIN_FAMILY);
         }
         wait(sim, 1_000);
     }
     for fact in others {
-        sim.oracle.has_left(&fact.name, Invariant::P5, "behind urgent mails");
+        sim.oracle.check_sent(&fact.name, Invariant::P5, "behind urgent mails");
     }
     if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
         sim.oracle.report().event("urgent: others got through a flood");
@@ -170,7 +170,10 @@ fn in_a_flood(sim: &Rc<Sim>) {
 fn in_a_shared_call(sim: &Rc<Sim>) {
     sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
     let scene = &sim.scenes;
-    let stop = sim.choices.chance(ABOUT, 750).then(|| sim.choices.one(ABOUT, &STOPS));
+    let stop = sim
+        .choices
+        .chance(SUBJECT, 750)
+        .then(|| sim.choices.one(SUBJECT, &STOPS));
     // A call that may have been accepted is retried only while the provider remembers its idempotency key. In the other
     // profiles it has no keys, or may forget one while the rate limit delays the retry.
     let keeps_keys = [Profile::Usual, Profile::Short, Profile::RateLimited].contains(&sim.setting.profile);
@@ -179,9 +182,9 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
         FaultKind::AcceptThenDrop,
         FaultKind::InternalError,
     ];
-    let first = sim.choices.one(ABOUT, &first[..if keeps_keys { 3 } else { 1 }]);
-    let mut others = state(sim, 1_000..1_004, sim.setting.urgency.shared()[0]);
-    let one = others.remove(sim.choices.below(ABOUT, 4) as usize);
+    let first = sim.choices.one(SUBJECT, &first[..if keeps_keys { 3 } else { 1 }]);
+    let mut others = submit(sim, 1_000..1_004, sim.setting.urgency.shared()[0]);
+    let one = others.remove(sim.choices.below(SUBJECT, 4) as usize);
     match stop {
         Some(_) => scene.next.set(Some(first)),
         None => {

@@ -9,7 +9,7 @@ use sealpost::pipeline::relay::tick;
 
 use super::apps;
 use super::choices::Subject;
-use super::faults::OTHERS;
+use super::faults::OTHER_FAULTS;
 use super::kernel::TaskId;
 use super::oracle::Role;
 use super::ports::Worker;
@@ -32,19 +32,19 @@ pub fn start(sim: &Rc<Sim>) {
             world.kernel.sleep(if sparse { 10 * TICK_MS } else { TICK_MS }).await;
             let Some(mix) = world.mix() else { return };
             if world.choices.chance(Subject::Schedule, mix.skip_permille) {
-                world.counted(OTHERS[2]);
+                world.count_fault(OTHER_FAULTS[2]);
                 continue;
             }
             fire(&world);
             if world.choices.chance(Subject::Schedule, mix.overlap_permille) {
-                world.counted(OTHERS[3]);
+                world.count_fault(OTHER_FAULTS[3]);
                 fire(&world);
             }
         }
     });
     let active = u32::try_from(sim.setting.active_ms).expect("hours");
-    for _ in 0..sim.setting.mix.instance_deaths {
-        let at = i64::from(sim.choices.below(Subject::Deaths, active));
+    for _ in 0..sim.setting.mix.instance_crashes {
+        let at = i64::from(sim.choices.below(Subject::Crashes, active));
         let world = Rc::clone(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
@@ -84,10 +84,10 @@ fn count_versions(sim: &Rc<Sim>) {
         .iter()
         .any(|instance| instance.program != instances[0].program)
     {
-        sim.counted(OTHERS[5]);
+        sim.count_fault(OTHER_FAULTS[5]);
     }
     if instances.iter().any(|instance| instance.skew != instances[0].skew) {
-        sim.counted(OTHERS[4]);
+        sim.count_fault(OTHER_FAULTS[4]);
     }
 }
 
@@ -97,18 +97,18 @@ pub fn fire(sim: &Rc<Sim>) -> TaskId {
     let worker = Worker::new(sim, Role::Relay, instance);
     let invocation = worker.who.invocation;
     sim.note(|| format!("the schedule fires #{invocation} ({})", instance.program.name()));
-    let dies_in = sim.mix().and_then(|mix| {
+    let crashes_in = sim.mix().and_then(|mix| {
         sim.choices
-            .chance(Subject::Deaths, mix.death_permille)
-            .then(|| sim.choices.below(Subject::Deaths, 10) + 1)
+            .chance(Subject::Crashes, mix.crash_permille)
+            .then(|| sim.choices.below(Subject::Crashes, 10) + 1)
     });
     let world = Rc::clone(sim);
-    let on_death: Box<dyn FnOnce()> = Box::new(move || {
-        world.counted(OTHERS[0]);
+    let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+        world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
     });
     sim.kernel
-        .spawn_mortal(instance.group, dies_in, Some(on_death), async move {
+        .spawn_crashable(instance.group, crashes_in, Some(on_crash), async move {
             let config = worker.config();
             tick(&worker, &worker.broker(), &config).await;
             apps::wake(&worker.sim);
@@ -121,8 +121,8 @@ fn restart(sim: &Rc<Sim>) {
         return;
     }
     let (at, instance) = sim.any_instance();
-    let program = sim.choices.one(Subject::Deaths, &sim.setting.programs);
-    sim.counted(OTHERS[1]);
+    let program = sim.choices.one(Subject::Crashes, &sim.setting.programs);
+    sim.count_fault(OTHER_FAULTS[1]);
     sim.note(|| {
         format!(
             "instance {at} dies ({}) and comes back ({})",

@@ -197,7 +197,7 @@ impl Scripted {
     /// Injects a planned crash or suspension. Call it just before the step takes effect.
     pub async fn before(self, sim: &Rc<Sim>) {
         match self.0 {
-            Some(Injection::DieBefore) => die(sim).await,
+            Some(Injection::DieBefore) => crash(sim).await,
             Some(Injection::StandstillBefore(ms)) => stand_still(sim, ms),
             _ => {}
         }
@@ -206,7 +206,7 @@ impl Scripted {
     /// Injects a planned crash or suspension. Call it after the step took effect, before the response is read.
     pub async fn after(self, sim: &Rc<Sim>) {
         match self.0 {
-            Some(Injection::DieAfter) => die(sim).await,
+            Some(Injection::DieAfter) => crash(sim).await,
             Some(Injection::StandstillAfter(ms)) => stand_still(sim, ms),
             _ => {}
         }
@@ -219,7 +219,7 @@ fn stand_still(sim: &Sim, ms: i64) {
     sim.oracle.stood_still();
 }
 
-async fn die(sim: &Rc<Sim>) {
+async fn crash(sim: &Rc<Sim>) {
     sim.kernel.kill(sim.kernel.current());
     // The task is dropped where it is suspended next, which is here.
     sim.kernel.sleep(0).await;

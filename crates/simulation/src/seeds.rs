@@ -7,12 +7,12 @@
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::command::SeedWords;
+use super::command::SeedArgs;
 use super::finds::{self, Find};
 use super::lane::{Kind, Ran};
 use super::progress::Progress;
 use super::report::Report;
-use super::runner::{self, EventKind, Found};
+use super::runner::{self, Found, Update};
 use super::shrink::{self, Shrunk, shrink};
 use super::stop;
 
@@ -32,13 +32,13 @@ struct Total {
 }
 
 /// Runs the seeds that the arguments select, and returns the exit code.
-pub fn run(words: &SeedWords) -> ExitCode {
-    let total = match words.seed {
-        Some(seed) => one(seed, words),
-        None => Ok(range(words)),
+pub fn run(args: &SeedArgs) -> ExitCode {
+    let total = match args.seed {
+        Some(seed) => one(seed, args),
+        None => Ok(range(args)),
     };
     match total {
-        Ok(total) => closing(&total, words),
+        Ok(total) => summarise(&total, args),
         Err(error) => {
             eprintln!("error: {error}");
             ExitCode::FAILURE
@@ -47,23 +47,23 @@ pub fn run(words: &SeedWords) -> ExitCode {
 }
 
 /// Prints the summary. Violations and gaps in the coverage give a failing exit code.
-fn closing(total: &Total, words: &SeedWords) -> ExitCode {
+fn summarise(total: &Total, args: &SeedArgs) -> ExitCode {
     let Total {
         report, interrupted, ..
     } = total;
     println!(
         "{} seeds from {}, {} steps, {} violations",
         report.seeds,
-        words.seed.unwrap_or(words.from),
+        args.seed.unwrap_or(args.from),
         report.steps,
         report.violations
     );
     let zeros = report.seeds >= ZEROS_COUNT_FROM && !report.zeros().is_empty();
-    let still = words.from == 0 && report.seeds >= UNCHECKED_COUNT_FROM && report.unchecked().next().is_some();
-    if still {
+    let has_unchecked = args.from == 0 && report.seeds >= UNCHECKED_COUNT_FROM && report.unchecked().next().is_some();
+    if has_unchecked {
         println!("the world stood still: some promise was never put to the test");
     }
-    if report.violations > 0 || ((zeros || still) && !interrupted) {
+    if report.violations > 0 || ((zeros || has_unchecked) && !interrupted) {
         ExitCode::FAILURE
     } else if *interrupted {
         ExitCode::from(stop::INTERRUPTED)
@@ -73,31 +73,31 @@ fn closing(total: &Total, words: &SeedWords) -> ExitCode {
 }
 
 /// Runs a range of seeds, and prints progress and violations as they come.
-fn range(words: &SeedWords) -> Total {
+fn range(args: &SeedArgs) -> Total {
     println!(
         "to repeat this run: npm run simulate -- --seeds {} --from {}{}",
-        words.seeds,
-        words.from,
-        words.suffix()
+        args.seeds,
+        args.from,
+        args.suffix()
     );
     let (mut report, mut found) = (Report::default(), Vec::new());
-    let mut progress = Progress::with_violations(words.seeds, "seeds");
+    let mut progress = Progress::with_violations(args.seeds, "seeds");
     let ended = AtomicBool::new(false);
     runner::run(
-        words.from..words.from.saturating_add(words.seeds),
-        words.threads,
-        || words.lane(),
+        args.from..args.from.saturating_add(args.seeds),
+        args.threads,
+        || args.lane(),
         &ended,
-        |provider_events| {
-            let late = words.minutes.is_some_and(|minutes| progress.took(minutes));
+        |update| {
+            let late = args.minutes.is_some_and(|minutes| progress.took(minutes));
             ended.fetch_or(late || stop::was_asked(), Ordering::Relaxed);
-            if let EventKind::Done(chunk) = provider_events {
+            if let Update::Done(chunk) = update {
                 progress.add(chunk.report.seeds, chunk.report.violations);
                 report.add(&chunk.report);
                 for one in chunk.found {
                     let mut of_seed = found.iter().rev().take_while(|other: &&Found| other.seed == one.seed);
                     if of_seed.all(|other| other.broken.kind != one.broken.kind) {
-                        say(&one);
+                        print_failure(&one);
                         found.push(one);
                     }
                 }
@@ -110,11 +110,11 @@ fn range(words: &SeedWords) -> Total {
         found,
         interrupted: stop::was_asked(),
     };
-    conclude(&total, words, &progress);
+    conclude(&total, args, &progress);
     total
 }
 
-fn say(found: &Found) {
+fn print_failure(found: &Found) {
     let kind = found.broken.kind;
     println!(
         "seed {} breaks {} ({}): {}",
@@ -126,7 +126,7 @@ fn say(found: &Found) {
 }
 
 /// Prints the coverage report and, with `--shrink`, the shortest trace for the first failure of each kind.
-fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
+fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
     eprintln!("  {:.1} seeds a second", progress.per_second());
     for line in total.report.lines() {
         println!("{line}");
@@ -143,23 +143,23 @@ fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
             }
         );
     }
-    if !words.shrink {
+    if !args.shrink {
         total
             .found
             .iter()
             .take(1)
-            .for_each(|found| how_to_repeat(found.seed, words));
+            .for_each(|found| how_to_repeat(found.seed, args));
         return;
     }
     let mut shrunk: Vec<Kind> = Vec::new();
     for found in &total.found {
         if shrunk.len() < SHRUNK_MAX && !shrunk.contains(&found.broken.kind) && !total.interrupted {
             shrunk.push(found.broken.kind);
-            let mut lane = words.lane();
+            let mut lane = args.lane();
             let ran = lane.seed(found.seed, false);
             show(
                 found.seed,
-                words,
+                args,
                 &ran,
                 shrink(&mut lane, &ran.tapes, found.broken.kind, shrink::RUNS_MAX).as_ref(),
             );
@@ -168,10 +168,10 @@ fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
 }
 
 /// Runs a single seed, and handles `--trace`, `--shrink` and `--keep`.
-fn one(seed: u64, words: &SeedWords) -> Result<Total, String> {
-    let mut lane = words.lane();
+fn one(seed: u64, args: &SeedArgs) -> Result<Total, String> {
+    let mut lane = args.lane();
     let ran = lane.seed(seed, true);
-    if words.trace {
+    if args.trace {
         for line in &ran.trace {
             println!("{line}");
         }
@@ -184,17 +184,17 @@ fn one(seed: u64, words: &SeedWords) -> Result<Total, String> {
             broken: broken.clone(),
         })
         .collect();
-    found.iter().for_each(say);
-    if words.shrink || words.keep.is_some() {
+    found.iter().for_each(print_failure);
+    if args.shrink || args.keep.is_some() {
         let first = ran.broken.first().ok_or(format!("seed {seed} breaks nothing"))?;
         let shrunk = shrink(&mut lane, &ran.tapes, first.kind, shrink::RUNS_MAX);
         let shrunk = shrunk.ok_or(format!("seed {seed} breaks nothing when it runs from its tapes"))?;
-        show(seed, words, &ran, Some(&shrunk));
-        if let Some(name) = &words.keep {
+        show(seed, args, &ran, Some(&shrunk));
+        if let Some(name) = &args.keep {
             let find = Find {
                 broke: first.kind,
-                why: words.why.clone(),
-                fixed_by: words.fixed_by.clone(),
+                why: args.why.clone(),
+                fixed_by: args.fixed_by.clone(),
                 seed,
                 tapes: shrunk.ran.tapes.clone(),
                 trace: shrunk.trace().to_vec(),
@@ -209,7 +209,7 @@ fn one(seed: u64, words: &SeedWords) -> Result<Total, String> {
     })
 }
 
-fn show(seed: u64, words: &SeedWords, ran: &Ran, shrunk: Option<&Shrunk>) {
+fn show(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) {
     if let Some(shrunk) = shrunk {
         println!(
             "seed {seed}, shrunk in {} runs from {} lines and {} decisions to {} and {}; it breaks {}: {}",
@@ -225,11 +225,11 @@ fn show(seed: u64, words: &SeedWords, ran: &Ran, shrunk: Option<&Shrunk>) {
             println!("  {line}");
         }
     }
-    how_to_repeat(seed, words);
+    how_to_repeat(seed, args);
 }
 
-fn how_to_repeat(seed: u64, words: &SeedWords) {
-    let bug = words.suffix();
+fn how_to_repeat(seed: u64, args: &SeedArgs) {
+    let bug = args.suffix();
     println!("all that happened: npm run simulate -- --seed {seed} --trace{bug}");
     println!("the short trace:   npm run simulate -- --seed {seed} --shrink{bug}");
 }

@@ -91,7 +91,7 @@ pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Opti
         shrinker.drop();
         shrinker.lower();
         shrinker.recount();
-        if shrinker.size == before || shrinker.is_tired() {
+        if shrinker.size == before || shrinker.is_out_of_runs() {
             break;
         }
     }
@@ -116,14 +116,14 @@ fn trimmed(mut tapes: Tapes) -> Tapes {
 }
 
 impl Shrinker<'_> {
-    fn is_tired(&self) -> bool {
+    fn is_out_of_runs(&self) -> bool {
         self.runs + 2 >= self.runs_max
     }
 
     /// Replays a candidate, and keeps it if it fails in the same way and is smaller. Returns whether it was kept.
     fn try_one(&mut self, candidate: Tapes) -> bool {
         let candidate = trimmed(candidate);
-        if self.is_tired() || candidate == self.best || !self.tried.insert(candidate.clone()) {
+        if self.is_out_of_runs() || candidate == self.best || !self.tried.insert(candidate.clone()) {
             return false;
         }
         let ran = self.lane.tapes(&candidate, false);
@@ -160,7 +160,7 @@ impl Shrinker<'_> {
     fn truncate(&mut self) {
         for subject in 0..SUBJECTS {
             let mut cut = self.best[subject].len() / 2;
-            while cut > 0 && !self.is_tired() {
+            while cut > 0 && !self.is_out_of_runs() {
                 let keep = self.best[subject].len().saturating_sub(cut);
                 if !self.try_one(self.with(subject, |tape| tape.truncate(keep))) {
                     cut /= 2;
@@ -185,7 +185,7 @@ impl Shrinker<'_> {
     fn pieces(&mut self, change: impl Fn(&mut Vec<u32>, usize, usize)) {
         for subject in 0..SUBJECTS {
             let mut piece = self.best[subject].len().div_ceil(2);
-            while piece > 0 && !self.is_tired() {
+            while piece > 0 && !self.is_out_of_runs() {
                 let mut from = 0;
                 while from < self.best[subject].len() {
                     let to = (from + piece).min(self.best[subject].len());
@@ -203,7 +203,7 @@ impl Shrinker<'_> {
     fn lower(&mut self) {
         for subject in 0..SUBJECTS {
             let mut at = 0;
-            while at < self.best[subject].len() && !self.is_tired() {
+            while at < self.best[subject].len() && !self.is_out_of_runs() {
                 let value = self.best[subject][at];
                 let lower = [1, value / 2, value.saturating_sub(1)];
                 let lowered = lower
@@ -222,7 +222,7 @@ impl Shrinker<'_> {
     fn recount(&mut self) {
         for subject in 0..SUBJECTS {
             let mut at = 0;
-            while at < self.best[subject].len() && !self.is_tired() {
+            while at < self.best[subject].len() && !self.is_out_of_runs() {
                 let rest = self.best[subject].len() - at - 1;
                 let fewer = self.best[subject][at] > 0
                     && (1..=rest.min(COUNTED_MAX)).any(|count| {

@@ -14,20 +14,20 @@ use super::apps::Apps;
 use super::choices::{Choices, Subject};
 use super::deploys::{CHANGED_FAMILIES, Deployment, Seen};
 use super::faults::Mix;
+use super::group_commit::Sharing;
 use super::kernel::Kernel;
 use super::oracle::{Limits, Oracle, Role, Who};
 use super::people::People;
 use super::planted::Planted;
 use super::ports::ms;
+use super::provider_events::Webhooks;
 use super::queue::Queue;
 use super::recovery::Recovery;
-use super::rush::Sharing;
 use super::scenes::Scenes;
 use super::script::Script;
 use super::setting::{Program, Setting, hash_of};
 use super::store::Store;
 use super::trace::Trace;
-use super::webhooks::Webhooks;
 
 /// Invocations of the app webhook and feed are numbered from here, so that enabling them does not renumber the others.
 const FOR_APPS_FROM: u64 = 1_000_000;
@@ -190,7 +190,7 @@ impl Sim {
     }
 
     /// Counts an injected fault for the coverage report.
-    pub fn counted(&self, fault: &'static str) {
+    pub fn count_fault(&self, fault: &'static str) {
         self.oracle.report().fault(fault);
     }
 
@@ -214,8 +214,8 @@ impl Sim {
     }
 
     /// Crashes the running task because it handles a poison mail.
-    pub async fn die_of_it(&self, who: Who) {
-        self.counted(super::faults::OTHERS[12]);
+    pub async fn crash_on_poison(&self, who: Who) {
+        self.count_fault(super::faults::OTHER_FAULTS[12]);
         self.note(|| format!("#{} touches the row that kills", who.invocation));
         self.kernel.kill(self.kernel.current());
         self.kernel.sleep(0).await;
@@ -246,7 +246,7 @@ impl Sim {
     }
 
     /// Waits while a response travels back. This await lets the receiver crash before it reads the response.
-    pub async fn way_back(&self, ms: i64) {
+    pub async fn response_delay(&self, ms: i64) {
         if !self.script.coarse.get() {
             self.kernel.sleep(ms).await;
         }

@@ -17,13 +17,13 @@ use super::faults::DatabaseFault;
 use super::kernel::TaskId;
 use super::people;
 use super::planted::Planted;
+use super::provider_events;
 use super::run::{Outcome, finish, run_until, settle};
 use super::schedule;
 use super::script::{Injection, Io, Step, Taken};
 use super::setting::{BATCH_FAMILY, Fact, Profile, Program, Setting};
 use super::sim::Sim;
 use super::store::{OutboxRow, Store};
-use super::webhooks;
 use sealpost_provider_model::fault::FaultKind;
 
 /// The time given to a path with an injected fault, including retries, in ms. It exceeds every timeout of the Worker.
@@ -83,8 +83,8 @@ impl Stage {
     }
 
     /// Submits these facts in one request.
-    pub fn state(&self, numbers: &[usize]) {
-        callers::state(&self.sim, numbers.iter().map(|number| self.fact(*number)).collect());
+    pub fn submit(&self, numbers: &[usize]) {
+        callers::submit(&self.sim, numbers.iter().map(|number| self.fact(*number)).collect());
     }
 
     /// The row of a fact.
@@ -119,7 +119,7 @@ impl Stage {
     }
 
     /// Sends a provider event about an accepted mail. `tagged` includes the tags that name the mail's id.
-    pub fn tell(&self, number: usize, provider_events: &'static str, tagged: bool) {
+    pub fn tell(&self, number: usize, event_type: &'static str, tagged: bool) {
         let to = self.fact(number).to;
         let id = self.sim.with_provider("main", |model| {
             let mut sent = model.ledger().sent().iter();
@@ -127,7 +127,7 @@ impl Stage {
                 .map(|sent| sent.id.clone())
         });
         let id = id.unwrap_or_else(|| panic!("the mail of fact {number} was accepted"));
-        webhooks::tell(&self.sim, "main", &id, &to, provider_events, tagged);
+        provider_events::tell(&self.sim, "main", &id, &to, event_type, tagged);
     }
 
     /// Resolves an `unknown` mail with this JSON request body.
@@ -149,7 +149,7 @@ impl Stage {
     /// Makes the mails `unknown` by losing the provider's response. Needs a provider without idempotency keys.
     pub fn unknown(&self, numbers: &[usize]) {
         self.enqueued(numbers);
-        self.doing(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
+        self.inject(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
         self.consumed(numbers);
         self.are(numbers, "unknown");
     }
@@ -172,14 +172,14 @@ impl Stage {
         self.sim.main.take();
     }
 
-    fn doing(&self, step: Step, injection: Injection) {
+    fn inject(&self, step: Step, injection: Injection) {
         self.sim.script.arm(vec![(step, injection)]);
     }
 
     /// Makes the mails `enqueued`, and discards their queue messages so that the test controls delivery.
     pub fn enqueued(&self, numbers: &[usize]) {
         self.sim.script.arm(Vec::new());
-        self.state(numbers);
+        self.submit(numbers);
         self.wait(CALM_MS);
         let is_bulk = |number: &usize| self.sim.setting.facts[*number].family == BATCH_FAMILY;
         if numbers.iter().any(is_bulk) {
@@ -193,8 +193,8 @@ impl Stage {
 
     /// Records the mails, and crashes the intake before it publishes them.
     pub fn pending(&self, numbers: &[usize]) {
-        self.doing(Step::NthOf(Io::Queue, 0), Injection::DieBefore);
-        self.state(numbers);
+        self.inject(Step::NthOf(Io::Queue, 0), Injection::DieBefore);
+        self.submit(numbers);
         self.wait(CALM_MS);
         self.sim.main.take();
     }
@@ -207,7 +207,7 @@ impl Stage {
 
     /// Like `called`, for mails that are already recorded and due.
     pub fn called_again(&self, numbers: &[usize], outcome: Injection) {
-        self.doing(Step::NthOf(Io::Provider, 0), outcome);
+        self.inject(Step::NthOf(Io::Provider, 0), outcome);
         self.consumed(numbers);
         self.until_due(numbers);
     }
@@ -215,14 +215,14 @@ impl Stage {
     /// Leaves the mails claimed by a consumer that crashed after recording the attempt, before its call arrived.
     pub fn claimed(&self, numbers: &[usize]) {
         self.enqueued(numbers);
-        self.doing(Step::NthOf(Io::Provider, 0), Injection::DieBefore);
+        self.inject(Step::NthOf(Io::Provider, 0), Injection::DieBefore);
         self.consumed(numbers);
         self.are(numbers, "processing");
     }
 
     /// Leaves recorded mails claimed by a consumer that crashed after the provider accepted them.
     pub fn claimed_after_acceptance(&self, numbers: &[usize]) {
-        self.doing(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
+        self.inject(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
         self.consumed(numbers);
         self.are(numbers, "processing");
     }
@@ -230,7 +230,7 @@ impl Stage {
     /// Leaves the mails claimed by a consumer that crashed right after claiming.
     pub fn only_claimed(&self, numbers: &[usize]) {
         self.enqueued(numbers);
-        self.doing(Step::NthOf(Io::Database, 0), Injection::DieAfter);
+        self.inject(Step::NthOf(Io::Database, 0), Injection::DieAfter);
         self.consumed(numbers);
         self.are(numbers, "processing");
     }
@@ -296,7 +296,7 @@ impl Stage {
 }
 
 /// Every fault that can be injected into a database request.
-pub fn of_the_database() -> Vec<Injection> {
+pub fn database_injections() -> Vec<Injection> {
     let mut all: Vec<Injection> = super::faults::DATABASE
         .into_iter()
         .filter(|fault| *fault != DatabaseFault::Late)
@@ -308,7 +308,7 @@ pub fn of_the_database() -> Vec<Injection> {
 }
 
 /// Every fault that can be injected into a provider call.
-pub fn of_the_provider() -> Vec<Injection> {
+pub fn provider_injections() -> Vec<Injection> {
     let mut all: Vec<Injection> = super::faults::PROVIDER
         .into_iter()
         .map(|(kind, name)| Injection::Provider(kind, name))

@@ -98,10 +98,10 @@ impl Start {
             4 => self.quiet(choices, number, NIGHT_FAMILY, NIGHT, "UTC"),
             5 => {
                 let mut fact = fact_of(number, "notice", (None, None), true);
-                fact.both("delay", &json!(choices.below(about, 300_000)));
+                fact.set_field("delay", &json!(choices.below(about, 300_000)));
                 fact
             }
-            _ => self.around_a_charge(choices, number),
+            _ => self.renewal_notice(choices, number),
         }
     }
 
@@ -121,8 +121,8 @@ impl Start {
             _ => None,
         };
         match zone {
-            Some(zone) => fact.both("timeZone", &json!(zone)),
-            None => fact.without("timeZone"),
+            Some(zone) => fact.set_field("timeZone", &json!(zone)),
+            None => fact.remove_field("timeZone"),
         }
         let zone = zone.unwrap_or(otherwise);
         fact.times.quiet = Some((from, until, zone));
@@ -134,7 +134,7 @@ impl Start {
     }
 
     /// A renewal notice, which must be sent between three days and one day before the charge.
-    fn around_a_charge(self, choices: &Choices, number: u32) -> Fact {
+    fn renewal_notice(self, choices: &Choices, number: u32) -> Fact {
         let about = Subject::Times;
         let charge = self.at
             + choices.one(
@@ -149,14 +149,14 @@ impl Start {
                 ],
             );
         let mut fact = fact_of(number, WINDOW_FAMILY, (None, None), true);
-        fact.both("businessAt", &json!(Millis::new(charge).to_string()));
+        fact.set_field("businessAt", &json!(Millis::new(charge).to_string()));
         let (mut opens, mut closes) = (charge + WINDOW.0, charge + WINDOW.1);
         if choices.chance(about, 300) {
-            fact.both("notBefore", &json!("-PT71H58M"));
+            fact.set_field("notBefore", &json!("-PT71H58M"));
             opens = opens.max(charge - 71 * HOUR - 58 * MINUTE);
         }
         if choices.chance(about, 300) {
-            fact.both("notAfter", &json!("-P1DT5M"));
+            fact.set_field("notAfter", &json!("-P1DT5M"));
             closes = closes.min(charge - 24 * HOUR - 5 * MINUTE);
         }
         (fact.times.opens, fact.times.closes) = (Some(opens), Some(closes));
@@ -167,7 +167,7 @@ impl Start {
 
 impl Fact {
     /// Removes a field from the fact's intent and from its conflicting variant.
-    fn without(&mut self, field: &str) {
+    fn remove_field(&mut self, field: &str) {
         for intent in [&mut self.intent, &mut self.other] {
             if let Some(members) = intent.as_object_mut() {
                 members.remove(field);
@@ -176,7 +176,7 @@ impl Fact {
     }
 
     /// Sets a field in the fact's intent and in its conflicting variant.
-    fn both(&mut self, name: &str, value: &Json) {
+    fn set_field(&mut self, name: &str, value: &Json) {
         self.intent[name] = value.clone();
         self.other[name] = value.clone();
     }

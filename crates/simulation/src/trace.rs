@@ -57,7 +57,7 @@ impl Trace {
 
     /// Adds a `BROKEN` line for a violated invariant.
     pub fn broken(&self, invariant: Invariant, what: &str) {
-        self.last_words(&format!("BROKEN {invariant:?}: {what}"));
+        self.append_line(&format!("BROKEN {invariant:?}: {what}"));
         let mut broken = self.0.broken.borrow_mut();
         if !broken.iter().any(|(known, _)| *known == invariant) {
             broken.push((invariant, self.count()));
@@ -65,7 +65,7 @@ impl Trace {
     }
 
     /// Adds a line with the timestamp of the previous line.
-    pub fn last_words(&self, text: &str) {
+    pub fn append_line(&self, text: &str) {
         self.line(self.0.now.get(), || text.to_owned());
     }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use sealpost::config::Config;
 use sealpost::config::policy::FamilyVersion;
 use sealpost::db::publish::{InlineSend, Reservation};
-use sealpost::pipeline::after_intake::{all_wait, publish_and_send};
+use sealpost::pipeline::after_intake::{are_all_left_to_queue, publish_and_send};
 
 use super::choices::{Choices, Subject};
 use super::ports::Worker;
@@ -17,7 +17,7 @@ use super::setting::{Fact, Setting, fact_of};
 use super::sim::Sim;
 use super::{callers, people};
 
-pub const ABOUT: Subject = Subject::Urgent;
+pub const SUBJECT: Subject = Subject::Urgent;
 /// How many of a thousand runs have such families.
 const RUNS_PERMILLE: u32 = 250;
 /// The numbers of their urgent facts, and of those that share a call.
@@ -91,11 +91,11 @@ pub fn facts(numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
 impl Setting {
     /// Randomly adds urgent and batching families, usually with a rate limit that reserves a share for urgent mails.
     pub fn perhaps_urgent(mut self, choices: &Choices) -> Self {
-        if !choices.chance(ABOUT, RUNS_PERMILLE) || self.crowd > 0 {
+        if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
             return self;
         }
-        self.urgency = choices.one(ABOUT, &URGENCIES[1..]);
-        self.rate_limit = choices.one(ABOUT, &[self.rate_limit, Buckets::Defaults, Buckets::Tight]);
+        self.urgency = choices.one(SUBJECT, &URGENCIES[1..]);
+        self.rate_limit = choices.one(SUBJECT, &[self.rate_limit, Buckets::Defaults, Buckets::Tight]);
         self.facts.extend(facts(URGENT_FACTS, self.urgency.urgent()[0]));
         self.facts.extend(facts(SHARED_FACTS, self.urgency.shared()[0]));
         self
@@ -109,13 +109,13 @@ pub fn start(sim: &Rc<Sim>) {
         return;
     }
     let shared = facts(SHARED_FACTS, urgency.shared()[0]);
-    let one = shared[sim.choices.below(ABOUT, SHARED_FACTS.len() as u32) as usize].clone();
-    let (world, stop) = (Rc::clone(sim), sim.choices.one(ABOUT, &STOPS));
-    let at = i64::from(sim.choices.below(ABOUT, 20_000));
+    let one = shared[sim.choices.below(SUBJECT, SHARED_FACTS.len() as u32) as usize].clone();
+    let (world, stop) = (Rc::clone(sim), sim.choices.one(SUBJECT, &STOPS));
+    let at = i64::from(sim.choices.below(SUBJECT, 20_000));
     sim.kernel.spawn(0, async move {
-        callers::state(&world, shared);
-        world.kernel.sleep(i64::from(world.choices.below(ABOUT, 2_000))).await;
-        callers::state(&world, facts(URGENT_FACTS, urgency.urgent()[0]));
+        callers::submit(&world, shared);
+        world.kernel.sleep(i64::from(world.choices.below(SUBJECT, 2_000))).await;
+        callers::submit(&world, facts(URGENT_FACTS, urgency.urgent()[0]));
         world.kernel.sleep(at).await;
         stop.the_mail(&world, &one).await;
     });
@@ -155,10 +155,10 @@ pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reser
     if sends {
         let dies = sim
             .mix()
-            .is_some_and(|mix| sim.choices.chance(ABOUT, mix.death_permille));
+            .is_some_and(|mix| sim.choices.chance(SUBJECT, mix.crash_permille));
         let (lives, event) = if dies {
             (
-                i64::from(sim.choices.below(ABOUT, SENDING_MS)),
+                i64::from(sim.choices.below(SUBJECT, SENDING_MS)),
                 "at once: died after the answer",
             )
         } else {
@@ -174,5 +174,5 @@ pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reser
         });
     }
     publish_and_send(worker, &worker.broker(), config, mails).await;
-    all_wait(mails)
+    are_all_left_to_queue(mails)
 }

@@ -1,7 +1,7 @@
 //! Decodes template files and `families.toml`, which editors save in various encodings. A file whose encoding would
 //! have to be guessed is rejected, because a wrong guess would garble every mail.
 
-const CURE: &str = "save it as UTF-8";
+const HINT: &str = "save it as UTF-8";
 
 /// Decodes UTF-8, or UTF-16 with a byte order mark.
 ///
@@ -17,11 +17,11 @@ pub(super) fn decode(path: &str, bytes: &[u8]) -> Result<String, String> {
         }
         _ => utf8(path, bytes),
     };
-    text.map_err(|cause| format!("{path}: {cause}: {CURE}"))
+    text.map_err(|cause| format!("{path}: {cause}: {HINT}"))
 }
 
 /// Removes the byte order mark and unifies line ends. Control characters are refused.
-pub(super) fn as_edited(name: &str, text: &str) -> Result<String, String> {
+pub(super) fn normalise(name: &str, text: &str) -> Result<String, String> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let is_wrong = |line: &str| line.contains(|c: char| c.is_control() && c != '\t');
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn any_other_is_refused_with_cause_and_cure() {
+    fn other_encodings_are_refused_with_a_reason_and_a_hint() {
         for (bytes, cause) in [
             (b"Hello\r\nGr\xfc\xdfe".to_vec(), "line 2 is not in the encoding UTF-8"),
             (b"{# a #}\n\x80 5".to_vec(), "line 2 is not in the encoding UTF-8"),
@@ -111,10 +111,10 @@ mod tests {
             (b"\xff\xfeH\0i".to_vec(), "not all of it"),
             (b"\xff\xfe\0\0H\0\0\0".to_vec(), "UTF-32"),
         ] {
-            let said = decode("a", &bytes).unwrap_err();
+            let message = decode("a", &bytes).unwrap_err();
             assert!(
-                said.starts_with("a: ") && said.contains(cause) && said.ends_with(CURE),
-                "{said}"
+                message.starts_with("a: ") && message.contains(cause) && message.ends_with(HINT),
+                "{message}"
             );
         }
     }

@@ -39,7 +39,7 @@ impl Files {
             let path = format!("templates/{name}");
             let bytes = (folder.read)(&path).map_err(|error| format!("{path} cannot be read: {error}"))?;
             let saved = encoding::decode(&path, &bytes)?;
-            let text = encoding::as_edited(&path, &saved)?;
+            let text = encoding::normalise(&path, &saved)?;
             let is_data = name.ends_with(".json") || name.ends_with(".toml");
             // Whitespace around a subject is not part of the subject.
             let text = if name.contains("/subject.") {

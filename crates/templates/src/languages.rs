@@ -11,7 +11,7 @@ use crate::template::Template;
 
 /// The language-dependent features found in one part of a mail (subject, HTML body or text body).
 #[derive(Clone, Default)]
-pub(crate) struct Wording {
+pub(crate) struct LanguageFeatures {
     /// The translated files that the part uses.
     pub(crate) translations: Vec<String>,
     /// The translated files that the part imports directly.
@@ -37,7 +37,7 @@ pub(crate) struct Plural {
 pub(crate) const WHAT: &str = "\0";
 
 /// The formats and plural forms that a family's template uses in one language.
-pub(crate) struct Demand {
+pub(crate) struct LocaleRequirement {
     language: String,
     /// If the template formats values: the file or family that introduces this language, to name in a warning.
     formats: Option<String>,
@@ -52,12 +52,12 @@ pub(crate) fn check(
     name: &str,
     template: &Template<'_>,
     warnings: &mut BTreeSet<String>,
-) -> Vec<Demand> {
-    let mut demands = Vec::new();
+) -> Vec<LocaleRequirement> {
+    let mut requirements = Vec::new();
     let default = keys(own, IsOwn(true))
         .into_iter()
-        .find(|key| template.wordings.contains_key(key));
-    for (key, parts @ [subject, bodies @ ..]) in &template.wordings {
+        .find(|key| template.part_features.contains_key(key));
+    for (key, parts @ [subject, bodies @ ..]) in &template.part_features {
         // Skip the untranslated files if a translation replaces them even in the family's default language.
         if key.is_empty() && default.as_ref() != Some(key) {
             continue;
@@ -76,13 +76,13 @@ pub(crate) fn check(
         }
         let file = body.or(parts.iter().flat_map(|part| &part.translations).next());
         let place = file.map_or(format!("{FILE}: family {family:?}"), |file| format!("templates/{file}"));
-        demands.push(Demand {
+        requirements.push(LocaleRequirement {
             language: language.to_owned(),
             formats: parts.iter().any(|part| part.has_formats).then_some(place),
             plurals: parts.iter().flat_map(|part| part.plurals.clone()).collect(),
         });
     }
-    demands
+    requirements
 }
 
 impl Compiled {
@@ -96,20 +96,20 @@ impl Compiled {
         forms: &dyn Fn(&str) -> Vec<String>,
     ) {
         let mut warnings = BTreeSet::new();
-        for demand in &self.demands {
-            let language = &demand.language;
-            if let Some((place, other)) = demand.formats.as_ref().zip(substitute(language)) {
+        for requirement in &self.requirements {
+            let language = &requirement.language;
+            if let Some((place, other)) = requirement.formats.as_ref().zip(substitute(language)) {
                 warnings.insert(format!(
                     "{place}: Cloudflare Workers have no formats for {language}, so times, numbers and amounts are written in \
                      {other}. To avoid that, have the app send them as ready texts, and print those without a filter."
                 ));
             }
-            for plural in &demand.plurals {
+            for plural in &requirement.plurals {
                 let mut lacking = forms(language);
                 lacking.retain(|form| !plural.forms.contains(form));
                 if !lacking.is_empty() {
-                    let cure = Vec::from_iter(lacking.iter().map(|form| format!("{form}=\"…\""))).join(", ");
-                    let what = format!("this plural lacks forms that {language} needs. Add {cure}.");
+                    let hint = Vec::from_iter(lacking.iter().map(|form| format!("{form}=\"…\""))).join(", ");
+                    let what = format!("this plural lacks forms that {language} needs. Add {hint}.");
                     warnings.insert(plural.warning.replacen(WHAT, &what, 1));
                 }
             }

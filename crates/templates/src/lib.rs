@@ -58,7 +58,7 @@ pub struct Compiled {
     /// Likely mistakes that do not fail the build.
     pub warnings: Vec<String>,
     /// The formats and plurals used in each language, for `warn_of_languages`.
-    demands: Vec<languages::Demand>,
+    requirements: Vec<languages::LocaleRequirement>,
 }
 
 /// The data that a template is previewed with.
@@ -77,18 +77,18 @@ pub struct Samples {
 /// One text that lists every error with its file, its line and how to fix it.
 pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -> Result<Compiled, String> {
     let saved = (folder.read)(FILE).map_err(|error| format!("{FILE} cannot be read: {error}"))?;
-    let families = families::read(&encoding::as_edited(FILE, &encoding::decode(FILE, &saved)?)?)?;
+    let families = families::read(&encoding::normalise(FILE, &encoding::decode(FILE, &saved)?)?)?;
     let files = Files::read(folder);
     let parsed = files.parse();
     let (mut findings, mut mistakes) = (Findings::default(), Vec::new());
-    let (mut templates, mut demands) = (BTreeMap::new(), Vec::new());
+    let (mut templates, mut requirements) = (BTreeMap::new(), Vec::new());
     for (family_name, family) in &families {
         let Some(name) = family.template.as_deref() else {
             continue;
         };
         let template = templates.entry(name).or_insert_with(|| {
             let users = families.iter().filter(|(_, user)| user.template == family.template);
-            let locales = Vec::from_iter(users.map(|(_, user)| own_language(user)));
+            let locales = Vec::from_iter(users.map(|(_, user)| default_language(user)));
             Template::compile(
                 name,
                 &locales,
@@ -96,20 +96,20 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
                 Usage::new(&files, &parsed, is_known, &mut findings),
             )
         });
-        let own = own_language(family);
-        demands.extend(languages::check(
+        let own = default_language(family);
+        requirements.extend(languages::check(
             family_name,
             &own,
             name,
             template,
             &mut findings.warnings,
         ));
-        let lacks = template.lacks(name, &files, &own);
-        let named = |lack: String| match template.languages.is_empty() {
-            true => format!("{FILE}: family {family_name:?}: {lack}"),
-            false => lack,
+        let file_errors = template.file_errors(name, &files, &own);
+        let named = |file_error: String| match template.languages.is_empty() {
+            true => format!("{FILE}: family {family_name:?}: {file_error}"),
+            false => file_error,
         };
-        findings.mistakes.extend(lacks.into_iter().map(named));
+        findings.mistakes.extend(file_errors.into_iter().map(named));
     }
     let page = page::read(&files, &mut mistakes);
     let samples = templates.iter().map(|(name, template)| {
@@ -144,7 +144,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             .collect(),
         samples,
         warnings: findings.warnings.into_iter().collect(),
-        demands,
+        requirements,
     })
 }
 
@@ -176,7 +176,7 @@ pub fn compile_folder(root: &Path) -> Result<Compiled, String> {
     compile(&folder, &|_, _| true)
 }
 
-fn own_language(family: &FileFamily) -> String {
+fn default_language(family: &FileFamily) -> String {
     language_key(family.locale.as_deref().unwrap_or("en"))
 }
 

@@ -5,14 +5,14 @@ use core::ops::Range;
 
 use minijinja::Error;
 
-use crate::rewrite::NOTHING;
+use crate::rewrite::SEPARATOR;
 
 /// Characters of a line that are shown on each side of the offending text. Generated HTML is often one line.
 const CONTEXT_CHARS: usize = 50;
 
 /// Hints for syntax errors, as (substrings to look for, hint). They recognise other template languages, and tags that a
 /// tool has mangled. The last entry matches every line.
-const CURES: [(&[&str], &str); 9] = [
+const HINTS: [(&[&str], &str); 9] = [
     (
         &["\u{a0}"],
         "This line has a no-break space (U+00A0), which no tag may have",
@@ -96,10 +96,10 @@ pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
         _ => error.range().filter(|range| range.start < end).unwrap_or(end..end),
     };
     let text = excerpt(source, range.clone());
-    let mut cures = CURES.iter();
-    let cure = cures.find(|(signs, _)| signs.iter().any(|sign| text.contains(sign)));
-    let cure = cure.map_or("", |(_, cure)| cure);
-    at(file, source, range, &format!("{detail}. {cure}."))
+    let mut hints = HINTS.iter();
+    let hint = hints.find(|(signs, _)| signs.iter().any(|sign| text.contains(sign)));
+    let hint = hint.map_or("", |(_, hint)| hint);
+    at(file, source, range, &format!("{detail}. {hint}."))
 }
 
 /// The part of the line around the start of `range`.
@@ -112,7 +112,7 @@ fn excerpt(source: &str, range: Range<usize>) -> String {
         .chars()
         .skip(skipped)
         .chain(after)
-        .filter(|c| *c != NOTHING)
+        .filter(|c| *c != SEPARATOR)
         .collect();
     text.trim().to_owned()
 }

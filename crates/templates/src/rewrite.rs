@@ -9,7 +9,7 @@ use minijinja::syntax::SyntaxConfig;
 /// A marker that the Worker turns into a line break, unless the output line is still empty (`sealpost::render::marks`).
 const SOFT_BREAK: char = '\u{fdd0}';
 /// A marker between `{` and `#` that stops Jinja from reading them as a comment. The Worker removes it.
-pub(crate) const NOTHING: char = '\u{fdd1}';
+pub(crate) const SEPARATOR: char = '\u{fdd1}';
 
 /// The rules of CSS that hold other rules.
 const AT_RULES: [&str; 4] = ["@media", "@supports", "@container", "@layer"];
@@ -64,7 +64,7 @@ pub(crate) fn protect_css(source: &str) -> String {
         let line = text.rsplit(['\n', '<']).next().unwrap_or_default();
         let is_at_rule = AT_RULES.iter().any(|name| line.contains(name));
         text.push('{');
-        text.extend((is_at_rule && rule.is_some_and(is_selector)).then_some(NOTHING));
+        text.extend((is_at_rule && rule.is_some_and(is_selector)).then_some(SEPARATOR));
         text.push('#');
         text.push_str(piece);
     }

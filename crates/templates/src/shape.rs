@@ -16,7 +16,7 @@ pub(crate) type Path = Vec<String>;
 pub(crate) enum Kind {
     /// The value is only tested, as in `{% if value %}`.
     #[default]
-    Asked,
+    Tested,
     /// The value is passed to something that the compiler does not analyse.
     Passed,
     /// The value is added to something other than a string literal, so it is probably a number.
@@ -65,12 +65,16 @@ impl Shape {
     }
 
     /// Returns a TypeScript declaration for each member. The callback returns the member's type.
-    pub(crate) fn declarations(&self, word: impl Fn(&Self) -> String) -> Vec<String> {
+    pub(crate) fn declarations(&self, ts_type: impl Fn(&Self) -> String) -> Vec<String> {
         let declare = |(name, member): (&String, &Self)| {
             let is_identifier = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
                 && name.starts_with(|c: char| !c.is_ascii_digit());
             let name = if is_identifier { name.clone() } else { quoted(name) };
-            format!("{name}{}: {}", if member.is_required { "" } else { "?" }, word(member))
+            format!(
+                "{name}{}: {}",
+                if member.is_required { "" } else { "?" },
+                ts_type(member)
+            )
         };
         self.members.iter().map(declare).collect()
     }
@@ -79,19 +83,19 @@ impl Shape {
     /// object may have any members.
     pub(crate) fn top_type(&self) -> String {
         let is_object = self.kind < Kind::List && !self.members.is_empty() && !self.members.contains_key(ITEM);
-        let released = if is_object { " | Record<string, unknown>" } else { "" };
-        self.own_type() + released
+        let any_object = if is_object { " | Record<string, unknown>" } else { "" };
+        self.own_type() + any_object
     }
 
     fn member_type(&self) -> String {
         match self.own_type() {
-            word if self.is_required || word == "unknown" => word,
-            word => word + " | null",
+            ts_type if self.is_required || ts_type == "unknown" => ts_type,
+            ts_type => ts_type + " | null",
         }
     }
 
     fn own_type(&self) -> String {
-        let word = match self.kind {
+        let ts_type = match self.kind {
             Kind::Map => "object",
             _ if self.is_list() => {
                 let item = self.members.get(ITEM).map_or("unknown".to_owned(), Self::own_type);
@@ -112,15 +116,15 @@ impl Shape {
                     .collect::<Vec<_>>()
                     .join(" | ");
             }
-            Kind::Asked if !self.choices.is_empty() => "Word",
-            Kind::Asked | Kind::Passed | Kind::Summand | Kind::Choice | Kind::List => "unknown",
+            Kind::Tested if !self.choices.is_empty() => "Word",
+            Kind::Tested | Kind::Passed | Kind::Summand | Kind::Choice | Kind::List => "unknown",
             Kind::Word => "Word",
             Kind::Amount => "number | string",
             Kind::Number => "number",
             Kind::Time => "Date | string | number",
             Kind::Text | Kind::Currency | Kind::Link => "string",
         };
-        word.to_owned()
+        ts_type.to_owned()
     }
 
     fn is_list(&self) -> bool {

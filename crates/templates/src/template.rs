@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 
 use crate::families::FileFamily;
 use crate::files::Files;
-use crate::languages::Wording;
+use crate::languages::LanguageFeatures;
 use crate::shape::{Kind, Shape};
 use crate::usage::{Needs, Usage};
 
@@ -34,7 +34,7 @@ pub(crate) struct Template<'a> {
     /// The languages that are the default `locale` of a family which uses this template.
     pub(crate) own_languages: BTreeSet<String>,
     /// The language-dependent features of each part, by language, for warnings about translations.
-    pub(crate) wordings: BTreeMap<String, [Wording; 3]>,
+    pub(crate) part_features: BTreeMap<String, [LanguageFeatures; 3]>,
     /// The files in use, by their names without a language.
     pub(crate) used: BTreeSet<&'a str>,
     data: Shape,
@@ -58,7 +58,7 @@ impl<'a> Template<'a> {
     /// languages of the families that use it.
     pub(crate) fn compile(name: &str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
         let own = PARTS.map(|part| format!("{name}/{part}"));
-        let (mut languages, mut wordings, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
+        let (mut languages, mut part_features, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
         let mut own_languages = BTreeSet::new();
         let mut needs: Option<Needs> = None;
         // Analysing one language can reveal more included files, whose translations add more languages.
@@ -80,9 +80,9 @@ impl<'a> Template<'a> {
             let bodies = bodies.find(|bodies| bodies.iter().any(Option::is_some));
             if let (Some(subject), Some([html, text])) = (files.in_language(subject, &language, is_own), bodies) {
                 let parts = [Some(subject), html, text];
-                let (more, wording) = usage.mail(parts, &language, is_own);
+                let (more, features) = usage.mail(parts, &language, is_own);
                 own_languages.extend(is_own.then(|| language.clone()));
-                wordings.insert(language.clone(), wording);
+                part_features.insert(language.clone(), features);
                 needs = Some(if let Some(needs) = needs {
                     needs.either(more)
                 } else {
@@ -98,14 +98,14 @@ impl<'a> Template<'a> {
             .iter()
             .for_each(|path| data.require(path, 0));
         let mut secret = data.members.remove(SECRET).unwrap_or_default();
-        secret.members.retain(|_, member| member.kind != Kind::Asked);
+        secret.members.retain(|_, member| member.kind != Kind::Tested);
         for (name, member) in &mut data.members {
             member.is_required &= name != COMPANY && !LANGUAGE_VALUES.contains(&name.as_str());
         }
         Self {
             languages,
             own_languages,
-            wordings,
+            part_features,
             used: usage.used,
             data,
             secret,
@@ -114,10 +114,10 @@ impl<'a> Template<'a> {
     }
 
     /// Returns an error for each empty file, and one if the subject or body is missing in a family's default language.
-    pub(crate) fn lacks(&self, name: &str, files: &Files, language: &str) -> Vec<String> {
+    pub(crate) fn file_errors(&self, name: &str, files: &Files, language: &str) -> Vec<String> {
         let is_empty = |file: &&str| files.get(file).is_some_and(|file| file.text.trim().is_empty());
         let empty = self.languages.values().flatten().flatten().copied().filter(is_empty);
-        let mut lacks: Vec<String> = empty
+        let mut file_errors: Vec<String> = empty
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
         if !keys(language, IsOwn(true))
@@ -132,18 +132,18 @@ impl<'a> Template<'a> {
             } else {
                 "subject.txt"
             };
-            lacks.push(format!(
+            file_errors.push(format!(
                 "templates/{name}/{file} cannot be read: there is no such file. Create it."
             ));
         }
-        lacks
+        file_errors
     }
 
     /// Serialises the template for the Worker.
     pub(crate) fn to_json(&self, name: &str, files: &Files) -> Json {
         // List the secrets that the template prints. If it uses `secret` as a whole, it may print any, so there is no
         // list.
-        let secrets = (self.secret.kind == Kind::Asked).then(|| Vec::from_iter(self.secret.members.keys()));
+        let secrets = (self.secret.kind == Kind::Tested).then(|| Vec::from_iter(self.secret.members.keys()));
         let mut placeholder = self.data.placeholder(name);
         if let Some(members) = placeholder.as_object_mut() {
             members.insert(SECRET.to_owned(), self.secret.placeholder(SECRET));
@@ -190,7 +190,7 @@ impl<'a> Template<'a> {
             members.retain(|member| !member.starts_with(&format!("{UNSUBSCRIBE_URL}:")));
         }
         let mut lines = vec![format!("data: {{ {} }}", members.join("; "))];
-        if self.secret.kind != Kind::Asked {
+        if self.secret.kind != Kind::Tested {
             lines.push("secret: Record<string, string>".to_owned());
         } else if !self.secret.members.is_empty() {
             let secrets = self.secret.declarations(|_| "string".to_owned());

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use sealpost::mail::time::Millis;
 use sealpost::ports::proxy::{Passed, Proxy, Returned};
 
-use super::clock::HandClock;
+use super::clock::TestClock;
 
 /// A request that the account received.
 pub struct AccountCall {
@@ -17,13 +17,13 @@ pub struct AccountCall {
 
 /// Records every request in `calls`, and returns `response`. `None` simulates a missing response.
 pub struct TestAccount {
-    clock: HandClock,
+    clock: TestClock,
     pub response: RefCell<Option<Returned>>,
     pub calls: RefCell<Vec<AccountCall>>,
 }
 
 impl TestAccount {
-    pub fn new(clock: HandClock) -> Self {
+    pub fn new(clock: TestClock) -> Self {
         let response = Returned {
             status: 200,
             ..Returned::default()

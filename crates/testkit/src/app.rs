@@ -12,7 +12,7 @@ use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
 use serde_json::Value as Json;
 
-use super::clock::HandClock;
+use super::clock::TestClock;
 use super::world::TestWorld;
 
 /// A request that the app received.
@@ -29,11 +29,11 @@ type Responder = Box<dyn Fn(&Posted) -> Result<u16, PostError>>;
 
 /// Responds with 200 unless a test calls `responds`. A simulated timeout advances the clock by the post's time limit.
 pub struct TestApp {
-    clock: HandClock,
+    clock: TestClock,
     response: RefCell<Responder>,
     posted: RefCell<Vec<Posted>>,
     /// Returns the response time of the endpoint at a URL.
-    pub takes: Cell<fn(&str) -> Duration>,
+    pub latency: Cell<fn(&str) -> Duration>,
     /// Each post in flight holds a clone, so the reference count shows how many there are.
     open: Rc<()>,
     /// The most posts that were open at once.
@@ -41,12 +41,12 @@ pub struct TestApp {
 }
 
 impl TestApp {
-    pub fn new(clock: HandClock) -> Self {
+    pub fn new(clock: TestClock) -> Self {
         Self {
             clock,
             response: RefCell::new(Box::new(|_| Ok(200))),
             posted: RefCell::default(),
-            takes: Cell::new(|_| Duration::ZERO),
+            latency: Cell::new(|_| Duration::ZERO),
             open: Rc::default(),
             open_max: Cell::new(0),
         }
@@ -76,12 +76,12 @@ impl WebhookSender for TestApp {
         self.posted.borrow_mut().push(posted);
         let open = Rc::clone(&self.open);
         self.open_max.set(self.open_max.get().max(Rc::strong_count(&open) - 1));
-        let takes = match response {
+        let latency = match response {
             Err(PostError::TimedOut) => post.timeout,
-            _ => self.takes.get()(post.url),
+            _ => self.latency.get()(post.url),
         };
-        if !takes.is_zero() {
-            self.clock.sleep(takes).await;
+        if !latency.is_zero() {
+            self.clock.sleep(latency).await;
         }
         response
     }

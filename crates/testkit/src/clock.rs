@@ -20,7 +20,7 @@ const ROUNDS: u32 = 8;
 
 /// Holds the milliseconds since [`START_MS`], and the sleeping tasks. Clones share both.
 #[derive(Clone, Default)]
-pub struct HandClock(Rc<Cell<i64>>, Rc<Sleepers>);
+pub struct TestClock(Rc<Cell<i64>>, Rc<Sleepers>);
 
 /// The tasks that are sleeping.
 #[derive(Default)]
@@ -33,15 +33,15 @@ struct Sleepers {
 }
 
 /// Removes its entry from the sleepers when the sleep ends or its future is dropped.
-struct Bed(Rc<Sleepers>, (i64, u64));
+struct SleepGuard(Rc<Sleepers>, (i64, u64));
 
-impl Drop for Bed {
+impl Drop for SleepGuard {
     fn drop(&mut self) {
         self.0.all.borrow_mut().remove(&self.1);
     }
 }
 
-impl HandClock {
+impl TestClock {
     pub fn new() -> Self {
         Self::default()
     }
@@ -55,12 +55,12 @@ impl HandClock {
     pub async fn sleep(&self, duration: Duration) {
         let until = self.now().plus(duration).get();
         self.1.count.set(self.1.count.get() + 1);
-        let bed = Bed(Rc::clone(&self.1), (until, self.1.count.get()));
-        self.1.all.borrow_mut().insert(bed.1);
+        let guard = SleepGuard(Rc::clone(&self.1), (until, self.1.count.get()));
+        self.1.all.borrow_mut().insert(guard.1);
         let mut rounds = 0;
         while rounds < ROUNDS {
             tokio::task::yield_now().await;
-            let is_next = self.1.all.borrow().first() == Some(&bed.1);
+            let is_next = self.1.all.borrow().first() == Some(&guard.1);
             // Without ordering, one yield is enough. With it, this sleep must be the earliest `ROUNDS` times in a row.
             rounds = match (self.1.in_order.get(), is_next) {
                 (false, _) => ROUNDS,
@@ -88,7 +88,7 @@ impl HandClock {
     }
 }
 
-impl Clock for HandClock {
+impl Clock for TestClock {
     fn now(&self) -> Millis {
         Self::now(self)
     }

@@ -7,24 +7,24 @@ use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::StoreError;
 use sealpost_in_memory::files::{Bucket, Objects, Operation};
 
-use super::clock::HandClock;
+use super::clock::TestClock;
 
 pub struct TestFileStore {
-    clock: HandClock,
+    clock: TestClock,
     pub objects: RefCell<Objects>,
     /// Whether every request fails. A put is then written all the same, as if its response was lost.
     pub is_down: Cell<bool>,
     /// How long reading an object takes.
-    pub get_takes: Cell<Duration>,
+    pub get_latency: Cell<Duration>,
 }
 
 impl TestFileStore {
-    pub fn new(clock: HandClock) -> Self {
+    pub fn new(clock: TestClock) -> Self {
         Self {
             clock,
             objects: RefCell::default(),
             is_down: Cell::new(false),
-            get_takes: Cell::default(),
+            get_latency: Cell::default(),
         }
     }
 
@@ -39,8 +39,8 @@ impl Bucket for TestFileStore {
         what: Operation<'_>,
         work: impl FnOnce(&mut Objects, Millis) -> T,
     ) -> Result<T, StoreError> {
-        if matches!(what, Operation::Get(_)) && !self.get_takes.get().is_zero() {
-            self.clock.sleep(self.get_takes.get()).await;
+        if matches!(what, Operation::Get(_)) && !self.get_latency.get().is_zero() {
+            self.clock.sleep(self.get_latency.get()).await;
         }
         let arrives = !self.is_down.get() || matches!(what, Operation::Put(_));
         let done = arrives.then(|| work(&mut self.objects.borrow_mut(), self.clock.now()));

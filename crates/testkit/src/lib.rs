@@ -19,15 +19,15 @@
 
 mod account;
 mod app;
-mod by_hand;
 mod clock;
 mod copies;
-mod death;
+mod corruption;
+mod crash;
 pub mod engine;
 mod file_store;
+mod fixtures;
 mod gate;
-mod hands;
-pub mod inside;
+pub mod internals;
 mod log;
 mod mailer;
 mod policy;
@@ -38,25 +38,30 @@ mod random;
 mod release;
 mod requests;
 mod settings;
-mod situations;
+mod shortcuts;
 mod transport;
 mod uploads;
 mod world;
 mod zones;
 
 pub use app::Posted;
-pub use clock::{DAY, HOUR, HandClock, MINUTE, SECOND, START_MS};
+pub use clock::{DAY, HOUR, MINUTE, SECOND, START_MS, TestClock};
 pub use copies::copy_rows;
-pub use death::die_when;
+pub use crash::crash_when;
 pub use file_store::TestFileStore;
+pub use fixtures::{
+    bulk, calls_by_domain, config_without_family, file, pipeline_dead_letters, report, unknown_mail, unknown_mails,
+    with_provider, without_quiet_hours, world_with_sent_mail,
+};
 pub use gate::TestGate;
-pub use hands::click;
 pub use policy::{ONE_BY_ONE, policy_with};
 pub use provider_events::{event, message_ids, post_event, post_provider_event, queue_provider_event};
 pub use queue::envelope;
 pub use random::{Seeded, mix};
 pub use release::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, most_within, release};
-pub use requests::{OPERATOR, PRODUCER, all_pages, id_of, items, look, ok, one_intent, order, refusal, resolve};
+pub use requests::{
+    APP, OPERATOR, all_pages, id_of, items, ok, one_intent, operator_get, operator_post, refusal, resolve,
+};
 pub use sealpost::api::respond;
 pub use sealpost::config::Config;
 pub use sealpost::http::Request;
@@ -66,12 +71,9 @@ pub use sealpost::mail::time::Millis;
 pub use sealpost::pipeline::consume::AckOrRetry;
 pub use sealpost::ports::CallResult;
 pub use settings::{config_with, tokens_of, try_config};
-pub use situations::{
-    bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, with_provider, without,
-    without_quiet_hours,
-};
-pub use transport::{EngineTransport, Script, Wire};
-pub use uploads::Sending;
+pub use shortcuts::click;
+pub use transport::{CannedTransport, DatabaseFault, EngineTransport};
+pub use uploads::Upload;
 pub use world::{TestWorld, integer, notice_to, notice_with_key, state, text};
 pub use zones::BundledZones;
 

@@ -6,16 +6,16 @@ use sealpost::mail::codes::{Codes as _, LogCode};
 use sealpost::ports::{AlarmSink, Field, LINE_MEMBERS, Level, Log, line};
 
 #[derive(Default)]
-pub struct Notes {
+pub struct TestLog {
     /// The level, code and full text of each line.
     lines: RefCell<Vec<(Level, &'static str, String)>>,
     /// Whether the alarm URL refuses every post.
     pub refuses: Cell<bool>,
     /// The URL and body of every alarm post, including refused ones.
-    pub carried: RefCell<Vec<(String, String)>>,
+    pub posted_alarms: RefCell<Vec<(String, String)>>,
 }
 
-impl Notes {
+impl TestLog {
     /// How many log lines have this code.
     pub fn count(&self, code: &str) -> usize {
         self.lines
@@ -50,7 +50,7 @@ impl Notes {
     }
 }
 
-impl Log for Notes {
+impl Log for TestLog {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         // A field must not have the name of a member that every line has, or one of the two would be lost.
         let lost = fields.iter().find(|(name, _)| LINE_MEMBERS.contains(name));
@@ -79,9 +79,11 @@ impl Log for Notes {
     }
 }
 
-impl AlarmSink for Notes {
+impl AlarmSink for TestLog {
     async fn post(&self, url: &str, alarms: &str) -> bool {
-        self.carried.borrow_mut().push((url.to_owned(), alarms.to_owned()));
+        self.posted_alarms
+            .borrow_mut()
+            .push((url.to_owned(), alarms.to_owned()));
         !self.refuses.get() && chat_shows(url, &serde_json::from_str(alarms).expect("JSON"))
     }
 }

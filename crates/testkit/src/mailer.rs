@@ -10,12 +10,12 @@ use sealpost_provider_model::ledger::Seen;
 use sealpost_provider_model::model::{Model, Next, Outcome, Ticket};
 use serde_json::{Value as Json, json};
 
-use super::clock::HandClock;
+use super::clock::TestClock;
 use super::provider;
 
 pub struct ModelMailer {
     pub model: RefCell<Model>,
-    clock: HandClock,
+    clock: TestClock,
     ids: Cell<u64>,
     /// How long a call takes.
     pub latency: Cell<Duration>,
@@ -23,10 +23,10 @@ pub struct ModelMailer {
     pub timeout: Cell<Duration>,
     /// Overrides the next mail's message id, to simulate a provider that returns a wrong one.
     pub next_id: RefCell<Option<String>>,
-    /// Holds back the response of the next call until `let_go` is set.
+    /// Holds back the response of the next call until `release_held` is set.
     pub hold_next: Cell<bool>,
     /// Releases the response that `hold_next` held back.
-    pub let_go: Cell<bool>,
+    pub release_held: Cell<bool>,
     running: Cell<usize>,
     /// The highest number of concurrent calls so far.
     pub most_at_once: Cell<usize>,
@@ -43,7 +43,7 @@ pub struct ModelMailer {
 }
 
 impl ModelMailer {
-    pub fn new(clock: HandClock) -> Self {
+    pub fn new(clock: TestClock) -> Self {
         Self {
             model: RefCell::new(provider::model()),
             clock,
@@ -52,7 +52,7 @@ impl ModelMailer {
             timeout: Cell::new(Duration::from_secs(10)),
             next_id: RefCell::default(),
             hold_next: Cell::new(false),
-            let_go: Cell::new(false),
+            release_held: Cell::new(false),
             running: Cell::new(0),
             most_at_once: Cell::new(0),
             responses: RefCell::default(),
@@ -161,7 +161,7 @@ impl ModelMailer {
         }
         let work = match next {
             Next::Responded(outcome) => Ok(outcome),
-            Next::Running { ticket, .. } => Err(Working {
+            Next::Running { ticket, .. } => Err(PendingSend {
                 mailer: self,
                 ticket: Some(ticket),
             }),
@@ -174,7 +174,7 @@ impl ModelMailer {
         // A crash at this `await` loses the response, after the provider has processed the request.
         tokio::task::yield_now().await;
         if held {
-            while !self.let_go.get() {
+            while !self.release_held.get() {
                 tokio::task::yield_now().await;
             }
         }
@@ -190,12 +190,12 @@ impl ModelMailer {
 }
 
 /// A send that the provider is processing. Dropping it finishes the send, as a provider does after its caller crashed.
-struct Working<'a> {
+struct PendingSend<'a> {
     mailer: &'a ModelMailer,
     ticket: Option<Ticket>,
 }
 
-impl Working<'_> {
+impl PendingSend<'_> {
     fn finish(&mut self) -> Option<Outcome> {
         let ticket = self.ticket.take()?;
         let mailer = self.mailer;
@@ -208,7 +208,7 @@ impl Working<'_> {
     }
 }
 
-impl Drop for Working<'_> {
+impl Drop for PendingSend<'_> {
     fn drop(&mut self) {
         self.finish();
     }

@@ -10,7 +10,7 @@ use sealpost::pipeline::consume::{AckOrRetry, consume};
 use sealpost::ports::{Backlog, Broker, BrokerError, QueueMessage};
 use sealpost_in_memory::queue::{Message, Queue, received};
 
-use super::clock::{HandClock, SECOND};
+use super::clock::{SECOND, TestClock};
 use super::world::TestWorld;
 
 /// The body of the queue message for the mail with this id.
@@ -20,7 +20,7 @@ pub fn envelope(id: &str) -> String {
 
 #[derive(Default)]
 pub struct TestBroker {
-    clock: HandClock,
+    clock: TestClock,
     queue: Queue,
     refuses: Cell<bool>,
     /// The number of calls to `send_batch`, including refused ones.
@@ -30,7 +30,7 @@ pub struct TestBroker {
 }
 
 impl TestBroker {
-    pub fn new(clock: HandClock) -> Self {
+    pub fn new(clock: TestClock) -> Self {
         Self {
             clock,
             ..Self::default()
@@ -101,13 +101,13 @@ impl TestWorld {
     /// Delivers one batch, and crashes the consumer at the first `await` at which `marker` returns true.
     ///
     /// Returns whether the crash happened. If so, the messages are redelivered after `delay`.
-    pub async fn die_in_batch_when(&self, marker: impl FnMut() -> bool, delay: Duration) -> bool {
+    pub async fn crash_in_batch_when(&self, marker: impl FnMut() -> bool, delay: Duration) -> bool {
         let batch = self.broker.queue.take_due(self.clock.now());
-        let decisions = super::die_when(marker, consume(self, &self.config, &received(&batch))).await;
-        let (died, delay_seconds) = (decisions.is_none(), delay.as_secs().try_into().unwrap());
+        let decisions = super::crash_when(marker, consume(self, &self.config, &received(&batch))).await;
+        let (crashed, delay_seconds) = (decisions.is_none(), delay.as_secs().try_into().unwrap());
         let decisions = decisions.unwrap_or(vec![AckOrRetry::Retry { delay_seconds }; batch.len()]);
         self.broker.queue.put_back(batch, &decisions, self.clock.now());
-        died
+        crashed
     }
 
     /// Advances the clock second by second and delivers the due messages, without running the relay.

@@ -34,7 +34,7 @@ pub struct Part {
 
 /// The measurements of a whole run.
 #[derive(Debug)]
-pub struct Release {
+pub struct Measurements {
     /// The number of bulk mails.
     pub rows: usize,
     pub calls: usize,
@@ -61,15 +61,15 @@ pub struct Release {
     pub parts: Vec<Part>,
 }
 
-impl Release {
+impl Measurements {
     /// The time that the calls would take if only the rate limit delayed them.
-    pub fn bare(&self) -> Duration {
+    pub fn ideal_duration(&self) -> Duration {
         Duration::from_secs_f64(self.calls as f64 / PER_SECOND as f64)
     }
 
     /// The fraction of the rate limit that was used.
     pub fn share(&self) -> f64 {
-        self.bare().as_secs_f64() / self.took.as_secs_f64()
+        self.ideal_duration().as_secs_f64() / self.took.as_secs_f64()
     }
 
     pub fn consumer_per_100(&self, part: &Part) -> f64 {
@@ -153,7 +153,7 @@ async fn recorded(count: usize) -> TestWorld {
     clippy::disallowed_methods,
     reason = "what it takes on this machine is measured by the machine's clock"
 )]
-pub async fn release(count: usize) -> Release {
+pub async fn release(count: usize) -> Measurements {
     let world = recorded(count).await;
     let began = world.clock.now();
     world.transport.take_requests();
@@ -216,13 +216,13 @@ pub async fn release(count: usize) -> Release {
     let model = world.mailer.model.borrow();
     let (mut all, mut announcements) = (Vec::new(), Vec::new());
     let mut by_domain: BTreeMap<&str, Vec<i64>> = BTreeMap::new();
-    let mut to_whom: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut calls_by_recipient: BTreeMap<&str, usize> = BTreeMap::new();
     let mut slowest = Duration::ZERO;
     for seen in model.ledger().requests() {
         let (at, to) = (seen.at.get(), seen.to[0].as_str());
         let (name, domain) = to.rsplit_once('@').expect("an address");
         all.push(at);
-        *to_whom.entry(to).or_default() += 1;
+        *calls_by_recipient.entry(to).or_default() += 1;
         by_domain.entry(domain).or_default().push(at);
         if let Some(recorded) = urgent.get(to) {
             slowest = slowest.max(seen.at.since(*recorded));
@@ -230,10 +230,10 @@ pub async fn release(count: usize) -> Release {
             announcements.push(at);
         }
     }
-    Release {
+    Measurements {
         rows: count,
         calls: all.len(),
-        twice: to_whom.values().filter(|mails| **mails > 1).count(),
+        twice: calls_by_recipient.values().filter(|mails| **mails > 1).count(),
         unsent: integer(&unsent[0][0]),
         took: last_call.since(began),
         second: most_within(&mut all, 1_000),

@@ -12,7 +12,7 @@ use serde_json::{Value as Json, json};
 use super::world::{TestWorld, notice_with_key};
 
 /// The `Authorization` header of an app.
-pub const PRODUCER: &str = "Bearer producer";
+pub const APP: &str = "Bearer producer";
 /// The `Authorization` header of an operator.
 pub const OPERATOR: &str = "Bearer operator";
 
@@ -87,7 +87,7 @@ impl TestWorld {
 
     /// Returns the body of `GET /v1/intents/{id}`, and resets the count of database requests.
     pub async fn intent(&self, id: &str) -> Json {
-        let response = self.get(&format!("/v1/intents/{id}"), PRODUCER).await;
+        let response = self.get(&format!("/v1/intents/{id}"), APP).await;
         assert_eq!(response.status, 200, "{}", response.body);
         self.transport.take_requests();
         response.body
@@ -107,13 +107,13 @@ impl TestWorld {
     pub async fn pause(&self, scope: &str, lasts: Duration) {
         let until = self.clock.now().plus(lasts).to_string();
         let pause = json!({ "scope": scope, "until": until, "reason": "maintenance" });
-        ok(order(self, "/v1/pauses", &pause).await);
+        ok(operator_post(self, "/v1/pauses", &pause).await);
         self.transport.take_requests();
     }
 
     /// Lifts a pause, as an operator. Returns how many waiting mails were resumed, and how many remain.
     pub async fn lift(&self, scope: &str) -> (i64, i64) {
-        let response = order(self, &format!("/v1/pauses/{scope}/lift"), &json!({})).await;
+        let response = operator_post(self, &format!("/v1/pauses/{scope}/lift"), &json!({})).await;
         assert_eq!(response.status, 200, "{}", response.body);
         let number = |name: &str| response.body[name].as_i64().expect("a number");
         (number("woken"), number("remaining"))
@@ -121,8 +121,7 @@ impl TestWorld {
 
     /// Cancels a mail, as an app.
     pub async fn cancel(&self, id: &str) -> Response {
-        self.post(&format!("/v1/intents/{id}/cancel"), PRODUCER, &json!({}))
-            .await
+        self.post(&format!("/v1/intents/{id}/cancel"), APP, &json!({})).await
     }
 }
 
@@ -132,18 +131,18 @@ pub fn one_intent() -> Json {
 }
 
 /// Sends a `GET` with the operator's token. The path may have a query.
-pub async fn look(world: &TestWorld, path: &str) -> Response {
+pub async fn operator_get(world: &TestWorld, path: &str) -> Response {
     world.get(path, OPERATOR).await
 }
 
 /// Sends a `POST` with the operator's token.
-pub async fn order(world: &TestWorld, path: &str, body: &Json) -> Response {
+pub async fn operator_post(world: &TestWorld, path: &str, body: &Json) -> Response {
     world.post(path, OPERATOR, body).await
 }
 
 /// Submits an operator's verdict on a mail in the state `unknown`.
 pub async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
-    order(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
+    operator_post(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
 }
 
 /// Asserts status 200, and returns the body.
@@ -155,7 +154,10 @@ pub fn ok(response: Response) -> Json {
 
 /// The first page of a list.
 pub async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
-    ok(look(world, path).await)["items"].as_array().expect("a list").clone()
+    ok(operator_get(world, path).await)["items"]
+        .as_array()
+        .expect("a list")
+        .clone()
 }
 
 /// Returns the response's `id`, and panics if it has none.
@@ -182,7 +184,7 @@ pub async fn all_pages(world: &TestWorld, path: &str, limit: usize) -> Vec<Json>
             .as_str()
             .map(|cursor| format!("&after={cursor}"))
             .unwrap_or_default();
-        let page = look(world, &format!("{path}{mark}limit={limit}{cursor}")).await;
+        let page = operator_get(world, &format!("{path}{mark}limit={limit}{cursor}")).await;
         assert_eq!(page.status, 200, "{}", page.body);
         let list = page.body["items"].as_array().expect("a list").clone();
         assert!(list.len() <= limit);

@@ -7,7 +7,7 @@ use sealpost::mail::message::attachment::Bytes;
 pub const WEBHOOK_SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
 /// The default settings. A `PACE_` value of 0 turns that rate limit off.
-const USUAL: &[(&str, &str)] = &[
+const DEFAULTS: &[(&str, &str)] = &[
     ("ENVIRONMENT", "test"),
     ("DATABASE_URL", "http://127.0.0.1:1"),
     ("PROVIDER_URL", "http://127.0.0.1:2"),
@@ -50,14 +50,14 @@ pub fn config_with(changes: &[(&str, &str)]) -> Config {
 
 /// Like `config_with`, but returns the error if a setting is invalid.
 pub fn try_config(changes: &[(&str, &str)]) -> Result<Config, SettingError> {
-    Config::read(&Changed(changes))
+    Config::read(&Overrides(changes))
 }
 
-struct Changed<'a>(&'a [(&'a str, &'a str)]);
+struct Overrides<'a>(&'a [(&'a str, &'a str)]);
 
-impl Lookup for Changed<'_> {
+impl Lookup for Overrides<'_> {
     fn get(&self, name: &str) -> Option<String> {
-        let found = self.0.iter().chain(USUAL).find(|(other, _)| *other == name);
+        let found = self.0.iter().chain(DEFAULTS).find(|(other, _)| *other == name);
         found
             .map(|(_, value)| (*value).to_owned())
             .filter(|value| !value.is_empty())

@@ -13,7 +13,7 @@ use sealpost::db::migrations::MIGRATIONS;
 use sealpost::db::migrations::migrate;
 use tokio::sync::OnceCell;
 
-use super::clock::HandClock;
+use super::clock::TestClock;
 use super::engine;
 
 /// A migrated database without rows, made once for all worlds of the process.
@@ -21,7 +21,7 @@ static MIGRATED: OnceCell<Mutex<Connection>> = OnceCell::const_new();
 
 /// The network fault that hits one database request.
 #[derive(Clone, Debug)]
-pub enum Wire {
+pub enum DatabaseFault {
     /// No fault.
     Pass,
     /// The request never reaches the server.
@@ -31,7 +31,7 @@ pub enum Wire {
     /// The server does its work and a gateway responds with 502.
     GatewayAfterCommit,
     /// The server executes nothing, and responds with this status and body.
-    Instead(u16, String),
+    RespondWith(u16, String),
     /// The response is cut in half.
     Truncate,
 }
@@ -43,8 +43,8 @@ struct Inner {
     database: RefCell<Connection>,
     rows_read: Cell<u64>,
     /// One-time faults, each with the text that a request must contain to trigger it.
-    plan: RefCell<VecDeque<(Option<&'static str>, Wire)>>,
-    always: RefCell<Option<Wire>>,
+    plan: RefCell<VecDeque<(Option<&'static str>, DatabaseFault)>>,
+    always: RefCell<Option<DatabaseFault>>,
     requests: Cell<usize>,
     executed: Cell<usize>,
     bodies: RefCell<Vec<String>>,
@@ -69,7 +69,7 @@ impl EngineTransport {
     /// A database with the whole schema and no rows.
     pub async fn migrated() -> Self {
         let migrated = MIGRATED.get_or_init(async || {
-            let (transport, clock) = (Self::new(), HandClock::new());
+            let (transport, clock) = (Self::new(), TestClock::new());
             let database = Hrana::new(transport.clone(), clock.clone());
             let done = migrate(&database, MIGRATIONS, clock.now()).await;
             done.expect("the migrations apply");
@@ -83,7 +83,7 @@ impl EngineTransport {
     }
 
     /// Replaces the database with a new one that this SQL script creates.
-    pub fn start_anew(&self, script: &str) {
+    pub fn replace_database(&self, script: &str) {
         let database = engine::open();
         database.execute_batch(script).expect("the script runs");
         self.0.database.replace(database);
@@ -95,18 +95,18 @@ impl EngineTransport {
     }
 
     /// Injects a fault into the next request. Several calls apply to successive requests.
-    pub fn next(&self, wire: Wire) {
-        self.0.plan.borrow_mut().push_back((None, wire));
+    pub fn next(&self, fault: DatabaseFault) {
+        self.0.plan.borrow_mut().push_back((None, fault));
     }
 
     /// Injects a fault into the next request whose body contains `part`.
-    pub fn next_with(&self, part: &'static str, wire: Wire) {
-        self.0.plan.borrow_mut().push_back((Some(part), wire));
+    pub fn next_with(&self, part: &'static str, fault: DatabaseFault) {
+        self.0.plan.borrow_mut().push_back((Some(part), fault));
     }
 
     /// Injects a fault into every request. `None` ends that.
-    pub fn always(&self, wire: Option<Wire>) {
-        self.0.always.replace(wire);
+    pub fn always(&self, fault: Option<DatabaseFault>) {
+        self.0.always.replace(fault);
     }
 
     /// Returns the number of requests, and resets the count and the recorded bodies.
@@ -135,14 +135,14 @@ impl EngineTransport {
         self.0.largest.replace(0)
     }
 
-    fn wire_for(&self, body: &str) -> Wire {
+    fn fault_for(&self, body: &str) -> DatabaseFault {
         let mut plan = self.0.plan.borrow_mut();
         let at = plan
             .iter()
             .position(|(part, _)| part.is_none_or(|part| body.contains(part)));
         match at.and_then(|at| plan.remove(at)) {
-            Some((_, wire)) => wire,
-            None => self.0.always.borrow().clone().unwrap_or(Wire::Pass),
+            Some((_, fault)) => fault,
+            None => self.0.always.borrow().clone().unwrap_or(DatabaseFault::Pass),
         }
     }
 }
@@ -151,7 +151,7 @@ impl Transport for EngineTransport {
     async fn post(&self, _base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         assert_eq!(path, "/v3/pipeline");
         self.0.requests.set(self.0.requests.get() + 1);
-        let wire = self.wire_for(&body);
+        let fault = self.fault_for(&body);
         // Let other futures run while the request is in flight.
         tokio::task::yield_now().await;
         let run = || {
@@ -165,25 +165,25 @@ impl Transport for EngineTransport {
                 body: text.into_bytes(),
             }
         };
-        let reply = match wire {
-            Wire::Refuse => Err(TransportError::Disconnected),
-            Wire::Instead(status, text) => Ok(Reply {
+        let reply = match fault {
+            DatabaseFault::Refuse => Err(TransportError::Disconnected),
+            DatabaseFault::RespondWith(status, text) => Ok(Reply {
                 status,
                 body: text.into_bytes(),
             }),
-            Wire::Pass => Ok(run()),
-            Wire::LoseResponse => {
+            DatabaseFault::Pass => Ok(run()),
+            DatabaseFault::LoseResponse => {
                 run();
                 Err(TransportError::Disconnected)
             }
-            Wire::GatewayAfterCommit => {
+            DatabaseFault::GatewayAfterCommit => {
                 run();
                 Ok(Reply {
                     status: 502,
                     body: b"<html>bad gateway</html>".to_vec(),
                 })
             }
-            Wire::Truncate => {
+            DatabaseFault::Truncate => {
                 let mut reply = run();
                 reply.body.truncate(reply.body.len() / 2);
                 Ok(reply)
@@ -198,12 +198,12 @@ impl Transport for EngineTransport {
 
 /// A transport that returns canned replies in order, and records each request's base URL and body.
 #[derive(Default)]
-pub struct Script {
+pub struct CannedTransport {
     replies: RefCell<VecDeque<Result<Reply, TransportError>>>,
     pub seen: RefCell<Vec<(Option<String>, serde_json::Value)>>,
 }
 
-impl Script {
+impl CannedTransport {
     pub fn of(replies: Vec<Result<Reply, TransportError>>) -> Self {
         Self {
             replies: RefCell::new(replies.into()),
@@ -216,7 +216,7 @@ impl Script {
     }
 }
 
-impl Transport for &Script {
+impl Transport for &CannedTransport {
     async fn post(&self, base_url: Option<&str>, _path: &str, body: String) -> Result<Reply, TransportError> {
         let body = serde_json::from_str(&body).expect("a request is JSON");
         self.seen.borrow_mut().push((base_url.map(str::to_owned), body));

@@ -6,12 +6,12 @@ use sealpost::api::{Body, respond, with_body};
 use sealpost::http::{Request, Response};
 use sealpost::ports::{BodyParts, BrokeOff};
 
-use super::clock::HandClock;
+use super::clock::TestClock;
 use super::world::TestWorld;
 
 /// A body of `POST /emails`, and how it arrives.
 #[derive(Clone)]
-pub struct Sending {
+pub struct Upload {
     /// The app's bearer token.
     pub app: &'static str,
     pub body: String,
@@ -23,7 +23,7 @@ pub struct Sending {
     pub per_second: usize,
 }
 
-impl Sending {
+impl Upload {
     /// A body that arrives at once.
     pub fn at_once(app: &'static str, body: String) -> Self {
         Self {
@@ -37,7 +37,7 @@ impl Sending {
 }
 
 struct Parts<'a> {
-    clock: &'a HandClock,
+    clock: &'a TestClock,
     rest: &'a [u8],
     /// The bytes of `rest` that have arrived.
     arrived: usize,
@@ -69,7 +69,7 @@ impl TestWorld {
     }
 
     /// Sends a body after `delay`. Returns the response, and how long it took. Its mail stays `pending`.
-    pub async fn upload(&self, delay: Duration, sending: &Sending) -> (Response, Duration) {
+    pub async fn upload(&self, delay: Duration, sending: &Upload) -> (Response, Duration) {
         self.clock.sleep(delay).await;
         let (began, token) = (self.clock.now(), format!("Bearer {}", sending.app));
         let length = sending.length.map(|length| length.to_string());

@@ -26,23 +26,23 @@ use serde_json::json;
 
 use super::account::TestAccount;
 use super::app::TestApp;
-use super::clock::HandClock;
+use super::clock::TestClock;
 use super::file_store::TestFileStore;
 use super::gate::TestGate;
-use super::log::Notes;
+use super::log::TestLog;
 use super::mailer::ModelMailer;
 use super::queue::{TestBroker, envelope};
 use super::random::Seeded;
 use super::settings::config;
 use super::transport::EngineTransport;
 
-pub struct TestWorld<D = Hrana<EngineTransport, HandClock>> {
+pub struct TestWorld<D = Hrana<EngineTransport, TestClock>> {
     database: D,
     pub transport: EngineTransport,
     pub mailer: ModelMailer,
-    pub clock: HandClock,
+    pub clock: TestClock,
     random: Seeded,
-    pub notes: Notes,
+    pub logs: TestLog,
     pub broker: TestBroker,
     pub config: Config,
     pub app: TestApp,
@@ -57,9 +57,9 @@ pub struct TestWorld<D = Hrana<EngineTransport, HandClock>> {
 impl<D: Database> World for TestWorld<D> {
     type Database = D;
     type Mailer = ModelMailer;
-    type Clock = HandClock;
+    type Clock = TestClock;
     type Random = Seeded;
-    type Log = Notes;
+    type Log = TestLog;
     type Zones = BundledZones;
     type Gate = TestGate;
 
@@ -76,7 +76,7 @@ impl<D: Database> World for TestWorld<D> {
         &self.random
     }
     fn log(&self) -> &Self::Log {
-        &self.notes
+        &self.logs
     }
     fn zones(&self) -> &Self::Zones {
         &BundledZones
@@ -100,7 +100,7 @@ impl<D: Database> World for TestWorld<D> {
         &self.account
     }
     fn alarm_sink(&self) -> &impl sealpost::ports::AlarmSink {
-        &self.notes
+        &self.logs
     }
 }
 
@@ -113,10 +113,10 @@ impl<D> TestWorld<D> {
     /// Creates a world whose database client is built by `database`, from the transport and the world's clock.
     pub fn over(
         transport: EngineTransport,
-        database: impl FnOnce(EngineTransport, HandClock) -> D,
+        database: impl FnOnce(EngineTransport, TestClock) -> D,
         config: Config,
     ) -> Self {
-        let clock = HandClock::new();
+        let clock = TestClock::new();
         Self {
             database: database(transport.clone(), clock.clone()),
             transport,
@@ -126,7 +126,7 @@ impl<D> TestWorld<D> {
             broker: TestBroker::new(clock.clone()),
             clock,
             random: Seeded::new(7),
-            notes: Notes::default(),
+            logs: TestLog::default(),
             files: None,
             memory: None,
             groups: None,

@@ -16,7 +16,7 @@ use sealpost::ports::CallResult;
 use sealpost::provider::BINDING_MISSING;
 
 /// A binding has no HTTP status, so these stand for a returned value and a thrown error. See `provider::Call::Binding`.
-const GIVEN: u16 = 200;
+const RETURNED: u16 = 200;
 const THROWN: u16 = 400;
 /// The class of a queue's binding. It has a `send`, too, which would put the mail into that queue.
 const QUEUE_CLASS: &str = "WorkerQueue";
@@ -36,7 +36,7 @@ pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -
     };
     match select(pin!(JsFuture::from(promise)), pin!(Delay::from(timeout))).await {
         Either::Left((Ok(given), _)) => {
-            response_of(GIVEN, json!({ "messageId": text(&given, "messageId") }).to_string())
+            response_of(RETURNED, json!({ "messageId": text(&given, "messageId") }).to_string())
         }
         Either::Left((Err(thrown), _)) => {
             let error = json!({ "code": text(&thrown, "code"), "message": text(&thrown, "message") });

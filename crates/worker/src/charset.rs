@@ -19,7 +19,7 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
     if !is_form {
         return body;
     }
-    let named = parts.find_map(|part| {
+    let from_header = parts.find_map(|part| {
         let (name, value) = part.split_once('=')?;
         let is_charset = name.trim().eq_ignore_ascii_case("charset");
         is_charset.then(|| value.trim().trim_matches('"').to_owned())
@@ -37,10 +37,10 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
             [name, value].map(decoded)
         })
         .collect();
-    let said = fields.iter().find(|[name, _]| name == FIELD);
-    let said = said.and_then(|[_, value]| String::from_utf8(value.clone()).ok());
+    let from_field = fields.iter().find(|[name, _]| name == FIELD);
+    let from_field = from_field.and_then(|[_, value]| String::from_utf8(value.clone()).ok());
     let is_utf8 = || fields.iter().flatten().all(|text| core::str::from_utf8(text).is_ok());
-    let label = match named.or(said).filter(|label| !label.is_empty()) {
+    let label = match from_header.or(from_field).filter(|label| !label.is_empty()) {
         Some(label) => label,
         None if is_utf8() => return body,
         None => USUAL.to_owned(),

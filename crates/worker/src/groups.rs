@@ -32,13 +32,13 @@ const DATABASE: [&str; 3] = ["DATABASE_URL", "DATABASE_TOKEN", "DATABASE_JURISDI
 type Database = [Option<String>; DATABASE.len()];
 
 thread_local! {
-    static KEPT: RefCell<Option<(Database, Rc<Groups>)>> = const { RefCell::new(None) };
+    static CACHED: RefCell<Option<(Database, Rc<Groups>)>> = const { RefCell::new(None) };
 }
 
 /// Returns the shared state for this database, or `None` if the runtime lacks the flag.
 pub(super) fn of(env: &Env) -> Option<Rc<Groups>> {
     let database = DATABASE.map(|name| settings::of(env).get(name));
-    KEPT.with_borrow_mut(|kept| {
+    CACHED.with_borrow_mut(|kept| {
         if kept.as_ref().is_none_or(|(known, _)| *known != database) {
             let member = |object: JsValue, name: &str| Reflect::get(&object, &name.into()).unwrap_or_default();
             let can_wake = FLAG.into_iter().fold(js_sys::global().into(), member).is_truthy();

@@ -89,7 +89,7 @@ impl Mailer for ProviderMailer {
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult {
         let call = provider::named(provider)
             .zip(self.access.get(provider))
-            .and_then(|(provider, access)| provider.looking_up(access, &query));
+            .and_then(|(provider, access)| provider.look_up_call(access, &query));
         self.make(call, None, LOOK_UP_RESPONSE_BYTES_MAX).await
     }
 

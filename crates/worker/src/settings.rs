@@ -17,7 +17,7 @@ use sealpost::ports::World as _;
 
 /// The cached configuration, with the `Env` that it came from. That `Env` belongs to an earlier event, so it is only
 /// compared and never used.
-static KEPT: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
+static CACHED: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
 
 /// Returns the configuration. During a move, `AWAITED_BACKUP` names a backup that must be restored before the Worker
 /// does any work; once the database has it, `awaited_backup` is cleared.
@@ -34,14 +34,14 @@ pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
         awaited_backup: None,
         ..Config::clone(&config)
     });
-    *KEPT.lock().unwrap_or_else(PoisonError::into_inner) = Some((env.clone(), Arc::clone(&config)));
+    *CACHED.lock().unwrap_or_else(PoisonError::into_inner) = Some((env.clone(), Arc::clone(&config)));
     Ok(config)
 }
 
 /// Returns the configuration without querying the database. The platform passes the same `Env` until a binding changes,
 /// so its identity is the cache key.
 pub(super) fn as_set(env: &Env) -> Result<Arc<Config>, SettingError> {
-    let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut kept = CACHED.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some((_, config)) = kept.as_ref().filter(|(bindings, _)| Object::is(bindings, env)) {
         return Ok(Arc::clone(config));
     }

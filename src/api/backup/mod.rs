@@ -179,7 +179,7 @@ pub(super) async fn respond<W: World>(
         step.unmoved_state().await?;
     }
     let mut response = Response::json(200, ()).with_header("cache-control", "no-store");
-    response.body = result.map_err(explained)?;
+    response.body = result.map_err(explain_guard)?;
     // Once the database is open, the mails that became due meanwhile are queued at once.
     response.sweeps = response.body.get("isOpen") == Some(&Json::Bool(true));
     Ok(response)
@@ -213,7 +213,7 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
             false => Err(Failure::refused(RefusalCode::NoSuchEntry, "No mail has this file.")),
         }
     };
-    Some(key.await.map_err(|failure| explained(failure).respond(world)))
+    Some(key.await.map_err(|failure| explain_guard(failure).respond(world)))
 }
 
 /// A hash by which the command compares secrets without seeing them. With other secrets, a restored database would find
@@ -252,7 +252,7 @@ async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
 }
 
 /// Turns the failure of a transaction's precondition into a refusal that the user can act on.
-fn explained(failure: Failure) -> Failure {
+fn explain_guard(failure: Failure) -> Failure {
     let Failure::Database(error) = &failure else {
         return failure;
     };

@@ -47,7 +47,7 @@ pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> 
     if !after.is_empty() && after.len() != table.key.split(',').count() {
         return Err(invalid());
     }
-    Ok(shown(
+    Ok(rows_to_json(
         read::page(step.world.database(), reading(step), table, after).await?,
     ))
 }
@@ -55,20 +55,22 @@ pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> 
 /// Lists the mails, newest first, so that the command can count those that its backup lacks.
 pub(super) async fn mails<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let before = step.arguments.after.as_i64().unwrap_or(SEQ_MAX);
-    Ok(shown(
+    Ok(rows_to_json(
         read::newest_mails(step.world.database(), before, reading(step).rows_max).await?,
     ))
 }
 
 /// Lists which of the given mails have been canceled.
 pub(super) async fn canceled<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    Ok(shown(read::canceled(step.world.database(), &step.arguments.ids).await?))
+    Ok(rows_to_json(
+        read::canceled(step.world.database(), &step.arguments.ids).await?,
+    ))
 }
 
 /// Lists the erasures of personal data.
 pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let after = step.arguments.after.as_i64().unwrap_or_default();
-    Ok(shown(
+    Ok(rows_to_json(
         read::erasures(step.world.database(), after, reading(step).rows_max).await?,
     ))
 }
@@ -83,7 +85,7 @@ pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failur
         .zip(changes.rows)
         .filter(|(_, rows)| !rows.rows.is_empty())
     {
-        tables.insert(table.name.to_owned(), shown(rows));
+        tables.insert(table.name.to_owned(), rows_to_json(rows));
     }
     let mut response = Map::new();
     for (name, value) in [
@@ -95,7 +97,7 @@ pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failur
             (progress.has_closed && progress.remaining == 0 && progress.claimed == 0).into(),
         ),
         ("sequences", progress.sequences.into()),
-        ("keys", shown(changes.keys)),
+        ("keys", rows_to_json(changes.keys)),
         ("tables", tables.into()),
     ] {
         response.insert(name.to_owned(), value);
@@ -125,7 +127,7 @@ fn reading<'a, W>(step: &'a Step<'_, W>) -> Reading<'a> {
 
 /// Encodes rows as JSON arrays, after one with the column names. The schema has only texts and integers, so a blob is a
 /// text that was read as bytes because it may be invalid UTF-8.
-fn shown(Rows { columns, rows, .. }: Rows) -> Json {
+fn rows_to_json(Rows { columns, rows, .. }: Rows) -> Json {
     let cell = |value| match value {
         Value::Integer(number) => number.into(),
         Value::Text(text) => text.into(),

@@ -11,7 +11,7 @@ use crate::mail::problem::FieldError;
 use crate::provider::resend::areas::Target;
 
 /// Whether the caller expects Resend's errors.
-pub(in crate::api) fn is_resends(request: &Request<'_>) -> bool {
+pub(in crate::api) fn expects_resend_errors(request: &Request<'_>) -> bool {
     let is_sdk = agent(request).starts_with("resend-");
     request.path.trim_start_matches('/').split('/').next() == Some("emails")
         || Target::of(request.path).is_some()
@@ -20,7 +20,7 @@ pub(in crate::api) fn is_resends(request: &Request<'_>) -> bool {
 
 /// Gives a refusal the status and error name that Resend would use, and keeps Sealpost's `code` as an extra member.
 /// Other responses are returned unchanged.
-pub(in crate::api) fn in_resends_shape(request: &Request<'_>, response: Response) -> Response {
+pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response) -> Response {
     let Some(problem) = &response.problem else {
         return response;
     };

@@ -5,15 +5,15 @@
 //! is always a new mail, a batch has a single key, and errors have Resend's format.
 
 pub(super) mod errors;
+mod idempotency;
 mod normalise;
 mod proxy;
-mod repeated;
 pub(super) mod send;
 pub(super) mod stored;
 pub(super) mod translate;
 
-pub(super) use errors::{in_resends_shape, is_resends};
-pub(super) use proxy::pass_on;
+pub(super) use errors::{expects_resend_errors, to_resend_error};
+pub(super) use proxy::proxy_to_resend;
 pub(super) use send::BODY_BYTES_MAX;
 
 use crate::config::{App, Config};

@@ -42,10 +42,10 @@ const OWN_BUCKET: &str = "passed:resend";
 /// How much earlier than its slot in that bucket a request may proceed, so that a short burst need not wait.
 const BURST: Duration = Duration::from_secs(2);
 /// The longest wait for a slot in that bucket. In the mails' bucket, a request may wait this much longer than a mail.
-const PATIENCE: Duration = Duration::from_secs(12);
+const WAIT_MAX: Duration = Duration::from_secs(12);
 
 /// Proxies a request of the app in `config.caller`, or refuses it and counts the refusal.
-pub(in crate::api) async fn pass_on<W: World>(
+pub(in crate::api) async fn proxy_to_resend<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -145,14 +145,14 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     );
     // Mails reserve slots at most `rate_limit_wait` ahead. Waiting longer than that ensures that a backlog of mails
     // alone never causes a refusal.
-    let behind_mails = config.timing.rate_limit_wait.saturating_add(PATIENCE);
+    let behind_mails = config.timing.rate_limit_wait.saturating_add(WAIT_MAX);
     let buckets = [
-        (OWN_BUCKET, ms.saturating_mul(2), PATIENCE, BURST),
+        (OWN_BUCKET, ms.saturating_mul(2), WAIT_MAX, BURST),
         (&Lane::Ordinary.bucket(Resend.name()), ms, behind_mails, Duration::ZERO),
     ];
-    for (bucket, ms, patience, early) in buckets.into_iter().filter(|_| ms > 0) {
+    for (bucket, ms, wait_max, early) in buckets.into_iter().filter(|_| ms > 0) {
         let now = clock.now();
-        match take_slot(world.database(), bucket, ms, now, now.plus(patience)).await {
+        match take_slot(world.database(), bucket, ms, now, now.plus(wait_max)).await {
             Ok(Some(at)) if at.minus(early) > now => clock.sleep(at.minus(early).since(clock.now())).await,
             Ok(Some(_)) => {}
             Ok(None) => return false,

@@ -7,10 +7,10 @@ use sha2::{Digest, Sha256};
 
 use super::Emails;
 use super::errors::sentences;
-use super::repeated::{Keyed, Placed, recipients};
+use super::idempotency::{IndexedMail, KeyedRequest, recipients};
 use super::translate::outline::family_of;
-use super::translate::{in_resends_names, intent_of};
-use crate::api::refusals::{Shape, code_of, count_refused_mails};
+use super::translate::{intent_of, with_resend_field_names};
+use crate::api::refusals::{BodyLayout, code_of, count_refused_mails};
 use crate::config::Config;
 use crate::http::message::{Request, Response};
 use crate::http::responses::responses;
@@ -48,7 +48,7 @@ pub(super) async fn send<W: World>(
     let mut left_out = Vec::new();
     let response = record_request(world, config, request, endpoint, &mut left_out).await;
     if let Ok(response) | Err(Failure::Refused(response)) = &response {
-        let shape = Shape {
+        let shape = BodyLayout {
             body_bytes_max: BODY_BYTES_MAX,
             list: "",
             family_of,
@@ -91,7 +91,7 @@ async fn record_request<W: World>(
     };
     let is_permissive = is_batch && request.header("x-batch-validation") == Some("permissive");
 
-    let keyed = Keyed {
+    let keyed = KeyedRequest {
         key,
         hash,
         former_hash,
@@ -99,7 +99,7 @@ async fn record_request<W: World>(
     };
 
     let (now, families) = (world.clock().now(), Families::of(world, config));
-    let (mut accepted, mut problems, mut refused_today) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut accepted, mut problems, mut refused_by_settings) = (Vec::new(), Vec::new(), Vec::new());
     for (index, mail) in mails.into_iter().enumerate() {
         let problem = match intent_of(
             &mail,
@@ -118,11 +118,11 @@ async fn record_request<W: World>(
                 // because an earlier request with this key may have recorded it.
                 let refusal = intent.refusal.take();
                 let list = if refusal.is_some() {
-                    &mut refused_today
+                    &mut refused_by_settings
                 } else {
                     &mut accepted
                 };
-                list.push(Placed { index, intent });
+                list.push(IndexedMail { index, intent });
                 refusal
             }
             Err(problem) => Some(problem),
@@ -130,22 +130,16 @@ async fn record_request<W: World>(
         let position = (is_batch && !is_permissive).then_some(index);
         problems.extend(problem.map(|problem| (index, renamed(problem, position))));
     }
-    let recipients = recipients(config, accepted.iter().chain(&refused_today));
+    let recipients = recipients(config, accepted.iter().chain(&refused_by_settings));
     let recorded = match problems.first() {
         Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
         _ => record(world, config, &keyed, accepted).await,
     };
     let (mails, to_publish) = match recorded {
-        Ok(Accepted {
-            provider_events,
-            to_publish,
-        }) if !provider_events.is_empty() => {
+        Ok(Accepted { mails, to_publish }) if !mails.is_empty() => {
             let places = recipients.iter().map(|(index, _)| *index);
             let response = |AcceptedIntent { id, cause, .. }| EmailId { id, cause };
-            (
-                places.zip(provider_events.into_iter().map(response)).collect(),
-                to_publish,
-            )
+            (places.zip(mails.into_iter().map(response)).collect(), to_publish)
         }
         // No mail of this permissive batch is acceptable now, but an earlier request may have recorded some.
         Ok(_) => (keyed.recorded(world, config, &recipients).await?, Vec::new()),
@@ -184,8 +178,8 @@ async fn record_request<W: World>(
 async fn record<W: World>(
     world: &W,
     config: &Config,
-    keyed: &Keyed,
-    mut mails: Vec<Placed>,
+    keyed: &KeyedRequest,
+    mut mails: Vec<IndexedMail>,
 ) -> Result<Accepted, IntakeError> {
     if mails.is_empty() {
         return Ok(Accepted::default());
@@ -207,7 +201,7 @@ fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
     }
 }
 
-/// Computes [`Keyed::hash`] and [`Keyed::former_hash`]. A time such as `in 5 minutes` is hashed as written, so a later
+/// Computes [`KeyedRequest::hash`] and [`KeyedRequest::former_hash`]. A time such as `in 5 minutes` is hashed as written, so a later
 /// repetition has the same hash.
 fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     let mut hash = Sha256::new_with_prefix(canonical(document));
@@ -234,7 +228,12 @@ fn renamed(problem: Problem, position: Option<usize>) -> Problem {
         },
         None => error,
     };
-    let errors = problem.errors.into_iter().map(in_resends_names).map(placed).collect();
+    let errors = problem
+        .errors
+        .into_iter()
+        .map(with_resend_field_names)
+        .map(placed)
+        .collect();
     Problem { errors, ..problem }
 }
 

@@ -45,10 +45,10 @@ pub(super) async fn get<W: World>(
     id: &str,
 ) -> Result<Response, Failure> {
     let email = emails::one(world.database(), names, id).await?;
-    let shown = email
+    let to_resend_email = email
         .as_ref()
-        .and_then(|email| shown(email, config, request, world.clock().now()));
-    Ok(Response::json(200, shown.ok_or_else(not_found)?))
+        .and_then(|email| to_resend_email(email, config, request, world.clock().now()));
+    Ok(Response::json(200, to_resend_email.ok_or_else(not_found)?))
 }
 
 /// `GET /emails`: the newest first.
@@ -84,7 +84,7 @@ pub(super) async fn list<W: World>(
     let now = world.clock().now();
     let data: Vec<_> = rows
         .iter()
-        .filter_map(|email| Some(shown(email, config, request, now)?.listed))
+        .filter_map(|email| Some(to_resend_email(email, config, request, now)?.listed))
         .collect();
     Ok(Response::json(
         200,
@@ -115,7 +115,7 @@ pub(super) async fn update<W: World>(
     let moved = emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await;
     if moved
         .as_ref()
-        .is_err_and(|error| error.refused_by() == Some(emails::HAS_ROOM))
+        .is_err_and(|error| error.refused_by() == Some(emails::WITHIN_RECIPIENT_LIMIT))
     {
         return Ok(Response::problem(
             RefusalCode::RecipientLimit,
@@ -156,7 +156,12 @@ async fn require_own<W: World>(world: &W, names: &[String], id: &str) -> Result<
 }
 
 /// Converts a mail into Resend's format. Returns `None` if its stored content cannot be read.
-fn shown<'a>(email: &'a Email, config: &Config, request: &Request<'_>, now: Millis) -> Option<WholeEmail<'a>> {
+fn to_resend_email<'a>(
+    email: &'a Email,
+    config: &Config,
+    request: &Request<'_>,
+    now: Millis,
+) -> Option<WholeEmail<'a>> {
     let view = MailView::of(&email.mail, config)?;
     let Wording { subject, html, text } = view.wording();
     let (

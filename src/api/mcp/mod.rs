@@ -23,7 +23,7 @@ use crate::operate::run::{run_call, to_response};
 use crate::ports::World;
 
 /// The revision assumed for a client that names none.
-const UNNAMED: &str = "2025-03-26";
+const DEFAULT_REVISION: &str = "2025-03-26";
 /// The longest message: an operation's body and the protocol's envelope.
 const MESSAGE_BYTES_MAX: usize = 96 * 1024;
 /// How long a client may cache the list of tools, in ms. Only a deployment changes it.
@@ -121,7 +121,10 @@ fn server() -> Value {
 }
 
 fn initialized(params: &Map<String, Value>) -> Value {
-    let wanted = params.get("protocolVersion").and_then(Value::as_str).unwrap_or(UNNAMED);
+    let wanted = params
+        .get("protocolVersion")
+        .and_then(Value::as_str)
+        .unwrap_or(DEFAULT_REVISION);
     let [newest, ..] = WITH_HANDSHAKE;
     let version = WITH_HANDSHAKE
         .into_iter()

@@ -83,14 +83,14 @@ pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<Str
         return Err(refusal(400, -32020, "Mcp-Method is not the method of the body."));
     }
     let name = params.get("name").and_then(Value::as_str);
-    if method == "tools/call" && headers.name.and_then(plain).as_deref() != name {
+    if method == "tools/call" && headers.name.and_then(decode_header).as_deref() != name {
         return Err(refusal(400, -32020, "Mcp-Name is not the name of the body."));
     }
     Ok(true)
 }
 
 /// Decodes a header's value. Text that a header cannot hold is sent as `=?base64?…?=`.
-fn plain(value: &str) -> Option<String> {
+fn decode_header(value: &str) -> Option<String> {
     match value.strip_prefix("=?base64?").and_then(|rest| rest.strip_suffix("?=")) {
         Some(encoded) => String::from_utf8(STANDARD.decode(encoded).ok()?).ok(),
         None => Some(value.to_owned()),

@@ -104,14 +104,14 @@ pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Resu
         rows_max = EARLIER_ROWS_MAX
     ));
     transaction.add(query!(
-        "app_events/take",
+        "app_events/create_deliveries",
         now = now,
         window = WINDOW_ROWS,
         endpoints = json(&request.endpoints),
         kept_apart = json(&request.kept_apart),
         apps = json(&request.apps)
     ));
-    let taken = transaction.fetch(query!("app_events/mark_taken", window = WINDOW_ROWS));
+    let taken = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
     let mut handles = Vec::new();
     for endpoint in request
         .asked
@@ -178,7 +178,11 @@ pub async fn settle(
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("app_events/delivered", seqs = json(&delivered)));
     if !put_off.is_empty() {
-        transaction.add(query!("app_events/put_off", deliveries = json(&put_off), token = token));
+        transaction.add(query!(
+            "app_events/reschedule",
+            deliveries = json(&put_off),
+            token = token
+        ));
     }
     transaction.run(database).await.map(drop)
 }

@@ -7,8 +7,8 @@ use libsql::Value;
 use serde::Serialize;
 use serde_json::Value as Json;
 
-use super::read::stop_noting;
-use super::{CLOSED, State, TABLES, Table, step_from, step_of};
+use super::read::drop_change_triggers;
+use super::{CLOSED, State, TABLES, Table, while_running, while_unchanged};
 use crate::db::lists::{CONTENT_PARAMETERS, lists};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::operate::pauses::UNTIL_LIFTED;
@@ -43,12 +43,12 @@ pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Res
         sql: String,
     }
     let triggers: Vec<Trigger> = read_all(database, query!("backup/triggers", tables = table_names())).await?;
-    let mut transaction = step_from(state);
+    let mut transaction = while_unchanged(state);
     transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     transaction.add(query!("backup/serve_from", serves_from = CLOSED));
     let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
     transaction.add(query!("backup/begin_loading", backup = backup, triggers = definitions));
-    stop_noting(&mut transaction);
+    drop_change_triggers(&mut transaction);
     for Trigger { name, .. } in &triggers {
         let sql = format!("DROP TRIGGER IF EXISTS \"{}\"", name.replace('"', "\"\""));
         transaction.add(Statement::new(sql, Vec::new()));
@@ -61,7 +61,7 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
     let Table { name, key, .. } = table;
     let rows_max = if table.has_long_bodies() { BODIES_MAX } else { ROWS_MAX };
     let sql = format!("DELETE FROM {name} WHERE ({key}) IN (SELECT {key} FROM {name} LIMIT {rows_max})");
-    let mut transaction = step_of(backup, true);
+    let mut transaction = while_running(backup, true);
     let deleted = transaction.fetch(Statement::new(sql, Vec::new()));
     transaction.run(database).await?.affected(&deleted)
 }
@@ -119,7 +119,7 @@ pub async fn insert(
         table.name,
         Vec::from_iter((0..columns.len()).map(value)).join(", ")
     );
-    let mut transaction = step_of(backup, true);
+    let mut transaction = while_running(backup, true);
     transaction.add_all(Vec::from_iter(index_of(table.name).filter(|_| deletes)));
     // The table `letterbox` refuses inserts while the database is closed, so it is opened within this transaction.
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
@@ -143,7 +143,7 @@ pub async fn complete(
     if state.triggers.is_empty() {
         return Ok(());
     }
-    let mut transaction = step_of(backup, true);
+    let mut transaction = while_running(backup, true);
     for table @ Table { name, .. } in TABLES {
         let differs = if table.outlasts_restore() { "<" } else { "<>" };
         let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE (SELECT count(*) FROM {name}) {differs} ?");
@@ -166,8 +166,8 @@ pub async fn complete(
 /// Marks a batch of mails as `unknown` because they may have been sent since the backup, and returns how many.
 /// Repeatable: a second run marks the next batch.
 pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
-    let mut transaction = step_of(backup, true);
-    transaction.add(query!("backup/doubt_contents", now = now));
+    let mut transaction = while_running(backup, true);
+    transaction.add(query!("backup/quarantine_letterbox", now = now));
     let mails = query!(
         "backup/doubt_mails",
         now = now,
@@ -185,7 +185,7 @@ pub async fn pause(
     families: &[&str],
     now: Millis,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = step_of(backup, true);
+    let mut transaction = while_running(backup, true);
     transaction.add(query!("backup/forget_fault"));
     transaction.add(query!("backup/keep_pauses", now = now));
     transaction.add(query!(
@@ -216,7 +216,7 @@ pub async fn open(
     (backup, result): (&str, &str),
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = step_from(state);
+    let mut transaction = while_unchanged(state);
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
     transaction.add(query!("backup/opened", restored = json(&restored)));
     transaction.add(line(by, "restored", backup, result));

@@ -64,21 +64,21 @@ pub async fn has_file(
     key: &str,
     now: crate::mail::time::Millis,
 ) -> Result<bool, DatabaseError> {
-    let mut transaction = step_of(backup, loads);
+    let mut transaction = while_running(backup, loads);
     transaction.add(query!("backup/touch", now = now));
     let found = transaction.fetch(query!("backup/has_file", key = key));
     transaction.run(database).await?.one(&found)
 }
 
 /// Begins a repeatable transaction that runs only while this backup is being taken, or with `loads` restored.
-fn step_of(backup: &str, loads: bool) -> TransactionBuilder {
+fn while_running(backup: &str, loads: bool) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.guard(REPLACED, query!("backup/is_running", backup = backup, loads = loads));
     transaction
 }
 
 /// Begins a transaction that runs only while the database is in this state.
-fn step_from(state: &State) -> TransactionBuilder {
+fn while_unchanged(state: &State) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Never);
     let (closed_by, loading) = (state.closed_by.as_ref(), state.loading.as_ref());
     transaction.guard(
@@ -95,7 +95,7 @@ fn step_from(state: &State) -> TransactionBuilder {
 }
 
 /// Records that the database is open under the marker of `deploy --leave-mails`, so that it may reopen after closing.
-fn pass(transaction: &mut TransactionBuilder, state: &State, left_behind: Option<&String>) {
+fn record_open_since(transaction: &mut TransactionBuilder, state: &State, left_behind: Option<&String>) {
     if let Some(mark) = left_behind.filter(|_| !state.is_closed) {
         let restored = Vec::from_iter(state.restored.iter().chain([mark]));
         transaction.add(query!("backup/opened", restored = json(&restored)));

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::load::IN_USE;
-use super::{CLOSED, State, pass, step_from};
+use super::{CLOSED, State, record_open_since, while_unchanged};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::json_lists;
@@ -36,11 +36,11 @@ pub async fn retire(
     left_behind: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = step_from(state);
+    let mut transaction = while_unchanged(state);
     if needs_empty {
         transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     }
-    pass(&mut transaction, state, left_behind);
+    record_open_since(&mut transaction, state, left_behind);
     if !state.is_closed {
         transaction.add(query!("backup/serve_from", serves_from = CLOSED));
         transaction.add(query!("backup/closed_by", backup = NO_BACKUP));
@@ -57,7 +57,7 @@ pub async fn unretire(database: &impl Database, state: &State, epoch: i64) -> Re
     if moves.len() == state.moves.len() {
         return Ok(());
     }
-    let mut transaction = step_from(state);
+    let mut transaction = while_unchanged(state);
     transaction.add(query!("backup/keep_moves", moves = json(&moves), no_backup = NO_BACKUP));
     transaction.run(database).await.map(drop)
 }

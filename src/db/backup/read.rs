@@ -8,7 +8,7 @@ use core::time::Duration;
 
 use libsql::Value;
 
-use super::{CLOSED, REPLACED, State, TABLES, Table, pass, step_from, step_of};
+use super::{CLOSED, REPLACED, State, TABLES, Table, record_open_since, while_running, while_unchanged};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -36,9 +36,9 @@ pub async fn begin(
     left_behind: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = step_from(state);
-    pass(&mut transaction, state, left_behind);
-    stop_noting(&mut transaction);
+    let mut transaction = while_unchanged(state);
+    record_open_since(&mut transaction, state, left_behind);
+    drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup = backup, now = by.now));
     transaction.add(line(by, "backed_up", backup, "begun"));
     for table in TABLES {
@@ -65,7 +65,7 @@ fn trigger(table: &Table, event: &str, rows: &[&str]) -> Statement {
 }
 
 /// Adds the statements that drop a backup's triggers and the changes that they have recorded.
-pub(super) fn stop_noting(transaction: &mut TransactionBuilder) {
+pub(super) fn drop_change_triggers(transaction: &mut TransactionBuilder) {
     for table in TABLES {
         for (event, _) in EVENTS {
             let sql = format!("DROP TRIGGER IF EXISTS outbox_backup_{}_{event}", table.name);
@@ -118,7 +118,7 @@ pub async fn page(
             table.of_key(&|_, column| format!("page.{column}"))
         ),
     };
-    let mut transaction = step_of(reading.backup, false);
+    let mut transaction = while_running(reading.backup, false);
     transaction.add(query!("backup/touch", now = reading.now));
     let rows = transaction.fetch(Statement::new(sql, after));
     transaction.run(database).await?.take(&rows)
@@ -188,7 +188,7 @@ pub async fn changes(
     after: i64,
     skew: Duration,
 ) -> Result<Changes, DatabaseError> {
-    let mut transaction = step_of(reading.backup, false);
+    let mut transaction = while_running(reading.backup, false);
     transaction.add(query!(
         "backup/next_changes",
         now = reading.now,
@@ -226,7 +226,7 @@ pub async fn close(
     backup: &str,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = step_from(state);
+    let mut transaction = while_unchanged(state);
     transaction.guard(REPLACED, query!("backup/is_running", backup = backup, loads = false));
     transaction.add(query!("backup/serve_from", serves_from = CLOSED));
     transaction.add(query!("backup/closed_by", backup = backup));
@@ -240,11 +240,11 @@ pub async fn end(
     backup: &str,
     saved_by: Option<&Attribution<'_>>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = step_of(backup, false);
+    let mut transaction = while_running(backup, false);
     transaction.add_all(Vec::from_iter(
         saved_by.map(|by| line(by, "backed_up", backup, "saved")),
     ));
-    stop_noting(&mut transaction);
+    drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup = Value::Null, now = Value::Null));
     match transaction.run(database).await {
         Err(error) if error.refused_by() != Some(REPLACED) => Err(error),

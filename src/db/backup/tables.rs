@@ -19,27 +19,49 @@ const OF_REQUEST: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_i
 
 /// Every table with data, each after those that it refers to.
 pub const TABLES: &[Table] = &[
+    // One row for each mail, with its state and claim.
     table("outbox", "seq").with_bytes("length(t.search_text)"),
+    // The hashed keys that identify a repeated request.
     table("intent_keys", "key"),
+    // A mail's recipients and content, including one-time codes.
     table("letters", "outbox_id").with_bytes(OF_MAIL),
+    // An attachment's bytes, or its key in R2 and its SHA-256.
     table("attachments", "outbox_id,position").with_bytes(OF_MAIL),
+    // A frozen request: the exact bytes of a call to the provider, for 1 to 100 mails.
     table("provider_requests", "id").with_bytes(OF_REQUEST),
+    // One mail's part in one call, written before the call.
     table("attempts", "id").with_bytes("length(t.reply)"),
+    // Changes of state, and events for the app.
     table("events", "seq"),
+    // Provider events. `outbox_id` is NULL until the event's mail is found.
     table("receipts", "event_id").with_bytes("length(t.details)"),
+    // The hashed recipients of a mail that has several.
     table("outbox_recipients", "outbox_id,position"),
+    // The mail whose one-time codes later revisions repeat.
     table("letter_secrets", "fact,outbox_id"),
+    // Recipients who must not get one family, or any (`*`). A lifted suppression keeps its row.
     table("suppressions", "recipient_hash,family"),
+    // Each change of a suppression, written by triggers.
     table("suppression_history", "seq"),
+    // The pause of a family, a provider or all mail.
     table("pauses", "scope"),
+    // An operator's shorter pause, which takes over when the longer one is lifted.
     table("pauses_behind", "scope,reason"),
+    // The next free slot of each rate limit.
     table("pace", "name"),
+    // The quarantine: unreadable input, refused letterbox rows and dead letters.
     table("parking", "hash").with_bytes("length(t.body)"),
+    // The last run of the relay.
     table("relay_health", "id"),
+    // The operators' actions, as a hash chain.
     table("operator_log", "seq"),
+    // The ids of finished operations and of ended dashboard sessions.
     table("operator_orders", "id"),
+    // The counts of each replay request.
     table("replays", "seq"),
+    // Each family's counters.
     table("tallies", "name,family"),
+    // These five tables hold the records of the ready-made flows.
     table("leads", "email"),
     table("form_submissions", "id").with_bytes("length(t.fields)"),
     table("applications", "seq").with_bytes("length(t.message)"),
@@ -50,20 +72,35 @@ pub const TABLES: &[Table] = &[
         columns: "t.seq, t.id, CAST(t.intent AS BLOB) AS intent, t.created_at, t.closed_at, t.outbox_id, t.secret, t.refused, t.edits",
         ..table("letterbox", "seq").with_bytes("length(t.intent)")
     },
+    // The raised alarms.
     table("alarms", "code"),
+    // Each day's counts of recorded, existing and sent mails.
     table("reconciliations", "day"),
+    // The dashboard's chart, in steps of ten minutes.
     table("samples", "at"),
+    // The progress of the search for orphaned files in R2.
     table("outbox_file_sweep", "id"),
+    // The start of the apps' event feed, and the webhook's position in `events`.
     table("outbox_feed", "id"),
+    // Events that an app has not accepted yet.
     table("outbox_deliveries", "event_seq"),
+    // Each family's daily results. The relay counts them, so sending a mail writes no row here.
     table("outbox_rates", "day,family"),
+    // How far `events` has been counted into `outbox_rates`.
     table("outbox_rates_position", "id"),
+    // Counts of refused requests.
     table("outbox_refusals", "app,code"),
+    // The hashed recipients of refused mails.
     table("outbox_refused_mails", "recipient_hash,app,family,code"),
+    // A provider's unexplained refusals since it last accepted a mail.
     table("outbox_streaks", "provider"),
+    // The progress of `DELETE_AFTER_DAYS`.
     table("outbox_deletion", "id"),
+    // Recipient and family of a deleted mail whose unsubscribe link may contain only its id.
     table("outbox_links", "outbox_id"),
+    // For `max_per_recipient`: when a mail counts for a recipient, or that it was withheld.
     table("outbox_recipient_counts", "outbox_id,recipient_hash"),
+    // For `per_day`: an app's count, a mail's place in it, or a released mail that is not counted yet.
     table("outbox_daily_counts", "kind,day,name"),
 ];
 

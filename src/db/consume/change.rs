@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::mail_states::{self, MailState};
 use crate::db::query::json;
 use crate::db::transaction::{Handle, TransactionBuilder};
-use crate::mail::attempt::{GivesUp, Outcome, Refusals};
+use crate::mail::attempt::{DiscardReason, Outcome, Refusals};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
@@ -55,7 +55,7 @@ pub struct Change {
     pub template_version: Option<&'static str>,
     /// If set, the mail's stored provider request is discarded for this reason, and a later attempt builds a new one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub gives_up: Option<GivesUp>,
+    pub gives_up: Option<DiscardReason>,
     /// The mail's updated list of refusals, if this attempt added one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<Vec<Refusals>>,
@@ -94,7 +94,7 @@ impl Reply {
     pub fn of(text: &str) -> Self {
         Self(
             text.chars()
-                .filter(|content| *content != '\0')
+                .filter(|character| *character != '\0')
                 .take(Self::CHARS_MAX)
                 .collect(),
         )
@@ -120,33 +120,33 @@ pub(in crate::db) fn add(
     changes: &[Change],
 ) -> Option<Handle<MailState>> {
     // Returns the matching changes as JSON, or `None` if there are none.
-    let those = |is_meant: fn(&Change) -> bool| {
-        let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
-        (!meant.is_empty()).then(|| json(&meant))
+    let matching = |is_selected: fn(&Change) -> bool| {
+        let selected: Vec<&Change> = changes.iter().filter(|change| is_selected(change)).collect();
+        (!selected.is_empty()).then(|| json(&selected))
     };
-    let all = those(|_| true)?;
-    let accepted = those(|change| change.outcome == Some(Outcome::Accepted));
+    let all = matching(|_| true)?;
+    let accepted = matching(|change| change.outcome == Some(Outcome::Accepted));
     // Mark mails as sent first. Closing an attempt rewrites its mail's row, which is cheaper once the mail has left the
     // indexes of unfinished mails.
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
     }
-    if let Some(partly) = those(|change| change.gives_up.is_none() && !change.leaves_out.is_empty()) {
+    if let Some(partly) = matching(|change| change.gives_up.is_none() && !change.leaves_out.is_empty()) {
         transaction.add(query!("consume/leave_out", changes = partly));
     }
-    if let Some(refused) = those(|change| !change.bounces.is_empty()) {
+    if let Some(refused) = matching(|change| !change.bounces.is_empty()) {
         transaction.add(query!("consume/suppress", changes = &refused, now = now));
-        transaction.add_all(crate::db::provider_events::events::bounced_in(&refused, now));
+        transaction.add_all(crate::db::provider_events::events::record_smtp_bounces(&refused, now));
     }
     transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
         transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
-    if let Some(refused) = those(|change| change.rules_out) {
+    if let Some(refused) = matching(|change| change.rules_out) {
         transaction.add(query!("consume/rule_out", changes = refused, token = token, now = now));
     }
-    if let Some(others) = those(|change| change.outcome != Some(Outcome::Accepted)) {
+    if let Some(others) = matching(|change| change.outcome != Some(Outcome::Accepted)) {
         transaction.add(query!(
             "consume/change",
             changes = others,
@@ -155,16 +155,16 @@ pub(in crate::db) fn add(
             now = now
         ));
     }
-    if let Some(given_up) = those(|change| change.gives_up.is_some()) {
-        transaction.add(query!("consume/give_up", changes = given_up, now = now));
+    if let Some(given_up) = matching(|change| change.gives_up.is_some()) {
+        transaction.add(query!("consume/discard_requests", changes = given_up, now = now));
     }
-    if let Some(ended) = those(|change| matches!(change.status, Status::Unknown | Status::Failed)) {
+    if let Some(ended) = matching(|change| matches!(change.status, Status::Unknown | Status::Failed)) {
         transaction.add(query!("consume/erase_finished", changes = ended));
     }
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
     let states = transaction.fetch(mail_states::of(&ids, token, now));
     if let Some(accepted) = &accepted {
-        transaction.add_all(crate::db::provider_events::events::joined_by(accepted, now));
+        transaction.add_all(crate::db::provider_events::events::match_early_events(accepted, now));
     }
     Some(states)
 }

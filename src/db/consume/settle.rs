@@ -104,7 +104,7 @@ impl Written {
                 mail = pause.mail.as_deref(),
                 mail_probes_at = pause.mail_probes_at,
                 passing = passing(),
-                is_full = !ProviderCode::pauses_in_part(pause.reason),
+                is_full = !ProviderCode::is_partial_pause(pause.reason),
                 token = token
             ));
             transaction.fetch(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now))
@@ -112,7 +112,7 @@ impl Written {
         let begun = pauses.iter().map(add_pause).collect();
         if !probed.is_empty() {
             transaction.add(query!(
-                "consume/return_pauses",
+                "consume/release_probes",
                 scopes = json(probed),
                 token = token,
                 now = now

@@ -78,7 +78,7 @@ pub enum Submitted {
 /// Records a form with its business record and its mails (`intents`). A repeated form changes nothing.
 ///
 /// The first intent is the mail to the address in the form. Mails are deduplicated by keys that can depend on the
-/// submitting app. `anybodys_keys` therefore lists, for each intent, the keys that it would have if another app or page
+/// submitting app. `other_submitters_keys` therefore lists, for each intent, the keys that it would have if another app or page
 /// had submitted the same form.
 ///
 /// Safe to retry: the business record is written only if the submission is new, and a mail only if its key is new.
@@ -87,7 +87,7 @@ pub async fn submit(
     submission: &Submission<'_>,
     fact: &Fact<'_>,
     intents: &[NewIntent],
-    anybodys_keys: &[Vec<String>],
+    other_submitters_keys: &[Vec<String>],
     now: Millis,
 ) -> Result<Submitted, DatabaseError> {
     let form = match fact {
@@ -121,7 +121,7 @@ pub async fn submit(
             most = forms_max
         ),
     );
-    let mails = intents.iter().zip(anybodys_keys).map(|(intent, anybodys)| {
+    let mails = intents.iter().zip(other_submitters_keys).map(|(intent, anybodys)| {
         serde_json::json!({
             "key": intent.key(),
             "secret_id": intent.fingerprint_secret_id,
@@ -130,7 +130,7 @@ pub async fn submit(
         })
     });
     transaction.add(query!(
-        "flows/claim_form_keys",
+        "flows/link_form_keys",
         id = id,
         mails = json(&mails.collect::<Vec<_>>()),
         owners = owners(intents)

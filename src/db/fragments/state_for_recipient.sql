@@ -5,6 +5,6 @@
 -- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
 FROM outbox told
 WHERE o.first_id IS NOT NULL
-  AND told.seq = {in_its_place}
+  AND told.seq = {reported_mail_seq}
   AND told.recipient_hash = o.recipient_hash
   AND NOT EXISTS (SELECT 1 FROM outbox_recipients several WHERE several.outbox_id = o.id)

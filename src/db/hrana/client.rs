@@ -11,11 +11,11 @@ use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Rows, 
 
 /// How often a transaction is retried after it failed to get the write lock. The server itself already waits for
 /// seconds.
-const BUSY_TRIES_MAX: u32 = 4;
+const BUSY_RETRIES_MAX: u32 = 4;
 /// The pause before the first retry, which then doubles. It is long enough for another write to finish.
 const BUSY_PAUSE_MS: u64 = 50;
 /// How often a repeatable transaction is sent again after a lost response. A gateway often fails once, and rarely twice.
-const LOST_TRIES_MAX: u32 = 2;
+const LOST_RETRIES_MAX: u32 = 2;
 
 /// Why no whole response arrived. In each case the server may have committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -128,7 +128,7 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
             match outcome {
                 Ok(()) => return Ok(()),
                 // Another migration runner has the lock. Anything that ran was rolled back when the stream closed.
-                Err(WireError::BeginBusy | WireError::Aborted) if busy < BUSY_TRIES_MAX => {
+                Err(WireError::BeginBusy | WireError::Aborted) if busy < BUSY_RETRIES_MAX => {
                     self.clock
                         .sleep(Duration::from_millis(BUSY_PAUSE_MS << busy.min(6)))
                         .await;
@@ -193,20 +193,20 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
             let again = match error {
                 WireError::BeginBusy => {
                     busy = busy.saturating_add(1);
-                    busy <= BUSY_TRIES_MAX
+                    busy <= BUSY_RETRIES_MAX
                 }
                 // Statements had run and were rolled back. Only a repeatable one starts over by itself.
                 WireError::Aborted => {
                     busy = busy.saturating_add(1);
-                    repeatable && busy <= BUSY_TRIES_MAX
+                    repeatable && busy <= BUSY_RETRIES_MAX
                 }
                 WireError::Database(DatabaseError::Ambiguous) => {
                     lost = lost.saturating_add(1);
-                    repeatable && lost <= LOST_TRIES_MAX
+                    repeatable && lost <= LOST_RETRIES_MAX
                 }
                 WireError::Overloaded => {
                     lost = lost.saturating_add(1);
-                    transaction.repeat == Repeat::EvenIfOverloaded && lost <= LOST_TRIES_MAX
+                    transaction.repeat == Repeat::EvenIfOverloaded && lost <= LOST_RETRIES_MAX
                 }
                 WireError::Constraint(_) | WireError::Failed(_) | WireError::Database(_) => false,
             };

@@ -91,7 +91,7 @@ pub fn transaction_request(transaction: &Transaction) -> String {
     ]});
     steps.push(bare_step(unless_over, "ROLLBACK"));
     let requests = [StreamRequest::Batch { batch: Batch { steps } }, StreamRequest::Close];
-    let mut body = Vec::with_capacity(about_bytes(transaction));
+    let mut body = Vec::with_capacity(estimated_bytes(transaction));
     // Structs of texts and numbers always have a JSON form.
     let written = serde_json::to_writer(&mut body, &BTreeMap::from([("requests", requests)]));
     written
@@ -102,7 +102,7 @@ pub fn transaction_request(transaction: &Transaction) -> String {
 
 /// An estimate of the request's length. A buffer that has to grow takes three times its size for a moment, and a
 /// Worker's memory never shrinks.
-fn about_bytes(transaction: &Transaction) -> usize {
+fn estimated_bytes(transaction: &Transaction) -> usize {
     const STEP_BYTES: usize = 500;
     let texts = transaction.statements.iter().map(|statement| {
         let args = statement.args.iter().map(|value| match value {

@@ -77,21 +77,21 @@ pub(super) fn claims(intents: &[NewIntent]) -> Vec<Statement> {
     let mut statements = Vec::new();
     if any(|former| &former.shared_keys) {
         statements.push(query!(
-            "intake/claim_shared_keys",
+            "intake/link_shared_keys",
             intents = sought(intents),
             owners = owners(intents)
         ));
     }
     if any(|former| &former.former_facts) {
         statements.push(query!(
-            "intake/claim_former_facts",
+            "intake/link_former_facts",
             intents = sought(intents),
             owners = owners(intents)
         ));
     }
     if any(|former| &former.former_send_ids) {
         statements.push(query!(
-            "intake/claim_former_send_ids",
+            "intake/update_former_send_ids",
             intents = sought(intents),
             owners = owners(intents)
         ));

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::former::owners;
 use super::record::NewIntent;
-use crate::db::operate::cancel::BY_PRODUCER;
+use crate::db::operate::cancel::BY_APP;
 use crate::db::query::json;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
@@ -42,7 +42,7 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
             keys = &keys,
             owners = &owners,
             now = now,
-            cause = BY_PRODUCER
+            cause = BY_APP
         ),
         query!(
             "intake/call_off_replaced",
@@ -52,6 +52,6 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
             now = now
         ),
         // This comes last, because the statements above need the fact key to find the previous highest revision.
-        query!("intake/keep_highest", keys = &keys, owners = &owners),
+        query!("intake/store_highest_revision", keys = &keys, owners = &owners),
     ]
 }

@@ -15,7 +15,7 @@ pub(in crate::db) fn statements(intents: &[NewIntent], list: &Value) -> Vec<Stat
     if intents.iter().all(|intent| intent.facts.is_empty()) {
         return Vec::new();
     }
-    let keep = query!("intake/keep_facts", intents = &list);
+    let keep = query!("intake/link_secrets", intents = &list);
     // It runs twice. The second run sees the rows of the first, so a revision without its own secret is linked too if
     // the same request brings the first revision.
     vec![keep.clone(), keep, query!("intake/reuse_secrets", intents = &list)]

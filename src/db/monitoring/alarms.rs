@@ -20,7 +20,7 @@ words!(Alarm);
 
 /// An unchanged alarm is reported again after this time, in ms. Once a day is often enough to be remembered, and too
 /// seldom to be ignored.
-const AGAIN_MS: i64 = 86_400_000;
+const REPORT_AGAIN_MS: i64 = 86_400_000;
 
 /// How long a provider must be paused before an alarm is raised, in ms. A pause after a single error ends sooner.
 const DOWN_FOR_MS: i64 = 30_000;
@@ -56,7 +56,7 @@ pub struct Raised {
 }
 
 /// A value of the column `unheard`: the post was rejected or got no response.
-const NOT_TAKEN: i64 = 1;
+const POST_FAILED: i64 = 1;
 /// A value of the column `unheard`: the alarm has not been posted. Without `ALARM_URL` it keeps this value, and is
 /// posted once the URL is set.
 const NOT_POSTED: i64 = 2;
@@ -64,12 +64,12 @@ const NOT_POSTED: i64 = 2;
 impl Raised {
     /// Whether `ALARM_URL` has yet to accept its last report.
     pub const fn is_to_be_posted(&self) -> bool {
-        matches!(self.unheard, NOT_TAKEN | NOT_POSTED)
+        matches!(self.unheard, POST_FAILED | NOT_POSTED)
     }
 
     /// Whether its last post has failed.
-    pub const fn reached_nobody(&self) -> bool {
-        self.unheard == NOT_TAKEN
+    pub const fn has_post_failed(&self) -> bool {
+        self.unheard == POST_FAILED
     }
 
     /// A link to the dashboard page of the mail that caused the pause, which shows the provider's response.
@@ -119,7 +119,7 @@ pub struct AlarmSettings {
 
 /// An alarm whose reason is gone.
 #[derive_with(row)]
-struct Over {
+struct EndedAlarm {
     code: Alarm,
     /// Whether it was ever reported.
     told: bool,
@@ -127,7 +127,7 @@ struct Over {
 
 /// A tick's check of all alarms.
 pub(in crate::db) struct AlarmCheck {
-    over: Handle<Over>,
+    over: Handle<EndedAlarm>,
     raised: Handle<Raised>,
 }
 
@@ -166,7 +166,7 @@ impl AlarmCheck {
             no_queue = BrokerError::NotConfigured.code(),
             passing = passing(),
             several_providers = alarm_settings.several_providers,
-            told_since = now.get().saturating_sub(AGAIN_MS),
+            told_since = now.get().saturating_sub(REPORT_AGAIN_MS),
             provider_errors = json(&OUTAGE_CODES)
         ));
         if !limits.is_empty() {

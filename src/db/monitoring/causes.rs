@@ -19,7 +19,7 @@ const LATE: Duration = Duration::from_secs(120);
 /// A group of mails that are held up by the same cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
-pub struct Kept {
+pub struct HeldGroup {
     /// `failing`, `late`, `paused`, `held`, `unknown`, `webhook`, or the class of a dead letter.
     pub category: String,
     /// The mails' column `cause`, or their `last_error` if the provider returned an error.
@@ -47,7 +47,7 @@ pub struct Kept {
 }
 
 /// Lists what keeps mails from going out, the oldest cause first.
-pub async fn causes(database: &impl Database, now: Millis) -> Result<Vec<Kept>, DatabaseError> {
+pub async fn causes(database: &impl Database, now: Millis) -> Result<Vec<HeldGroup>, DatabaseError> {
     let statement = query!(
         "monitoring/causes",
         now = now,

@@ -9,13 +9,13 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The `cause` stored for a mail that its app canceled.
-pub(in crate::db) const BY_PRODUCER: &str = "canceled_by_producer";
+pub(in crate::db) const BY_APP: &str = "canceled_by_producer";
 /// The `cause` stored for a mail that an operator canceled.
 pub(super) const BY_OPERATOR: &str = "canceled_by_operator";
 
 /// Whether this cause means that an app or an operator canceled the mail.
-pub fn is_called_off(cause: &str) -> bool {
-    cause == BY_PRODUCER || cause == BY_OPERATOR
+pub fn is_canceled_on_request(cause: &str) -> bool {
+    cause == BY_APP || cause == BY_OPERATOR
 }
 
 /// A mail's state after a request to cancel it.
@@ -54,7 +54,7 @@ pub async fn cancel(
     now: Millis,
     by: Option<&Attribution<'_>>,
 ) -> Result<Vec<Canceled>, DatabaseError> {
-    let cause = if by.is_some() { BY_OPERATOR } else { BY_PRODUCER };
+    let cause = if by.is_some() { BY_OPERATOR } else { BY_APP };
     let mut transaction = if by.is_some() {
         TransactionBuilder::write()
     } else {
@@ -78,7 +78,7 @@ pub async fn cancel(
 /// Adds an app's [`cancel`] to a transaction that records a replacement mail. A mail that is being sent is marked to be
 /// canceled later, because no caller will repeat the request.
 pub(in crate::db) fn call_off(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
-    transaction.add_all(statements(id, now, BY_PRODUCER, true));
+    transaction.add_all(statements(id, now, BY_APP, true));
 }
 
 /// The first statement cancels at once. The second marks mails for later cancellation; with `also_claimed`, that

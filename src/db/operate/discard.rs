@@ -4,7 +4,7 @@
 //! not be read (a dead letter), that mail is canceled too.
 
 use super::operator_log::Attribution;
-use super::unreadable::{Entry, State, Whole, whole_of};
+use super::quarantine::{Entry, EntryWithBody, State, entry_with_body};
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
@@ -34,8 +34,8 @@ pub async fn discard(
         note = by.note
     ));
     let closed = transaction.fetch(query!("operate/discard", hash = hash, now = by.now));
-    let whole = transaction.fetch::<Whole>(whole_of(hash));
-    transaction.add(called_off(by));
+    let whole = transaction.fetch::<EntryWithBody>(entry_with_body(hash));
+    transaction.add(cancel_discarded_mails(by));
     let results = transaction.run(database).await?;
     let closed = results.count(&closed)?;
     Ok(results.first(&whole)?.map(|whole| match closed {
@@ -45,7 +45,7 @@ pub async fn discard(
 }
 
 /// Cancels the mails of discarded entries, so that neither a later version nor a retry sends them.
-fn called_off(by: &Attribution<'_>) -> Statement {
+fn cancel_discarded_mails(by: &Attribution<'_>) -> Statement {
     query!("operate/cancel_discarded", now = by.now)
 }
 
@@ -98,7 +98,7 @@ pub async fn discard_many(
         source = kind.source,
         reason = kind.reason
     ));
-    transaction.add(called_off(by));
+    transaction.add(cancel_discarded_mails(by));
     let results = transaction.run(database).await?;
     Ok(Discarded {
         hashes: results.all(&hashes)?,

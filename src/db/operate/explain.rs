@@ -10,7 +10,7 @@ use crate::ports::database::{Database, DatabaseError};
 
 /// The data from which a mail's explanation is built.
 #[derive(Clone, Debug)]
-pub struct Known<'a> {
+pub struct ExplanationData<'a> {
     /// The mail, in the form that the sending rules use.
     pub mail: Mail,
     /// The pauses, suppressions and settings that decide whether it can be sent.
@@ -31,7 +31,7 @@ pub async fn known<'a>(
     database: &impl Database,
     id: &str,
     program: Program<'a>,
-) -> Result<Option<Known<'a>>, DatabaseError> {
+) -> Result<Option<ExplanationData<'a>>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let facts = Facts::fetch(&mut transaction, &[id], None);
     let attempts = transaction.fetch(attempts_of(id));
@@ -47,7 +47,7 @@ pub async fn known<'a>(
     let Some(mail) = mails.into_iter().next() else {
         return Ok(None);
     };
-    Ok(Some(Known {
+    Ok(Some(ExplanationData {
         mail,
         conditions,
         row: results.one(&row)?,

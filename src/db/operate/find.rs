@@ -18,7 +18,7 @@ use crate::ports::database::{Database, DatabaseError};
 
 /// A mail that matches (`is_match`), or one without a search text, which the caller must check. It has no `Debug`,
 /// because it is personal data.
-#[allow(missing_docs, reason = "the fields are the columns of operate/find_parts")]
+#[allow(missing_docs, reason = "the fields are the columns of operate/search_text")]
 #[derive_with(row)]
 pub struct Candidate {
     pub mail: StoredMail,
@@ -48,7 +48,7 @@ pub async fn candidates(
     let longest = words.iter().max_by_key(|[word, _]| word.len());
     let words = Map::from_iter(words.iter().map(|[word, other]| (word.clone(), other.as_str().into())));
     let statement = query!(
-        "operate/find_parts",
+        "operate/search_text",
         words = json(&words),
         longest = longest.map(|[word, _]| word.as_str()),
         respelled = longest.map(|[_, other]| other.as_str()),

@@ -226,7 +226,7 @@ pub async fn forget(
         keeps_pledges = person.keeps_pledges
     ));
     let kept = transaction.fetch(query!(
-        "operate/still_owed_to",
+        "operate/count_not_erased",
         recipient_hash = recipient_hash,
         naming_mails = &naming_mails
     ));

@@ -17,7 +17,7 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 const URGENT_HELD_MS_MAX: i64 = 30_000;
 
 /// A history includes at most this many of the newest attempts, and as many events.
-pub(super) const STORY_ROWS_MAX: i64 = 200;
+pub(super) const HISTORY_ROWS_MAX: i64 = 200;
 
 /// A mail's row, without personal data.
 #[derive(Clone, Debug)]
@@ -143,25 +143,25 @@ pub struct Story {
 /// Reads one mail's history; `None` if there is no such mail.
 pub async fn story(database: &impl Database, id: &str) -> Result<Option<Story>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let story = StoryRead::add(&mut transaction, id);
+    let story = HistoryRead::add(&mut transaction, id);
     story.read(&transaction.run(database).await?)
 }
 
 /// The statements of a transaction that read one mail's history.
-pub(super) struct StoryRead {
+pub(super) struct HistoryRead {
     intent: Handle<IntentRow>,
     attempts: Handle<AttemptRow>,
     events: Handle<EventRow>,
     provider_events: Handle<ProviderEventRow>,
 }
 
-impl StoryRead {
+impl HistoryRead {
     pub(super) fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
         Self {
             intent: transaction.fetch(intent_of(id)),
             attempts: transaction.fetch(attempts_of(id)),
-            events: transaction.fetch(query!("operate/events", id = id, rows_max = STORY_ROWS_MAX)),
-            provider_events: transaction.fetch(query!("operate/provider_events", id = id, rows_max = STORY_ROWS_MAX)),
+            events: transaction.fetch(query!("operate/events", id = id, rows_max = HISTORY_ROWS_MAX)),
+            provider_events: transaction.fetch(query!("operate/provider_events", id = id, rows_max = HISTORY_ROWS_MAX)),
         }
     }
 
@@ -180,7 +180,7 @@ impl StoryRead {
 
 /// Returns the row whose state is reported for this mail: its replacement if `state_of` names one, and otherwise the
 /// row itself, without a query.
-pub async fn in_its_place(database: &impl Database, row: &IntentRow) -> Result<IntentRow, DatabaseError> {
+pub async fn effective_row(database: &impl Database, row: &IntentRow) -> Result<IntentRow, DatabaseError> {
     match &row.state_of {
         Some(id) => read_first(database, intent_of(id)).await?.ok_or(DatabaseError::Shape),
         None => Ok(row.clone()),
@@ -194,7 +194,7 @@ pub(super) fn intent_of(id: &str) -> Statement {
 
 /// The attempts of a row, oldest first.
 pub(in crate::db) fn attempts_of(id: &str) -> Statement {
-    query!("operate/attempts", id = id, rows_max = STORY_ROWS_MAX)
+    query!("operate/attempts", id = id, rows_max = HISTORY_ROWS_MAX)
 }
 
 /// The stored data from which `/health` is computed.

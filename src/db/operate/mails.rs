@@ -2,13 +2,13 @@
 
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
-use crate::mail::reach::Reach;
+use crate::mail::recipient_results::Reach;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The list to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Which {
+pub enum MailList {
     /// Unfinished mails, in the order in which they are due to be queued.
     Waiting,
     /// Mails that the provider accepted, newest first.
@@ -51,16 +51,16 @@ pub struct Latest {
 }
 
 /// The cursor before the first mail of this list.
-pub const fn beginning(which: Which) -> (i64, i64) {
+pub const fn beginning(which: MailList) -> (i64, i64) {
     match which {
-        Which::Waiting => (i64::MIN, 0),
-        Which::Sent | Which::Unreached => (i64::MAX, 0),
+        MailList::Waiting => (i64::MIN, 0),
+        MailList::Sent | MailList::Unreached => (i64::MAX, 0),
     }
 }
 
 /// Optional filters for a list.
 #[derive(Clone, Copy, Debug)]
-pub struct Of<'a> {
+pub struct MailFilter<'a> {
     /// Only mails of this family (kind of mail).
     pub family: Option<&'a str>,
     /// For waiting mails: only those with this cause or last error.
@@ -74,14 +74,14 @@ pub struct Of<'a> {
 /// Lists mails after the cursor. `from` and `until` are ignored for waiting mails, which have not finished.
 pub async fn mails(
     database: &impl Database,
-    which: Which,
-    of: Of<'_>,
+    which: MailList,
+    of: MailFilter<'_>,
     (after, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<ListedMail>, DatabaseError> {
     let (from, until) = (of.from.map_or(0, Millis::get), of.until.map_or(i64::MAX, Millis::get));
     let list = match which {
-        Which::Waiting => {
+        MailList::Waiting => {
             query!(
                 "operate/waiting_mails",
                 after = after,
@@ -91,7 +91,7 @@ pub async fn mails(
                 rows_max = rows_max
             )
         }
-        Which::Sent => query!(
+        MailList::Sent => query!(
             "operate/sent_mails",
             after = after,
             after_seq = after_seq,
@@ -100,7 +100,7 @@ pub async fn mails(
             from = from,
             until = until
         ),
-        Which::Unreached => query!(
+        MailList::Unreached => query!(
             "operate/unreached_mails",
             after = after,
             after_seq = after_seq,

@@ -1,13 +1,13 @@
 //! Reads one mail in full for an operator: its timeline, content and attachments. Content and attachments are personal
 //! data, so the transaction that reads them also records the access in the operator log.
 
-use super::inspect::{STORY_ROWS_MAX, Story, StoryRead};
+use super::inspect::{HISTORY_ROWS_MAX, HistoryRead, Story};
 use super::operator_log::Attribution;
 use super::reveal::reveal_line;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
-use crate::mail::reach::Reach;
+use crate::mail::recipient_results::Reach;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -115,7 +115,7 @@ pub struct AppEventRow {
 
 /// The data for a mail's timeline, without personal data.
 #[derive(Clone, Debug)]
-pub struct Course {
+pub struct TimelineData {
     /// Its row, attempts, state changes and provider events.
     pub story: Story,
     /// The events for the app, the newest first.
@@ -126,22 +126,22 @@ pub struct Course {
     pub reach: Reach,
 }
 
-struct CourseRead(StoryRead, Handle<AppEventRow>, Handle<CopyRow>, Handle<Reach>);
+struct TimelineRead(HistoryRead, Handle<AppEventRow>, Handle<CopyRow>, Handle<Reach>);
 
-impl CourseRead {
+impl TimelineRead {
     fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
         Self(
-            StoryRead::add(transaction, id),
-            transaction.fetch(query!("operate/app_events", id = id, rows_max = STORY_ROWS_MAX)),
+            HistoryRead::add(transaction, id),
+            transaction.fetch(query!("operate/app_events", id = id, rows_max = HISTORY_ROWS_MAX)),
             transaction.fetch(query!("operate/copies", id = id)),
             transaction.fetch(query!("operate/reach", id = id)),
         )
     }
 
-    fn read(&self, results: &Results) -> Result<Option<Course>, DatabaseError> {
+    fn read(&self, results: &Results) -> Result<Option<TimelineData>, DatabaseError> {
         let (app_events, copies) = (results.all(&self.1)?, results.all(&self.2)?);
         let mail = self.0.read(results)?.zip(results.first(&self.3)?);
-        Ok(mail.map(|(story, reach)| Course {
+        Ok(mail.map(|(story, reach)| TimelineData {
             story,
             app_events,
             copies,
@@ -151,14 +151,14 @@ impl CourseRead {
 }
 
 /// Reads the data for a mail's timeline; `None` if there is no such mail.
-pub async fn course(database: &impl Database, id: &str) -> Result<Option<Course>, DatabaseError> {
+pub async fn course(database: &impl Database, id: &str) -> Result<Option<TimelineData>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let course = CourseRead::add(&mut transaction, id);
+    let course = TimelineRead::add(&mut transaction, id);
     course.read(&transaction.run(database).await?)
 }
 
 /// A mail with its files, the provider's messages about it (newest first), and its timeline data.
-pub type Message = (Original, Vec<FileRow>, Vec<ReportRow>, Course);
+pub type Message = (Original, Vec<FileRow>, Vec<ReportRow>, TimelineData);
 
 /// Reads a mail, and logs the access if its content is still stored. Returns `None` if there is no such mail.
 pub async fn message(
@@ -171,7 +171,7 @@ pub async fn message(
     let original = transaction.fetch(query!("operate/original", id = id));
     let files = transaction.fetch(query!("operate/files", id = id));
     let reports = transaction.fetch(query!("operate/reports", id = id, rows_max = REPORTS_MAX));
-    let course = CourseRead::add(&mut transaction, id);
+    let course = TimelineRead::add(&mut transaction, id);
     let results = transaction.run(database).await?;
     let (files, reports, mail) = (results.all(&files)?, results.all(&reports)?, results.first(&original)?);
     Ok(mail

@@ -1,6 +1,7 @@
 //! The database transactions behind the operators' API, whose handlers are in `src/operate/`.
 
 pub mod cancel;
+pub mod dead_letters;
 pub mod discard;
 pub mod explain;
 pub mod find;
@@ -12,10 +13,9 @@ pub mod once;
 pub mod operator_log;
 pub mod pauses;
 pub mod purge;
-pub mod queues;
+pub mod quarantine;
 pub mod reveal;
 pub mod search;
 pub mod send_again;
 pub mod suppressions;
 pub mod try_now;
-pub mod unreadable;

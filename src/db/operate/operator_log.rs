@@ -44,7 +44,7 @@ pub const NOTE_CHARS_MAX: usize = 1_000;
 /// personal data, and `result` is a code.
 pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
     query!(
-        "operate/line",
+        "operate/log_line",
         now = by.now,
         operator = by.operator,
         action = action,

@@ -102,7 +102,7 @@ pub async fn set(
     // First remove a partial pause (one that stops only bulk mails and retries), because it would let other mails pass.
     transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
     transaction.add(query!(
-        "operate/stand_behind",
+        "operate/keep_shorter_pause",
         scope = scope,
         reason = reason,
         until = until,
@@ -115,16 +115,16 @@ pub async fn set(
         until = until,
         now = by.now
     ));
-    transaction.add(in_front(scope, by.now));
+    transaction.add(delete_obsolete_behind(scope, by.now));
     let pause = transaction.fetch(one(scope));
-    let under_way = transaction.fetch(query!("operate/under_way", scope = scope));
+    let under_way = transaction.fetch(query!("operate/count_claimed", scope = scope));
     let results = transaction.run(database).await?;
     Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
 }
 
 /// Deletes the pauses behind the active one that have expired or have the same reason.
-fn in_front(scope: &str, now: Millis) -> Statement {
-    query!("operate/pause_in_front", scope = scope, now = now)
+fn delete_obsolete_behind(scope: &str, now: Millis) -> Statement {
+    query!("operate/prune_waiting_pauses", scope = scope, now = now)
 }
 
 fn one(scope: &str) -> Statement {
@@ -163,7 +163,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         note = by.note
     ));
     transaction.add(query!("operate/next_pause", scope = scope, now = now));
-    transaction.add(in_front(scope, by.now));
+    transaction.add(delete_obsolete_behind(scope, by.now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
     transaction.add(query!(
@@ -176,7 +176,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
         note = by.note
     ));
     let remaining = transaction.fetch(query!(
-        "operate/still_asleep",
+        "operate/count_still_paused",
         scope = scope,
         now = now,
         rows_max = WAKE_ROWS_MAX

@@ -3,8 +3,8 @@
 use az::SaturatingAs;
 use serde::{Deserialize, Serialize};
 
+use super::dead_letters::DeadClass;
 use super::operator_log::Attribution;
-use super::queues::DeadClass;
 use crate::db::monitoring::figures::COUNT_MAX;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -104,7 +104,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         recorded_from = from
     ));
     let passed_over = transaction.fetch(query!(
-        "operate/purge_passed_over",
+        "operate/purge_skipped",
         waiting = waiting,
         family = purge.family,
         app = &app,

@@ -4,7 +4,7 @@
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
-use crate::mail::reach::Reach;
+use crate::mail::recipient_results::Reach;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -49,7 +49,7 @@ pub struct Filter<'a> {
 
 /// Every interpretation of the operator's search text. A mail is found if it matches any of them.
 #[derive(Clone, Debug)]
-pub struct Sought<'a> {
+pub struct SearchTerms<'a> {
     /// The Sealpost mail ids in the text.
     pub ids: &'a [String],
     /// The text in each form in which it may be the provider's id.
@@ -67,17 +67,17 @@ pub struct Sought<'a> {
 /// Returns the matching mails, newest first.
 pub async fn find(
     database: &impl Database,
-    sought: &Sought<'_>,
+    terms: &SearchTerms<'_>,
     filter: Filter<'_>,
 ) -> Result<Vec<FoundRow>, DatabaseError> {
     let statement = query!(
         "operate/find_mails",
-        ids = json(&sought.ids),
-        texts = json(&sought.texts),
-        readable = sought.readable,
-        providers = json(&sought.providers),
-        recipient_hash = sought.recipient_hash,
-        keys = json(&sought.keys),
+        ids = json(&terms.ids),
+        texts = json(&terms.texts),
+        readable = terms.readable,
+        providers = json(&terms.providers),
+        recipient_hash = terms.recipient_hash,
+        keys = json(&terms.keys),
         family = filter.family,
         apps = filter.apps.map(|names| json(&names)),
         state = filter.state,

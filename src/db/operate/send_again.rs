@@ -52,16 +52,16 @@ pub async fn record_copy(
     let mut transaction = TransactionBuilder::write();
     transaction.guard(
         AS_IT_WAS_READ,
-        query!("operate/as_it_was_read", id = id, status = status.as_str()),
+        query!("operate/refuse_changed_mail", id = id, status = status.as_str()),
     );
-    transaction.guard(CONTENT_THERE, query!("provider_events/content_there", id = id));
+    transaction.guard(CONTENT_THERE, query!("provider_events/refuse_without_content", id = id));
     transaction.guard(
         NOT_SUPPRESSED,
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
     );
     recording.insert(&mut transaction);
     transaction.add(query!("operate/store_first_event", new_id = new.id.as_str()));
-    transaction.add(query!("operate/name_original", id = id, new_id = new.id.as_str()));
+    transaction.add(query!("operate/link_copy", id = id, new_id = new.id.as_str()));
     if status == Status::DeadLetter {
         transaction.add(query!("operate/replace_dead", id = id, now = by.now));
     }

@@ -252,7 +252,7 @@ pub async fn import(
     let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): stops }).to_string());
     if let Some(ground) = ground.as_deref() {
         transaction.add(query!(
-            "operate/add_ground",
+            "operate/add_import_source",
             hashes = &hashes,
             families = &families,
             spares = list.spares_requested,

@@ -53,16 +53,16 @@ pub async fn differences(
     let mut transaction = TransactionBuilder::read();
     let reconciled = transaction.fetch(query!("provider_events/is_reconciled", day = day));
     let missing = transaction.fetch(query!("provider_events/missing", day = day, rows_max = rows_max));
-    let owed = transaction.fetch(query!("provider_events/owed_by", end = end, rows_max = rows_max));
+    let owed = transaction.fetch(query!("provider_events/overdue_mails", end = end, rows_max = rows_max));
     let silent = transaction.fetch(query!(
-        "provider_events/silent",
+        "provider_events/mails_without_events",
         without_reports = json(&without_reports()),
         day = day,
         end = end,
         rows_max = rows_max
     ));
     let strays = transaction.fetch(query!(
-        "provider_events/strays",
+        "provider_events/unmatched_events",
         day = day,
         end = end,
         rows_max = rows_max

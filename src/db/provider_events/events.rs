@@ -93,7 +93,7 @@ pub struct StoredEvent {
 
 /// An event in the JSON form that the SQL statements read.
 #[derive(Clone, Serialize)]
-struct Listed {
+struct EventJson {
     event_id: String,
     #[serde(rename = "news")]
     event_type: &'static str,
@@ -114,7 +114,7 @@ struct Listed {
     is_ordinary: bool,
 }
 
-impl Item for Listed {
+impl Item for EventJson {
     /// Events that share one of these keys are not batched together. An ordinary event conflicts only with its own
     /// duplicate, because delivery results do not depend on the order of events.
     fn touches(&self) -> Vec<String> {
@@ -154,7 +154,7 @@ pub async fn store_event(
     provider_event: &NewProviderEvent<'_>,
     now: Millis,
 ) -> Result<StoredEvent, DatabaseError> {
-    let mut event = Listed {
+    let mut event = EventJson {
         event_id: provider_event.event_id.to_owned(),
         event_type: provider_event.event_type.as_str(),
         detail: provider_event.bounce.map(BounceKind::as_str),
@@ -171,11 +171,11 @@ pub async fn store_event(
         is_exact: provider_event.is_exact,
         is_refusal: provider_event.is_refusal,
         details: provider_event.details.clone(),
-        is_ordinary: !provider_event.event_type.is_worse(),
+        is_ordinary: !provider_event.event_type.is_failure(),
     };
     loop {
         let lane = if event.is_ordinary { "ordinary events" } else { "events" };
-        let store = async |list: &[Listed], now| store_list(world.database(), list, now).await;
+        let store = async |list: &[EventJson], now| store_list(world.database(), list, now).await;
         let shared = share(world, Some(lane.to_owned()), core::slice::from_ref(&event), now, store).await?;
         match shared.result.iter().find(|stored| stored.position == shared.first) {
             Some(stored) => return Ok(stored.clone()),
@@ -187,7 +187,7 @@ pub async fn store_event(
 
 async fn store_list(
     database: &impl Database,
-    events: &[Listed],
+    events: &[EventJson],
     now: Millis,
 ) -> Result<Vec<StoredEvent>, DatabaseError> {
     let ids = json(&Vec::from_iter(events.iter().map(|event| &event.event_id)));
@@ -232,7 +232,7 @@ pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>)
 
 /// The statements that match and process events which arrived before their mail's message id was stored. `settlements`
 /// lists the mails that have just got one.
-pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statement> {
+pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("provider_events/join_settled", changes = &settlements)];
     statements.extend(consequences(now));
     statements
@@ -240,14 +240,14 @@ pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statemen
 
 /// The statements that store and process bounces for recipients whom an SMTP server rejected during a send. Safe to
 /// retry: the event ids are derived from the attempt's id.
-pub(in crate::db) fn bounced_in(changes: &Value, now: Millis) -> Vec<Statement> {
+pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("provider_events/record_bounces", changes = &changes, now = now)];
     statements.extend(consequences(now));
     statements
 }
 
 /// The statements with which the relay matches and processes events whose mail got its message id in any other way.
-pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
+pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
         "provider_events/join_late",
         since = now.get().saturating_sub(WAITED_MS_MAX),
@@ -265,7 +265,7 @@ fn effects(now: Millis) -> Vec<Statement> {
         query!("provider_events/prove_conflict", now = now),
         query!("provider_events/second_mail", now = now),
         query!("provider_events/join_proved"),
-        query!("provider_events/other_copy_lives"),
+        query!("provider_events/ignore_dropped_copy"),
     ];
     statements.extend(consequences(now));
     statements
@@ -286,7 +286,7 @@ fn ranks() -> Value {
     static RANKS: OnceLock<String> = OnceLock::new();
     let text = RANKS.get_or_init(|| {
         let ranks = EventKind::ALL.iter().map(|kind| {
-            let worse = if kind.is_worse() { kind.rank() } else { 0 };
+            let worse = if kind.is_failure() { kind.rank() } else { 0 };
             let rank = serde_json::json!({ "word": kind.delivery(), "rank": kind.rank(), "worse": worse });
             (kind.as_str().to_owned(), rank)
         });

@@ -6,7 +6,7 @@
 
 use serde::Serialize;
 
-use super::events::joined_by;
+use super::events::match_early_events;
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -189,7 +189,7 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
         latest_ms = request.rate_limit_wait_ms_max
     ));
     transaction.add(query!(
-        "provider_events/put_off_look_up",
+        "provider_events/postpone_look_up",
         ids = ids,
         due_only = due_only,
         now = now,
@@ -263,7 +263,7 @@ pub async fn finish(
         used_until = unused.used_until
     ));
     let looked_up = transaction.fetch(query!("provider_events/looked_up", findings = &list));
-    transaction.add_all(joined_by(&list, now));
+    transaction.add_all(match_early_events(&list, now));
     if let (Some((by, result)), Some(finding)) = (by, findings.first()) {
         // The log statement finds the mail's previous state by the time of the change, so both must use the same `now`.
         let by = Attribution { now, ..*by };

@@ -67,7 +67,7 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
     );
     let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
     let kept = query!(
-        "provider_events/keep_day",
+        "provider_events/store_reconciliation",
         day = day.day,
         at = day.at,
         recorded = day.recorded,
@@ -109,7 +109,7 @@ pub async fn accept(
 
 /// Lists the reconciliations, the newest day first.
 pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconciliation>, DatabaseError> {
-    read_all(database, query!("provider_events/days", rows_max = rows_max)).await
+    read_all(database, query!("provider_events/reconciliations", rows_max = rows_max)).await
 }
 
 /// A mail that the provider accepted, and that has no final event.

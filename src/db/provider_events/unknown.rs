@@ -4,7 +4,7 @@
 //! Each verdict is one transaction, which checks that the mail is still unresolved and writes the operator log. It is
 //! not retried if the database's response is lost. The operator repeats the request, and sees whether it was applied.
 
-use super::events::{delivery, joined_by};
+use super::events::{delivery, match_early_events};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -108,7 +108,7 @@ pub async fn record_sent(
     transaction.add(line(by, "unknown_resolve", id, "sent"));
     // Events about this mail may have arrived while its message id was not known.
     let named = serde_json::json!([{ "id": id, "message_id": message_id }]);
-    transaction.add_all(joined_by(&json(&named), by.now));
+    transaction.add_all(match_early_events(&json(&named), by.now));
     // A mail server may have refused some of its recipients.
     transaction.add(delivery(by.now, None, Some(id)));
     transaction
@@ -162,7 +162,7 @@ pub async fn record_send_again(
     by: &Attribution<'_>,
 ) -> Result<(VerdictResult, Option<Resend>), DatabaseError> {
     let mut transaction = while_unknown(id);
-    transaction.guard(CONTENT_THERE, query!("provider_events/content_there", id = id));
+    transaction.guard(CONTENT_THERE, query!("provider_events/refuse_without_content", id = id));
     transaction.guard(NOT_CALLED_OFF, query!("provider_events/not_called_off", id = id));
     transaction.add(query!(
         "provider_events/send_again",

@@ -18,7 +18,7 @@ SELECT
   o.attempt_count,
   -- Earlier claims that ended without a counted attempt. They lengthen the backoff.
   max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS idle_claims,
-  o.claim_count, o.last_error, {request_doubts} AS doubts, o.first_copy_provider, o.refusals, o.window_anchor_at,
+  o.claim_count, o.last_error, {ambiguous_attempts} AS doubts, o.first_copy_provider, o.refusals, o.window_anchor_at,
   o.request_id, o.request_position, o.request_sha256, o.provider, o.provider_scope, o.batch_of, o.left_out,
   (
     SELECT nullif(

@@ -14,7 +14,7 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 /// long as pruning it.
 const ROWS_MAX: i64 = 250;
 /// The interval between passes. They are not run more often, because each rereads the old mails that must be kept.
-const REST: Duration = Duration::from_secs(3_600);
+const PASS_INTERVAL: Duration = Duration::from_secs(3_600);
 /// The delay if the very first deletion fails. It is long because the cause may be an index whose creation times out,
 /// blocking all mail on each attempt.
 const RETRY_AFTER: Duration = Duration::from_secs(86_400);
@@ -50,7 +50,7 @@ pub(super) fn lease(now: Millis) -> Statement {
     query!(
         "relay/lease_deletion",
         now = now,
-        rests_until = now.plus(REST),
+        rests_until = now.plus(PASS_INTERVAL),
         retry_at = now.plus(RETRY_AFTER)
     )
 }
@@ -86,6 +86,6 @@ pub async fn delete_page(
         ended_until = ended_until,
         rows_max = ROWS_MAX
     ));
-    let has_more = transaction.fetch(query!("relay/end_deletion", rests_until = now.plus(REST)));
+    let has_more = transaction.fetch(query!("relay/end_deletion", rests_until = now.plus(PASS_INTERVAL)));
     transaction.run(database).await?.one(&has_more)
 }

@@ -2,7 +2,7 @@
 //! mails, and then uses these modules to record its health, release held mails and remove old data.
 
 pub mod delete;
-pub mod kept_back;
 pub mod objects;
 pub mod prune;
+pub mod release;
 pub mod tick;

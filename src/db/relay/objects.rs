@@ -19,7 +19,7 @@ pub async fn unnamed(
     if let Some(after_key) = sweep_after {
         transaction.add(query!("relay/move_sweep", after_key = after_key));
     }
-    let unnamed = transaction.fetch(query!("relay/unnamed_objects", keys = json(&keys)));
+    let unnamed = transaction.fetch(query!("relay/unreferenced_objects", keys = json(&keys)));
     transaction.run(database).await?.all(&unnamed)
 }
 

@@ -34,7 +34,7 @@ const QUARANTINED_BODIES_MAX: i64 = 200;
 const OPERATION_KNOWN_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or permanent bounce that matches no mail is kept, in ms. An operator may identify its mail
 /// weeks later.
-const GRAVE_EVENT_MS: i64 = 90 * 86_400_000;
+const UNMATCHED_BOUNCE_KEPT_MS: i64 = 90 * 86_400_000;
 
 /// Prunes up to `mails_max` mails. If more is due, returns the `mails_max` for the next call.
 ///
@@ -103,7 +103,7 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         settled_until = settled_until,
         rows_max = FEED_ROWS_MAX
     ));
-    transaction.add(query!("relay/prune_news", rows_max = FEED_ROWS_MAX));
+    transaction.add(query!("relay/prune_feed_events", rows_max = FEED_ROWS_MAX));
     transaction.add(query!(
         "relay/prune_deliveries",
         tried_until = now.minus(FAILING_FOR),
@@ -114,7 +114,7 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         "relay/prune_provider_events",
         received_until = settled_until,
         rows_max = PROVIDER_EVENTS_MAX,
-        grave_until = now.get().saturating_sub(GRAVE_EVENT_MS)
+        grave_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
     ));
     transaction.add(query!(
         "relay/prune_resolved_contents",
@@ -127,7 +127,7 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         rows_max = FEW_MAILS
     ));
     transaction.add(query!(
-        "relay/prune_resolved_facts",
+        "relay/prune_resolved_secret_links",
         settled_until = settled_until,
         rows_max = FEW_MAILS
     ));
@@ -172,7 +172,7 @@ fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: M
         rows_max = mails_max
     ));
     transaction.add(query!(
-        "relay/prune_facts",
+        "relay/prune_secret_links",
         settled_until = settled_until,
         rows_max = mails_max
     ));

@@ -1,7 +1,7 @@
 //! The last transaction of a *tick*, one run of the relay, which queues due mails every minute. It records that the
 //! tick ran, for `/health`, and does a bounded amount of each housekeeping task in the same round trip.
 
-use super::kept_back::{self, Sender};
+use super::release::{self, Sender};
 use super::{delete, prune};
 use crate::db::backup;
 use crate::db::monitoring::alarms::{AlarmCheck, AlarmSettings, Raised};
@@ -54,13 +54,13 @@ pub struct Cleanup {
 
 /// The follow-up work that the transaction found for its caller.
 #[derive(Clone, Debug)]
-pub struct TickSeen {
+pub struct TickFollowUp {
     /// Mails that are still due, counted up to 1000. Bulk mails that wait for their turn are excluded.
     pub remaining: i64,
     /// What is left to remove.
     pub cleanup: Cleanup,
     /// Whether the daily consistency check (reconciliation) is due.
-    pub day_is_over: bool,
+    pub is_reconciliation_due: bool,
     /// Alarms that are new, and those that `ALARM_URL` has not accepted yet.
     pub alarms: Vec<Raised>,
     /// Alarms that are over.
@@ -84,9 +84,9 @@ pub async fn record_tick(
     database: &impl Database,
     now: Millis,
     tick: &TickRecord<'_>,
-) -> Result<TickSeen, DatabaseError> {
+) -> Result<TickFollowUp, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add_all(events::joined_late(now));
+    transaction.add_all(events::match_late_events(now));
     rates::count(&mut transaction);
     rates::pause_bouncing(&mut transaction, tick.guarded_families, now);
     let remaining = transaction.fetch(query!(
@@ -98,7 +98,7 @@ pub async fn record_tick(
     ));
     transaction.add(query!(
         "relay/prune_buckets",
-        full_since = now.get().saturating_sub(FULL_FOR_MS),
+        full_since = now.get().saturating_sub(BUCKET_IDLE_MS),
         rows_max = BUCKETS_MAX
     ));
     if !tick.has_webhook {
@@ -112,7 +112,7 @@ pub async fn record_tick(
         now = now
     ));
     transaction.add(pauses::wake(None, now));
-    transaction.add(kept_back::released(&tick.sender, now));
+    transaction.add(release::released(&tick.sender, now));
     let day_due = transaction.fetch(reconciliations::due(now));
     samples::take(&mut transaction, now);
     let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, tick.daily_limits);
@@ -120,13 +120,13 @@ pub async fn record_tick(
     let abandoned = transaction.fetch(backup::read::abandoned(now));
     let results = transaction.run(database).await?;
     let (alarms, over) = alarms.read(&results)?;
-    Ok(TickSeen {
+    Ok(TickFollowUp {
         remaining: results.one(&remaining)?,
         cleanup: Cleanup {
             prunes: pruned.next(&results)?,
             deletes: deletion.map_or(Ok(0), |leased| results.count(&leased))? > 0,
         },
-        day_is_over: results.count(&day_due)? > 0,
+        is_reconciliation_due: results.count(&day_due)? > 0,
         alarms,
         over,
         unlinked: results.all(&unlinked)?,
@@ -136,7 +136,7 @@ pub async fn record_tick(
 
 /// How long a rate limit's row (*bucket*) must be idle before it is deleted, in ms. It exceeds any clock skew, so a
 /// Worker with a slow clock cannot reuse a time slot.
-const FULL_FOR_MS: i64 = 3_600_000;
+const BUCKET_IDLE_MS: i64 = 3_600_000;
 /// How many buckets one tick deletes at most. Recipient domains have a bucket each, and a tick's mails have fewer
 /// domains.
 const BUCKETS_MAX: i64 = 1_000;

@@ -149,7 +149,7 @@ pub const ACCOUNT_CODES: [&str; 13] = [
 impl ProviderCode {
     /// Whether a pause for this reason is partial: it holds only bulk mails and retries, because the fault may lie with
     /// a few recipients. The SQL fragment `is_partial` has the same rule.
-    pub fn pauses_in_part(reason: &str) -> bool {
+    pub fn is_partial_pause(reason: &str) -> bool {
         Self::RefusalUnexplained == reason || Self::TestingRecipient == reason || Cause::ProviderRefuses == reason
     }
 
@@ -159,7 +159,7 @@ impl ProviderCode {
     }
 
     /// Whether it is one of [`ACCOUNT_CODES`].
-    pub fn is_of_the_set_up(self) -> bool {
+    pub fn is_account_fault(self) -> bool {
         ACCOUNT_CODES.contains(&self.as_str())
     }
 }

@@ -36,7 +36,7 @@ codes! {
         /// Add the origin of the form's page to `FORM_ORIGINS`.
         403 => OriginNotAllowed = "origin_not_allowed";
         /// Have the visitor pass the Turnstile check again, and then send the form.
-        403 => PersonNotShown = "person_not_shown";
+        403 => TurnstileFailed = "person_not_shown";
         /// Check the path: there is no such endpoint.
         404 => NoSuchEndpoint = "no_such_door";
         /// Check the id or name.
@@ -51,7 +51,7 @@ codes! {
             NoSuchPause = "no_such_pause",
             NoSuchDay = "no_such_day";
         /// The mail does not exist, or its personal data has been deleted.
-        404 => NoSuchLetterboxRow = "no_such_letter";
+        404 => NoSuchContent = "no_such_letter";
         /// Use one of the methods in the `Allow` header.
         405 => MethodNotAllowed = "method_not_allowed";
         /// A mail with this key is recorded with another recipient, content, attachments or window. To send a second mail, raise `revision`.

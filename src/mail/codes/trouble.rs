@@ -26,9 +26,9 @@ codes! {
         /// Sealpost got input that it could not read. Look at the [unreadable input](runbook.md#unreadable-input).
         InputQuarantined = "input_parked";
         /// An [alarm](monitoring.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.
-        AlarmsUnheard = "alarms_unheard";
+        AlarmsNotDelivered = "alarms_unheard";
         /// No app can send mail. Add a [token](deployment.md#tokens) for one, or name it in `BINDING_APPS`.
-        ProducerEndpointClosed = "producer_door_closed";
+        AppEndpointClosed = "producer_door_closed";
         /// `PRODUCER_RULES` or `APP_WEBHOOK_URL` names an app that has no token and is not in `BINDING_APPS`. All apps still work, but if the name is misspelt, the real app lacks its rules or its events. Compare it with `sealpost token list`, and correct it or add the [token](deployment.md#tokens).
         AppWithoutToken = "app_without_token";
         /// `OPERATOR_RULES` names a token that does not exist, so [tokens without a role](team.md#roles) are not let in. Correct the name, or add the [token](deployment.md#tokens).

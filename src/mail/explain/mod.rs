@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::delivery::EventKind;
 use super::facts::{Conditions, Mail, Pause};
-use super::next_step::{NextStep, StopCause, later, next_step};
+use super::next_step::{NextStep, StopCause, if_future, next_step};
 use super::rates::{PAUSED_FOR_RATE, is_rate_reason};
 use super::route::route;
 use super::status::Status;
@@ -166,7 +166,7 @@ fn open<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explana
         may.push(May::Cancel);
     }
     // If the wait outlasts the mail's deadline, report that the mail will expire.
-    let (why, until) = match later(mail.not_after, now) {
+    let (why, until) = match if_future(mail.not_after, now) {
         Some(end) if why != Why::BeingSent && until.is_some_and(|until| until >= end) => (Why::WillExpire, Some(end)),
         _ => (why, until),
     };
@@ -193,7 +193,7 @@ fn outlook<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Next
     } else {
         mail.due_at()
     };
-    let last_moment = later(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
+    let last_moment = if_future(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
     route(mail, conditions, last_moment).err().map_or(step, NextStep::Wait)
 }
 

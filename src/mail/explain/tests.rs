@@ -27,7 +27,7 @@ fn may(mail: &Mail, conditions: &Conditions<'_>) -> Vec<May> {
 }
 
 #[test]
-fn of_all_that_keeps_a_mail_back_the_weightiest_is_named() {
+fn the_most_important_reason_for_waiting_is_reported() {
     let mut row = maybe_accepted(in_state(Status::Retry));
     assert_eq!(why(&row, &conditions()), (Why::ToBePublished, None));
     row.next_attempt_at = Some(NOW + 5);
@@ -54,7 +54,7 @@ fn a_request_for_another_account_that_was_not_accepted_keeps_nothing_back() {
 }
 
 #[test]
-fn a_pause_that_ends_before_the_next_try_keeps_nobody_back() {
+fn a_pause_that_ends_before_the_next_attempt_is_not_reported() {
     let mut row = Mail {
         next_attempt_at: Some(NOW + 5),
         ..in_state(Status::Retry)
@@ -66,7 +66,7 @@ fn a_pause_that_ends_before_the_next_try_keeps_nobody_back() {
 }
 
 #[test]
-fn times_that_are_over_keep_nobody_back() {
+fn past_times_cause_no_wait() {
     let row = Mail {
         next_attempt_at: Some(NOW),
         not_before: Some(NOW),
@@ -76,7 +76,7 @@ fn times_that_are_over_keep_nobody_back() {
 }
 
 #[test]
-fn a_live_claim_leaves_nothing_to_do_and_a_lost_one_does() {
+fn cancel_is_offered_only_after_the_claim_expires() {
     let mut row = Mail {
         claim_expires_at: Some(NOW + 1),
         ..in_state(Status::Processing)
@@ -100,7 +100,7 @@ fn every_reason_says_what_it_means() {
 }
 
 #[test]
-fn who_got_nothing_is_never_told_that_all_is_well() {
+fn an_undelivered_mail_is_never_explained_as_delivered() {
     let after = |status, delivery, suppressed_for: Option<&str>| {
         let row = Mail {
             delivery,
@@ -133,7 +133,7 @@ fn who_got_nothing_is_never_told_that_all_is_well() {
 }
 
 #[test]
-fn a_content_that_cannot_be_written_is_not_offered_another_try() {
+fn no_retry_is_offered_for_invalid_template_data() {
     let row = Mail {
         cause: "template_data_incomplete".to_owned(),
         ..in_state(Status::DeadLetter)
@@ -147,7 +147,7 @@ fn a_content_that_cannot_be_written_is_not_offered_another_try() {
 }
 
 #[test]
-fn what_is_kept_back_beyond_its_window_is_foretold_to_expire() {
+fn a_wait_beyond_the_deadline_is_reported_as_will_expire() {
     let row = Mail {
         not_after: Some(NOW + 5),
         ..in_state(Status::Enqueued)

@@ -8,7 +8,6 @@ use super::schedule::{self, ScheduleRequest};
 use super::send::{self, SendRequest};
 use super::{Intent, invalid, tags};
 use crate::mail::codes::{FieldCode, RefusalCode};
-use crate::mail::meant;
 use crate::mail::message::attachment::check::{AttachmentRequest, Rules};
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
 use crate::mail::message::content::{Body, CONTENT_BYTES_MAX, MailContent, STORED_BYTES_MAX};
@@ -22,6 +21,7 @@ use crate::mail::message::tags::Spelling;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::{Identity, IdentityRequest};
+use crate::mail::suggest;
 
 const FAMILY_UNKNOWN: Fault = Fault::new(
     FieldCode::FamilyUnknown,
@@ -101,7 +101,7 @@ impl FactRequest<'_> {
             };
             let allowed = families.shapes().iter().filter(|family| !family.is_forbidden);
             if error.code == FieldCode::FamilyUnknown
-                && let Some(meant) = meant::nearest(name, allowed.map(|family| &*family.name))
+                && let Some(meant) = suggest::nearest(name, allowed.map(|family| &*family.name))
             {
                 error.detail = format!("{} The nearest is {meant}.", error.detail).into();
             }
@@ -153,11 +153,11 @@ impl<'a> Checks<'a> {
     /// An intent that only the current configuration rejects may repeat a mail that was accepted earlier, and must then
     /// be reported as a duplicate. So it is returned with its errors in `refusal`, and the caller looks up its key.
     pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
-        let mut today = Problems::default();
-        let opened = sent.open(&mut today, IntentRequest::take);
-        let (request, is_well_formed) = (sent.ready.as_ref().or(opened.as_ref()), today.found() == 0);
-        let intent = request.and_then(|request| self.intent(request, &sent.place, &mut today));
-        let Err(refusal) = today.into_result(RefusalCode::IntentsInvalid) else {
+        let mut current_errors = Problems::default();
+        let opened = sent.open(&mut current_errors, IntentRequest::take);
+        let (request, is_well_formed) = (sent.ready.as_ref().or(opened.as_ref()), current_errors.found() == 0);
+        let intent = request.and_then(|request| self.intent(request, &sent.place, &mut current_errors));
+        let Err(refusal) = current_errors.into_result(RefusalCode::IntentsInvalid) else {
             return intent;
         };
         // The current configuration rejects the intent. Validate it again with the most permissive one.
@@ -259,7 +259,7 @@ impl<'a> Checks<'a> {
                     ..error
                 }
             });
-        let further = Some(content.further_members()).filter(|members| !members.is_empty());
+        let further = Some(content.optional_members()).filter(|members| !members.is_empty());
         Some(Intent {
             family: family.name.clone(),
             prefix: family.prefix.clone(),

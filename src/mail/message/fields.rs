@@ -9,8 +9,8 @@ use std::borrow::Cow;
 use serde_json::{Map, Value};
 
 use crate::mail::codes::FieldCode;
-use crate::mail::meant;
 use crate::mail::problem::{Fault, Pointer, Problems};
+use crate::mail::suggest;
 use crate::mail::time::{Millis, TimeError};
 
 pub(crate) const REQUIRED: Fault = Fault::new(FieldCode::Required, "Add this field.");
@@ -242,7 +242,7 @@ impl<'a> Object<'a> {
         for name in names.filter(|name| !self.taken.contains(name)) {
             let mut error = FIELD_UNKNOWN.at(&self.place.field(name));
             if !problems.is_full()
-                && let Some(meant) = meant::field(name, &self.declared)
+                && let Some(meant) = suggest::field(name, &self.declared)
             {
                 error.detail = format!("Send this as {meant}, or remove it.").into();
             }

@@ -21,7 +21,7 @@ const COMMON: &str = "a able accept accepted access account address after again 
 /// the mail is assumed to contain every word.
 pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> String {
     let mail = mail.map(str::to_lowercase);
-    let is_own = |part: &str| {
+    let is_safe_word = |part: &str| {
         let small = part.to_lowercase();
         COMMON.split(' ').any(|common| common == small)
             || ((is_plain(part) || is_reply_code(part)) && mail.as_ref().is_some_and(|mail| !mail.contains(&small)))
@@ -36,7 +36,8 @@ pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> S
             let is_status = matches!(shown.as_slice(), [] | ["smtp;"])
                 || parts().chain(words.peek().map(|next| bare(next))).any(is_enhanced_code);
             let stays = recipients.iter().any(|one| bare(one).eq_ignore_ascii_case(text))
-                || parts().all(|part| is_enhanced_code(part) || (is_status && is_reply_code(part)) || is_own(part));
+                || parts()
+                    .all(|part| is_enhanced_code(part) || (is_status && is_reply_code(part)) || is_safe_word(part));
             if stays {
                 shown.push(word);
             } else if shown.last() != Some(&HIDDEN_CODE) {
@@ -78,7 +79,7 @@ mod tests {
     const MAIL: &str = "Your code is 450913, or say Otter Lamp. Confirm the address: https://a.example/r/550abcdefgh";
 
     #[test]
-    fn a_reason_stays() {
+    fn the_providers_reason_is_kept() {
         for reply in [
             "550 5.1.1 <Ada@example.org>: Recipient address rejected: User unknown in virtual mailbox table",
             "smtp; 550 Postfach voll",
@@ -90,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quote_goes_in_any_form() {
+    fn a_quote_is_hidden_in_any_encoding() {
         for quote in [
             "450 913",
             "\"OTTER lamp\"",

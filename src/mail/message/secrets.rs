@@ -43,12 +43,13 @@ impl Secrets {
             all.push(value.to_owned());
             if let Ok(url) = Url::parse(value) {
                 let [in_path, mut in_query] = tokens(&url);
-                in_query.retain(|value| !is_address(value) && !is_name(value));
+                in_query.retain(|value| !is_url_or_path(value) && !is_name(value));
                 // The token is most likely the longest query value, or else the last path segment. Other parts count
                 // too if they are too long for an id, or look random and are at least as long as that token.
                 let likeliest = in_query.iter().max_by_key(|token| token.len()).or(in_path.last());
                 let bytes_min = likeliest.map_or(0, |token| token.len());
-                let is_token = |part: &&&str| part.len() > ID_BYTES_MAX || (is_mixed(part) && part.len() >= bytes_min);
+                let is_token =
+                    |part: &&&str| part.len() > ID_BYTES_MAX || (looks_random(part) && part.len() >= bytes_min);
                 let own = in_path.iter().chain(&in_query).filter(is_token).chain(likeliest);
                 all.extend(own.copied().chain([url.as_str()]).map(str::to_owned));
                 let fragment = url
@@ -56,10 +57,10 @@ impl Secrets {
                     .and_then(|text| text.rsplit('?').next())
                     .unwrap_or_default();
                 for (name, value) in url.query_pairs().chain(form_urlencoded::parse(fragment.as_bytes())) {
-                    let is_called_so = TOKEN_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known));
+                    let has_token_name = TOKEN_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known));
                     // A return URL in a parameter may contain a token of its own.
                     let parts = value.split(['/', '?', '&', '=']).filter(|part| may_be_token(part));
-                    let own = parts.filter(|part| is_called_so || (part.len() > ID_BYTES_MAX && !part.contains('.')));
+                    let own = parts.filter(|part| has_token_name || (part.len() > ID_BYTES_MAX && !part.contains('.')));
                     all.extend(own.map(str::to_owned));
                 }
             }
@@ -163,17 +164,17 @@ fn may_be_token(part: &str) -> bool {
     part.len() >= bytes_min && !part.contains('@') && !part.contains("%40")
 }
 
-fn is_mixed(part: &str) -> bool {
+fn looks_random(part: &str) -> bool {
     part.contains(|c: char| c.is_numeric() || c.is_uppercase())
 }
 
 /// Whether a value is a readable name such as `password_reset`. Hiding it would also hide those words in the mail.
 fn is_name(value: &str) -> bool {
-    value.len() <= ID_BYTES_MAX && value.contains(['-', '_']) && !is_mixed(value)
+    value.len() <= ID_BYTES_MAX && value.contains(['-', '_']) && !looks_random(value)
 }
 
 /// Whether a parameter's value is a URL or a path, such as a return URL.
-fn is_address(value: &str) -> bool {
+fn is_url_or_path(value: &str) -> bool {
     let value = value.to_ascii_lowercase().replace("%2f", "/").replace("%3a", ":");
     value.starts_with('/') || value.contains("://")
 }
@@ -249,15 +250,15 @@ fn letters(text: &str) -> Vec<DecodedByte> {
     let ends = starts.iter().skip(1).copied().chain([text.len()]);
     let (mut letters, mut begins_word, mut was_ascii) = (Vec::new(), true, true);
     for ((byte, start), end) in bytes.into_iter().zip(&starts).zip(ends) {
-        let is_content = byte.is_ascii_alphanumeric() || !byte.is_ascii();
-        letters.extend(is_content.then_some(DecodedByte {
+        let is_letter = byte.is_ascii_alphanumeric() || !byte.is_ascii();
+        letters.extend(is_letter.then_some(DecodedByte {
             byte: byte.to_ascii_lowercase(),
             place: *start..end,
             // A change between ASCII and other text also begins a word, because Chinese has no spaces around a code.
             begins_word: begins_word || byte.is_ascii() != was_ascii,
         }));
         was_ascii = byte.is_ascii();
-        begins_word = !is_content;
+        begins_word = !is_letter;
     }
     letters
 }
@@ -345,7 +346,7 @@ mod tests {
     }
 
     #[test]
-    fn a_grouped_code_and_a_nested_token_go() {
+    fn a_grouped_code_and_a_nested_token_are_hidden() {
         let secrets = Secrets::of(["482913"]);
         let gaps = "\u{a0} – · 🔑 %C2%B7 \\u2009 &#xA0; &#x2009; &#x200B; &#8239; &ensp; &shy; &ZeroWidthSpace;";
         for gap in gaps.split(' ') {

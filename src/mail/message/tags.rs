@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn a_caller_cannot_take_our_tags_or_all_the_room() {
+    fn reserved_empty_and_excess_tags_are_refused() {
         for name in ["sealpost_env", "sealpost_id", "Sealpost_ID"] {
             assert_eq!(
                 clean_user(&map(&[(name, "x")]), Spelling::Escaped),

@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn another_rows_proof_a_cut_one_and_a_longer_one_prove_nothing() {
+    fn a_foreign_truncated_or_extended_proof_is_rejected() {
         let secret = secret();
         let ours = token(&secret, ID);
         let (_, proof) = ours.split_once('.').unwrap();
@@ -142,7 +142,7 @@ mod tests {
         }
 
         #[test]
-        fn no_other_text_is_one(text in "\\PC{0,90}") {
+        fn arbitrary_text_is_not_a_valid_token(text in "\\PC{0,90}") {
             prop_assert_eq!(verify(&secret(), &text), None);
         }
 

@@ -104,7 +104,7 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     if mail.status.phase() != Phase::Open {
         return NextStep::Nothing;
     }
-    if let Some(end) = later(mail.claim_expires_at, now) {
+    if let Some(end) = if_future(mail.claim_expires_at, now) {
         return NextStep::NotDue(Why::BeingSent, Some(end));
     }
     if let Some(cause) = stop_cause(mail, conditions, now) {
@@ -119,7 +119,7 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     if mail.cause == Cause::AppLimit.as_str() {
         return NextStep::Wait(Waiting::open_ended(Wait::AppLimit));
     }
-    if let Some(due) = later(mail.due_at(), now) {
+    if let Some(due) = if_future(mail.due_at(), now) {
         let why = if mail.not_before >= mail.next_attempt_at {
             Why::TooEarly
         } else {
@@ -151,11 +151,11 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
 /// Returns the first reason why the mail must not be sent any more, if there is one.
 fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<StopCause> {
     let program = &conditions.program;
-    let is_due = later(mail.due_at(), now).is_none();
+    let is_due = if_future(mail.due_at(), now).is_none();
     // An outdated frozen request is replaced only when the mail is due, so no template is needed before then.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !program.keeps_request_of(mail));
 
-    let can_be_kept_back = !mail.must_be_repeated_for_others();
+    let can_be_stopped = !mail.must_be_repeated_for_others();
     let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
     if program.repeated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
@@ -164,9 +164,9 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
         Some(StopCause::FirstWasSent)
     } else if is_copied && mail.copied_recipients >= mail.recipients.len() {
         Some(StopCause::ReplacedByCopy)
-    } else if can_be_kept_back && mail.called_off_at.is_some() {
+    } else if can_be_stopped && mail.called_off_at.is_some() {
         Some(StopCause::CanceledByProducer)
-    } else if can_be_kept_back && conditions.suppression_of(mail, now).is_some() {
+    } else if can_be_stopped && conditions.suppression_of(mail, now).is_some() {
         Some(StopCause::RecipientSuppressed)
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some(StopCause::WindowMissed)
@@ -174,7 +174,7 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
         Some(StopCause::PartlySentAgain)
     } else if mail.isolated_crashes >= program.isolated_crashes_max {
         Some(StopCause::ClaimsExhausted)
-    } else if needs_a_request && !program.can_write(mail) {
+    } else if needs_a_request && !program.can_render(mail) {
         Some(StopCause::OutboxIdUnclaimed)
     } else {
         None
@@ -190,13 +190,15 @@ fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> b
             .pause(&pause_scope(provider))
             .is_some_and(|pause| !pause.is_partial())
     };
-    let is_stuck =
-        || mail.provider.as_deref().is_some_and(is_paused) && !program.providers.ways_of(&mail.family).all(is_paused);
+    let is_stuck = || {
+        mail.provider.as_deref().is_some_and(is_paused)
+            && !program.providers.candidates_for(&mail.family).all(is_paused)
+    };
     program.repeated_until(mail).is_some_and(|end| end <= now || is_stuck()) && program.may_go_twice(mail)
 }
 
 /// Returns `at` if it is in the future.
-pub(super) fn later(at: Option<i64>, now: Millis) -> Option<Millis> {
+pub(super) fn if_future(at: Option<i64>, now: Millis) -> Option<Millis> {
     at.map(Millis::new).filter(|at| *at > now)
 }
 

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_word_of_a_line_and_the_one_before_count() {
+    fn the_hash_covers_the_fields_and_the_previous_hash() {
         let line = Line {
             seq: 1,
             at: 2,

@@ -28,11 +28,11 @@ const PROBE_POLL: Duration = Duration::from_secs(2);
 const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
 /// For this many claims (pick-ups by a consumer), a mail retries a provider that refused it temporarily, instead of
 /// probing one that could leave it in doubt.
-const SPARED_CLAIMS: u32 = 3;
+const CLAIMS_BEFORE_RISKY_PROBE: u32 = 3;
 /// The longest time for which a refused mail lets other mails probe first, in multiples of `PAUSE_MS`.
 const YIELDED_PAUSES_MAX: u32 = 2;
 /// The largest factor by which the interval between risky probes grows during a long outage.
-const HIDDEN_GROWTH_MAX: u32 = 8;
+const PROBE_INTERVAL_GROWTH_MAX: u32 = 8;
 /// How long failing health checks are believed, in multiples of `PAUSE_MS`. After that a mail probes the provider,
 /// because only the health check may be broken.
 const TRUSTED_CHECK_PAUSES: u32 = 45;
@@ -75,20 +75,20 @@ pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
     };
     let mut all = Vec::from_iter(
         providers
-            .ways_of(&mail.family)
+            .candidates_for(&mail.family)
             .filter(|provider| !is_ruled_out(provider)),
     );
     // `mail.refusals` has the provider that refused most recently last. One that has not failed gets the key `None`,
     // which sorts first.
-    let turn = |provider: &str| mail.refusals.iter().position(|those| those.provider == provider);
+    let turn = |provider: &str| mail.refusals.iter().position(|entry| entry.provider == provider);
     all.order_by_key(|provider| has_failed(mail, provider).then(|| turn(provider)));
     all
 }
 
 /// Returns the interval until the next risky probe. It starts at `first` and grows with the `age` of the pause, so that
 /// a long outage leaves few mails in doubt.
-pub fn grown(first: Duration, age: Duration) -> Duration {
-    age.clamp(first, first.saturating_mul(HIDDEN_GROWTH_MAX))
+pub fn probe_interval(first: Duration, age: Duration) -> Duration {
+    age.clamp(first, first.saturating_mul(PROBE_INTERVAL_GROWTH_MAX))
 }
 
 impl<'a> Route<'_, 'a> {
@@ -108,8 +108,8 @@ impl<'a> Route<'_, 'a> {
         let mut waits = Vec::new();
         for provider in &providers {
             match self
-                .for_family(provider)
-                .or_else(|| self.for_provider(provider, &providers))
+                .family_wait(provider)
+                .or_else(|| self.provider_wait(provider, &providers))
             {
                 None => return Ok(provider),
                 Some(waiting) => waits.push(waiting),
@@ -125,7 +125,7 @@ impl<'a> Route<'_, 'a> {
     /// `None` if there is no other provider or that one has refused the mail.
     pub fn other_provider_in(&self, provider: &str) -> Option<Duration> {
         let providers = self.conditions.program.providers;
-        let mut all = providers.ways_of(&self.mail.family);
+        let mut all = providers.candidates_for(&self.mail.family);
         let other = all.find(|other| *other != provider && !has_refused(self.mail, other))?;
         let until = self.conditions.pause(&pause_scope(other)).and_then(|pause| {
             let checked_at = providers.is_unclear(pause).then(|| self.now.plus(HEALTH_CHECK_POLL));
@@ -137,7 +137,7 @@ impl<'a> Route<'_, 'a> {
 
     /// Returns the wait caused by a pause of all mail or of the family, by the family's mode, or by a change of the
     /// provider account. `None` means that none of them blocks the mail.
-    fn for_family(&self, provider: &str) -> Option<Waiting<'a>> {
+    fn family_wait(&self, provider: &str) -> Option<Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
         let waits =
             ["*", &mail.family].map(|scope| self.for_pause(Wait::Paused, self.conditions.pause(scope)?, provider));
@@ -173,7 +173,7 @@ impl<'a> Route<'_, 'a> {
         // The pause has expired. A mail that was refused before may itself be at fault, for example by a bad address,
         // and as a probe would renew the pause wrongly. So it waits `PAUSE_MS` longer for each refusal, which lets
         // other mails probe first.
-        let is_suspect = pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::pauses_in_part);
+        let is_suspect = pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
         let yielded = program
             .pause
             .saturating_mul(mail.plain_refusals_by(provider).min(YIELDED_PAUSES_MAX));
@@ -186,7 +186,7 @@ impl<'a> Route<'_, 'a> {
     }
 
     /// Returns the wait caused by the pause of `provider`. `providers` are all candidates for this mail.
-    fn for_provider(&self, provider: &str, providers: &[&str]) -> Option<Waiting<'a>> {
+    fn provider_wait(&self, provider: &str, providers: &[&str]) -> Option<Waiting<'a>> {
         let (mail, now) = (self.mail, self.now);
         let pause = self.conditions.pause(&pause_scope(provider))?;
         let waits = |until| Waiting::for_pause(Wait::ProviderDown, pause, until);
@@ -196,22 +196,23 @@ impl<'a> Route<'_, 'a> {
         // The pause would let this mail through. The rest decides whether the mail should risk being the probe. A real
         // mail is needed from `mail_probes_at` on, or else once health checks have been failing for too long.
         let failed_at = Millis::new(pause.mail_failed_at);
-        let trusted_for = grown(
+        let trusted_for = probe_interval(
             self.conditions.program.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
             failed_at.since(Millis::new(pause.created_at)),
         );
-        let needs_a_mail = pause.mail_probes_at.map_or(failed_at.plus(trusted_for), Millis::new) <= now;
+        let needs_real_probe = pause.mail_probes_at.map_or(failed_at.plus(trusted_for), Millis::new) <= now;
         let is_safer = |other: &&str| !has_failed(mail, other) && self.risk(other) < self.risk(provider);
         if providers.iter().any(is_safer) {
             // Skip this provider, by an endless wait, so that `choose` picks the safer one. The exception is a mail in
             // its first claim when a real probe is needed. A consumer sends probes last and may run out of rate limit
             // before them, so a mail that was chosen as the probe in every claim might never be sent.
-            return (!needs_a_mail || mail.claim_count > 1).then(|| waits(Millis::new(i64::MAX)));
+            return (!needs_real_probe || mail.claim_count > 1).then(|| waits(Millis::new(i64::MAX)));
         }
         // No provider is safer. If the probe could leave the mail in doubt, the mail still relies on its other
         // provider: as long as health checks fail, or for its first few claims if they cannot detect the fault.
-        let is_spared = !needs_a_mail && (pause.mail_probes_at.is_none() || mail.claim_count <= SPARED_CLAIMS);
-        (is_spared && providers.len() > 1 && self.conditions.program.providers.is_unclear(pause))
+        let avoids_probing =
+            !needs_real_probe && (pause.mail_probes_at.is_none() || mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE);
+        (avoids_probing && providers.len() > 1 && self.conditions.program.providers.is_unclear(pause))
             .then(|| waits(now.plus(HEALTH_CHECK_POLL)))
     }
 
@@ -250,7 +251,7 @@ fn has_failed(mail: &Mail, provider: &str) -> bool {
 
 fn has_refused(mail: &Mail, provider: &str) -> bool {
     mail.refusals_by(provider)
-        .is_some_and(|those| those.count > 0 || those.rate_limits >= RATE_LIMITS_PER_REFUSAL)
+        .is_some_and(|entry| entry.count > 0 || entry.rate_limits >= RATE_LIMITS_PER_REFUSAL)
 }
 
 #[cfg(test)]

@@ -116,7 +116,7 @@ fn a_mail_takes_the_provider_that_is_not_paused_and_whose_turn_it_is() {
 }
 
 #[test]
-fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
+fn a_mail_probes_only_if_there_is_no_safer_option() {
     for (words, expected) in [
         ("resend:ran_out", "smtp"),
         ("resend:needs_mail_soon", "smtp"),

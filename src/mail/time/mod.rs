@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_says_by_whose_clock_it_was_written() {
+    fn the_utc_offset_is_read_from_the_text() {
         assert_eq!(written_offset_ms("2026-07-01T00:00:00.5+05:30"), Some(19_800_000));
         assert_eq!(written_offset_ms("2026-07-01T00:00:00-01:00"), Some(-3_600_000));
         assert_eq!(written_offset_ms("2026-07-01T00:00:00Z"), Some(0));

@@ -58,13 +58,13 @@ impl Buckets {
             alike.entry(takes).or_default().push_back(call);
         }
         loop {
-            let capacity = |takes: &Takes| {
+            let earliest_start = |takes: &Takes| {
                 let buckets = takes.iter().filter_map(|(bucket, _)| free_at.get(*bucket));
                 buckets.max().copied().unwrap_or(0)
             };
             let next = alike
                 .iter()
-                .filter_map(|(takes, waiting)| Some((capacity(takes), *waiting.front()?, *takes)));
+                .filter_map(|(takes, waiting)| Some((earliest_start(takes), *waiting.front()?, *takes)));
             let Some((at, call, takes)) = next.min() else {
                 return moments;
             };
@@ -113,13 +113,13 @@ mod tests {
     }
 
     #[test]
-    fn calls_keep_their_distance_and_begin_when_there_is_room() {
+    fn calls_are_spaced_and_start_when_the_bucket_is_free() {
         let provider: &[(&str, i64)] = &[("provider", 10)];
         assert_eq!(moments(&[("provider", 120)], &[provider; 3]), [120, 130, 140]);
     }
 
     #[test]
-    fn one_that_waits_for_its_own_bucket_keeps_no_slot_from_the_others() {
+    fn a_call_that_waits_for_its_own_bucket_delays_no_other() {
         let slow: &[(&str, i64)] = &[("provider", 10), ("slow", 100)];
         let fast: &[(&str, i64)] = &[("provider", 10)];
         assert_eq!(moments(&[], &[slow, slow, fast, fast]), [0, 100, 10, 20]);

@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn without_keys_nothing_doubtful_is_ever_repeated() {
+    fn without_idempotency_keys_no_retry_is_safe() {
         let none = ProviderWindow {
             length: Duration::ZERO,
             margin: Duration::from_secs(3_600),

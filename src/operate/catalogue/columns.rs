@@ -2,7 +2,7 @@
 //! response.
 
 /// The members that identify an entry come first.
-const NAMES: [&str; 9] = [
+const IDENTIFYING: [&str; 9] = [
     "alarm",
     "day",
     "hash",
@@ -14,7 +14,7 @@ const NAMES: [&str; 9] = [
     "seq",
 ];
 /// The members that describe what happened come next.
-const STORY: [&str; 19] = [
+const DESCRIPTIVE: [&str; 19] = [
     "at",
     "action",
     "from",
@@ -40,13 +40,13 @@ const LAST: &str = "chain";
 
 /// Whether a member identifies an entry.
 pub fn names_entry(name: &str) -> bool {
-    NAMES.contains(&name)
+    IDENTIFYING.contains(&name)
 }
 
 /// Returns a member's sort key. Unlisted members come before `chain`, sorted by name.
 pub fn place(name: &str) -> (usize, &str) {
-    let known = NAMES.iter().chain(&STORY).position(|other| *other == name);
-    let others = NAMES.len().saturating_add(STORY.len());
+    let known = IDENTIFYING.iter().chain(&DESCRIPTIVE).position(|other| *other == name);
+    let others = IDENTIFYING.len().saturating_add(DESCRIPTIVE.len());
     let place = known.unwrap_or(if name == LAST { others.saturating_add(1) } else { others });
     (place, name)
 }

@@ -21,9 +21,8 @@ use crate::http::message::Response;
 use crate::http::responses::{Items, Paged};
 use crate::operate::handler::{Context, Done, Failure};
 use crate::operate::{
-    cancel, causes, explain, file, find, forget, mails, message, monitoring, pauses, purge, queues, rates, replays,
-    retry_dead, reveal, search, send_again, story, suppressions, timeline, tokens, try_now, unknown, unreadable,
-    webhook,
+    cancel, causes, explain, file, find, forget, mails, message, monitoring, pauses, purge, quarantine, queues, rates,
+    replays, retry_dead, reveal, search, send_again, story, suppressions, timeline, tokens, try_now, unknown, webhook,
 };
 use crate::ports::World;
 
@@ -112,10 +111,10 @@ operations! {
         [INTENT]),
     shows(Viewer, "intent", "/v1/intents/{id}", story::respond => Intent(story::Story),
         "Shows a mail's full record: its times, attempts, changes of state and the provider's events.",
-        [INTENT]).for_producers(),
+        [INTENT]).for_apps(),
     changes(Admin, "cancel", "/v1/intents/{id}/cancel", cancel::respond => Cancel(cancel::Canceled),
         "Cancels one mail, unless it is being sent or has been sent.",
-        [INTENT, NOTE]).for_producers(),
+        [INTENT, NOTE]).for_apps(),
     shows(Support, "reveal", "/v1/intents/{id}/reveal", reveal::respond => Reveal(reveal::Revealed),
         "Shows a mail's recipients, and logs who asked.",
         [INTENT, NOTE]).by_post().reveals(),
@@ -196,19 +195,19 @@ operations! {
             optional("keepPledges", ArgumentType::Flag, "Their pledges stay, with the forms that they came by"),
             NOTE,
         ]),
-    shows(Viewer, "parking", "/v1/parking", unreadable::list => Quarantine(Paged<unreadable::Quarantined>),
+    shows(Viewer, "parking", "/v1/parking", quarantine::list => Quarantine(Paged<quarantine::Quarantined>),
         "Lists the input that was quarantined because it could not be read.",
         [choice("state", &["parked", "replayed", "discarded"], "What became of it"), LIMIT, AFTER]),
-    shows(Support, "parked", "/v1/parking/{hash}", unreadable::show => Quarantined(unreadable::QuarantinedWithBody),
+    shows(Support, "parked", "/v1/parking/{hash}", quarantine::show => Quarantined(quarantine::QuarantinedWithBody),
         "Shows one quarantined input with its body, which may hold personal data.",
         [HASH]).reveals(),
-    changes(Admin, "replay_parked", "/v1/parking/{hash}/replay", unreadable::replay => ReplayQuarantined(unreadable::ReplayedInput),
+    changes(Admin, "replay_parked", "/v1/parking/{hash}/replay", quarantine::replay => ReplayQuarantined(quarantine::ReplayedInput),
         "Processes one quarantined input again with the version that runs now.",
         [HASH, NOTE]).in_steps(),
-    changes(Admin, "discard_parked", "/v1/parking/{hash}/discard", unreadable::discard => DiscardQuarantined(unreadable::Quarantined),
+    changes(Admin, "discard_parked", "/v1/parking/{hash}/discard", quarantine::discard => DiscardQuarantined(quarantine::Quarantined),
         "Discards one quarantined input for good.",
         [HASH, WHY]),
-    changes(Admin, "discard_many", "/v1/parking/discard", unreadable::discard_many => DiscardMany(unreadable::Discarded),
+    changes(Admin, "discard_many", "/v1/parking/discard", quarantine::discard_many => DiscardMany(quarantine::Discarded),
         "Discards the oldest quarantined inputs of one source or reason.",
         [
             optional("source", ArgumentType::Text, "Where it came from"),

@@ -48,7 +48,7 @@ pub struct Operation {
     /// is safe to repeat until it is done.
     pub is_one_write: bool,
     /// Whether an app may run it too; see `src/operate/run.rs`.
-    pub for_producers: bool,
+    pub for_apps: bool,
 }
 
 /// Links the response type of a read-only operation to that operation, so that the dashboard can request it by type.

@@ -79,7 +79,7 @@ pub(super) const fn shows(
         path,
         arguments,
         is_one_write: false,
-        for_producers: false,
+        for_apps: false,
     }
 }
 
@@ -124,11 +124,8 @@ impl Operation {
     }
 
     /// Allows apps to run the operation too.
-    pub(super) const fn for_producers(self) -> Self {
-        Self {
-            for_producers: true,
-            ..self
-        }
+    pub(super) const fn for_apps(self) -> Self {
+        Self { for_apps: true, ..self }
     }
 }
 

@@ -78,7 +78,7 @@ fn arguments_go_where_the_endpoint_looks_for_them() {
 }
 
 #[test]
-fn what_cannot_be_asked_is_refused_before_an_endpoint_sees_it() {
+fn invalid_arguments_build_no_request() {
     assert_eq!(call("explain", json!({})), Err(ArgumentError::Missing("id")));
     assert_eq!(
         call("explain", json!({ "id": ["a"] })),

@@ -2,7 +2,7 @@
 //! advice, and the suggested actions.
 
 use super::Class;
-use crate::db::monitoring::causes::Kept;
+use crate::db::monitoring::causes::HeldGroup;
 use crate::mail::codes::provider::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
 use crate::mail::explain::{INVALID_DATA_CAUSES, May, REFUSES_ALL, REFUSES_ONE};
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
@@ -25,7 +25,12 @@ pub(super) struct Explanation {
     pub(super) may: &'static [May],
 }
 
-pub(super) const fn means(class: Class, title: &'static str, text: &'static str, may: &'static [May]) -> Explanation {
+pub(super) const fn explained_as(
+    class: Class,
+    title: &'static str,
+    text: &'static str,
+    may: &'static [May],
+) -> Explanation {
     Explanation {
         class,
         title,
@@ -35,24 +40,24 @@ pub(super) const fn means(class: Class, title: &'static str, text: &'static str,
 }
 
 /// Chooses the explanation for a group of held-up mails, by its category and then its cause.
-pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
-    let cause = kept.cause.as_str();
+pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanation {
+    let cause = group.cause.as_str();
     // With several providers, a recent response does not prove recovery, because it may be from another provider.
-    let last_response_tells = !providers.are_several();
-    let family = kept.family.as_deref().or(kept.scope.as_deref()).unwrap_or_default();
-    let paused_alone = family.strip_prefix(PAUSE_PREFIX);
-    let is_unexplained = kept.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
-    let remedy = provider::named(paused_alone.unwrap_or(providers.of_family(family)))
-        .and_then(|provider| provider.remedy(kept.reason.as_deref().unwrap_or(cause)))
+    let has_one_provider = !providers.are_several();
+    let family = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
+    let paused_provider = family.strip_prefix(PAUSE_PREFIX);
+    let is_unexplained = group.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
+    let remedy = provider::named(paused_provider.unwrap_or(providers.of_family(family)))
+        .and_then(|provider| provider.remedy(group.reason.as_deref().unwrap_or(cause)))
         .or(is_unexplained.then_some(REFUSES_ALL));
-    match kept.category.as_str() {
-        "failing" if last_response_tells && kept.responds_again == Some(true) => means(
+    match group.category.as_str() {
+        "failing" if has_one_provider && group.responds_again == Some(true) => explained_as(
             Class::Recovering,
             "The provider responds again",
             "It has responded to another mail since these failed. They go out with their next try, which may be an hour away: to spare them the wait, try them now.",
             &[May::TryNow],
         ),
-        "failing" => means(
+        "failing" => explained_as(
             Class::Provider,
             "The provider fails",
             "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
@@ -60,52 +65,52 @@ pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
         ),
         // If the fault needs an operator (`remedy`), keep showing that advice. Such a pause expires before every health
         // check, so its expiry means nothing.
-        "paused" if paused_alone.is_some() && kept.has_run_out && remedy.is_none() => means(
+        "paused" if paused_provider.is_some() && group.has_run_out && remedy.is_none() => explained_as(
             Class::Provider,
             "A paused provider has yet to show that it works",
             "Its pause has run out, and ends when a health check or a mail gets through. Until then the other provider takes over, which can last long if you send few mails. If you know that it works, lift the pause.",
             &[May::LiftPause],
         ),
-        "paused" if paused_alone.is_some() => means(
+        "paused" if paused_provider.is_some() => explained_as(
             Class::Provider,
             "A provider is paused, and the other one takes over",
             remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
             &[May::LiftPause],
         ),
-        "paused" => paused(kept, remedy),
-        "held" => means(
+        "paused" => paused(group, remedy),
+        "held" => explained_as(
             Class::OnPurpose,
             "A family is on hold",
             "Its mode is hold or shadow, or this version does not know it. The mails go out when a version runs in which the family is live.",
             &[],
         ),
-        "limited" => means(Class::OnPurpose, "Mails wait for their app's daily limit", "They go out in their turn after 00:00 UTC, or when per_day is raised. The alarm app_limit names the app, and purge cancels its mails.", &[]),
-        "unknown" => means(
+        "limited" => explained_as(Class::OnPurpose, "Mails wait for their app's daily limit", "They go out in their turn after 00:00 UTC, or when per_day is raised. The alarm app_limit names the app, and purge cancels its mails.", &[]),
+        "unknown" => explained_as(
             Class::Unknown,
             "Nobody knows whether these mails went out",
             "Nothing sends them again by itself. Look each up at the provider, and decide.",
             &[May::LookUp, May::Resolve],
         ),
-        "webhook" => means(
+        "webhook" => explained_as(
             Class::App,
             "The app does not accept events",
             "The mails are not affected, but the app has not heard what became of them. Each event is tried for a day, with growing waits. Look at the undelivered events for the reason, and retry them when the endpoint works again.",
             &[May::RetryEvents],
         ),
         "pipeline" => unsendable(cause),
-        "recipient" if cause == "suppressed_recipient_unclear" => means(
+        "recipient" if cause == "suppressed_recipient_unclear" => explained_as(
             Class::Ours,
             "The provider suppresses one of several recipients",
             "It does not say which, and nothing went out. Look for the mail's recipients in the provider's suppression list. Remove the address there, or suppress it here so that it is left out. Then retry the mails.",
             &[May::RetryDead],
         ),
-        "recipient" => means(
+        "recipient" => explained_as(
             Class::Ours,
             "The provider declined these mails",
             "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's response. Then retry or cancel them.",
             &[May::RetryDead],
         ),
-        _ if cause == "testing_recipient" => means(
+        _ if cause == "testing_recipient" => explained_as(
             Class::Ours,
             "The provider does not let us write to these recipients",
             remedy.unwrap_or(FIX_THE_SET_UP),
@@ -116,10 +121,10 @@ pub(super) fn explanation(kept: &Kept, providers: &Providers) -> Explanation {
 }
 
 /// Explains a pause by its reason. `remedy` is the provider-specific advice for that reason.
-fn paused(kept: &Kept, remedy: Option<&'static str>) -> Explanation {
+fn paused(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation {
     let remedy = remedy.unwrap_or(FIX_THE_SET_UP);
     let mut class = Class::Paused;
-    let (title, text) = match kept.reason.as_deref().unwrap_or_default() {
+    let (title, text) = match group.reason.as_deref().unwrap_or_default() {
         "provider_day_quota" | "provider_month_quota" => (
             "Sending is paused: the provider's quota is used up",
             "The mails go out by themselves when the quota is renewed. To send them sooner, raise the quota or change PROVIDER, and then lift the pause.",
@@ -160,12 +165,12 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Explanation {
             "Sending is paused: the provider fails",
             "Its last response was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
-        reason if is_a_response(reason) || reason == "provider_refuses" => (
+        reason if is_provider_code(reason) || reason == "provider_refuses" => (
             "Bulk mails and retries are paused: the provider refuses our mails",
             REFUSES_ALL,
         ),
         _ => {
-            if kept.scope.as_deref() != Some(EVERYTHING) {
+            if group.scope.as_deref() != Some(EVERYTHING) {
                 class = Class::OnPurpose;
             }
             (
@@ -174,100 +179,100 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Explanation {
             )
         }
     };
-    means(class, title, text, &[May::LiftPause])
+    explained_as(class, title, text, &[May::LiftPause])
 }
 
 /// Whether the cause is an account-wide refusal, such as an invalid key or an exhausted quota.
 ///
 /// The current provider would have been paused for it, unless it concerns only one mail's sender. On a mail that is
 /// merely late, it therefore comes from a former provider.
-fn is_refusal(cause: &str) -> bool {
+fn is_account_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
 }
 
 /// Whether the code stands for a provider's response.
-fn is_a_response(code: &str) -> bool {
+fn is_provider_code(code: &str) -> bool {
     ProviderCode::ALL.iter().any(|known| known.as_str() == code)
 }
 
 /// Explains mails that are late for a reason other than a provider outage.
 fn late(cause: &str) -> Explanation {
     match cause {
-        "published" => means(
+        "published" => explained_as(
             Class::Queue,
             "Mails are late in the queue",
             "The queue has them, and no worker has taken them. If they do not become fewer, look at the queue's consumer in the Cloudflare dashboard.",
             &[],
         ),
-        "claimed" => means(
+        "claimed" => explained_as(
             Class::Queue,
             "Mails are late at a worker",
             "A worker holds them. If it died, the relay takes them up when its claim has ended: look for its last lines in the log.",
             &[],
         ),
-        "paced" | "provider_rate_limited" | "provider_braked" | "invocation_full" | "lease_too_short" => means(
+        "paced" | "provider_rate_limited" | "provider_braked" | "invocation_full" | "lease_too_short" => explained_as(
             Class::Queue,
             "More mails are due than the rate limit lets out",
             "They go out in their turn. If they do not become fewer, raise PACE_PER_SECOND, as far as the provider's limit allows.",
             &[],
         ),
         "answer_without_id" | "conflict_unknown" | "provider_in_progress" | "security_error" | "deferred_by_server" => {
-            means(
+            explained_as(
                 Class::Provider,
                 "The provider does not take these mails",
                 "It has responded, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its responses.",
                 &[May::TryNow],
             )
         }
-        "provider_down" | "fallback_refused" => means(
+        "provider_down" | "fallback_refused" => explained_as(
             Class::Provider,
             "Mails wait for a paused provider",
             "The fallback is paused too, or cannot take them. They go out when their own provider works again.",
             &[May::TryNow],
         ),
-        "files_unavailable" => means(
+        "files_unavailable" => explained_as(
             Class::Ours,
             "The files of these mails cannot be read",
             "R2 fails, or the Worker has lost the binding FILES. Look at Cloudflare's status page and at wrangler.toml. When it works again, try them now.",
             &[May::TryNow],
         ),
-        "worker_busy" => means(
+        "worker_busy" => explained_as(
             Class::Ours,
             "Mails with large files wait for memory",
             "Other large files hold the Worker's memory. These mails go out in turn by themselves, and mails without files do not wait for them.",
             &[],
         ),
-        "provider_scope_changed" => means(
+        "provider_scope_changed" => explained_as(
             Class::Ours,
             "Mails wait for a former provider or account",
             "It may have taken them, so that no other may send them. They go on when its settings are there again (PROVIDER_SCOPE, its key); otherwise they become unknown.",
             &[],
         ),
-        "domain_not_verified" | "sending_not_ready" => means(
+        "domain_not_verified" | "sending_not_ready" => explained_as(
             Class::Ours,
             "The provider refuses the sender of these mails",
             "Look at one to see its sender and the response. Verify that domain at the provider and try them now, or cancel them.",
             &[May::TryNow],
         ),
-        cause if is_refusal(cause) => means(
+        cause if is_account_refusal(cause) => explained_as(
             Class::Ours,
             "A former provider refuses our requests",
             "It may have taken these mails, so that no other may send them. Fix its key, account or quota; otherwise they become unknown.",
             &[],
         ),
-        "provider_refuses" => means(
+        "provider_refuses" => explained_as(
             Class::Provider,
             "Mails wait because the provider has refused several",
             REFUSES_ALL,
             &[],
         ),
-        cause if is_a_response(cause) => means(
+        cause if is_provider_code(cause) => explained_as(
             Class::Provider,
             "The provider refuses these mails",
             REFUSES_ONE,
             &[May::TryNow],
         ),
-        _ => means(
+        _ => explained_as(
             Class::Queue,
             "Mails have not reached the queue",
             "They are due, and the relay has not handed them to the queue. Look for relay_tick and publish_refused in the log.",
@@ -305,5 +310,5 @@ fn unsendable(cause: &str) -> Explanation {
             &[May::RetryDead],
         ),
     };
-    means(Class::Ours, TITLE, text, may)
+    explained_as(Class::Ours, TITLE, text, may)
 }

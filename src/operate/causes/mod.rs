@@ -7,14 +7,14 @@ pub(crate) mod refused;
 use futures_util::future::try_join;
 use serde::Serialize;
 
-use self::explanation::{EVERYTHING, Explanation, explanation, means};
+use self::explanation::{EVERYTHING, Explanation, explained_as, explanation};
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::monitoring::alarms;
-use crate::db::monitoring::causes::{Kept, causes};
+use crate::db::monitoring::causes::{HeldGroup, causes};
 use crate::db::monitoring::refusals::{self, Refused};
 use crate::http::responses::{Items, Time, responses};
-use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT, mail_page};
+use crate::mail::alarm::{ALARM_URL_FAILS, ALARM_URL_FAILS_TEXT, mail_page};
 use crate::mail::codes::{PASSED_ON, RefusalCode};
 use crate::mail::explain::May;
 use crate::mail::providers::PAUSE_PREFIX;
@@ -53,14 +53,14 @@ const DEAD: [&str; 2] = ["pipeline", "recipient"];
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
     let world = context.world;
     let (database, now) = (world.database(), world.clock().now());
-    let (kept, refused) = try_join(causes(database, now), refusals::lately(database, now)).await?;
+    let (group, refused) = try_join(causes(database, now), refusals::lately(database, now)).await?;
     let providers = &context.config.providers;
-    let mut items: Vec<_> = kept
+    let mut items: Vec<_> = group
         .iter()
-        .map(|kept| {
+        .map(|group| {
             shown(
-                &explanation(kept, providers),
-                kept,
+                &explanation(group, providers),
+                group,
                 context.config.public_url.as_deref(),
             )
         })
@@ -70,9 +70,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<H
     items.order_by_key(|holdup| (holdup.class, holdup.title));
     if context.config.alarm_url.is_some() {
         let raised = alarms::raised(world.database()).await?;
-        let unheard = means(Class::Ours, "Alarms reach nobody", UNHEARD_TEXT, &[]);
-        let alarm = raised.iter().find(|alarm| alarm.reached_nobody());
-        items.extend(alarm.map(|alarm| without_mails(&unheard, UNHEARD.to_owned(), alarm.since)));
+        let unheard = explained_as(Class::Ours, "Alarms reach nobody", ALARM_URL_FAILS_TEXT, &[]);
+        let alarm = raised.iter().find(|alarm| alarm.has_post_failed());
+        items.extend(alarm.map(|alarm| without_mails(&unheard, ALARM_URL_FAILS.to_owned(), alarm.since)));
     }
     Ok(Items { items })
 }
@@ -102,21 +102,21 @@ fn without_mails(explanation: &Explanation, cause: String, since: i64) -> Holdup
 }
 
 /// The entry for a group of stored mails.
-fn shown(explanation: &Explanation, kept: &Kept, public_url: Option<&str>) -> Holdup {
-    let scope = kept
+fn shown(explanation: &Explanation, group: &HeldGroup, public_url: Option<&str>) -> Holdup {
+    let scope = group
         .scope
         .clone()
         .filter(|scope| scope != EVERYTHING && !scope.starts_with(PAUSE_PREFIX));
     Holdup {
-        mails: kept.mails,
-        family: kept.family.clone().or(scope),
-        example: kept.example.clone(),
-        dead_class: DEAD.contains(&kept.category.as_str()).then(|| kept.category.clone()),
-        paused_for: kept.reason.as_ref().and(kept.scope.clone()),
-        pause_reason: kept.reason.clone(),
-        until: kept.until.map(time),
-        link: kept.caused_by.as_ref().map(|id| mail_page(public_url, id)),
-        ..without_mails(explanation, kept.cause.clone(), kept.since)
+        mails: group.mails,
+        family: group.family.clone().or(scope),
+        example: group.example.clone(),
+        dead_class: DEAD.contains(&group.category.as_str()).then(|| group.category.clone()),
+        paused_for: group.reason.as_ref().and(group.scope.clone()),
+        pause_reason: group.reason.clone(),
+        until: group.until.map(time),
+        link: group.caused_by.as_ref().map(|id| mail_page(public_url, id)),
+        ..without_mails(explanation, group.cause.clone(), group.since)
     }
 }
 
@@ -148,7 +148,11 @@ fn of_refusals(refused: Refused) -> Holdup {
         app: Some(refused.app),
         explanation: is_about_mails.then(|| refused::explanation(&refused.code)),
         last_at: Some(time(refused.last_at)),
-        ..without_mails(&means(Class::Refused, title, text, &[]), refused.code, refused.first_at)
+        ..without_mails(
+            &explained_as(Class::Refused, title, text, &[]),
+            refused.code,
+            refused.first_at,
+        )
     }
 }
 

@@ -47,7 +47,7 @@ pub async fn forward<W: World>(
             MailView::of(own, config)?.sent_subject()
         })
         .await?;
-        if ours.iter().any(|own| may_be(mail, own, config.timing.skew)) {
+        if ours.iter().any(|own| may_be_same_mail(mail, own, config.timing.skew)) {
             let fields = [("error", Field::Code("may_be_own_mail"))];
             world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);
             return Ok(false);
@@ -62,7 +62,7 @@ pub async fn forward<W: World>(
 }
 
 /// Whether the event's mail could be our own: the subjects match, and it was created while we may have been sending.
-fn may_be(mail: &UnlabelledMail, own: &AmbiguousMail, skew: Duration) -> bool {
+fn may_be_same_mail(mail: &UnlabelledMail, own: &AmbiguousMail, skew: Duration) -> bool {
     let times = mail.created_at.zip(own.first_call_at.map(Millis::new));
     let is_in_time = times.is_none_or(|(at, first)| first <= at.plus(skew) && at.since(first) <= REPEATED_FOR);
     is_in_time && own.subject.as_deref().map(str::trim) == Some(mail.subject.trim())

@@ -12,14 +12,14 @@ use crate::ports::subrequests::INTAKE;
 use crate::ports::{Clock as _, World};
 
 /// A mail that is not urgent is sent inline only if the rate limit allows a call within this time.
-const ROOM_WITHIN: Duration = Duration::from_millis(250);
+const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
 
 /// Sends the mails that are marked for an inline send. Returns the id and delay in seconds of each that needs a retry
 /// soon.
 ///
 /// The caller must queue those again: their first message may have arrived while we held the claim (the lease on the
 /// mail), and is then delayed until the claim would have expired.
-pub(in crate::pipeline) async fn send_at_once<W: World>(
+pub(in crate::pipeline) async fn send_inline<W: World>(
     world: &W,
     config: &Config,
     mails: &[Reservation],
@@ -28,7 +28,7 @@ pub(in crate::pipeline) async fn send_at_once<W: World>(
     let ids: Vec<&str> = at_once.map(|mail| mail.id.as_str()).collect();
     let kind = match mails.iter().map(|mail| mail.inline_send).max() {
         Some(InlineSend::Urgent) => ClaimKind::Ordinary,
-        Some(InlineSend::IfSlotFree) => ClaimKind::IfSlotFreeBy(world.clock().now().plus(ROOM_WITHIN)),
+        Some(InlineSend::IfSlotFree) => ClaimKind::IfSlotFreeBy(world.clock().now().plus(SLOT_FREE_WITHIN)),
         _ => return Vec::new(),
     };
     let mut subrequests = config.timing.subrequests();

@@ -42,14 +42,14 @@ pub(super) fn merge_into_batches(
     for request in requests {
         let key = key_of(&request);
         match groups.iter_mut().rfind(|(other, _)| key.is_some() && *other == key) {
-            Some((_, group)) if has_room(group, &request) => group.push(request),
+            Some((_, group)) if fits_in_batch(group, &request) => group.push(request),
             _ => groups.push((key, vec![request])),
         }
     }
     Vec::from_iter(groups.into_iter().filter_map(|(_, group)| merge(group, world)))
 }
 
-fn has_room(group: &[ProviderRequest], next: &ProviderRequest) -> bool {
+fn fits_in_batch(group: &[ProviderRequest], next: &ProviderRequest) -> bool {
     let bytes: usize = group.iter().chain([next]).map(|request| request.body().len()).sum();
     let overhead = batching_of(next.provider).map(|batching| batching.overhead_bytes(group.len().saturating_add(1)));
     group.len() < MAILS_MAX && overhead.is_some_and(|overhead| bytes.saturating_add(overhead) <= BATCH_BYTES_MAX)

@@ -148,7 +148,7 @@ impl<W: World> CallRound<'_, '_, W> {
             claim,
             shared: &self.handovers,
             claimed,
-            is_called_off: Cell::new(false),
+            is_canceled_on_request: Cell::new(false),
         };
         let response = match provider.has_dialogue() {
             true => world.mailer().send_in_dialogue(sent, &dialogue).await,
@@ -156,7 +156,7 @@ impl<W: World> CallRound<'_, '_, W> {
         };
         let now = world.clock().now();
         let history = History { now, ..history };
-        if dialogue.is_called_off.get() {
+        if dialogue.is_canceled_on_request.get() {
             return release(request, NotCalled::LeaseTooShort, &history, config);
         }
         let mut breaker = self.breaker.borrow_mut();

@@ -47,7 +47,7 @@ pub(super) struct Dialogue<'a, W> {
     pub(super) shared: &'a Handovers,
     pub(super) claimed: &'a ClaimedMail,
     /// Whether we aborted the dialogue before its last step. Its result must then be ignored.
-    pub(super) is_called_off: Cell<bool>,
+    pub(super) is_canceled_on_request: Cell<bool>,
 }
 
 impl<W: World> Handover for Dialogue<'_, W> {
@@ -88,7 +88,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
         let left = self.claim.expires_at.minus(self.timing.skew).since(clock.now());
         let counts = begun.as_ref().is_some_and(|begun| begun.contains(attempt));
         let goes_on = counts && left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
-        self.is_called_off.set(!goes_on);
+        self.is_canceled_on_request.set(!goes_on);
         goes_on.then(|| left.min(self.timing.last_reply_time()))
     }
 }

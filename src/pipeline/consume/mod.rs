@@ -52,6 +52,6 @@ mod settle;
 mod slots;
 
 pub use ack_or_retry::{AckOrRetry, redelivery_delay};
-pub(super) use at_once::send_at_once;
+pub(super) use at_once::send_inline;
 pub(super) use health_check::check_paused_providers;
 pub use queue_batch::{ReceivedMessage, consume};

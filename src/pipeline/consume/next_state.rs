@@ -15,7 +15,7 @@ use super::refused_recipients::with_refused;
 use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::{Config, Timing};
 use crate::db::consume::change::{Change, Reply};
-use crate::mail::attempt::{GivesUp, Outcome};
+use crate::mail::attempt::{DiscardReason, Outcome};
 use crate::mail::codes::Cause;
 use crate::mail::message::address;
 use crate::mail::route::providers_of;
@@ -86,7 +86,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
         error: None,
         ..with_error(cause, wait)
     };
-    let anew = |cause, gives_up| Decision {
+    let with_new_request = |cause, gives_up| Decision {
         gives_up: Some(gives_up),
         ..waits(cause, SHORT_WAIT)
     };
@@ -94,13 +94,13 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
     let decision = match reason {
         NotCalled::Ends(status, cause) => Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str()),
         NotCalled::Stopped(Wait::ProviderDown, _) if !history.is_in_doubt => {
-            anew(Cause::ProviderDown, GivesUp::Outdated)
+            with_new_request(Cause::ProviderDown, DiscardReason::Outdated)
         }
         NotCalled::Waits(wait, until) | NotCalled::Stopped(wait, until) => {
             waits(wait.entry().cause, until.since(history.now))
         }
-        NotCalled::RequestOutdated => anew(Cause::FrozenAnew, GivesUp::Outdated),
-        NotCalled::SecondCopy => anew(Cause::SecondCopy, GivesUp::FirstCopy),
+        NotCalled::RequestOutdated => with_new_request(Cause::FrozenAnew, DiscardReason::Outdated),
+        NotCalled::SecondCopy => with_new_request(Cause::SecondCopy, DiscardReason::FirstCopy),
         NotCalled::BatchStopped => waits(Cause::BatchStopped, SHORT_WAIT),
         NotCalled::RateLimited(until) => waits(Cause::RateLimited, throttled(until).min(RATE_LIMITED_WAIT_MAX)),
         NotCalled::CoolingDown(until) => with_error(Cause::ProviderCooldown, throttled(until)),
@@ -176,7 +176,11 @@ fn case(
     let identity = |mailbox: &str| {
         let email = address::parse(mailbox).ok()?.hash_input();
         let domain = email.rsplit('@').next()?.to_owned();
-        Some(if provider.judges_each_sender() { email } else { domain })
+        Some(if provider.authorises_each_sender() {
+            email
+        } else {
+            domain
+        })
     };
     let usual = [
         Some(config.sender.from.as_str()),
@@ -189,7 +193,7 @@ fn case(
     Case {
         history,
         role: match (
-            providers.ways_of(&mail.family).position(|way| way == name),
+            providers.candidates_for(&mail.family).position(|way| way == name),
             providers.fallback,
         ) {
             (None, _) => Role::Former,
@@ -202,7 +206,7 @@ fn case(
             claimed.own_sender,
         ) {
             (true, _) => Sender::Usual,
-            (false, true) if provider.judges_each_sender() => Sender::Own,
+            (false, true) if provider.authorises_each_sender() => Sender::Own,
             (false, true) => Sender::Foreign,
             (false, false) => Sender::Former,
         },
@@ -256,7 +260,11 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         template_version: None,
         gives_up: decision.gives_up,
         refusals: None,
-        leaves_out: Vec::from_iter(claimed.copies().filter(|_| decision.gives_up == Some(GivesUp::Copies))),
+        leaves_out: Vec::from_iter(
+            claimed
+                .copies()
+                .filter(|_| decision.gives_up == Some(DiscardReason::Copies)),
+        ),
         bounces: Vec::new(),
         rules_out: decision.rules_out,
     }

@@ -69,7 +69,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
     if !repeatable.is_empty() || risky.is_empty() {
         plan.rounds.push(repeatable);
     }
-    let mut risky = in_turns(risky, timing.connections());
+    let mut risky = interleave_by_urgency(risky, timing.connections());
     loop {
         let own_request = usize::from(!plan.rounds.is_empty());
         let size = timing.connections().min(requests_left.saturating_sub(own_request));
@@ -88,7 +88,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
 
 /// Alternates `size` urgent requests with `size` others. The last rounds may never run, so with all urgent requests
 /// first, a flood of them would starve other mail.
-fn in_turns(requests: Vec<ProviderRequest>, size: usize) -> impl Iterator<Item = ProviderRequest> {
+fn interleave_by_urgency(requests: Vec<ProviderRequest>, size: usize) -> impl Iterator<Item = ProviderRequest> {
     let (urgent, others): (Vec<_>, Vec<_>) = requests.into_iter().partition(ProviderRequest::is_urgent);
     let mut all: Vec<_> = urgent
         .into_iter()

@@ -10,7 +10,7 @@ use super::next_state::{NotCalled, due_after, not_called, release};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
 use crate::db::consume::change::Change;
-use crate::mail::attempt::GivesUp;
+use crate::mail::attempt::DiscardReason;
 use crate::mail::codes::Cause;
 use crate::mail::daily::day_of;
 use crate::mail::facts::Conditions;
@@ -57,7 +57,7 @@ pub(super) fn release_each(
             ..history
         };
         Change {
-            gives_up: (history.is_a_batch && !history.is_in_doubt).then_some(GivesUp::Outdated),
+            gives_up: (history.is_a_batch && !history.is_in_doubt).then_some(DiscardReason::Outdated),
             ..not_called(claimed, reason, &history, &config.timing_of(request.provider))
         }
     };

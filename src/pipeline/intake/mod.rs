@@ -82,7 +82,7 @@ pub struct AcceptedIntent {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Accepted {
     /// One for each intent, in the order of the request.
-    pub provider_events: Vec<AcceptedIntent>,
+    pub mails: Vec<AcceptedIntent>,
     /// To be published after the response.
     pub to_publish: Vec<Reservation>,
 }
@@ -139,7 +139,7 @@ pub(crate) async fn record_parsed<W: World>(
     let mut accepted = build_response(&new, &unique, &first_of, &recorded, config, now)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
     let conditions = holds.with(config.program());
-    for (accepted_intent, asked) in accepted.provider_events.iter_mut().zip(intents.iter().zip(&new)) {
+    for (accepted_intent, asked) in accepted.mails.iter_mut().zip(intents.iter().zip(&new)) {
         let row = recorded.iter().find(|row| row.id == accepted_intent.id);
         match row.and_then(|row| obstacle(asked, row, &conditions, config, now)) {
             Some(Obstacle::Waits(cause)) => accepted_intent.waits_for = Some(cause.to_owned()),
@@ -149,13 +149,13 @@ pub(crate) async fn record_parsed<W: World>(
     }
     leave_to_queue(&mut accepted.to_publish, requests);
     let duplicates = accepted
-        .provider_events
+        .mails
         .iter()
         .filter(|accepted_intent| accepted_intent.duplicate)
         .count();
     let expired = new.iter().filter(|intent| intent.status == Status::Expired).count();
     let fields = [
-        ("intents", Field::count(accepted.provider_events.len())),
+        ("intents", Field::count(accepted.mails.len())),
         ("duplicates", Field::count(duplicates)),
         ("closedBefore", Field::count(expired)),
     ];
@@ -255,14 +255,14 @@ pub(crate) fn build_response(
     config: &Config,
     now: Millis,
 ) -> Option<Accepted> {
-    let mut provider_events = Vec::with_capacity(new.len());
+    let mut mails = Vec::with_capacity(new.len());
     let mut to_publish = Vec::new();
     for (position, first) in first_of.iter().enumerate() {
         let intent = new.get(*first)?;
         let at = unique.iter().position(|other| other.id == intent.id)?;
         let row = recorded.iter().find(|row| row.position == at)?;
         let duplicate = row.id != intent.id || position != *first;
-        provider_events.push(AcceptedIntent {
+        mails.push(AcceptedIntent {
             id: row.id.clone(),
             seq: row.seq,
             duplicate,
@@ -286,10 +286,7 @@ pub(crate) fn build_response(
             });
         }
     }
-    Some(Accepted {
-        provider_events,
-        to_publish,
-    })
+    Some(Accepted { mails, to_publish })
 }
 
 /// Where the mail's secret is from, as one of the two words that a response may carry.

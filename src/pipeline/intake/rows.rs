@@ -29,7 +29,7 @@ use crate::ports::{World, Zones};
 
 /// The most bytes by which content can grow when it inherits an earlier revision's codes and links, with their names
 /// and JSON punctuation.
-const SECRET_ROOM_BYTES: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECRET_NAME_BYTES_MAX + 8);
+const INHERITED_SECRET_BYTES_MAX: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECRET_NAME_BYTES_MAX + 8);
 /// The priority of a row without a family: the column's own default.
 const PRIORITY_DEFAULT: u8 = 5;
 
@@ -237,7 +237,7 @@ fn new_intent(
     let capacity = if hashes.facts.is_empty() || intent.revision == 0 {
         0
     } else {
-        SECRET_ROOM_BYTES
+        INHERITED_SECRET_BYTES_MAX
     };
     let stored_bytes = |file: &NewAttachment| file.object.as_ref().map_or(0, |(_, bytes)| base64_len(bytes.len()));
     let attachment_bytes: usize = attachments

@@ -235,12 +235,12 @@ impl SearchResult {
     /// A look-up does not count towards [`LOOK_UPS_MAX`] if a missing permission or a rate limit cut it short, if it
     /// made no call, or if an operator started it.
     fn finding(&self, unknown: &UnknownMail, request: &LookUpRequest<'_>, now: Millis) -> Finding {
-        let asked_nobody = self.calls == 0;
+        let made_no_call = self.calls == 0;
         let (message_id, ended, wait) = match &self.end {
             SearchEnd::Found(id) => (Some(id.clone()), true, None),
-            SearchEnd::Stopped(SearchStop::UsedUp) if asked_nobody => (None, false, Some(RETRY_WAIT_BASE)),
+            SearchEnd::Stopped(SearchStop::UsedUp) if made_no_call => (None, false, Some(RETRY_WAIT_BASE)),
             // Too little is stored about the mail to search for it, and that will hardly change soon.
-            SearchEnd::Incomplete if asked_nobody => (None, false, Some(RETRY_WAIT_CAP)),
+            SearchEnd::Incomplete if made_no_call => (None, false, Some(RETRY_WAIT_CAP)),
             SearchEnd::NotFound
             | SearchEnd::Incomplete
             | SearchEnd::Stopped(SearchStop::NoResponse | SearchStop::UsedUp) => (None, true, None),

@@ -178,7 +178,7 @@ impl<'a, W: World> Search<'a, W> {
         let provider = unknown.provider.as_deref().unwrap_or(self.config.providers.usual);
         self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
         let any = LookUp::Page { after: None };
-        if self.provider.looking_up(&Access::default(), &any).is_none() {
+        if self.provider.look_up_call(&Access::default(), &any).is_none() {
             return Err(SearchStop::NotOffered);
         }
         let known: Vec<String> = serde_json::from_str(&unknown.message_ids).unwrap_or_default();

@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn only_one_mail_of_its_kind_is_named() {
+    fn an_event_matches_only_if_exactly_one_mail_has_its_subject() {
         let (one, other) = (mail("a", Status::Unknown, "Hello"), mail("b", Status::Unknown, "Hello"));
         let elsewhere = mail("c", Status::Processing, "Bye");
         assert_eq!(
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mail_that_an_operator_called_not_sent_may_be_meant_as_well() {
+    fn a_mail_declared_not_sent_prevents_a_match_for_a_week() {
         let one = mail("a", Status::Unknown, "Hello");
         let called_not_sent = AmbiguousMail {
             subject: None,

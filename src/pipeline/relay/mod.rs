@@ -41,7 +41,7 @@ use crate::db::monitoring::alarms::AlarmSettings;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::provider_events::reconciliations::reconcile;
 use crate::db::publish::{PageRequest, reserve_page};
-use crate::db::relay::kept_back::Sender;
+use crate::db::relay::release::Sender;
 use crate::db::relay::tick::{Cleanup, TickRecord, record_tick};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
@@ -64,10 +64,10 @@ const TICK_TIME_MAX: Duration = Duration::from_secs(57);
 const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
 /// How long a tick sleeps when the maximum number of bulk mails is in flight. At the highest known rate, a thousand
 /// mails a second, a fifth of them is sent meanwhile.
-const ROOM_WAIT: Duration = Duration::from_secs(2);
+const CAPACITY_WAIT: Duration = Duration::from_secs(2);
 /// A tick stops waiting for capacity after this long. Even at that rate the queued mails last until the next tick, and
 /// some time remains for look-ups.
-const ROOM_TIME_MAX: Duration = Duration::from_secs(52);
+const CAPACITY_TIME_MAX: Duration = Duration::from_secs(52);
 /// The stop reason of a tick that left bulk mails for lack of capacity. This is normal, and the next tick continues.
 const BULK_WAITS: &str = "bulk_mails_wait";
 /// The most mails in a page that includes bulk mails. Each page reads all bulk mails in flight, so pages should be few.
@@ -97,7 +97,7 @@ pub struct Tick {
 pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
     let began = world.clock().now();
     let subrequests = &mut subrequests_for_pages(config);
-    let pages = publish_pages(world, broker, config, subrequests, TICK_TIME_MAX, ROOM_TIME_MAX);
+    let pages = publish_pages(world, broker, config, subrequests, TICK_TIME_MAX, CAPACITY_TIME_MAX);
     let ((), (mut tick, refused)) = join(check_paused_providers(world, config), pages).await;
     let cleanup = finish_tick(world, broker, config, subrequests, &mut tick, refused).await;
     log_tick(world, &tick);
@@ -135,12 +135,12 @@ async fn publish_pages<W: World>(
     config: &Config,
     subrequests: &mut Subrequests,
     time_max: Duration,
-    room_time_max: Duration,
+    capacity_time_max: Duration,
 ) -> (Tick, Option<BrokerError>) {
     let clock = world.clock();
     let began = clock.now();
     let mut tick = Tick::default();
-    let (mut adopts, mut contents_left) = (true, false);
+    let (mut adopts, mut has_unadopted_rows) = (true, false);
     // This reason stands unless the loop ends for another one.
     tick.stopped_by = Some("pages_used_up");
     for number in 0..PAGES_MAX {
@@ -156,13 +156,13 @@ async fn publish_pages<W: World>(
         // Each further hundred mails of the page need one more request to the queue.
         let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(subrequests.left.saturating_add(1)));
         let request = page_request(config, now, mails_max, number == 0);
-        let (page, waits_for_slot) = match reserve_page(world.database(), &request).await {
+        let (page, waits_for_capacity) = match reserve_page(world.database(), &request).await {
             Ok(mut page) => {
                 let capacity = mails_max.saturating_sub(page.reserved.len());
                 let admitted = admit(&page, config, now, capacity);
                 page.reserved.extend(admitted.mails);
                 page.reserved.order_by_key(|mail| mail.due_at.max(now.get()));
-                (page, admitted.waits_for_slot)
+                (page, admitted.waits_for_capacity)
             }
             Err(error) => {
                 tick.stopped_by = Some(error.code());
@@ -178,10 +178,10 @@ async fn publish_pages<W: World>(
             subrequests.take(REQUEST);
             // A failed adoption does not stop the pages, and the next tick retries the rows.
             adopts = adopt_and_publish(world, broker, config, &mut tick).await;
-            contents_left = !adopts;
+            has_unadopted_rows = !adopts;
         }
-        if page.reserved.is_empty() && page.moved == 0 && !letterbox_rows && !waits_for_slot {
-            tick.stopped_by = (page.letterbox_rows || contents_left).then_some("letters_wait");
+        if page.reserved.is_empty() && page.moved == 0 && !letterbox_rows && !waits_for_capacity {
+            tick.stopped_by = (page.letterbox_rows || has_unadopted_rows).then_some("letters_wait");
             break;
         }
         let published = publish_page(world, broker, config, &page.reserved).await;
@@ -195,12 +195,12 @@ async fn publish_pages<W: World>(
             tick.stopped_by = published.unmarked;
             break;
         }
-        if waits_for_slot {
-            if clock.now().since(began) >= room_time_max {
+        if waits_for_capacity {
+            if clock.now().since(began) >= capacity_time_max {
                 tick.stopped_by = Some(BULK_WAITS);
                 break;
             }
-            clock.sleep(ROOM_WAIT).await;
+            clock.sleep(CAPACITY_WAIT).await;
         }
     }
     (tick, None)
@@ -290,8 +290,8 @@ async fn finish_tick<W: World>(
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }
     // Reserve a subrequest for linking the operator log, which also happens if the reconciliation fails.
-    subrequests.take(usize::from(seen.day_is_over || !seen.unlinked.is_empty()));
-    if seen.day_is_over {
+    subrequests.take(usize::from(seen.is_reconciliation_due || !seen.unlinked.is_empty()));
+    if seen.is_reconciliation_due {
         subrequests.take(RECONCILIATION);
         match reconcile(world.database(), now).await {
             Ok(()) => return seen.cleanup,

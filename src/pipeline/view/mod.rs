@@ -226,7 +226,7 @@ impl<'a> MailView<'a> {
     /// The subject alone, which spares the rendering of the rest.
     pub(crate) fn subject(&self) -> Option<String> {
         self.own_subject()
-            .or_else(|| Some(self.harmless(Parts::Subject)?.subject))
+            .or_else(|| Some(self.redacted(Parts::Subject)?.subject))
     }
 
     /// The unmasked subject as it was sent, only for comparison with a provider's record. `None` if it cannot be
@@ -267,7 +267,7 @@ impl<'a> MailView<'a> {
             let [html, text] = [&content.html, &content.text].map(|part| Some(self.hide_in_part(part.as_ref()?)));
             return Wording { subject, html, text };
         }
-        match self.harmless(Parts::All) {
+        match self.redacted(Parts::All) {
             Some(rendered) => Wording {
                 subject: subject.or(Some(rendered.subject)),
                 html: Some(rendered.html).filter(|html| !html.is_empty()),
@@ -315,7 +315,7 @@ impl<'a> MailView<'a> {
 
     /// Renders the mail with placeholders for its secrets. Masking afterwards would miss a secret that a template
     /// filter has transformed.
-    fn harmless(&self, parts: Parts) -> Option<Rendered> {
+    fn redacted(&self, parts: Parts) -> Option<Rendered> {
         if !self.has_secrets() {
             return self.render(&self.content, parts);
         }

@@ -42,16 +42,16 @@ impl MailView<'_> {
         let values = self.content.secrets();
         let mut secrets = Secrets::of(values.iter().map(String::as_str).chain(token.rsplit('.').next()));
         if !values.is_empty() && matches!(self.content.body, Body::Data(_)) {
-            let (real, harmless) = (
+            let (real, redacted) = (
                 self.render(&self.content, Parts::All).map(whole),
-                self.harmless(Parts::All).map(whole),
+                self.redacted(Parts::All).map(whole),
             );
-            if let Some((real, harmless)) = real.as_ref().zip(harmless.as_ref()) {
-                secrets.add_difference(real, harmless);
+            if let Some((real, redacted)) = real.as_ref().zip(redacted.as_ref()) {
+                secrets.add_difference(real, redacted);
             }
-            if self.has_template_changed() || real.is_none() || harmless.is_none() {
+            if self.has_template_changed() || real.is_none() || redacted.is_none() {
                 // The original rendering cannot be reproduced, so any unrecognised link might contain a secret.
-                secrets.add_other_links(text, &harmless.unwrap_or_default());
+                secrets.add_other_links(text, &redacted.unwrap_or_default());
             }
         }
         secrets

@@ -32,7 +32,7 @@ const FRAME_BYTES: usize = 64 * 1024;
 const _: () = assert!(HEADER_NAME_BYTES_MAX <= 100 && SUBJECT_BYTES_MAX <= 998 && ATTACHMENTS_MAX <= 32);
 
 /// The headers that the service accepts besides those beginning with `X-`, in lower case.
-const HEADERS_TAKEN: [&str; 22] = [
+const HEADERS_ALLOWED: [&str; 22] = [
     "archived-at",
     "auto-submitted",
     "comments",
@@ -58,7 +58,7 @@ const HEADERS_TAKEN: [&str; 22] = [
 ];
 
 /// Headers with restricted values: (name, allowed values, error).
-const VALUES_TAKEN: [(&str, [&str; 3], Fault); 5] = [
+const VALUES_ALLOWED: [(&str, [&str; 3], Fault); 5] = [
     (
         "auto-submitted",
         ["auto-generated", "auto-replied", "auto-notified"],
@@ -187,16 +187,16 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
 /// Validates one header, whose name is in lower case.
 fn fault_of(name: &str, value: &str) -> Option<Fault> {
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
-    let is_taken = match name.strip_prefix("x-") {
+    let is_allowed = match name.strip_prefix("x-") {
         Some(rest) => !rest.is_empty() && rest.bytes().all(legal),
-        None => HEADERS_TAKEN.contains(&name),
+        None => HEADERS_ALLOWED.contains(&name),
     };
-    if !is_taken {
+    if !is_allowed {
         return Some(NOT_TAKEN);
     }
     if value.len() > VALUE_BYTES_MAX {
         return Some(VALUE_TOO_LONG);
     }
-    let (_, values, fault) = VALUES_TAKEN.into_iter().find(|(known, ..)| *known == name)?;
+    let (_, values, fault) = VALUES_ALLOWED.into_iter().find(|(known, ..)| *known == name)?;
     (!values.iter().any(|taken| value.trim().eq_ignore_ascii_case(taken))).then_some(fault)
 }

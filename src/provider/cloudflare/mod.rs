@@ -19,7 +19,7 @@ use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, of_members, one_or_list};
-use super::webhook::{EventWays, Trust, Verified, Webhook, WebhookRefusal};
+use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Access, Call, Provider, resend};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address;
@@ -128,8 +128,8 @@ impl Provider for Cloudflare {
         "CLOUDFLARE_PACE_PER_SECOND"
     }
 
-    fn is_heard(&self, _access: &Access, ways: EventWays) -> bool {
-        ways.has_queue
+    fn has_events_configured(&self, _access: &Access, channels: EventChannels) -> bool {
+        channels.has_queue
     }
 
     fn takes_message_id(&self) -> bool {

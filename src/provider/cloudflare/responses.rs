@@ -9,8 +9,8 @@ use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::stored_message_id;
 use crate::ports::CallResult;
 use crate::provider::BINDING_MISSING;
+use crate::provider::keywords::Words;
 use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
-use crate::provider::words::Words;
 
 /// The wait after a rate limit error, for which Cloudflare gives no retry time.
 const RATE_WAIT: Duration = Duration::from_secs(5);
@@ -29,7 +29,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     match (text("messageId").and_then(stored_message_id), code) {
         (Some(message_id), _) => ProviderResponse::Accepted { message_id },
         // This code is generic, so only its message shows whether our account is at fault rather than the mail.
-        (None, Some("E_VALIDATION_ERROR")) if words.may_be_about_us() && !words.blame_the_size() => {
+        (None, Some("E_VALIDATION_ERROR")) if words.may_blame_our_account() && !words.blame_the_size() => {
             ProviderResponse::Unexplained {
                 code: Code::RefusalUnexplained,
             }

@@ -65,7 +65,7 @@ fn refused(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Op
 }
 
 #[test]
-fn only_headers_that_it_takes_are_taken() {
+fn unsupported_headers_and_values_are_refused() {
     for (name, value, taken) in [
         ("X-Any_1", "a", true),
         ("In-Reply-To", "<1@example.com>", true),
@@ -83,7 +83,7 @@ fn only_headers_that_it_takes_are_taken() {
 }
 
 #[test]
-fn headers_leave_room_for_ours() {
+fn the_header_size_limit_includes_our_own_headers() {
     // Sixteen header lines of 1,000 bytes, one of 238, and the 146 reserved for `X-Sealpost-Id` make exactly 16 KB.
     let mut headers: BTreeMap<_, _> = (10..26)
         .map(|number| (format!("X-{number}"), "a".repeat(992)))

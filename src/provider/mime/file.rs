@@ -22,7 +22,7 @@ const METHOD_BYTES_MAX: usize = 32;
 
 /// The metadata from which an attachment's headers are written. It has no `Debug`, because it is personal data.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Label {
+pub(super) struct FileMetadata {
     /// In lower case, as are the parameters' keys.
     media_type: String,
     parameters: Vec<(String, String)>,
@@ -32,14 +32,14 @@ pub(super) struct Label {
 
 /// A section of the outgoing message: finished text, or a file that is encoded while it is sent.
 #[derive(Clone)]
-pub(super) enum Stretch<'a> {
+pub(super) enum Segment<'a> {
     Text(String),
     Base64(Cow<'a, Bytes>),
     /// An attached mail, with the empty line before it.
     Mail(Cow<'a, Bytes>),
 }
 
-impl Label {
+impl FileMetadata {
     /// Parses an attachment's content type. Malformed and repeated parameters are dropped, as is `name`, which would
     /// compete with the file name.
     pub(super) fn of(file: &Attachment, is_inline: bool) -> Self {
@@ -102,16 +102,16 @@ impl Label {
     }
 
     /// Returns the headers and content of a file for which [`Self::needs_bytes`] is true.
-    pub(super) fn with<'a>(&self, bytes: Cow<'a, Bytes>) -> [Stretch<'a>; 2] {
+    pub(super) fn with<'a>(&self, bytes: Cow<'a, Bytes>) -> [Segment<'a>; 2] {
         if self.is("message/") && is_7bit_mail(&bytes) {
             let head = self.headers(&self.name, &self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
-            return [Stretch::Text(head), Stretch::Mail(bytes)];
+            return [Segment::Text(head), Segment::Mail(bytes)];
         }
         let charset = self.is("text/").then(|| charset_of(&bytes)).flatten();
         // Mail programs offer to accept an invitation only if its type names the method.
         let method = self.is("text/calendar").then(|| calendar_method(&bytes)).flatten();
         let head = self.head(&[("charset", charset), ("method", method.as_deref())]);
-        [Stretch::Text(head), Stretch::Base64(bytes)]
+        [Segment::Text(head), Segment::Base64(bytes)]
     }
 
     fn is(&self, kind: &str) -> bool {
@@ -133,7 +133,7 @@ impl Label {
     }
 }
 
-impl<'a> Stretch<'a> {
+impl<'a> Segment<'a> {
     /// Generates the encoded text lazily, in chunks.
     pub(super) fn pieces(self) -> Box<dyn Iterator<Item = String> + 'a> {
         match self {
@@ -200,7 +200,7 @@ mod tests {
     #[test]
     fn each_piece_of_an_attached_mail_begins_with_a_line_break() {
         let bytes = Bytes::from(".\r\n".repeat(100_000).as_bytes());
-        let pieces = Vec::from_iter(Stretch::Mail(Cow::Owned(bytes)).pieces());
+        let pieces = Vec::from_iter(Segment::Mail(Cow::Owned(bytes)).pieces());
         assert!(pieces.len() > 2 && pieces.iter().all(|piece| piece.starts_with("\r\n")));
     }
 }

@@ -50,7 +50,7 @@ pub(super) fn given(name: &str, value: &str) -> String {
 pub(super) fn mailbox(header: &str, address: &Address) -> String {
     let is_special = |character| "()<>[]:;@\\,.\"".contains(character);
     match &address.name {
-        Some(name) if !is_ready(name) => format!("{} <{}>", encoded(header, name), address.email),
+        Some(name) if !needs_no_encoding(name) => format!("{} <{}>", encoded(header, name), address.email),
         // Strict readers decode nothing in quotation marks.
         Some(name) if name.contains("=?") && !name.contains(is_special) => format!("{name} <{}>", address.email),
         Some(_) => address.mailbox(),
@@ -60,7 +60,7 @@ pub(super) fn mailbox(header: &str, address: &Address) -> String {
 
 /// `; key="value"`, or the form of RFC 2231 for a value that would be misread in quotation marks.
 pub(super) fn parameter(key: &str, value: &str) -> String {
-    if is_ready(value) {
+    if needs_no_encoding(value) {
         return format!("; {key}=\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\""));
     }
     let escaped = |text| utf8_percent_encode(text, ESCAPED_IN_PARAMETER);
@@ -130,7 +130,7 @@ fn encoded(header: &str, text: &str) -> String {
 
 /// Whether a text needs no encoding: it is ASCII, and each `=?` opens a valid encoded word. Many libraries pass in text
 /// that is already encoded.
-fn is_ready(mut text: &str) -> bool {
+fn needs_no_encoding(mut text: &str) -> bool {
     let is_ascii = text.is_ascii();
     while let Some((_, opened)) = text.split_once("=?") {
         let Some(rest) = after_encoded_word(opened) else {
@@ -160,10 +160,10 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
 
 /// Encodes a free-text value. Leading and trailing spaces are preserved, unless the app has already encoded the text.
 fn unstructured(name: &str, text: &str) -> String {
-    let is_encoded = text.contains("=?") && is_ready(text);
+    let is_encoded = text.contains("=?") && needs_no_encoding(text);
     let words = Vec::from_iter(words(if is_encoded { text.trim() } else { text }));
     let fits = |word: &str| word.is_ascii() && word.len() <= capacity(name) && word.trim() == word;
-    if words.iter().copied().all(fits) && (is_ready(text) || !text.contains("?=")) {
+    if words.iter().copied().all(fits) && (needs_no_encoding(text) || !text.contains("?=")) {
         return words.join(" ");
     }
     // Services that read JSON from a header are only known to accept it when it is encoded as a whole.

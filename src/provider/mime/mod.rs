@@ -13,7 +13,7 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value as Json};
 
-use self::file::{Label, Stretch};
+use self::file::{FileMetadata, Segment};
 use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::summary::{MailSummary, leading_members, of_members};
@@ -61,7 +61,7 @@ pub(super) struct Frozen {
     /// At send time, those headers are regenerated from the label and replace the text part before the file. The parts
     /// form a complete message without labels too, so older bodies and older Worker versions still work.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    labels: Vec<Option<Label>>,
+    labels: Vec<Option<FileMetadata>>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -76,7 +76,7 @@ enum Part {
 #[allow(missing_debug_implementations, reason = "it is personal data")]
 pub struct Mime<'a> {
     pub(super) frozen: Frozen,
-    stretches: Vec<Stretch<'a>>,
+    segments: Vec<Segment<'a>>,
 }
 
 /// Encodes a message as a frozen body.
@@ -160,15 +160,19 @@ pub(super) fn sender_or_sandbox(
 }
 
 fn names_sender(response: &CallResult, body: &str) -> bool {
-    let (CallResult::Response { body: Some(said), .. }, Some(from)) =
-        (response, of_members(&leading_members(body)).from)
+    let (
+        CallResult::Response {
+            body: Some(error_text), ..
+        },
+        Some(from),
+    ) = (response, of_members(&leading_members(body)).from)
     else {
         return false;
     };
-    let said = String::from_utf8_lossy(said)
+    let error_text = String::from_utf8_lossy(error_text)
         .replace("\\u003c", " ")
         .replace("\\u003e", " ");
-    if let Some((_, rest)) = said.split_once("identity/") {
+    if let Some((_, rest)) = error_text.split_once("identity/") {
         // An SES identity is an address or a domain. A parent of the sender's domain does not count, because it could
         // be a recipient's.
         let identity = rest
@@ -179,8 +183,8 @@ fn names_sender(response: &CallResult, body: &str) -> bool {
         let from = from.to_ascii_lowercase();
         return from == identity || from.ends_with(&format!("@{identity}"));
     }
-    said.contains("not verified")
-        && said
+    error_text.contains("not verified")
+        && error_text
             .split([' ', ',', '<', '>', '"'])
             .any(|word| word.eq_ignore_ascii_case(&from))
 }
@@ -214,11 +218,11 @@ impl<'a> Mime<'a> {
     pub(super) fn of(body: Assembled<'a>) -> Option<Self> {
         let (text, files) = body.apart();
         let mut frozen: Frozen = serde_json::from_str(text).ok()?;
-        let (mut files, mut labels, mut stretches) = (files.iter(), frozen.labels.iter(), Vec::new());
+        let (mut files, mut labels, mut segments) = (files.iter(), frozen.labels.iter(), Vec::new());
         for part in core::mem::take(&mut frozen.parts) {
             let content = match part {
                 Part::Text(text) => {
-                    stretches.push(Stretch::Text(text));
+                    segments.push(Segment::Text(text));
                     continue;
                 }
                 Part::File(content) => content,
@@ -230,26 +234,26 @@ impl<'a> Mime<'a> {
                 None
             };
             if let Some(Some(label)) = labels.next() {
-                stretches.pop();
-                stretches.extend(label.with(stored.or_else(|| from_base64(&content).map(Cow::Owned))?));
+                segments.pop();
+                segments.extend(label.with(stored.or_else(|| from_base64(&content).map(Cow::Owned))?));
             } else {
-                stretches.push(stored.map_or_else(|| Stretch::Text(file::in_lines(&content)), Stretch::Base64));
+                segments.push(stored.map_or_else(|| Segment::Text(file::in_lines(&content)), Segment::Base64));
             }
         }
         // Each piece costs a write to the socket, so texts that follow each other become one.
-        stretches.dedup_by(|next, last| {
-            let (Stretch::Text(next), Stretch::Text(last)) = (next, last) else {
+        segments.dedup_by(|next, last| {
+            let (Segment::Text(next), Segment::Text(last)) = (next, last) else {
                 return false;
             };
             last.push_str(next);
             true
         });
-        Some(Self { frozen, stretches })
+        Some(Self { frozen, segments })
     }
 
     /// Generates the message lazily in chunks. Each begins at the start of a line or with a line break, and never with
     /// a dot, so SMTP can escape dots chunk by chunk.
     pub(super) fn pieces(&self) -> impl Iterator<Item = String> + use<'a> {
-        self.stretches.clone().into_iter().flat_map(Stretch::pieces)
+        self.segments.clone().into_iter().flat_map(Segment::pieces)
     }
 }

@@ -8,7 +8,7 @@ use mail_builder::mime::MimePart;
 use sha2::{Digest as _, Sha256};
 
 use super::Part;
-use super::file::Label;
+use super::file::FileMetadata;
 use super::header::{self, folded};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
@@ -17,7 +17,7 @@ use crate::render::{Message, inline};
 
 /// Returns the message as MIME text with the files' base64 in between. The second list has, for each file, the metadata
 /// for headers that must be rewritten at send time.
-pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
+pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<FileMetadata>>) {
     let Message {
         from,
         recipients,
@@ -55,12 +55,12 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
     // early.
     let texts = [html.as_deref(), text.as_deref(), Some(*outbox_id)];
     let hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
-    let label = |file, is_shown| Some(Label::of(file, is_shown)).filter(Label::needs_bytes);
+    let label = |file, is_shown| Some(FileMetadata::of(file, is_shown)).filter(FileMetadata::needs_bytes);
     let contents = attachments
         .iter()
         .filter_map(|file| label(file, false).and_then(|_| file.content.base64()));
     let hash = contents.fold(hash, Sha256::chain_update).finalize();
-    let mark = hex::encode(hash.first_chunk::<16>().unwrap_or(&[0; 16]));
+    let boundary = hex::encode(hash.first_chunk::<16>().unwrap_or(&[0; 16]));
 
     let files = inline::with_shown(html.as_deref(), attachments);
     let (shown, attached): (Vec<_>, Vec<_>) = files.partition(|(_, is_shown)| *is_shown);
@@ -72,10 +72,10 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
     let plain = text.as_deref().map(|text| text_part("text/plain", text));
     let rich = html
         .as_deref()
-        .map(|html| multipart("related", &mark, with(text_part("text/html", html), &shown)));
-    let content = multipart("alternative", &mark, plain.into_iter().chain(rich).collect());
+        .map(|html| multipart("related", &boundary, with(text_part("text/html", html), &shown)));
+    let content = multipart("alternative", &boundary, plain.into_iter().chain(rich).collect());
     let mut parts = vec![Part::Text(head)];
-    parts.extend(multipart("mixed", &mark, with(content, &attached)));
+    parts.extend(multipart("mixed", &boundary, with(content, &attached)));
     (
         parts,
         shown
@@ -103,19 +103,19 @@ pub(super) fn sender(text: &str) -> String {
 }
 
 /// Wraps the children in a `multipart/{kind}` container. A single child is returned without a container.
-fn multipart(kind: &str, mark: &str, mut children: Vec<Vec<Part>>) -> Vec<Part> {
+fn multipart(kind: &str, boundary: &str, mut children: Vec<Vec<Part>>) -> Vec<Part> {
     if children.len() < 2 {
         return children.pop().unwrap_or_default();
     }
     // RFC 2387, section 3.1.
     let root = if kind == "related" { "; type=\"text/html\"" } else { "" };
-    let content_type = format!("multipart/{kind}{root}; boundary=\"{kind}_{mark}\"");
+    let content_type = format!("multipart/{kind}{root}; boundary=\"{kind}_{boundary}\"");
     let mut parts = vec![Part::Text(folded("Content-Type", &content_type))];
     for child in children {
-        parts.push(Part::Text(format!("\r\n--{kind}_{mark}\r\n")));
+        parts.push(Part::Text(format!("\r\n--{kind}_{boundary}\r\n")));
         parts.extend(child);
     }
-    parts.push(Part::Text(format!("\r\n--{kind}_{mark}--\r\n")));
+    parts.push(Part::Text(format!("\r\n--{kind}_{boundary}--\r\n")));
     parts
 }
 
@@ -139,7 +139,7 @@ fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
             id.map(|id| folded("Content-ID", &format!("<{id}>")))
                 .unwrap_or_default(),
         ),
-        Part::Text(Label::of(file, is_shown).head(&[])),
+        Part::Text(FileMetadata::of(file, is_shown).head(&[])),
         Part::File(file.content.base64().unwrap_or_default()),
     ]
 }

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_of_another_length_names_nobody() {
+    fn an_id_list_of_the_wrong_length_makes_all_mails_ambiguous() {
         for body in [
             r#"{"data":[{"id":"a"}]}"#,
             r#"{"data":[{"id":"a"},{"id":"b"},{"id":"c"}]}"#,
@@ -130,19 +130,19 @@ mod tests {
     }
 
     #[test]
-    fn a_place_without_an_id_leaves_that_mail_in_doubt() {
+    fn a_missing_id_makes_only_that_mail_ambiguous() {
         let body = r#"{"data":[{"id":"a"},{"id":null},{},{"id":"b c"},{"id":""},"e",null,{"id":"g"}]}"#;
         assert_eq!(read(200, body, 8), ["a", "-", "-", "-", "-", "-", "-", "g"]);
     }
 
     #[test]
-    fn an_id_that_stands_at_two_places_is_neither_mails() {
+    fn mails_with_a_duplicate_id_are_ambiguous() {
         let body = r#"{"data":[{"id":"a"},{"id":"b"},{"id":"a"},{"id":"c"},{"id":"a"}]}"#;
         assert_eq!(read(200, body, 5), ["-", "b", "-", "c", "-"]);
     }
 
     #[test]
-    fn an_error_is_about_all_of_them() {
+    fn an_error_applies_to_the_whole_batch() {
         assert_eq!(read(422, r#"{"name":"validation_error"}"#, 2), ["?", "?"]);
         assert_eq!(read(500, r#"{"data":[{"id":"a"},{"id":"b"}]}"#, 2), ["-", "-"]);
         let all = classify_batch(&CallResult::TimedOut, 3, Millis::new(0));

@@ -6,9 +6,9 @@
 pub mod areas;
 mod batch;
 pub mod classify;
+mod event_recipient;
 mod events;
 mod look_up;
-mod named;
 mod rules;
 pub mod signature;
 
@@ -22,7 +22,7 @@ use super::look_up::{LookUpResult, Page, ProviderRecord};
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, of_members, one_or_list};
-use super::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
+use super::webhook::{EventChannels, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Access, Batching, Call, Provider};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
@@ -129,11 +129,11 @@ impl Provider for Resend {
         "RESEND_PACE_PER_SECOND"
     }
 
-    fn is_heard(&self, _access: &Access, ways: EventWays) -> bool {
-        ways.has_webhook_secrets
+    fn has_events_configured(&self, _access: &Access, channels: EventChannels) -> bool {
+        channels.has_webhook_secrets
     }
 
-    fn honours_keys_for(&self) -> Duration {
+    fn idempotency_key_lifetime(&self) -> Duration {
         Duration::from_secs(24 * 3_600)
     }
 
@@ -256,7 +256,7 @@ impl Provider for Resend {
         events::foreign(body)
     }
 
-    fn looking_up(&self, access: &Access, query: &LookUp<'_>) -> Option<Call<'static>> {
+    fn look_up_call(&self, access: &Access, query: &LookUp<'_>) -> Option<Call<'static>> {
         let (url, limit) = (&access.url, look_up::PAGE_MAILS);
         let key = access.reading_key.as_ref().unwrap_or(&access.key);
         Some(Call::Http {

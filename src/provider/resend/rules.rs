@@ -13,7 +13,7 @@ pub(crate) enum Classification {
     /// The status or error name blames this mail. It is refused permanently, unless the message mentions our account.
     Refuse(ProviderCode),
     /// The mail was not accepted. It is refused permanently only if the message blames it.
-    NotTaken(ProviderCode),
+    NotAccepted(ProviderCode),
     /// This mail is refused, but a retry may succeed.
     Decline(ProviderCode),
     /// Our set-up is wrong, and a person must act.
@@ -38,7 +38,7 @@ pub(crate) struct Rule {
     /// The `name` that the error must have, if any.
     pub(crate) name: Option<&'static str>,
     /// Lower-case text that the error's `message` must contain, if any.
-    pub(crate) says: Option<&'static str>,
+    pub(crate) message_contains: Option<&'static str>,
     /// Whether the body must be a JSON object.
     pub(crate) readable: bool,
     /// The result if the rule matches.
@@ -56,7 +56,7 @@ const fn range(from: u16, to: u16, classification: Classification) -> Rule {
         from,
         to,
         name: None,
-        says: None,
+        message_contains: None,
         readable: false,
         classification,
     }
@@ -71,9 +71,9 @@ const fn named(status: u16, name: &'static str, classification: Classification) 
 }
 
 /// Matches a status and a part of the message.
-const fn says(status: u16, words: &'static str, classification: Classification) -> Rule {
+const fn message_contains(status: u16, words: &'static str, classification: Classification) -> Rule {
     Rule {
-        says: Some(words),
+        message_contains: Some(words),
         ..any(status, classification)
     }
 }
@@ -108,7 +108,7 @@ pub(crate) const MALFORMED_WORDS: [&str; 9] = [
     "missing `html` or `text` field",
 ];
 
-use Classification::{Ambiguous, Decline, InProgress, Misconfigured, NotTaken, PayloadConflict, Refuse, Throttle};
+use Classification::{Ambiguous, Decline, InProgress, Misconfigured, NotAccepted, PayloadConflict, Refuse, Throttle};
 use ProviderCode as Code;
 
 /// The table.
@@ -116,9 +116,9 @@ pub(crate) static RULES: &[Rule] = &[
     // A redirect means that our URL is wrong, and that nothing was accepted.
     range(300, 399, Misconfigured(Code::EndpointWrong)),
     // 400: either the API key or the mail is invalid. An unreadable body proves nothing.
-    says(400, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
+    message_contains(400, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
     // The API key is restricted to an unverified domain, so every sender would fail.
-    says(
+    message_contains(
         400,
         "with your api key is not verified",
         Misconfigured(Code::RestrictedApiKey),
@@ -126,30 +126,30 @@ pub(crate) static RULES: &[Rule] = &[
     named(400, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
     named(400, "missing_api_key", Misconfigured(Code::MissingApiKey)),
     named(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
-    named(400, "validation_error", NotTaken(Code::ValidationError)),
-    readable(400, 400, NotTaken(Code::BadRequest)),
+    named(400, "validation_error", NotAccepted(Code::ValidationError)),
+    readable(400, 400, NotAccepted(Code::BadRequest)),
     any(400, Ambiguous(Code::ResponseUnreadable)),
     // 401: the key.
     named(401, "missing_api_key", Misconfigured(Code::MissingApiKey)),
     named(401, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
     named(401, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
-    says(401, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
+    message_contains(401, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
     any(401, Misconfigured(Code::Unauthorized)),
     any(402, Misconfigured(Code::PaymentRequired)),
     // 403: our set-up.
-    says(403, TESTING_WORDS, Misconfigured(Code::TestingRecipient)),
+    message_contains(403, TESTING_WORDS, Misconfigured(Code::TestingRecipient)),
     // The API key is restricted to another domain. As with an unverified domain, other senders may still work.
-    says(
+    message_contains(
         403,
         "not authorized to send emails from",
         Misconfigured(Code::DomainNotVerified),
     ),
     named(403, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
-    says(403, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
+    message_contains(403, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
     named(403, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
     named(403, "invalid_permission", Misconfigured(Code::RestrictedApiKey)),
     named(403, "suspended_api_key", Misconfigured(Code::SuspendedApiKey)),
-    says(403, "is not verified", Misconfigured(Code::DomainNotVerified)),
+    message_contains(403, "is not verified", Misconfigured(Code::DomainNotVerified)),
     any(403, Misconfigured(Code::Forbidden)),
     range(404, 405, Misconfigured(Code::EndpointWrong)),
     any(407, Misconfigured(Code::EndpointWrong)),
@@ -165,14 +165,14 @@ pub(crate) static RULES: &[Rule] = &[
     any(421, Ambiguous(Code::RequestInterrupted)),
     // 422: only Resend itself validates the body, so the mail was not accepted even if the response is unreadable.
     named(422, "invalid_attachment", Refuse(Code::InvalidAttachment)),
-    named(422, "invalid_from_address", NotTaken(Code::InvalidFromAddress)),
-    named(422, "invalid_access", NotTaken(Code::InvalidAccess)),
+    named(422, "invalid_from_address", NotAccepted(Code::InvalidFromAddress)),
+    named(422, "invalid_access", NotAccepted(Code::InvalidAccess)),
     named(422, "invalid_parameter", Refuse(Code::InvalidParameter)),
-    named(422, "invalid_region", NotTaken(Code::InvalidRegion)),
+    named(422, "invalid_region", NotAccepted(Code::InvalidRegion)),
     named(422, "missing_required_field", Refuse(Code::MissingRequiredField)),
     named(422, "missing_required_parameter", Refuse(Code::MissingRequiredField)),
-    named(422, "validation_error", NotTaken(Code::ValidationError)),
-    any(422, NotTaken(Code::Unprocessable)),
+    named(422, "validation_error", NotAccepted(Code::ValidationError)),
+    any(422, NotAccepted(Code::Unprocessable)),
     named(423, "resource_locked", Throttle(ThrottleKind::Rate)),
     any(425, Ambiguous(Code::RequestInterrupted)),
     // 429: the two quotas have their own names; anything else is the rate limit.
@@ -181,10 +181,10 @@ pub(crate) static RULES: &[Rule] = &[
     any(429, Throttle(ThrottleKind::Rate)),
     // Resend found this mail suspicious. Other mails are unaffected.
     named(451, "security_error", Decline(Code::SecurityError)),
-    any(451, NotTaken(Code::RequestRefused)),
+    any(451, NotAccepted(Code::RequestRefused)),
     any(499, Ambiguous(Code::RequestInterrupted)),
     // Any other 4xx.
-    readable(400, 499, NotTaken(Code::RequestRefused)),
+    readable(400, 499, NotAccepted(Code::RequestRefused)),
     range(400, 499, Ambiguous(Code::ResponseUnreadable)),
     // 5xx: the provider may have taken the mail before it failed.
     named(500, "application_error", Ambiguous(Code::ApplicationError)),

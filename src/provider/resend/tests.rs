@@ -87,7 +87,7 @@ fn a_template_fills_subject_html_and_text() {
 }
 
 #[test]
-fn our_own_headers_stand_between_the_callers_by_name() {
+fn our_headers_and_custom_headers_are_sorted_together() {
     let none = content(
         json!({ "content": { "subject": "Hi", "text": "x", "from": { "name": "a@b <c>", "email": "news@news.example.net" } } }),
     );
@@ -143,7 +143,7 @@ fn the_senders_reply_address_is_the_default() {
 }
 
 #[test]
-fn ready_content_obeys_the_rules_of_a_content() {
+fn content_without_a_template_is_validated() {
     let long = "a".repeat(PART_BYTES_MAX + 1);
     // This is within the content limit, but JSON escapes each of these bytes as six.
     let escaped = "\u{1}".repeat(PART_BYTES_MAX / 2);

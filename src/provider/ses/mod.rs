@@ -18,7 +18,7 @@ use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
-use super::webhook::{EventWays, Trust, Verified, Webhook, WebhookRefusal};
+use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Access, Call, Provider};
 use crate::mail::delivery::{Details, EventKind, Reading};
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
@@ -115,7 +115,7 @@ impl Provider for Ses {
         mime::cannot_carry(mail)
     }
 
-    fn is_heard(&self, access: &Access, _ways: EventWays) -> bool {
+    fn has_events_configured(&self, access: &Access, _ways: EventChannels) -> bool {
         access.other(TOPIC).is_some()
     }
 
@@ -123,7 +123,7 @@ impl Provider for Ses {
         true
     }
 
-    fn judges_each_sender(&self) -> bool {
+    fn authorises_each_sender(&self) -> bool {
         true
     }
 

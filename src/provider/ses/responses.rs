@@ -8,8 +8,8 @@ use serde_json::Value as Json;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::id::is_message_id;
 use crate::ports::CallResult;
+use crate::provider::keywords::Words;
 use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
-use crate::provider::words::Words;
 
 /// The wait after too many calls a second.
 const RATE_WAIT: Duration = Duration::from_secs(1);
@@ -35,7 +35,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         |code| ProviderResponse::Misconfigured { code },
         |code| ProviderResponse::Refused { code },
     );
-    let is_the_mail = Words::of(&message).blame_the_mail();
+    let is_mail_at_fault = Words::of(&message).blame_the_mail();
     match (status, name.unwrap_or_default()) {
         (200..=299, _) => match text("MessageId").filter(|id| is_message_id(id)) {
             Some(id) => ProviderResponse::Accepted {
@@ -67,8 +67,8 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         (300..=399 | 404 | 405, _) => misconfigured(Code::EndpointWrong),
         (_, "BadRequestException") if message.contains("configuration set") => misconfigured(Code::EndpointWrong),
         (413, _) => refused(Code::RequestTooLarge),
-        (_, "MessageRejected") if is_the_mail => refused(Code::RequestRefused),
-        (_, "BadRequestException") if is_the_mail => refused(Code::BadRequest),
+        (_, "MessageRejected") if is_mail_at_fault => refused(Code::RequestRefused),
+        (_, "BadRequestException") if is_mail_at_fault => refused(Code::BadRequest),
         (400..=499, "") => ambiguous(Code::ResponseUnreadable),
         (400..=499, _) => ProviderResponse::Unexplained {
             code: Code::RefusalUnexplained,

@@ -71,7 +71,7 @@ fn what_each_error_means() {
             matches!(classification(400, "ThrottlingException", message), ProviderResponse::Throttled { kind, .. } if kind == wanted)
         );
     }
-    let (refused, kept) = (
+    let (refused, unexplained) = (
         |code| ProviderResponse::Refused { code },
         || ProviderResponse::Unexplained {
             code: Code::RefusalUnexplained,
@@ -82,9 +82,9 @@ fn what_each_error_means() {
         ("BadRequestException", "Illegal address", refused(Code::BadRequest)),
         ("BadRequestException", "Missing required header 'To'.", refused(Code::BadRequest)),
         ("MessageRejected", "Message contains a virus.", refused(Code::RequestRefused)),
-        ("MessageRejected", "Your account is under review for spam.", kept()),
-        ("BadRequestException", "No tenant was named.", kept()),
-        ("NewException", "", kept()),
+        ("MessageRejected", "Your account is under review for spam.", unexplained()),
+        ("BadRequestException", "No tenant was named.", unexplained()),
+        ("NewException", "", unexplained()),
     ];
     for (name, message, wanted) in table {
         assert_eq!(classification(400, name, message), wanted, "{message}");
@@ -96,7 +96,7 @@ fn what_each_error_means() {
 }
 
 #[test]
-fn one_error_stands_for_the_sender_and_for_the_sandbox() {
+fn not_verified_blames_the_sender_only_if_it_names_the_sender() {
     let blames_sender = |identities: &str| {
         let message = format!(
             "Email address is not verified. The following identities failed the check in region EU-WEST-1: {identities}"
@@ -121,7 +121,7 @@ fn reading(mut event: Json, environment: &str) -> Reading {
 }
 
 #[test]
-fn an_event_is_about_each_whom_it_names_unless_it_is_a_complaint() {
+fn an_event_applies_to_each_listed_recipient_except_for_complaints() {
     let both = json!([{ "emailAddress": "a@example.net" }, { "emailAddress": "B <b@example.net>" }]);
     let about = |event| match reading(event, "test") {
         Reading::About(event) => event,

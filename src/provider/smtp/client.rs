@@ -21,7 +21,7 @@ use crate::ports::{CallResult, Clock};
 use crate::provider::mime::Mime;
 
 /// How long to wait for a new connection before abandoning it in favour of another that is completing mails.
-const OPENING_PATIENCE: Duration = Duration::from_secs(1);
+const SLOW_CONNECT_WAIT: Duration = Duration::from_secs(1);
 
 /// Sends mails to one server, several at once. Its connections stay open for the invocation's next mails.
 #[allow(missing_debug_implementations, reason = "a connection has nothing to show")]
@@ -106,7 +106,7 @@ impl<S: Sockets> Client<S> {
         }
         match held {
             Some((slot, _)) if limits_connections(&report.reply) => slot.give_up(),
-            Some((slot, connection)) if report.is_in_step() => slot.keep(connection),
+            Some((slot, connection)) if report.is_connection_reusable() => slot.keep(connection),
             _ => {}
         }
         report.into_response()
@@ -130,7 +130,7 @@ impl<S: Sockets> Client<S> {
             report.step = Step::Sender;
             if let Some(mut idle) = pool.take_idle()
                 // This fails if the server has closed the idle connection, or allows no more mails on it.
-                && idle.name_sender(mail).await.is_ok()
+                && idle.mail_from(mail).await.is_ok()
             {
                 return Ok((slot, idle));
             }
@@ -138,11 +138,11 @@ impl<S: Sockets> Client<S> {
                 let mut connection = Connection::open(&self.sockets, server, mail, &mut report.step).await?;
                 self.has_connected.set(true);
                 report.step = Step::Sender;
-                connection.name_sender(mail).await.map(|_| connection)
+                connection.mail_from(mail).await.map(|_| connection)
             };
             let returns = pool.returns();
             let another_works = async {
-                clock.sleep(OPENING_PATIENCE).await;
+                clock.sleep(SLOW_CONNECT_WAIT).await;
                 pool.until(|| pool.returns() > returns).await;
             };
             let stop = match before(another_works, open).await {

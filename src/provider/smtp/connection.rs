@@ -19,11 +19,11 @@ pub(super) struct Connection<S> {
     /// Bytes received but not parsed yet.
     unread: Vec<u8>,
     /// Whether the server offers the SIZE extension.
-    takes_size: bool,
+    supports_size: bool,
     /// Whether the server offers PIPELINING (RFC 2920).
-    takes_groups: bool,
+    supports_pipelining: bool,
     /// The number of pipelined commands whose replies have not been read yet.
-    written_ahead: usize,
+    pipelined: usize,
     /// Whether a mail was begun and not accepted.
     is_in_transaction: bool,
 }
@@ -64,9 +64,9 @@ impl<S: Socket> Connection<S> {
         let mut connection = Self {
             socket,
             unread: Vec::new(),
-            takes_size: false,
-            takes_groups: false,
-            written_ahead: 0,
+            supports_size: false,
+            supports_pipelining: false,
+            pipelined: 0,
             is_in_transaction: false,
         };
         // Here and in `command`, the number is the expected first digit of the reply code.
@@ -81,8 +81,8 @@ impl<S: Socket> Connection<S> {
             connection.socket.start_tls().await.map_err(|_| Stop::Insecure)?;
             offer = connection.command(&hello, 2).await?;
         }
-        connection.takes_size = offer.extension("SIZE").is_some();
-        connection.takes_groups = offer.extension("PIPELINING").is_some();
+        connection.supports_size = offer.extension("SIZE").is_some();
+        connection.supports_pipelining = offer.extension("PIPELINING").is_some();
         if let Some((user, password)) = &server.login {
             *step = Step::Login;
             let Some(mechanisms) = offer.extension("AUTH") else {
@@ -102,24 +102,24 @@ impl<S: Socket> Connection<S> {
 
     /// Starts a mail with `MAIL FROM`, and pipelines the next commands if possible. The size is announced so that the
     /// server can reject a large mail here; later it might just disconnect.
-    pub(super) async fn name_sender(&mut self, mail: &Mime<'_>) -> Result<Reply, Stop> {
+    pub(super) async fn mail_from(&mut self, mail: &Mime<'_>) -> Result<Reply, Stop> {
         if self.is_in_transaction {
             self.reset().await?;
         }
         self.is_in_transaction = true;
         let size = self
-            .takes_size
+            .supports_size
             .then(|| mail.pieces().map(|piece| piece.len()).sum::<usize>());
         let size = size.map(|bytes| format!(" SIZE={bytes}")).unwrap_or_default();
         let sender = format!("MAIL FROM:<{}>{size}", mail.frozen.from);
-        if self.takes_groups {
+        if self.supports_pipelining {
             let all = recipients::of(&mail.frozen);
             let mut group = vec![sender.clone()];
             group.extend(all.iter().map(|one| rcpt(one.email)));
             // With several recipients, their replies decide whether DATA follows.
             group.extend((all.len() == 1).then(|| "DATA".to_owned()));
             self.socket.write((group.join("\r\n") + "\r\n").as_bytes()).await?;
-            self.written_ahead = group.len();
+            self.pipelined = group.len();
         }
         self.command(&sender, 2).await
     }
@@ -137,7 +137,7 @@ impl<S: Socket> Connection<S> {
                 Ok(_) => report.reaches_to |= !one.is_copy,
                 Err(Stop::Reply(reply)) => {
                     report.refused.push((one.email.to_owned(), reply.clone()));
-                    if recipients::holds_everybody(&reply) {
+                    if recipients::stops_whole_mail(&reply) {
                         return Err(Stop::Reply(reply));
                     }
                     one.refusal = Some(reply);
@@ -145,7 +145,7 @@ impl<S: Socket> Connection<S> {
                 Err(stop) => return Err(stop),
             }
         }
-        if let Some(reply) = recipients::obstacle(&all, waited) {
+        if let Some(reply) = recipients::blocking_refusal(&all, waited) {
             return Err(Stop::Reply(reply.clone()));
         }
         report.step = Step::Content;
@@ -179,7 +179,7 @@ impl<S: Socket> Connection<S> {
     }
 
     async fn reset(&mut self) -> Result<Reply, Stop> {
-        for _ in 0..core::mem::take(&mut self.written_ahead) {
+        for _ in 0..core::mem::take(&mut self.pipelined) {
             // The server accepted a pipelined DATA, which can only be aborted by disconnecting.
             if self.reply().await?.code / 100 == 3 {
                 return Err(Stop::Broken);
@@ -191,8 +191,8 @@ impl<S: Socket> Connection<S> {
 
     /// Sends a command unless it was already pipelined, and expects a reply whose code begins with the digit `class`.
     async fn command(&mut self, line: &str, class: u16) -> Result<Reply, Stop> {
-        match self.written_ahead.checked_sub(1) {
-            Some(left) => self.written_ahead = left,
+        match self.pipelined.checked_sub(1) {
+            Some(left) => self.pipelined = left,
             None => self.socket.write(format!("{line}\r\n").as_bytes()).await?,
         }
         expect(self.reply().await?, class)

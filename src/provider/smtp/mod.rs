@@ -21,7 +21,7 @@ use super::outline::Outline;
 use super::response::{ProviderResponse, RefusedRecipient};
 use super::settings::{BadSetting, Settings};
 use super::summary::MailSummary;
-use super::webhook::EventWays;
+use super::webhook::EventChannels;
 use super::{Access, Call, Provider};
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
@@ -65,11 +65,11 @@ impl Provider for Smtp {
     }
 
     /// SMTP has no events, so there is nothing to set up.
-    fn is_heard(&self, _access: &Access, _ways: EventWays) -> bool {
+    fn has_events_configured(&self, _access: &Access, _ways: EventChannels) -> bool {
         true
     }
 
-    fn judges_each_sender(&self) -> bool {
+    fn authorises_each_sender(&self) -> bool {
         true
     }
 

@@ -3,7 +3,7 @@
 //! A recipient who is left out never gets the mail, because a later attempt would send the others a duplicate. So if a
 //! refusal may be temporary, the whole mail is retried for a while first.
 
-use super::refusal::{about_us, is_final_for_the_recipient, may_be_ours};
+use super::refusal::{account_or_server_fault, is_final_for_the_recipient, may_be_account_or_server_fault};
 use super::reply::Reply;
 use super::responses::Step;
 use crate::ports::handover::Waited;
@@ -35,13 +35,15 @@ pub(super) fn of(mail: &Frozen) -> Vec<Recipient<'_>> {
 
 /// Whether a reply to `RCPT TO` stops the whole mail: it is a protocol error, concerns our account or the server, or
 /// limits the number of recipients.
-pub(super) fn holds_everybody(reply: &Reply) -> bool {
-    reply.code < 400 || about_us(Step::Recipient, reply).is_some() || reply.words().say("too many recipients")
+pub(super) fn stops_whole_mail(reply: &Reply) -> bool {
+    reply.code < 400
+        || account_or_server_fault(Step::Recipient, reply).is_some()
+        || reply.words().contains_any("too many recipients")
 }
 
 /// Returns the refusal that stops this attempt, or `None` to send to the accepted recipients. `waited` is how long the
 /// mail has already been retried.
-pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
+pub(super) fn blocking_refusal<'a>(all: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
     let last_accepted = all.iter().rposition(|one| one.refusal.is_none());
     let reaches_to = all.iter().any(|one| !one.is_copy && one.refusal.is_none());
     let holding = all.iter().enumerate().find_map(|(place, one)| {
@@ -52,7 +54,7 @@ pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], waited: Waited) -> Option<&
         // How long the mail must have waited before this recipient is left out. It waits longer for `to` than for a
         // copy, and longer if our account may be the cause. Other accepted recipients do not rule that out: a sending
         // limit may exempt local addresses, or be reached between two recipients.
-        let needed = match (one.is_copy, may_be_ours(reply)) {
+        let needed = match (one.is_copy, may_be_account_or_server_fault(reply)) {
             // Nobody was accepted, or this recipient is in `to` and only copies were accepted.
             _ if last_accepted.is_none() || !(one.is_copy || reaches_to) => return Some(reply),
             // A permanent refusal followed by an accepted recipient is specific to this address.

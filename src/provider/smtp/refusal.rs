@@ -9,8 +9,8 @@ use core::time::Duration;
 use super::reply::Reply;
 use super::responses::Step;
 use crate::mail::codes::provider::ProviderCode as Code;
+use crate::provider::keywords::{LIMIT, Words};
 use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
-use crate::provider::words::{LIMIT, Words};
 
 /// The result when our other mails have used up the server's connections or rate limit.
 pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
@@ -29,29 +29,29 @@ const SENDER: &str =
 
 /// Classifies the refusal that ended the dialogue at `step`.
 pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
-    if let Some(response) = about_us(step, reply) {
+    if let Some(response) = account_or_server_fault(step, reply) {
         return response;
     }
     let (words, refused) = (reply.words(), |code| ProviderResponse::Refused { code });
-    let is_personal = step == Step::Recipient && is_about_the_recipient(reply);
+    let is_recipient_fault = step == Step::Recipient && is_about_the_recipient(reply);
     if !reply.is_permanent() {
-        return if is_personal || words.say(GREYLISTING) {
+        return if is_recipient_fault || words.contains_any(GREYLISTING) {
             ProviderResponse::Declined {
                 code: Code::DeferredByServer,
             }
-        } else if reply.status().is_some_and(|status| status.starts_with("4.3.")) && !words.say(LIMIT) {
+        } else if reply.status().is_some_and(|status| status.starts_with("4.3.")) && !words.contains_any(LIMIT) {
             unexplained(Code::ServiceUnavailable)
         } else {
             unexplained(Code::RefusalUnexplained)
         };
     }
-    let may_be_more = words.say(US_OR_THE_SERVER)
-        || words.say("user |mailbox|domain |host |network|unavailable|disabled|locked|spoof");
-    if is_personal {
+    let may_have_other_cause = words.contains_any(US_OR_THE_SERVER)
+        || words.contains_any("user |mailbox|domain |host |network|unavailable|disabled|locked|spoof");
+    if is_recipient_fault {
         refused(Code::RefusedByServer)
     } else if words.blame_the_size() {
         refused(Code::RequestTooLarge)
-    } else if step == Step::End && words.blame_the_mail() && !may_be_more {
+    } else if step == Step::End && words.blame_the_mail() && !may_have_other_cause {
         // Before the dot, the server has seen no content to judge.
         refused(Code::RefusedByServer)
     } else {
@@ -61,17 +61,17 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
 
 /// Classifies a refusal caused by the server or our configuration, and returns `None` for any other. If this mail could
 /// also be the cause, the result is `Unexplained`.
-pub(super) fn about_us(step: Step, reply: &Reply) -> Option<ProviderResponse> {
+pub(super) fn account_or_server_fault(step: Step, reply: &Reply) -> Option<ProviderResponse> {
     let (words, status) = (reply.words(), reply.status().unwrap_or_default());
     let misconfigured = |code| ProviderResponse::Misconfigured { code };
     let unavailable = ProviderResponse::Unavailable {
         code: Code::ServiceUnavailable,
     };
-    let is_days_quota = status == "5.4.5" || words.say("submissionquota|daily message quota|daily sending");
-    let denies_relay = words.say("relay") && words.say("denied|not permitted|not allowed|unable");
-    let names_sender = status.ends_with(".1.7") || status.ends_with(".1.8") || words.say(SENDER);
+    let is_days_quota = status == "5.4.5" || words.contains_any("submissionquota|daily message quota|daily sending");
+    let denies_relay = words.contains_any("relay") && words.contains_any("denied|not permitted|not allowed|unable");
+    let names_sender = status.ends_with(".1.7") || status.ends_with(".1.8") || words.contains_any(SENDER);
     Some(match (step, reply.code) {
-        _ if limits_connections(reply) || words.say("maximum sending rate") => BUSY,
+        _ if limits_connections(reply) || words.contains_any("maximum sending rate") => BUSY,
         (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
         (Step::Login, 500..) | (_, 530 | 535) => misconfigured(Code::Unauthorized),
         (Step::Greeting | Step::Login, _) => unavailable,
@@ -82,20 +82,22 @@ pub(super) fn about_us(step: Step, reply: &Reply) -> Option<ProviderResponse> {
         // A temporary error at MAIL FROM affects all mails, unless it concerns this mail's sender or its size (452).
         (Step::Sender, code @ ..500) if code != 452 && !names_sender => unavailable,
         (_, 421) => unexplained(Code::ServiceUnavailable),
-        _ if words.say(LIMIT) => return None,
+        _ if words.contains_any(LIMIT) => return None,
         (Step::Recipient, _) if denies_relay => misconfigured(Code::TestingRecipient),
         (_, ..500) => return None,
         // The next three match the wording of Amazon SES.
-        _ if words.say("identities failed") || reply.text.contains("identity/") => {
+        _ if words.contains_any("identities failed") || reply.text.contains("identity/") => {
             misconfigured(Code::TestingRecipient)
         }
-        _ if words.say("not authorized to perform") => misconfigured(Code::Unauthorized),
-        _ if words.say("sending paused|sending suspended") => misconfigured(Code::AccountSuspended),
-        _ if words.say("client host rejected|helo command rejected") => misconfigured(Code::Unauthorized),
-        _ if names_sender && !words.say("this recipient") => misconfigured(Code::DomainNotVerified),
-        (Step::Sender, _) if words.say("authenticat") => unexplained(Code::Unauthorized),
-        (Step::Sender, _) if denies_relay || words.say("sender|domain|from ") => misconfigured(Code::DomainNotVerified),
-        (Step::Recipient, _) if words.say("authenticat") && !is_about_the_recipient(reply) => {
+        _ if words.contains_any("not authorized to perform") => misconfigured(Code::Unauthorized),
+        _ if words.contains_any("sending paused|sending suspended") => misconfigured(Code::AccountSuspended),
+        _ if words.contains_any("client host rejected|helo command rejected") => misconfigured(Code::Unauthorized),
+        _ if names_sender && !words.contains_any("this recipient") => misconfigured(Code::DomainNotVerified),
+        (Step::Sender, _) if words.contains_any("authenticat") => unexplained(Code::Unauthorized),
+        (Step::Sender, _) if denies_relay || words.contains_any("sender|domain|from ") => {
+            misconfigured(Code::DomainNotVerified)
+        }
+        (Step::Recipient, _) if words.contains_any("authenticat") && !is_about_the_recipient(reply) => {
             unexplained(Code::Unauthorized)
         }
         _ => return None,
@@ -106,43 +108,45 @@ pub(super) fn about_us(step: Step, reply: &Reply) -> Option<ProviderResponse> {
 pub(super) fn limits_connections(reply: &Reply) -> bool {
     let words = reply.words();
     reply.code >= 400
-        && words.say("connections|connection limit|connection count|sessions|concurrent|thread limit")
-        && words.say("too many|limit|exceed|maximum")
+        && words.contains_any("connections|connection limit|connection count|sessions|concurrent|thread limit")
+        && words.contains_any("too many|limit|exceed|maximum")
 }
 
 /// Whether a reply to `RCPT TO`, temporary or permanent, is clearly about that address or its mailbox.
 fn is_about_the_recipient(reply: &Reply) -> bool {
     let words = reason(reply);
-    let is_closed = words.say("full |quota|overquota|storage|disabled|inactive");
+    let is_closed = words.contains_any("full |quota|overquota|storage|disabled|inactive");
     let is_clear = |words: &Words| {
-        !words.may_be_about_us() && !words.say(US_OR_THE_SERVER) && !words.say("send|spam|block|polic|denied")
+        !words.may_blame_our_account()
+            && !words.contains_any(US_OR_THE_SERVER)
+            && !words.contains_any("send|spam|block|polic|denied")
     };
     // Match the enhanced status code without its first digit: 1.x is a bad address, and 2.2 is a full mailbox.
     match reply.status().and_then(|status| status.get(2..)) {
         // Exchange replies "authentication required" for a group that accepts no outside mail.
-        _ if words.say("resolver rst") => true,
+        _ if words.contains_any("resolver rst") => true,
         // RFC 7504: the recipient's domain accepts no mail.
         _ if reply.code == 556 => true,
-        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.say(NO_SUCH_USER) => {
+        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.contains_any(NO_SUCH_USER) => {
             is_clear(&words.without("you|account|verif"))
         }
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => is_clear(&words),
-        Some("2.2") if is_closed && words.say("mailbox|inbox|over quota|overquota") => {
+        Some("2.2") if is_closed && words.contains_any("mailbox|inbox|over quota|overquota") => {
             is_clear(&words.without("quota|exceed"))
         }
-        _ => (words.say(NO_SUCH_USER) || (is_closed && words.say("mailbox"))) && is_clear(&words),
+        _ => (words.contains_any(NO_SUCH_USER) || (is_closed && words.contains_any("mailbox"))) && is_clear(&words),
     }
 }
 
 /// Whether a reply to `RCPT TO` suggests that our side or the server is the cause, so that a later attempt may succeed.
-pub(super) fn may_be_ours(reply: &Reply) -> bool {
+pub(super) fn may_be_account_or_server_fault(reply: &Reply) -> bool {
     let words = match reply.status().and_then(|status| status.get(2..)) {
         // Ignore keywords that are normal in a reply about the recipient's address or mailbox.
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => reason(reply).without("you|from|account|verif"),
         Some("2.1" | "2.2") => reason(reply).without("quota|exceed"),
         _ => reply.words(),
     };
-    words.may_be_about_us() || words.say(US_OR_THE_SERVER) || words.say(GREYLISTING)
+    words.may_blame_our_account() || words.contains_any(US_OR_THE_SERVER) || words.contains_any(GREYLISTING)
 }
 
 /// Returns a reply's words. For a 4xx, "temporary" and "later" are removed, because they do not indicate a cause.
@@ -156,16 +160,16 @@ fn reason(reply: &Reply) -> Words {
 
 /// Whether a reply to `RCPT TO` proves that this recipient can never get the mail.
 pub(super) fn is_final_for_the_recipient(reply: &Reply) -> bool {
-    reply.is_permanent() && is_about_the_recipient(reply) && about_us(Step::Recipient, reply).is_none()
+    reply.is_permanent() && is_about_the_recipient(reply) && account_or_server_fault(Step::Recipient, reply).is_none()
 }
 
 /// Whether a reply to `RCPT TO` proves that the address does not exist. The address is then suppressed, so a refusal by
 /// policy must never count.
-pub(super) fn denies_the_recipient(reply: &Reply) -> bool {
+pub(super) fn is_unknown_recipient(reply: &Reply) -> bool {
     is_final_for_the_recipient(reply)
         && match reply.status() {
-            Some("5.1.1" | "5.1.2" | "5.1.6" | "5.1.10") => !reply.words().say("full |overquota"),
-            None | Some("5.0.0" | "5.1.0" | "5.5.0") => reply.words().say(NO_SUCH_USER),
+            Some("5.1.1" | "5.1.2" | "5.1.6" | "5.1.10") => !reply.words().contains_any("full |overquota"),
+            None | Some("5.0.0" | "5.1.0" | "5.5.0") => reply.words().contains_any(NO_SUCH_USER),
             Some(_) => false,
         }
 }

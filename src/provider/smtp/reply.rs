@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::provider::words::Words;
+use crate::provider::keywords::Words;
 
 /// The maximum size of one reply. Real replies have less than a thousand bytes.
 pub(super) const REPLY_BYTES_MAX: usize = 32 * 1024;

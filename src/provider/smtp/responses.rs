@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::refusal::{self, BUSY, denies_the_recipient, is_final_for_the_recipient};
+use super::refusal::{self, BUSY, is_final_for_the_recipient, is_unknown_recipient};
 use super::reply::Reply;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::message::address;
@@ -56,7 +56,7 @@ pub(super) struct Report {
 impl Report {
     /// Whether the connection can be reused: the server ended with a success or a refusal other than 421 (closing), and
     /// awaits the next command.
-    pub(super) fn is_in_step(&self) -> bool {
+    pub(super) fn is_connection_reusable(&self) -> bool {
         matches!((self.step, self.reply.code), (Step::Sender | Step::End, 200..=299) | (_, 400..=420 | 422..))
     }
 
@@ -116,7 +116,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         (_, ..400) => ProviderResponse::Unavailable {
             code: Code::Unreachable,
         },
-        (Step::Recipient, 500..) if each_refusal(denies_the_recipient) => ProviderResponse::Refused {
+        (Step::Recipient, 500..) if each_refusal(is_unknown_recipient) => ProviderResponse::Refused {
             code: Code::RecipientUnknown,
         },
         _ => refusal::classification(step, &reply),
@@ -129,7 +129,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         // The server accepted another recipient, so the account works. Retry only this mail: one bad address, such as a
         // `bcc` on every mail, must neither pause sending nor fail the mail for the others.
         (ProviderResponse::Unexplained { .. } | ProviderResponse::Refused { .. }, Step::Recipient)
-            if reaches_to && reply.code >= 400 && refusal::about_us(step, &reply).is_none() =>
+            if reaches_to && reply.code >= 400 && refusal::account_or_server_fault(step, &reply).is_none() =>
         {
             ProviderResponse::Declined {
                 code: Code::DeferredByServer,
@@ -142,15 +142,15 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
 /// Returns every refused recipient if the mail may have been sent. Otherwise returns only the permanently refused ones.
 pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient> {
     let report = Report::of(response).unwrap_or_default();
-    let may_be_taken = report.step == Step::End && report.reply.code < 400;
+    let may_be_accepted = report.step == Step::End && report.reply.code < 400;
     let refused = report
         .refused
         .into_iter()
-        .filter(|(_, reply)| may_be_taken || is_final_for_the_recipient(reply));
+        .filter(|(_, reply)| may_be_accepted || is_final_for_the_recipient(reply));
     let each = refused.filter_map(|(email, reply)| {
         Some(RefusedRecipient {
             address: address::parse(&email).ok()?,
-            is_unknown: denies_the_recipient(&reply),
+            is_unknown: is_unknown_recipient(&reply),
             reply: format!("{} {}", reply.code, reply.text),
         })
     });

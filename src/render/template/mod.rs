@@ -16,8 +16,8 @@ use crate::mail::message::locale;
 use crate::mail::sorting::{Gather, StableSort};
 use crate::ports::intl::Intl;
 use crate::render::blame::blame;
-use crate::render::data::{Trail, value_of};
-use crate::render::engine::{self, Part, SETTING, Setting};
+use crate::render::data::{Tracer, value_of};
+use crate::render::engine::{self, FILTER_CONTEXT, FilterContext, Part};
 pub use crate::render::error::{CONTENT_BYTES_MAX, InvalidData, RenderError, SUBJECT_BYTES_MAX, check_subject};
 use crate::render::{Context, Parts};
 use crate::render::{marks, plain_text};
@@ -153,21 +153,21 @@ impl Templates {
         let defaults = defaults.filter_map(|(name, text)| Some((name.to_owned(), Value::from(text?))));
         let mut root: BTreeMap<_, _> = defaults.gather();
         let zone = context.time_zone.or(context.family.map(|family| family.time_zone));
-        let setting = Value::from_object(Setting {
+        let setting = Value::from_object(FilterContext {
             lang: lang.clone(),
             time_zone: zone.unwrap_or("UTC").to_owned(),
             link_schemes: context.family.map_or(&[], |family| family.link_schemes),
             intl: self.intl,
         });
-        root.insert(SETTING.to_owned(), setting);
-        let with_data = |trail: Option<&Trail>| {
+        root.insert(FILTER_CONTEXT.to_owned(), setting);
+        let with_data = |tracer: Option<&Tracer>| {
             let members = data
                 .as_object()
                 .into_iter()
                 .flatten()
-                .filter(|(name, _)| *name != SETTING);
+                .filter(|(name, _)| *name != FILTER_CONTEXT);
             let members =
-                members.map(|(name, json)| (name.clone(), value_of(json, trail, core::slice::from_ref(name))));
+                members.map(|(name, json)| (name.clone(), value_of(json, tracer, core::slice::from_ref(name))));
             Value::from_object(root.clone().into_iter().chain(members).gather::<BTreeMap<_, _>>())
         };
         let (values, mut capacity) = (with_data(None), CONTENT_BYTES_MAX);
@@ -176,10 +176,13 @@ impl Templates {
             let Some(file) = file else { continue };
             *text = engine::render(engine, part, file, values.clone(), capacity).map_err(|error| {
                 // Render again with tracing, to find the value at fault.
-                let trail = Trail::default();
-                let (engine, data) = (trail.alarm_checks(engine), trail.watch(with_data(Some(&trail)), &[]));
+                let tracer = Tracer::default();
+                let (engine, data) = (
+                    tracer.with_traced_checks(engine),
+                    tracer.traced(with_data(Some(&tracer)), &[]),
+                );
                 let again = engine::render(&engine, part, file, data, capacity);
-                blame(&trail.take(), &error, again.err().as_ref())
+                blame(&tracer.take(), &error, again.err().as_ref())
             })?;
             capacity = capacity.saturating_sub(text.len());
             if part == Part::Subject {

@@ -46,7 +46,7 @@ fn the_types_say_what_a_template_needs() {
 }
 
 #[test]
-fn all_mistakes_are_told_at_once_with_file_line_text_and_cure() {
+fn all_errors_are_reported_with_file_line_excerpt_and_hint() {
     let files = [
         ("tea/subject.txt", "{{ a + }}\nTea {{ b|default(&quot;c&quot;) }}"),
         (
@@ -58,8 +58,8 @@ fn all_mistakes_are_told_at_once_with_file_line_text_and_cure() {
         ("words.de.txt", "{% set halo = 'Hallo' %}"),
         ("unused.html", "{% broken"),
     ];
-    let said = compile("", &files).err().unwrap();
-    let lines = Vec::from_iter(said.lines());
+    let message = compile("", &files).err().unwrap();
+    let lines = Vec::from_iter(message.lines());
     let expected = [
         (
             "tea/body.html: line 2: there is no filter uper. Correct",
@@ -90,11 +90,11 @@ fn all_mistakes_are_told_at_once_with_file_line_text_and_cure() {
             "&quot;c",
         ),
     ];
-    assert_eq!(lines.len(), 2 * expected.len(), "{said}");
-    for (told, (what, text)) in lines.chunks(2).zip(expected) {
+    assert_eq!(lines.len(), 2 * expected.len(), "{message}");
+    for (reported, (what, text)) in lines.chunks(2).zip(expected) {
         assert!(
-            told[0].starts_with(&format!("templates/{what}")) && told[1].contains(text),
-            "{said}"
+            reported[0].starts_with(&format!("templates/{what}")) && reported[1].contains(text),
+            "{message}"
         );
     }
 }

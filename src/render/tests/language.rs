@@ -256,7 +256,7 @@ fn a_link_has_a_scheme_that_its_family_allows() {
     for wrong in ["coffee://a", "mailto:", "tel:\"a", "java\nscript:a", "tel:1\n2"] {
         assert_eq!(link(wrong), None, "{wrong}");
     }
-    assert!(compile("link_schemes = ['javascript']", &[]).is_err_and(|said| said.contains("link_schemes")));
+    assert!(compile("link_schemes = ['javascript']", &[]).is_err_and(|message| message.contains("link_schemes")));
 }
 
 #[test]

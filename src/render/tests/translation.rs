@@ -110,7 +110,7 @@ fn text_for(reader: &str, rules: &str, files: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn plain_chinese_serves_readers_of_traditional_and_leads_them_to_no_simplified_file() {
+fn traditional_chinese_falls_back_to_zh_but_never_to_simplified() {
     let files = [("tea/body.txt", "English"), ("tea/body.zh.txt", "{{ lang }}")];
     assert_eq!(text_for("zh-TW", "", &files), "zh-TW");
     let files = [

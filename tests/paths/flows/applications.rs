@@ -3,7 +3,7 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{MINUTE, PRODUCER, Response, TestWorld, Wire, refusal};
+use sealpost_testkit::{APP, DatabaseFault, MINUTE, Response, TestWorld, refusal};
 
 const ROUTE: &str = "/v1/flows/applications";
 
@@ -11,7 +11,7 @@ const ROUTE: &str = "/v1/flows/applications";
 async fn applied() -> TestWorld {
     let world = super::world().await;
     let form = json!({ "id": "app-0001", "name": "Ada", "email": "ada@example.com", "programme": "Mentoring" });
-    let response = world.post(ROUTE, PRODUCER, &form).await;
+    let response = world.post(ROUTE, APP, &form).await;
     assert_eq!(response.status, 202, "{}", response.body);
     world
 }
@@ -22,7 +22,7 @@ async fn decide(world: &TestWorld, decision: &str, replaces: &Json) -> Response 
     if !replaces.is_null() {
         body["replaces"] = replaces.clone();
     }
-    world.post(&format!("{ROUTE}/app-0001/decision"), PRODUCER, &body).await
+    world.post(&format!("{ROUTE}/app-0001/decision"), APP, &body).await
 }
 
 /// Returns the id of the decision's mail, and whether the request was a duplicate.
@@ -45,7 +45,7 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
             }
             if while_it_is_sent {
                 assert_eq!(decide(&world, "declined", &first).await.status, 202);
-                world.mailer.let_go.set(true);
+                world.mailer.release_held.set(true);
             }
         };
         tokio::join!(world.deliver(), take_back);
@@ -63,9 +63,11 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
 }
 
 #[tokio::test]
-async fn a_decision_is_made_once_whoever_decides_at_once_or_again() {
+async fn repeated_or_concurrent_decisions_make_one_mail() {
     let world = applied().await;
-    world.transport.next_with("UPDATE applications", Wire::LoseResponse);
+    world
+        .transport
+        .next_with("UPDATE applications", DatabaseFault::LoseResponse);
     let lost = decide(&world, "accepted", &Json::Null).await;
     assert_eq!(refusal(&lost), (503, "database_ambiguous"));
     assert!(mail(&decide(&world, "accepted", &Json::Null).await).1);
@@ -84,7 +86,7 @@ async fn a_decision_is_made_once_whoever_decides_at_once_or_again() {
 
 /// The response to a decision is lost; somebody else decides otherwise; then the first one is repeated.
 #[tokio::test]
-async fn a_decision_that_is_repeated_late_takes_back_none_that_it_never_saw() {
+async fn a_late_repetition_of_a_decision_does_not_reverse_a_newer_one() {
     let world = applied().await;
     let (declined, _) = mail(&decide(&world, "declined", &Json::Null).await);
     let (accepted, _) = mail(&decide(&world, "accepted", &declined).await);

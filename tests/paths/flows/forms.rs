@@ -3,10 +3,10 @@
 
 use serde_json::json;
 
-use sealpost_testkit::{HOUR, MINUTE, PRODUCER, Wire};
+use sealpost_testkit::{APP, DatabaseFault, HOUR, MINUTE};
 
 #[tokio::test]
-async fn what_is_sent_twice_is_recorded_and_mailed_once_even_where_the_response_was_lost() {
+async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
     let notice = json!({
         "subscriptionId": "sub_8812", "periodStart": "2026-01-03", "email": "ada@example.com", "name": "Ada",
         "chargeAt": "2026-01-03T12:00:00Z", "plan": "Box of the month", "amount": "EUR 20.00",
@@ -32,9 +32,9 @@ async fn what_is_sent_twice_is_recorded_and_mailed_once_even_where_the_response_
         ("renewal-notices", json!({ "notices": [notice] }), 1),
     ] {
         let world = super::world().await;
-        world.transport.next(Wire::LoseResponse);
+        world.transport.next(DatabaseFault::LoseResponse);
         for _ in 0..2 {
-            let response = world.post(&format!("/v1/flows/{path}"), PRODUCER, &body).await;
+            let response = world.post(&format!("/v1/flows/{path}"), APP, &body).await;
             assert_eq!(response.status, 202, "{path}: {}", response.body);
             world.clock.advance(MINUTE);
         }
@@ -44,7 +44,7 @@ async fn what_is_sent_twice_is_recorded_and_mailed_once_even_where_the_response_
 }
 
 #[tokio::test]
-async fn a_renewal_notice_leaves_in_its_window_and_says_the_day_by_its_readers_calendar() {
+async fn a_renewal_notice_leaves_in_its_window_and_shows_the_date_in_the_readers_zone() {
     let world = super::world().await;
     let cases = [
         ("2026-01-11T00:00:00+02:00", None, "11 January 2026"),
@@ -64,7 +64,7 @@ async fn a_renewal_notice_leaves_in_its_window_and_says_the_day_by_its_readers_c
         notice
     });
     let body = json!({ "notices": notices.collect::<Vec<_>>() });
-    let response = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
+    let response = world.post("/v1/flows/renewal-notices", APP, &body).await;
     assert_eq!(response.status, 202, "{}", response.body);
     world.run_for(6 * 24 * HOUR, 24 * HOUR).await;
     assert_eq!(world.mailer.accepted(), 0, "not sooner than 72 hours before the charge");
@@ -87,7 +87,7 @@ async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
         "id": "form-0001", "name": "K.Ramesh", "email": "ramesh@example.com", "amount": "49.9", "currency": "EUR",
         "beneficiary": "\u{5d3}\u{5df} C++\u{200e}",
     });
-    let response = world.post("/v1/flows/pledges", PRODUCER, &pledge).await;
+    let response = world.post("/v1/flows/pledges", APP, &pledge).await;
     assert_eq!(response.status, 202, "{}", response.body);
     world.run_for(10 * MINUTE, 5 * MINUTE).await;
     let mails = world.mailer.mails();

@@ -5,10 +5,12 @@ use std::cell::Cell;
 
 use serde_json::json;
 
-use sealpost_testkit::{MINUTE, TestWorld, look, notice_to, notice_with_key, order, without};
+use sealpost_testkit::{
+    MINUTE, TestWorld, config_without_family, notice_to, notice_with_key, operator_get, operator_post,
+};
 
 #[tokio::test]
-async fn letters_that_nobody_can_read_are_quarantined_and_keep_no_other_waiting() {
+async fn unreadable_rows_are_quarantined_and_delay_no_other() {
     let world = TestWorld::new().await;
     let noise = "\u{1}".repeat(1_500_000);
     world.put_in_letterbox("letter-noise", &noise).await;
@@ -28,16 +30,16 @@ async fn letters_that_nobody_can_read_are_quarantined_and_keep_no_other_waiting(
         .await;
     world.run_for(3 * MINUTE, MINUTE).await;
     assert_eq!(world.mailer.accepted(), 1);
-    let quarantined = look(&world, "/v1/parking").await.body["items"].clone();
+    let quarantined = operator_get(&world, "/v1/parking").await.body["items"].clone();
     let quarantined = quarantined.as_array().expect("a list");
     assert_eq!(quarantined.len(), 4, "{quarantined:?}");
     for entry in quarantined {
         let path = format!("/v1/parking/{}", entry["hash"].as_str().expect("a hash"));
         assert_eq!(
-            (&entry["reason"], look(&world, &path).await.status),
+            (&entry["reason"], operator_get(&world, &path).await.status),
             (&json!("json_invalid"), 200)
         );
-        let discarded = order(
+        let discarded = operator_post(
             &world,
             &format!("{path}/discard"),
             &json!({ "note": "a defect of the app" }),
@@ -49,7 +51,7 @@ async fn letters_that_nobody_can_read_are_quarantined_and_keep_no_other_waiting(
 
 /// Runs the `UPDATE` statement from `docs/runbook.md`.
 #[tokio::test]
-async fn a_letter_with_a_wrong_address_is_mended_as_the_documents_say() {
+async fn a_row_with_a_wrong_address_can_be_fixed_as_the_runbook_describes() {
     let world = TestWorld::new().await;
     let intent = notice_to("k", "nobody");
     world.put_in_letterbox("letter-bad", &intent.to_string()).await;
@@ -61,23 +63,23 @@ async fn a_letter_with_a_wrong_address_is_mended_as_the_documents_say() {
     let (shown, _) = rest.split_once(';').expect("it ends");
     let fix = format!("UPDATE letterbox {}", shown.replace('…', "letter-bad"));
     world.sql(fix.leak(), vec![]).await;
-    let replayed = order(&world, "/v1/parking/box-letter-bad/replay", &json!({})).await;
+    let replayed = operator_post(&world, "/v1/parking/box-letter-bad/replay", &json!({})).await;
     assert_eq!(replayed.body["state"], "replayed", "{}", replayed.body);
     world.run_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.mailer.accepted(), 1);
 }
 
 #[tokio::test]
-async fn a_letter_of_a_family_that_only_a_newer_version_knows_is_adopted_by_that_version() {
+async fn a_row_of_an_unknown_family_is_adopted_once_that_family_is_deployed() {
     let mut world = TestWorld::new().await;
     let newer = world.config.clone();
-    world.config = without("notice", &newer);
+    world.config = config_without_family("notice", &newer);
     world
         .put_in_letterbox("letter-new", &notice_with_key("k").to_string())
         .await;
     world.tick().await;
     assert_eq!(
-        look(&world, "/v1/parking").await.body["items"][0]["reason"],
+        operator_get(&world, "/v1/parking").await.body["items"][0]["reason"],
         "family_unknown"
     );
     world.config = newer;
@@ -85,14 +87,14 @@ async fn a_letter_of_a_family_that_only_a_newer_version_knows_is_adopted_by_that
     assert_eq!(
         (
             world.mailer.accepted(),
-            look(&world, "/v1/parking").await.body["items"].clone()
+            operator_get(&world, "/v1/parking").await.body["items"].clone()
         ),
         (1, json!([]))
     );
 }
 
 #[tokio::test]
-async fn a_letter_that_its_app_changes_while_it_is_read_is_one_mail() {
+async fn a_row_that_the_app_changes_while_it_is_read_makes_one_mail() {
     for requests in 1..=4 {
         let world = TestWorld::new().await;
         world

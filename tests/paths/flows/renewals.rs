@@ -3,7 +3,7 @@
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{DAY, HOUR, PRODUCER, TestWorld, Wire, config_with};
+use sealpost_testkit::{APP, DAY, DatabaseFault, HOUR, TestWorld, config_with};
 
 /// A notice of one subscription, which is charged on this day of January.
 pub fn notice(revision: u32, day: u32) -> Json {
@@ -15,9 +15,9 @@ pub fn notice(revision: u32, day: u32) -> Json {
 }
 
 /// Submits the notices, and returns the response's entry for the first.
-pub async fn owe(world: &TestWorld, notices: &[Json]) -> Json {
+pub async fn submit_notices(world: &TestWorld, notices: &[Json]) -> Json {
     let body = json!({ "notices": notices });
-    let response = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
+    let response = world.post("/v1/flows/renewal-notices", APP, &body).await;
     assert_eq!(response.status, 202, "{}", response.body);
     response.body["notices"][0].clone()
 }
@@ -52,8 +52,8 @@ async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
         let world = super::world().await;
         for request in requests {
             let notices: Vec<Json> = request.iter().map(|(revision, day)| notice(*revision, *day)).collect();
-            world.transport.next(Wire::LoseResponse);
-            owe(&world, &notices).await;
+            world.transport.next(DatabaseFault::LoseResponse);
+            submit_notices(&world, &notices).await;
         }
         let wanted = format!("Box renews on {day} January 2026");
         assert_eq!(subjects(&world).await, [wanted], "{requests:?}");
@@ -67,12 +67,12 @@ async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
     for (other, field) in others.iter_mut().zip(["subscriptionId", "periodStart", "kind"]) {
         other[field] = json!("another");
     }
-    owe(&world, &others).await;
-    let first = owe(&world, &[notice(0, 6)]).await;
-    assert_eq!(owe(&world, &[notice(1, 10)]).await["secret"], "stored");
+    submit_notices(&world, &others).await;
+    let first = submit_notices(&world, &[notice(0, 6)]).await;
+    assert_eq!(submit_notices(&world, &[notice(1, 10)]).await["secret"], "stored");
     let state = world.state(first["id"].as_str().unwrap()).await;
     assert_eq!(state, ("canceled".to_owned(), "canceled_by_producer".to_owned()));
-    let late = owe(&world, &[notice(0, 6)]).await;
+    let late = submit_notices(&world, &[notice(0, 6)]).await;
     assert_eq!(
         [&late["id"], &late["duplicate"], &late["status"]],
         [&first["id"], &json!(true), &json!("canceled")]
@@ -82,14 +82,11 @@ async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
 }
 
 #[tokio::test]
-async fn a_refused_correction_calls_nothing_off() {
+async fn a_refused_correction_cancels_nothing() {
     let world = super::world().await;
-    owe(&world, &[notice(0, 6)]).await;
+    submit_notices(&world, &[notice(0, 6)]).await;
     let body = json!({ "notices": [notice(1, 10), notice(0, 7)] });
-    assert_eq!(
-        world.post("/v1/flows/renewal-notices", PRODUCER, &body).await.status,
-        409
-    );
+    assert_eq!(world.post("/v1/flows/renewal-notices", APP, &body).await.status, 409);
     assert_eq!(subjects(&world).await, ["Box renews on 6 January 2026"]);
 }
 
@@ -105,18 +102,18 @@ async fn a_notice_without_a_fact_key_is_found_under_an_older_secret() {
     });
     world.record(&[intent]).await;
     world.config = config_with(&[("KEY_SECRETS", "b:BBBBBBBBBBBBBBBBBBBBBBBB,a:AAAAAAAAAAAAAAAAAAAAAAAA")]);
-    owe(&world, &[notice(5, 10)]).await;
+    submit_notices(&world, &[notice(5, 10)]).await;
     assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
 }
 
 #[tokio::test]
-async fn a_notice_that_a_dead_worker_held_is_not_sent_after_its_correction() {
+async fn a_notice_claimed_by_a_crashed_consumer_is_not_sent_after_its_correction() {
     let world = super::world().await;
-    let first = owe(&world, &[notice(0, 3)]).await;
+    let first = submit_notices(&world, &[notice(0, 3)]).await;
     let id = first["id"].as_str().unwrap();
     world.tick().await;
     assert_eq!(world.claim(&[id], "clm_dead").await, [id]);
-    owe(&world, &[notice(1, 10)]).await;
+    submit_notices(&world, &[notice(1, 10)]).await;
     assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
     assert_eq!(world.status(id).await, "canceled");
 }
@@ -124,11 +121,11 @@ async fn a_notice_that_a_dead_worker_held_is_not_sent_after_its_correction() {
 #[tokio::test]
 async fn a_correction_replaces_the_copy_that_an_earlier_version_made_of_a_dead_letter() {
     let world = super::world().await;
-    let first = owe(&world, &[notice(0, 6)]).await;
-    crate::copies::as_released(&world).await;
+    let first = submit_notices(&world, &[notice(0, 6)]).await;
+    crate::copies::reopen_as_dead_letter(&world).await;
     let copy = crate::send_again::again(&world, first["id"].as_str().unwrap(), json!({})).await;
     assert_eq!(copy.status, 202, "{}", copy.body);
-    crate::copies::as_released(&world).await;
-    owe(&world, &[notice(1, 10)]).await;
+    crate::copies::reopen_as_dead_letter(&world).await;
+    submit_notices(&world, &[notice(1, 10)]).await;
     assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
 }

@@ -11,9 +11,9 @@ use sealpost_testkit::{Request, TestWorld};
 const RENEW: &str = "If the new answers are right, write the answers anew with `SEALPOST_RENEW=1 cargo test --test paths vectors::`, then run the client's tests.";
 
 #[tokio::test]
-async fn the_routes_response_the_client_as_recorded() {
+async fn the_routes_respond_to_the_client_as_recorded() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors");
-    let mut stories = 0;
+    let mut files_played = 0;
     for entry in std::fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         let text = std::fs::read_to_string(&path).unwrap();
@@ -23,9 +23,9 @@ async fn the_routes_response_the_client_as_recorded() {
             let text = serde_json::to_string_pretty(&steps).unwrap();
             std::fs::write(&path, format!("{text}\n")).unwrap();
         }
-        stories += 1;
+        files_played += 1;
     }
-    assert!(stories > 0);
+    assert!(files_played > 0);
 }
 
 /// Sends the requests of one file to a new world, and checks each response. With `SEALPOST_RENEW`, stores it in `steps`
@@ -48,7 +48,7 @@ async fn play(steps: &mut [Json], file: &str) {
         }
         let responded = ask(&world, &request, &ids).await.to_string();
         let recorded = step["answer"].to_string();
-        let (old, new) = (names(&recorded), names(&responded));
+        let (old, new) = (random_ids(&recorded), random_ids(&responded));
         let mut text = responded.clone();
         if old.len() == new.len() {
             for (old, new) in old.into_iter().zip(new) {
@@ -66,15 +66,15 @@ async fn play(steps: &mut [Json], file: &str) {
 
 /// Sends a recorded request with this run's ids, and returns the response in the recording's format.
 async fn ask(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Json {
-    let now = |text: &str| {
+    let with_current_ids = |text: &str| {
         ids.iter()
             .fold(text.to_owned(), |text, (old, new)| text.replace(old, new))
     };
-    let url = now(request["path"].as_str().unwrap());
+    let url = with_current_ids(request["path"].as_str().unwrap());
     let (path, query) = url
         .split_once('?')
         .map_or((url.as_str(), None), |(path, query)| (path, Some(query)));
-    let body = now(request["body"].as_str().unwrap_or_default());
+    let body = with_current_ids(request["body"].as_str().unwrap_or_default());
     let headers = &request["headers"];
     let authorization = headers["authorization"].as_str();
     let request = Request {
@@ -96,7 +96,7 @@ async fn ask(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Jso
 }
 
 /// The random ids in a text, each once, in order: a prefix, an underscore and 24 characters.
-fn names(text: &str) -> Vec<String> {
+fn random_ids(text: &str) -> Vec<String> {
     let mut found: Vec<String> = Vec::new();
     for word in text.split(|c: char| !(c.is_ascii_alphanumeric() || c == '_')) {
         let random = word

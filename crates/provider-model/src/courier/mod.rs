@@ -90,12 +90,12 @@ enum State {
     /// The next attempt is due at this time.
     Due(Millis),
     /// The event is being posted.
-    OnItsWay,
+    InFlight,
 }
 
 /// An event to post now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Errand {
+pub struct DueEvent {
     /// For [`Model::event_responded`].
     pub number: u64,
     /// The event's id, which is the same in every attempt.
@@ -116,7 +116,7 @@ pub(super) struct Courier {
 
 impl Courier {
     /// Returns an empty schedule that continues the numbering.
-    pub(super) fn forgotten(&self) -> Self {
+    pub(super) fn after_reset(&self) -> Self {
         Self {
             numbers: self.numbers,
             ..Self::default()
@@ -137,15 +137,15 @@ impl Courier {
 
     /// Returns the oldest due event whose mail has no other event in flight.
     fn next(&self, now: Millis) -> Option<u64> {
-        let is_on_its_way = |mail: &str| {
+        let is_in_flight = |mail: &str| {
             self.waiting
                 .values()
-                .any(|other| other.state == State::OnItsWay && other.mail == mail)
+                .any(|other| other.state == State::InFlight && other.mail == mail)
         };
         self.waiting
             .iter()
             .filter(|(_, event)| matches!(event.state, State::Due(at) if at <= now))
-            .find(|(_, event)| !is_on_its_way(&event.mail))
+            .find(|(_, event)| !is_in_flight(&event.mail))
             .map(|(number, _)| *number)
     }
 }
@@ -169,8 +169,8 @@ fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
             .map(move |(_, one)| (kind, one.to_owned()))
     };
     // Cloudflare has no "sent" event.
-    let is_told = |kind: &&str| !sent.is_binding || *kind != "email.sent";
-    KINDS.into_iter().filter(is_told).flat_map(of_kind).collect()
+    let is_reported = |kind: &&str| !sent.is_binding || *kind != "email.sent";
+    KINDS.into_iter().filter(is_reported).flat_map(of_kind).collect()
 }
 
 impl Model {
@@ -204,7 +204,7 @@ impl Model {
     }
 
     /// Returns the next due event, which counts as in flight until [`Model::event_responded`].
-    pub fn next_event(&mut self, now: Millis) -> Option<Errand> {
+    pub fn next_event(&mut self, now: Millis) -> Option<DueEvent> {
         loop {
             let number = self.courier.next(now)?;
             let event = self.courier.waiting.get(&number)?;
@@ -224,8 +224,8 @@ impl Model {
                 continue;
             };
             event.body = Some(body.clone());
-            event.state = State::OnItsWay;
-            return Some(Errand {
+            event.state = State::InFlight;
+            return Some(DueEvent {
                 number,
                 svix_id: event.svix_id.clone(),
                 body,
@@ -258,7 +258,7 @@ impl Model {
     pub fn next_event_at(&self) -> Option<Millis> {
         let due = self.courier.waiting.values().filter_map(|event| match event.state {
             State::Due(at) => Some(at),
-            State::OnItsWay => None,
+            State::InFlight => None,
         });
         due.min()
     }

@@ -48,8 +48,8 @@ fn accept_as(model: &mut Model, mut mail: Value, id: &str, is_binding: bool) {
 }
 
 /// Returns the event's type and its mail's id.
-fn about(errand: &Errand) -> (String, String) {
-    let event: Value = serde_json::from_str(&errand.body).unwrap();
+fn about(due_event: &DueEvent) -> (String, String) {
+    let event: Value = serde_json::from_str(&due_event.body).unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     (text(&event["type"]), text(&event["data"]["email_id"]))
 }
@@ -57,15 +57,15 @@ fn about(errand: &Errand) -> (String, String) {
 /// Responds to every due event with `status`, and returns the event types in order.
 fn post_all(model: &mut Model, now: i64, status: Option<u16>) -> Vec<String> {
     let mut types = Vec::new();
-    while let Some(errand) = model.next_event(Millis::new(now)) {
-        types.push(about(&errand).0);
-        model.event_responded(Millis::new(now), errand.number, status);
+    while let Some(due_event) = model.next_event(Millis::new(now)) {
+        types.push(about(&due_event).0);
+        model.event_responded(Millis::new(now), due_event.number, status);
     }
     types
 }
 
 #[test]
-fn a_test_address_asks_for_its_events_and_every_other_address_is_delivered_to() {
+fn test_addresses_trigger_their_events_and_other_addresses_are_delivered() {
     let delivered = ["email.sent", "email.delivered"];
     let cases: [(&str, &[&str]); 10] = [
         ("ada@example.com", &delivered),
@@ -88,13 +88,13 @@ fn a_test_address_asks_for_its_events_and_every_other_address_is_delivered_to() 
 }
 
 #[test]
-fn the_news_of_a_mail_go_out_in_their_order_and_each_shows_as_its_last_event() {
+fn events_are_posted_in_order_and_update_last_event() {
     let mut model = model(&["complained@resend.dev"]);
     let mut last = Vec::new();
-    while let Some(errand) = model.next_event(Millis::new(5)) {
+    while let Some(due_event) = model.next_event(Millis::new(5)) {
         assert_eq!(model.next_event(Millis::new(5)), None, "one at a time");
         last.push(model.ledger().find("id-0").unwrap().last_event.clone());
-        model.event_responded(Millis::new(5), errand.number, Some(204));
+        model.event_responded(Millis::new(5), due_event.number, Some(204));
     }
     assert_eq!(last, ["sent", "delivered", "complained"]);
     let counts = EventCounts {
@@ -124,7 +124,7 @@ fn a_bounce_says_that_it_is_permanent() {
 }
 
 #[test]
-fn the_news_of_one_mail_do_not_wait_for_those_of_another() {
+fn events_of_different_mails_do_not_block_each_other() {
     let mut model = model(&["a@acme.test", "b@acme.test"]);
     let taken: Vec<_> = std::iter::from_fn(|| model.next_event(Millis::new(0))).collect();
     let about: Vec<_> = taken.iter().map(about).collect();
@@ -133,7 +133,7 @@ fn the_news_of_one_mail_do_not_wait_for_those_of_another() {
 }
 
 #[test]
-fn a_refused_event_comes_again_with_its_id_and_its_bytes_and_is_given_up_in_the_end() {
+fn a_refused_event_is_retried_unchanged_and_finally_dropped() {
     let mut model = model(&["a@acme.test"]);
     let first = model.next_event(Millis::new(0)).unwrap();
     model.event_responded(Millis::new(0), first.number, Some(500));
@@ -166,7 +166,7 @@ fn a_refused_event_comes_again_with_its_id_and_its_bytes_and_is_given_up_in_the_
 }
 
 #[test]
-fn a_mail_that_was_refused_or_forgotten_has_no_news() {
+fn an_unknown_mail_or_one_from_before_a_reset_gets_no_events() {
     let mut model = model(&[]);
     model.follow(Millis::new(0), "id-9", || Some("msg_1".to_owned()));
     assert_eq!(model.event_counts(), EventCounts::default());
@@ -181,7 +181,7 @@ fn a_mail_that_was_refused_or_forgotten_has_no_news() {
 }
 
 #[test]
-fn what_waits_is_limited_and_the_rest_is_counted() {
+fn events_beyond_the_limit_are_dropped_and_counted() {
     let mut model = model(&["a@acme.test"]);
     for _ in 0..WAITING_MAX / 2 {
         model.follow(Millis::new(0), "id-0", || Some("msg_1".to_owned()));
@@ -199,31 +199,31 @@ fn with_several(is_binding: bool) -> Model {
 }
 
 /// Returns each scheduled event as a pair of its type and its value at this JSON pointer.
-fn told(mut model: Model, pointer: &str) -> Value {
-    let mut told = Vec::new();
-    while let Some(errand) = model.next_event(Millis::new(0)) {
-        let event: Value = serde_json::from_str(&errand.body).unwrap();
-        told.push(json!([event["type"], event.pointer(pointer)]));
-        model.event_responded(Millis::new(0), errand.number, Some(200));
+fn posted_events(mut model: Model, pointer: &str) -> Value {
+    let mut posted_events = Vec::new();
+    while let Some(due_event) = model.next_event(Millis::new(0)) {
+        let event: Value = serde_json::from_str(&due_event.body).unwrap();
+        posted_events.push(json!([event["type"], event.pointer(pointer)]));
+        model.event_responded(Millis::new(0), due_event.number, Some(200));
     }
     assert_eq!(model.event_counts().given_up, 0);
-    told.into()
+    posted_events.into()
 }
 
 #[test]
-fn of_several_recipients_cloudflare_names_each_and_resend_those_in_to() {
+fn cloudflare_events_name_every_recipient_and_resend_events_only_the_to_addresses() {
     let each = json!([
         ["cf.email.sending.message.delivered", "a@acme.test"],
         ["cf.email.sending.message.delivered", "b@acme.test"],
         ["cf.email.sending.message.delivered", "c@acme.test"],
         ["cf.email.sending.message.bounced", "bounced@resend.dev"],
     ]);
-    assert_eq!(told(with_several(true), "/payload/recipient"), each);
+    assert_eq!(posted_events(with_several(true), "/payload/recipient"), each);
     let in_to = json!([
         ["email.sent", ["a@acme.test"]],
         ["email.delivered", ["a@acme.test"]],
         ["email.delivered", ["b@acme.test"]],
         ["email.bounced", ["a@acme.test", "b@acme.test"]],
     ]);
-    assert_eq!(told(with_several(false), "/data/to"), in_to);
+    assert_eq!(posted_events(with_several(false), "/data/to"), in_to);
 }

@@ -112,7 +112,7 @@ impl Fault {
         match self.kind.accepts() {
             Accepts::Always => true,
             Accepts::Never => false,
-            Accepts::Unless(usual) => self.accepts.unwrap_or(usual),
+            Accepts::ByDefault(usual) => self.accepts.unwrap_or(usual),
         }
     }
 
@@ -129,7 +129,7 @@ impl Fault {
         }
         match (self.kind.accepts(), self.accepts) {
             (_, None)
-            | (Accepts::Unless(_), Some(_))
+            | (Accepts::ByDefault(_), Some(_))
             | (Accepts::Always, Some(true))
             | (Accepts::Never, Some(false)) => Ok(()),
             (Accepts::Always, Some(false)) | (Accepts::Never, Some(true)) => Err(FaultError::Accepts),

@@ -26,7 +26,7 @@ fn a_rule_skips_then_hits_then_is_used_up() {
 }
 
 #[test]
-fn minus_one_holds_until_it_is_cleared() {
+fn a_count_of_minus_one_applies_until_the_rules_are_cleared() {
     let mut faults = Faults::default();
     faults.add(vec![read(r#"{"kind":"stall","count":-1}"#)]).unwrap();
     assert!(kinds(&mut faults, 50).iter().all(Option::is_some));
@@ -35,7 +35,7 @@ fn minus_one_holds_until_it_is_cleared() {
 }
 
 #[test]
-fn the_first_rule_that_fits_wins_and_a_used_up_one_makes_room() {
+fn the_first_matching_rule_wins_until_it_is_used_up() {
     let mut faults = Faults::default();
     faults
         .add(vec![
@@ -60,7 +60,7 @@ fn a_condition_looks_for_parts_of_the_key_and_of_a_recipient() {
 }
 
 #[test]
-fn rules_without_sense_are_refused_all_together() {
+fn no_rule_is_added_if_one_is_invalid() {
     let mut faults = Faults::default();
     let cases = [
         (r#"{"kind":"stall","count":0}"#, FaultError::Count),
@@ -84,7 +84,7 @@ fn rules_without_sense_are_refused_all_together() {
 }
 
 #[test]
-fn a_rule_may_say_that_a_failing_provider_took_the_mail() {
+fn a_rule_can_override_whether_the_mail_is_accepted() {
     assert!(!Fault::once(FaultKind::InternalError).lets_through());
     assert!(read(r#"{"kind":"internal_error","accepts":true}"#).lets_through());
     assert!(Fault::once(FaultKind::OkWithoutId).lets_through());

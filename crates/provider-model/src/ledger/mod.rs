@@ -19,7 +19,7 @@ pub const MAIL_BYTES_MAX: usize = 512 * 1024 * 1024;
 /// The outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Fate {
+pub enum RequestOutcome {
     /// Still being worked on, or held.
     Running,
     /// A mail went out.
@@ -56,7 +56,7 @@ pub struct Seen {
     /// The recipients.
     pub to: Vec<String>,
     /// The outcome of the request.
-    pub outcome: Fate,
+    pub outcome: RequestOutcome,
     /// The injected fault that hit the request.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fault: Option<FaultKind>,
@@ -182,7 +182,7 @@ impl Ledger {
     }
 
     /// Records the outcome of request `n`, unless that request has been dropped.
-    pub fn close(&mut self, n: u64, outcome: Fate, status: Option<u16>, id: Option<&str>) {
+    pub fn close(&mut self, n: u64, outcome: RequestOutcome, status: Option<u16>, id: Option<&str>) {
         let first = self.counts.requests_dropped.saturating_add(1);
         let index = n.checked_sub(first).and_then(|index| usize::try_from(index).ok());
         if let Some(seen) = index.and_then(|index| self.requests.get_mut(index)) {
@@ -196,12 +196,12 @@ impl Ledger {
     pub fn accept(&mut self, sent: Sent) {
         self.position.insert(sent.id.clone(), self.counts.accepted);
         self.counts.accepted = self.counts.accepted.saturating_add(1);
-        self.sent_bytes = self.sent_bytes.saturating_add(weight(&sent));
+        self.sent_bytes = self.sent_bytes.saturating_add(size_bytes(&sent));
         self.sent.push_back(sent);
         while self.sent.len() > self.entries_max || (self.sent_bytes > self.mail_bytes_max && self.sent.len() > 1) {
             let Some(oldest) = self.sent.pop_front() else { return };
             self.position.remove(&oldest.id);
-            self.sent_bytes = self.sent_bytes.saturating_sub(weight(&oldest));
+            self.sent_bytes = self.sent_bytes.saturating_sub(size_bytes(&oldest));
             self.counts.accepted_dropped = self.counts.accepted_dropped.saturating_add(1);
         }
     }
@@ -285,7 +285,7 @@ impl<'a> SentLine<'a> {
 }
 
 /// The size of a mail's text and files, in bytes.
-fn weight(sent: &Sent) -> usize {
+fn size_bytes(sent: &Sent) -> usize {
     let html = sent.mail.html.as_ref().map_or(0, String::len);
     let text = sent.mail.text.as_ref().map_or(0, String::len);
     let files = sent.mail.attachments.iter().filter_map(|file| file.bytes);

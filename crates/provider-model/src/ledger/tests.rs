@@ -14,7 +14,7 @@ fn seen() -> Seen {
         body_sha256: None,
         status: None,
         to: Vec::new(),
-        outcome: Fate::Running,
+        outcome: RequestOutcome::Running,
         fault: None,
         id: None,
     }
@@ -48,7 +48,7 @@ fn sent(id: &str, html: usize) -> Sent {
 }
 
 #[test]
-fn dropped_requests_are_counted_and_late_news_of_them_harms_nobody() {
+fn dropped_requests_are_counted_and_their_late_outcomes_are_ignored() {
     let mut ledger = Ledger::with_limits(3, 1_000);
     for _ in 0..5 {
         ledger.open(seen());
@@ -56,11 +56,11 @@ fn dropped_requests_are_counted_and_late_news_of_them_harms_nobody() {
     assert_eq!(ledger.counts().requests, 5);
     assert_eq!(ledger.counts().requests_dropped, 2);
     assert_eq!(ledger.requests().len(), 3);
-    ledger.close(2, Fate::Accepted, Some(200), None);
-    ledger.close(3, Fate::Refused, Some(422), Some("id-3"));
+    ledger.close(2, RequestOutcome::Accepted, Some(200), None);
+    ledger.close(3, RequestOutcome::Refused, Some(422), Some("id-3"));
     assert_eq!(ledger.requests()[0].n, 3);
-    assert_eq!(ledger.requests()[0].outcome, Fate::Refused);
-    assert_eq!(ledger.requests()[1].outcome, Fate::Running);
+    assert_eq!(ledger.requests()[0].outcome, RequestOutcome::Refused);
+    assert_eq!(ledger.requests()[1].outcome, RequestOutcome::Running);
 }
 
 #[test]

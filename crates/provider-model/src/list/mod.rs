@@ -33,7 +33,7 @@ impl Validation {
 
 /// An invalid mail in a batch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct WrongMail {
+pub struct InvalidMail {
     /// The mail's index in the batch, from 0.
     pub index: usize,
     /// The validation error.
@@ -46,7 +46,7 @@ pub struct MailList {
     /// The mails that go out, in their order.
     pub mails: Vec<Mail>,
     /// The invalid mails. `None` in strict mode, whose response has no such list.
-    pub errors: Option<Vec<WrongMail>>,
+    pub errors: Option<Vec<InvalidMail>>,
 }
 
 impl MailList {
@@ -95,7 +95,7 @@ pub fn check(body: Option<&Value>, validation: Validation, example_domains_allow
         match (checked, validation) {
             (Ok(mail), _) => mails.push(mail),
             (Err(refusal), Validation::Strict) => return Err(refusal),
-            (Err(refusal), Validation::Permissive) => errors.push(WrongMail {
+            (Err(refusal), Validation::Permissive) => errors.push(InvalidMail {
                 index,
                 message: refusal.message,
             }),

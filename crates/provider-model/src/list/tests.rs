@@ -68,7 +68,7 @@ fn one_key_covers_the_whole_list() {
 }
 
 #[test]
-fn strict_takes_all_or_nothing_and_permissive_names_the_wrong_ones() {
+fn strict_mode_refuses_the_batch_and_permissive_mode_lists_invalid_mails() {
     let mut model = Model::new(settings());
     let body = list(&[mail("a@example.com"), mail("nobody"), mail("c@example.com")]);
     let (status, _, sent) = send(&mut model, "k", &body, Validation::Strict);
@@ -100,14 +100,14 @@ fn a_list_has_its_limits_and_no_attachments() {
 }
 
 #[test]
-fn the_header_is_permissive_by_that_word_alone() {
+fn validation_is_strict_unless_the_header_is_permissive() {
     assert_eq!(Validation::of(None), Validation::Strict);
     assert_eq!(Validation::of(Some("strict")), Validation::Strict);
     assert_eq!(Validation::of(Some(" Permissive ")), Validation::Permissive);
 }
 
 #[test]
-fn ids_of_a_list_are_uuids_as_the_first_is() {
+fn batch_ids_are_derived_from_the_first_id() {
     let first = "89abcdef-0000-4000-8000-000000000001";
     assert_eq!(id_at(first, 0), first);
     assert_eq!(id_at(first, 99), "00000063-0000-4000-8000-000000000001");

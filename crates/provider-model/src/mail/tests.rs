@@ -40,7 +40,7 @@ fn a_good_body_is_kept_whole() {
 }
 
 #[test]
-fn every_field_is_judged_as_the_provider_does() {
+fn every_field_is_validated_as_resend_does() {
     const MISSING: (u16, &str) = (422, "missing_required_field");
     const WRONG: (u16, &str) = (422, "validation_error");
     const FINE: (u16, &str) = (200, "");

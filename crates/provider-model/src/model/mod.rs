@@ -17,11 +17,11 @@ pub use super::call::{Arrival, Call, Next, Outcome, Settings, Ticket};
 use super::courier::Courier;
 use super::effect::{self, Wire};
 use super::fault::{Fault, FaultKind, Faults};
-use super::keys::{BodyHash, KEY_CHARS_MAX, KEYS_MAX, Keys, Known};
-use super::ledger::{Fate, Ledger, Seen, Sent};
+use super::keys::{BodyHash, KEY_CHARS_MAX, KEYS_MAX, KeyState, Keys};
+use super::ledger::{Ledger, RequestOutcome, Seen, Sent};
 use super::list::{self, MailList};
 use super::mail;
-use super::rate::{Pass, Rate};
+use super::rate::{Rate, RateDecision};
 use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
 
@@ -33,7 +33,7 @@ struct Running {
     key: Option<String>,
     body: BodyHash,
     fault: Option<Fault>,
-    pass: Pass,
+    pass: RateDecision,
     work: Work,
     /// Whether the request is a batch.
     is_list: bool,
@@ -48,7 +48,7 @@ enum Work {
     /// Return the earlier result: the mail's id, or the whole response body of a batch.
     Replay(String),
     /// The send is finished, and only its response waits for a release.
-    ModelResponse(Waiting),
+    AwaitRelease(Waiting),
 }
 
 /// A response that waits for a release.
@@ -92,7 +92,7 @@ impl Model {
     pub fn reset(&mut self) {
         *self = Self {
             tickets: self.tickets,
-            courier: self.courier.forgotten(),
+            courier: self.courier.after_reset(),
             ..Self::new(self.settings)
         };
     }
@@ -126,20 +126,21 @@ impl Model {
             let key = call.idempotency_key.map(|key| self.keys.look_up(now, key, &body));
             let (reply, wire) = match (fault.kind, key) {
                 // The same body passed validation before, so a real provider would not call its recipient invalid.
-                (FaultKind::Refuse, Some(Known::Running | Known::Same(_))) => {
+                (FaultKind::Refuse, Some(KeyState::Running | KeyState::Same(_))) => {
                     (Refusal::field("The content cannot be processed.").reply(), Wire::Whole)
                 }
                 _ => effect::respond(fault, None, &to, self.settings.per_second),
             };
-            let n = self.write_down(now, call, &body, to, Some(fault.kind));
-            self.ledger.close(n, Fate::Faulted, status_seen(&reply, wire), None);
+            let n = self.record_request(now, call, &body, to, Some(fault.kind));
+            self.ledger
+                .close(n, RequestOutcome::Faulted, status_seen(&reply, wire), None);
             return Arrival {
                 wait_ms: fault.ms,
                 next: Next::Responded(Outcome { reply, wire }),
             };
         }
-        let (pass, judged) = self.judge(now, call, parsed.as_ref(), &body);
-        match judged {
+        let (pass, validated) = self.validate(now, call, parsed.as_ref(), &body);
+        match validated {
             Err(reply) => {
                 // Sealpost's health check is a request without recipients, which always fails validation. A permanent
                 // fault simulates an outage, so it must hit the health check as it would hit a mail.
@@ -149,8 +150,9 @@ impl Model {
                     } else {
                         effect::respond(fault, Some(reply), &to, self.settings.per_second)
                     };
-                    let n = self.write_down(now, call, &body, to, Some(fault.kind));
-                    self.ledger.close(n, Fate::Faulted, status_seen(&reply, wire), None);
+                    let n = self.record_request(now, call, &body, to, Some(fault.kind));
+                    self.ledger
+                        .close(n, RequestOutcome::Faulted, status_seen(&reply, wire), None);
                     return Arrival {
                         wait_ms: fault.ms,
                         next: Next::Responded(Outcome { reply, wire }),
@@ -160,8 +162,8 @@ impl Model {
                 if let Some(fault) = &fault {
                     self.faults.give_back(fault);
                 }
-                let n = self.write_down(now, call, &body, to, None);
-                self.ledger.close(n, Fate::Refused, Some(reply.status), None);
+                let n = self.record_request(now, call, &body, to, None);
+                self.ledger.close(n, RequestOutcome::Refused, Some(reply.status), None);
                 let wire = Wire::Whole;
                 Arrival {
                     wait_ms: 0,
@@ -170,7 +172,7 @@ impl Model {
             }
             Ok(work) => {
                 let kind = fault.as_ref().map(|fault| fault.kind);
-                let n = self.write_down(now, call, &body, to, kind);
+                let n = self.record_request(now, call, &body, to, kind);
                 let key = call.idempotency_key.map(str::to_owned);
                 // A replay needs no lock, because its key's result is final.
                 if let (Some(key), Work::Accept(_)) = (&key, &work) {
@@ -200,7 +202,7 @@ impl Model {
     }
 
     /// Records a send in the ledger as running, and returns its number.
-    fn write_down(
+    fn record_request(
         &mut self,
         now: Millis,
         call: &Call<'_>,
@@ -221,7 +223,7 @@ impl Model {
             body_sha256: Some(body.to_owned()),
             status: None,
             to,
-            outcome: Fate::Running,
+            outcome: RequestOutcome::Running,
             fault,
             id: None,
         })
@@ -243,20 +245,20 @@ impl Model {
         let (id, fate, accepted) = match &run.work {
             Work::Accept(list) if run.is_list => {
                 let ids: Vec<String> = (0..list.mails.len()).map(|place| list::id_at(id, place)).collect();
-                (list.respond(&ids), Fate::Accepted, Some(now))
+                (list.respond(&ids), RequestOutcome::Accepted, Some(now))
             }
-            Work::Accept(_) => (id.to_owned(), Fate::Accepted, Some(now)),
-            Work::Replay(first) => (first.clone(), Fate::Replayed, None),
-            Work::ModelResponse(waiting) => (waiting.id.clone(), Fate::Replayed, None),
+            Work::Accept(_) => (id.to_owned(), RequestOutcome::Accepted, Some(now)),
+            Work::Replay(first) => (first.clone(), RequestOutcome::Replayed, None),
+            Work::AwaitRelease(waiting) => (waiting.id.clone(), RequestOutcome::Replayed, None),
         };
-        let honest = run.pass.mark(if run.is_list {
+        let normal = run.pass.mark(if run.is_list {
             Reply::json(200, id.clone())
         } else {
             Reply::accepted(&id)
         });
         let (reply, wire) = match &run.fault {
-            Some(fault) => effect::respond(fault, Some(honest), &[], self.settings.per_second),
-            None => (honest, Wire::Whole),
+            Some(fault) => effect::respond(fault, Some(normal), &[], self.settings.per_second),
+            None => (normal, Wire::Whole),
         };
         self.ledger.close(run.n, fate, status_seen(&reply, wire), Some(&id));
         if let Work::Accept(list) = run.work {
@@ -279,7 +281,7 @@ impl Model {
         }
         if wire == Wire::AfterRelease {
             // The key stays locked, so other requests see this one as still in progress.
-            let work = Work::ModelResponse(Waiting {
+            let work = Work::AwaitRelease(Waiting {
                 id,
                 status: reply.status,
                 accepted,
@@ -310,16 +312,16 @@ impl Model {
                 n,
                 key,
                 body,
-                work: Work::ModelResponse(waiting),
+                work: Work::AwaitRelease(waiting),
                 ..
             }) => {
                 if let (Some(key), Some(at)) = (&key, waiting.accepted) {
                     self.keys.complete(at, key, &body, &waiting.id);
                 }
                 let fate = if waiting.accepted.is_some() {
-                    Fate::Accepted
+                    RequestOutcome::Accepted
                 } else {
-                    Fate::Replayed
+                    RequestOutcome::Replayed
                 };
                 self.ledger.close(n, fate, Some(waiting.status), Some(&waiting.id));
                 true
@@ -334,19 +336,19 @@ impl Model {
     }
 
     /// Checks the API key, the rate limit, the idempotency key and the body, in that order.
-    fn judge(
+    fn validate(
         &mut self,
         now: Millis,
         call: &Call<'_>,
         parsed: Option<&Value>,
         body: &str,
-    ) -> (Pass, Result<Work, Reply>) {
+    ) -> (RateDecision, Result<Work, Reply>) {
         let pass = match admit(&mut self.rate, now, call, Purpose::Send) {
             Ok(pass) => pass,
             Err((pass, reply)) => return (pass, Err(reply)),
         };
-        let judged = self
-            .judge_key(now, call.idempotency_key, body)
+        let validated = self
+            .validate_key(now, call.idempotency_key, body)
             .and_then(|replay| match replay {
                 Some(first) => Ok(Work::Replay(first)),
                 None => match call.list {
@@ -358,26 +360,26 @@ impl Model {
                 }
                 .map(Work::Accept),
             });
-        (pass, judged.map_err(|refusal| pass.mark(refusal.reply())))
+        (pass, validated.map_err(|refusal| pass.mark(refusal.reply())))
     }
 
     /// Checks the idempotency key. Returns the earlier result if the request is a replay.
-    fn judge_key(&self, now: Millis, key: Option<&str>, body: &str) -> Result<Option<String>, Refusal> {
+    fn validate_key(&self, now: Millis, key: Option<&str>, body: &str) -> Result<Option<String>, Refusal> {
         let Some(key) = key else { return Ok(None) };
         if !(1..=KEY_CHARS_MAX).contains(&key.chars().count()) {
             let text = "The idempotency key must be between 1 and 256 characters.";
             return Err(Refusal::new(400, ErrorName::InvalidIdempotencyKey, text));
         }
         match self.keys.look_up(now, key, body) {
-            Known::Free if self.keys.is_full() => Err(Refusal::new(
+            KeyState::Free if self.keys.is_full() => Err(Refusal::new(
                 503,
                 ErrorName::ServiceUnavailable,
                 format!("The provider model is full: it keeps {KEYS_MAX} keys. POST /_/reset makes it forget them."),
             )),
-            Known::Free => Ok(None),
-            Known::Same(id) => Ok(Some(id)),
-            Known::Running => Err(effect::concurrent()),
-            Known::Other => Err(effect::other_payload()),
+            KeyState::Free => Ok(None),
+            KeyState::Same(id) => Ok(Some(id)),
+            KeyState::Running => Err(effect::concurrent()),
+            KeyState::Other => Err(effect::other_payload()),
         }
     }
 }

@@ -52,7 +52,7 @@ fn name(outcome: &Outcome) -> String {
     body["name"].as_str().unwrap().to_owned()
 }
 
-fn order(model: &mut Model, kind: FaultKind) {
+fn inject(model: &mut Model, kind: FaultKind) {
     model.faults().add(vec![Fault::once(kind)]).unwrap();
 }
 
@@ -60,7 +60,7 @@ fn accepted(model: &Model) -> usize {
     model.ledger().sent().len()
 }
 
-fn fates(model: &Model) -> Vec<(Fate, Option<u16>)> {
+fn fates(model: &Model) -> Vec<(RequestOutcome, Option<u16>)> {
     model
         .ledger()
         .requests()
@@ -79,7 +79,10 @@ fn the_same_bytes_under_a_key_give_the_first_id_and_send_nothing() {
     assert_eq!(accepted(&model), 1);
     assert_eq!(
         fates(&model),
-        [(Fate::Accepted, Some(200)), (Fate::Replayed, Some(200))]
+        [
+            (RequestOutcome::Accepted, Some(200)),
+            (RequestOutcome::Replayed, Some(200))
+        ]
     );
     let seen = model.ledger().requests();
     assert_eq!(seen[0].body_sha256, seen[1].body_sha256);
@@ -187,7 +190,7 @@ fn the_rate_limit_is_kept_and_shown_on_every_response() {
 }
 
 #[test]
-fn a_lost_response_is_a_mail_that_went_out_and_its_replay_says_so() {
+fn after_a_lost_response_a_replay_returns_the_accepted_mails_id() {
     for (kind, wire) in [
         (FaultKind::AcceptThenDrop, Wire::Cut),
         (FaultKind::AcceptThenStall, Wire::Stall),
@@ -197,7 +200,7 @@ fn a_lost_response_is_a_mail_that_went_out_and_its_replay_says_so() {
         (FaultKind::OkNullId, Wire::Whole),
     ] {
         let mut model = model();
-        order(&mut model, kind);
+        inject(&mut model, kind);
         assert_eq!(send(&mut model, "k", BODY, "id-1").wire, wire, "{kind:?}");
         assert_eq!(accepted(&model), 1, "{kind:?}");
         assert_eq!(
@@ -213,13 +216,13 @@ fn a_lost_response_is_a_mail_that_went_out_and_its_replay_says_so() {
 fn a_fault_that_loses_the_response_of_a_replay_sends_no_second_mail() {
     let mut model = model();
     send(&mut model, "k", BODY, "id-1");
-    order(&mut model, FaultKind::AcceptThenDrop);
+    inject(&mut model, FaultKind::AcceptThenDrop);
     assert_eq!(send(&mut model, "k", BODY, "id-2").wire, Wire::Cut);
     assert_eq!(accepted(&model), 1);
 }
 
 #[test]
-fn a_fault_that_accepts_nothing_leaves_no_trace_but_its_line() {
+fn a_fault_before_acceptance_is_logged_and_leaves_the_key_unused() {
     for kind in [
         FaultKind::Stall,
         FaultKind::RefuseConnection,
@@ -227,10 +230,10 @@ fn a_fault_that_accepts_nothing_leaves_no_trace_but_its_line() {
         FaultKind::OkHtml,
     ] {
         let mut model = model();
-        order(&mut model, kind);
+        inject(&mut model, kind);
         send(&mut model, "k", BODY, "id-1");
         assert_eq!(accepted(&model), 0, "{kind:?}");
-        assert_eq!(fates(&model)[0].0, Fate::Faulted, "{kind:?}");
+        assert_eq!(fates(&model)[0].0, RequestOutcome::Faulted, "{kind:?}");
         assert_eq!(
             send(&mut model, "k", OTHER, "id-2").reply,
             Reply::accepted("id-2"),
@@ -257,7 +260,7 @@ fn a_500_may_hide_a_mail_that_went_out() {
 #[test]
 fn a_held_request_keeps_its_key_locked_and_accepts_nothing_before_the_release() {
     let mut model = model();
-    order(&mut model, FaultKind::Hold);
+    inject(&mut model, FaultKind::Hold);
     let (ticket, held) = running(&mut model, "k", BODY);
     assert!(held);
     assert_eq!(accepted(&model), 0);
@@ -272,15 +275,15 @@ fn a_held_request_keeps_its_key_locked_and_accepts_nothing_before_the_release() 
 #[test]
 fn a_mail_accepted_with_a_held_response_counts_as_running_until_the_release() {
     let mut model = model();
-    order(&mut model, FaultKind::HoldAccepted);
+    inject(&mut model, FaultKind::HoldAccepted);
     let (ticket, held) = running(&mut model, "k", BODY);
     assert!(!held);
     assert_eq!(model.finish(Millis::new(0), ticket, "id-1").wire, Wire::AfterRelease);
     assert_eq!(accepted(&model), 1);
-    assert_eq!(fates(&model), [(Fate::Accepted, None)]);
+    assert_eq!(fates(&model), [(RequestOutcome::Accepted, None)]);
     assert_eq!(send(&mut model, "k", BODY, "id-2").reply.status, 409);
     assert!(model.released(ticket));
-    assert_eq!(fates(&model)[0], (Fate::Accepted, Some(200)));
+    assert_eq!(fates(&model)[0], (RequestOutcome::Accepted, Some(200)));
     assert_eq!(send(&mut model, "k", BODY, "id-3").reply, Reply::accepted("id-1"));
     assert_eq!(accepted(&model), 1);
 }
@@ -289,7 +292,7 @@ fn a_mail_accepted_with_a_held_response_counts_as_running_until_the_release() {
 fn a_held_response_of_a_replay_does_not_lengthen_the_life_of_its_key() {
     let mut model = model();
     send(&mut model, "k", BODY, "id-1");
-    order(&mut model, FaultKind::HoldAccepted);
+    inject(&mut model, FaultKind::HoldAccepted);
     let late = Millis::new(KEY_LIFE_MS - 1);
     let Next::Running { ticket, .. } = model.arrive(late, &call("k", BODY)).next else {
         panic!("refused")
@@ -303,9 +306,9 @@ fn a_held_response_of_a_replay_does_not_lengthen_the_life_of_its_key() {
 }
 
 #[test]
-fn a_reset_forgets_what_runs() {
+fn a_reset_aborts_sends_in_progress() {
     let mut model = model();
-    order(&mut model, FaultKind::Hold);
+    inject(&mut model, FaultKind::Hold);
     let (before, _) = running(&mut model, "k", BODY);
     model.reset();
     let (after, held) = running(&mut model, "k", OTHER);
@@ -320,7 +323,7 @@ fn a_reset_forgets_what_runs() {
 }
 
 #[test]
-fn the_wait_of_a_rule_comes_before_its_response() {
+fn a_rules_delay_applies_to_accepted_and_refused_requests() {
     let mut model = model();
     model
         .faults()
@@ -342,13 +345,13 @@ fn the_wait_of_a_rule_comes_before_its_response() {
 }
 
 #[test]
-fn a_fault_that_spoils_answers_waits_for_a_mail_that_gets_through() {
+fn a_refused_request_does_not_use_up_a_fault_that_needs_an_acceptance() {
     let mut model = Model::new(Settings {
         per_second: 1,
         ..Settings::default()
     });
     send(&mut model, "a", BODY, "id-1");
-    order(&mut model, FaultKind::AcceptThenDrop);
+    inject(&mut model, FaultKind::AcceptThenDrop);
     assert_eq!(send(&mut model, "b", BODY, "id-2").reply.status, 429);
     assert_eq!(model.faults().rules()[0].hits, 0);
     assert_eq!(model.ledger().requests()[1].fault, None);
@@ -357,7 +360,7 @@ fn a_fault_that_spoils_answers_waits_for_a_mail_that_gets_through() {
 }
 
 #[test]
-fn a_request_for_nobody_meets_a_fault_without_an_end() {
+fn a_permanent_fault_also_hits_a_request_without_recipients() {
     let nobody = r#"{"from":"a@acme.test","to":[],"subject":"s","text":"x"}"#;
     for (kind, count, wire) in [
         (FaultKind::AcceptThenDrop, -1, Wire::Cut),

@@ -34,8 +34,8 @@ mod native;
 mod node;
 
 #[cfg(not(target_arch = "wasm32"))]
-pub(super) use native::{apart, post, sleep, wall_ms};
+pub(super) use native::{post, run_detached, sleep, wall_ms};
 #[cfg(target_arch = "wasm32")]
-pub(super) use node::{apart, post};
+pub(super) use node::{post, run_detached};
 #[cfg(target_arch = "wasm32")]
 pub use node::{sleep, wall_ms};

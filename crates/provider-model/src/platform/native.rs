@@ -12,7 +12,9 @@ pub(in super::super) async fn sleep(duration: Duration) {
 }
 
 /// Runs a task that continues even if the caller is dropped. Returns `None` if the task ends without a result.
-pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output = T> + Send + 'static) -> Option<T> {
+pub(in super::super) async fn run_detached<T: Send + 'static>(
+    task: impl Future<Output = T> + Send + 'static,
+) -> Option<T> {
     tokio::spawn(task).await.ok()
 }
 

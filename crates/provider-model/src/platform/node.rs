@@ -34,7 +34,9 @@ pub async fn sleep(duration: Duration) {
 }
 
 /// Runs a task that continues even if the caller is dropped. Returns `None` if the task ends without a result.
-pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output = T> + Send + 'static) -> Option<T> {
+pub(in super::super) async fn run_detached<T: Send + 'static>(
+    task: impl Future<Output = T> + Send + 'static,
+) -> Option<T> {
     let (done, result) = oneshot::channel();
     spawn_local(async move {
         let _ = done.send(task.await);
@@ -44,7 +46,7 @@ pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output 
 
 /// Posts an event once, and returns the receiver's status.
 pub(in super::super) async fn post(provider_event: SignedEvent) -> Result<u16, String> {
-    apart(async move {
+    run_detached(async move {
         let (done, status) = oneshot::channel();
         spawn_local(async move {
             let _ = done.send(fetch(&provider_event).await.ok_or("the receiver did not answer"));

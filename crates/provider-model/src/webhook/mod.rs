@@ -17,7 +17,7 @@ const SECRET_PREFIX: &str = "whsec_";
 /// The prefix of every event type.
 const TYPE_PREFIX: &str = "email.";
 /// Resend's event types for an outgoing mail, without the prefix.
-const EVENT: [&str; 10] = [
+const EVENT_TYPES: [&str; 10] = [
     "sent",
     "delivered",
     "delivery_delayed",
@@ -83,14 +83,14 @@ impl Model {
         kind: &str,
         extra: Map<String, Value>,
     ) -> Result<String, WebhookError> {
-        let provider_event = kind
+        let event_type = kind
             .strip_prefix(TYPE_PREFIX)
-            .filter(|provider_event| EVENT.contains(provider_event))
+            .filter(|event_type| EVENT_TYPES.contains(event_type))
             .ok_or(WebhookError::UnknownType)?;
         let sent = self.ledger.find_mut(id).ok_or(WebhookError::UnknownMail)?;
-        provider_event.clone_into(&mut sent.last_event);
+        event_type.clone_into(&mut sent.last_event);
         let mut data = data(sent);
-        if let Some((name, value)) = usual_detail(provider_event) {
+        if let Some((name, value)) = default_detail(event_type) {
             data.insert(name.to_owned(), value);
         }
         for (name, value) in extra {
@@ -161,8 +161,8 @@ fn data(sent: &Sent) -> Map<String, Value> {
 }
 
 /// The extra field that this event type has, with a typical value.
-fn usual_detail(provider_event: &str) -> Option<(&'static str, Value)> {
-    match provider_event {
+fn default_detail(event_type: &str) -> Option<(&'static str, Value)> {
+    match event_type {
         "bounced" => Some((
             "bounce",
             json!({

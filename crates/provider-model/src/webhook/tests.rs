@@ -22,7 +22,7 @@ fn signatures_equal_the_published_ones() {
 }
 
 #[test]
-fn what_nobody_could_verify_is_not_signed() {
+fn signing_refuses_an_invalid_secret_or_id() {
     assert_eq!(sign("whsec_***", "a", 0, ""), Err(WebhookError::Secret));
     assert_eq!(sign("whsec_", "a", 0, ""), Err(WebhookError::Secret));
     assert_eq!(sign("whsec_QUFB", "a.b", 0, ""), Err(WebhookError::Id));
@@ -77,7 +77,7 @@ fn an_event_carries_the_mail_and_its_tags_as_an_object() {
 }
 
 #[test]
-fn details_are_the_plain_ones_unless_the_caller_brings_others() {
+fn the_caller_can_override_the_default_details() {
     let mut model = model_with_one_mail();
     assert_eq!(
         event(&mut model, "email.bounced", json!({}))["data"]["bounce"]["type"],
@@ -93,7 +93,7 @@ fn details_are_the_plain_ones_unless_the_caller_brings_others() {
 }
 
 #[test]
-fn unknown_mails_and_types_are_named() {
+fn unknown_mails_and_event_types_are_errors() {
     let mut model = model_with_one_mail();
     let none = Map::new();
     assert_eq!(

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 pub(super) const POLLS_MAX: usize = 20_000;
 
 /// How long a client waits for bytes before its test fails.
-pub(super) const PATIENCE: Duration = Duration::from_secs(60);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A provider model on a free port, for as long as the value lives.
 pub(super) struct Provider {
@@ -77,7 +77,7 @@ impl Provider {
         stream
     }
 
-    pub(super) fn ask(&self, method: &str, path: &str, headers: &str, body: &str) -> Option<ModelResponse> {
+    pub(super) fn fetch(&self, method: &str, path: &str, headers: &str, body: &str) -> Option<ModelResponse> {
         response_of(self.open(method, path, headers, body))
     }
 
@@ -88,7 +88,7 @@ impl Provider {
         } else {
             body.to_string()
         };
-        let response = self.ask(method, path, "", &text).unwrap();
+        let response = self.fetch(method, path, "", &text).unwrap();
         assert_eq!(response.status, 200, "{path}: {}", response.body);
         response.json()
     }
@@ -105,7 +105,7 @@ impl Provider {
     }
 
     pub(super) fn open_send(&self, key: &str) -> TcpStream {
-        self.open("POST", "/emails", &sending(key), &mail().to_string())
+        self.open("POST", "/emails", &send_headers(key), &mail().to_string())
     }
 
     /// Sends the usual mail; `None` when the connection closed without a response.
@@ -121,7 +121,7 @@ impl Provider {
 }
 
 /// The header lines of a valid send with this idempotency key.
-pub(super) fn sending(key: &str) -> String {
+pub(super) fn send_headers(key: &str) -> String {
     format!("authorization: Bearer re_test\r\nuser-agent: test/1\r\nidempotency-key: {key}\r\n")
 }
 
@@ -132,7 +132,7 @@ pub(super) fn mail() -> Value {
 /// Reads until the connection closes; `None` when nothing arrived.
 pub(super) fn response_of(mut stream: TcpStream) -> Option<ModelResponse> {
     let mut bytes = Vec::new();
-    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
     if let Err(error) = stream.read_to_end(&mut bytes) {
         // After a connection reset, the bytes received so far are still used. Only a timeout fails the test.
         let silent = matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut);

@@ -7,7 +7,7 @@ use std::thread;
 use sealpost_provider_model::Options;
 use serde_json::{Value, json};
 
-use crate::client::{Provider, mail, response_of, sending};
+use crate::client::{Provider, mail, response_of, send_headers};
 
 #[test]
 fn a_moved_clock_lets_a_key_run_out_and_a_reset_brings_the_time_back() {
@@ -32,18 +32,18 @@ fn a_moved_clock_lets_a_key_run_out_and_a_reset_brings_the_time_back() {
 }
 
 #[test]
-fn endpoints_and_headers_are_the_providers() {
+fn endpoints_and_headers_match_resend() {
     let provider = Provider::with(Options::default());
     let body = mail().to_string();
     let anonymous = provider
-        .ask("POST", "/emails", "user-agent: test/1\r\n", &body)
+        .fetch("POST", "/emails", "user-agent: test/1\r\n", &body)
         .unwrap();
     assert_eq!(
         (anonymous.status, &anonymous.json()["name"]),
         (401, &json!("missing_api_key"))
     );
     let nameless = provider
-        .ask("POST", "/emails", "authorization: Bearer re_a\r\n", &body)
+        .fetch("POST", "/emails", "authorization: Bearer re_a\r\n", &body)
         .unwrap();
     assert_eq!((nameless.status, nameless.body.as_str()), (403, "error code: 1010"));
     let sent = provider.send("k").unwrap();
@@ -53,10 +53,10 @@ fn endpoints_and_headers_are_the_providers() {
     let id = sent.json()["id"].as_str().unwrap().to_owned();
     assert_eq!(id.len(), 36);
     assert_eq!(&id[14..15], "4");
-    let ask = |method: &str, path: &str| provider.ask(method, path, &sending("x"), "").unwrap();
-    assert_eq!(ask("GET", &format!("/emails/{id}")).json()["subject"], "Hi <b>");
-    assert_eq!(ask("GET", "/nothing").json()["name"], "not_found");
-    assert_eq!(ask("DELETE", "/emails").json()["name"], "method_not_allowed");
+    let fetch = |method: &str, path: &str| provider.fetch(method, path, &send_headers("x"), "").unwrap();
+    assert_eq!(fetch("GET", &format!("/emails/{id}")).json()["subject"], "Hi <b>");
+    assert_eq!(fetch("GET", "/nothing").json()["name"], "not_found");
+    assert_eq!(fetch("DELETE", "/emails").json()["name"], "method_not_allowed");
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_body_beyond_the_limit_is_refused_and_listed() {
     let length = 40 * 1024 * 1024 + 1;
     let head = format!(
         "POST /emails HTTP/1.1\r\nhost: a\r\nconnection: close\r\n{}content-length: {length}\r\n\r\n",
-        sending("k")
+        send_headers("k")
     );
     stream.write_all(head.as_bytes()).unwrap();
     let refused = response_of(stream).unwrap();
@@ -78,31 +78,31 @@ fn a_body_beyond_the_limit_is_refused_and_listed() {
 }
 
 #[test]
-fn orders_that_make_no_sense_are_refused_and_a_foreign_page_may_not_give_any() {
+fn invalid_and_cross_origin_control_requests_are_refused() {
     let provider = Provider::start();
-    let ask = |path: &str, headers: &str, body: &str| provider.ask("POST", path, headers, body).unwrap().status;
-    assert_eq!(ask("/_/faults", "", r#"[{"kind":"stall"},{"kind":"nonsense"}]"#), 400);
-    assert_eq!(ask("/_/faults", "", r#"{"kind":"stall","count":0}"#), 400);
-    assert_eq!(ask("/_/clock", "", r#"{"nowMs":1,"advanceMs":1}"#), 400);
+    let fetch = |path: &str, headers: &str, body: &str| provider.fetch("POST", path, headers, body).unwrap().status;
+    assert_eq!(fetch("/_/faults", "", r#"[{"kind":"stall"},{"kind":"nonsense"}]"#), 400);
+    assert_eq!(fetch("/_/faults", "", r#"{"kind":"stall","count":0}"#), 400);
+    assert_eq!(fetch("/_/clock", "", r#"{"nowMs":1,"advanceMs":1}"#), 400);
     assert_eq!(
-        ask(
+        fetch(
             "/_/webhook",
             "",
             r#"{"url":"http://127.0.0.1:1/","secret":"whsec_***"}"#
         ),
         400
     );
-    assert_eq!(ask("/_/deliver", "", r#"{"id":"a","type":"email.sent"}"#), 409);
-    assert_eq!(ask("/_/reset", "origin: http://evil.test\r\n", ""), 403);
+    assert_eq!(fetch("/_/deliver", "", r#"{"id":"a","type":"email.sent"}"#), 409);
+    assert_eq!(fetch("/_/reset", "origin: http://evil.test\r\n", ""), 403);
     assert_eq!(
-        ask("/_/reset", &format!("origin: http://{}\r\n", provider.address), ""),
+        fetch("/_/reset", &format!("origin: http://{}\r\n", provider.address), ""),
         200
     );
     assert_eq!(provider.control("GET", "/_/faults", &Value::Null)["rules"], json!([]));
 }
 
 #[test]
-fn delivery_news_are_posted_with_their_signature() {
+fn provider_events_are_posted_with_their_signature() {
     let provider = Provider::start();
     let id = provider.send("k").unwrap().json()["id"].clone();
     let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -123,16 +123,21 @@ fn delivery_news_are_posted_with_their_signature() {
             .unwrap();
         text
     });
-    let order = json!({ "id": id, "type": "email.bounced", "svixId": "msg_1", "timestampS": 1_649_367_553 });
-    let told = provider.control("POST", "/_/deliver", &order);
-    assert_eq!(told["status"], 202);
+    let deliver = json!({ "id": id, "type": "email.bounced", "svixId": "msg_1", "timestampS": 1_649_367_553 });
+    let delivery = provider.control("POST", "/_/deliver", &deliver);
+    assert_eq!(delivery["status"], 202);
     let text = received.join().unwrap();
     assert!(text.contains("svix-id: msg_1\r\n"), "{text}");
     assert!(text.contains("svix-timestamp: 1649367553\r\n"), "{text}");
-    let signature = told["signature"].as_str().unwrap();
+    let signature = delivery["signature"].as_str().unwrap();
     assert!(text.contains(&format!("svix-signature: {signature}\r\n")), "{text}");
     let mail = provider
-        .ask("GET", &format!("/emails/{}", id.as_str().unwrap()), &sending("x"), "")
+        .fetch(
+            "GET",
+            &format!("/emails/{}", id.as_str().unwrap()),
+            &send_headers("x"),
+            "",
+        )
         .unwrap();
     assert_eq!(mail.json()["last_event"], "bounced");
 }

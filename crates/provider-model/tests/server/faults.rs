@@ -37,7 +37,7 @@ fn a_refused_connection_is_a_closed_connection_and_no_mail() {
 }
 
 #[test]
-fn a_stall_is_silence_until_a_reset_cuts_it() {
+fn a_stalled_request_gets_no_bytes_and_is_closed_by_a_reset() {
     for (kind, accepted) in [("stall", 0), ("accept_then_stall", 1)] {
         let provider = Provider::start();
         provider.fault(json!({ "kind": kind }));
@@ -62,7 +62,7 @@ fn a_client_that_hangs_up_ends_its_stall() {
 }
 
 #[test]
-fn a_body_that_stalls_has_its_headers_and_not_its_end() {
+fn a_stalled_body_arrives_incomplete_after_its_headers() {
     for (kind, accepted) in [("stall_after_headers", 0), ("stall_body_accepted", 1)] {
         let provider = Provider::start();
         provider.fault(json!({ "kind": kind }));
@@ -78,7 +78,7 @@ fn a_body_that_stalls_has_its_headers_and_not_its_end() {
 }
 
 #[test]
-fn answers_without_a_usable_id_arrive_as_they_were_ordered() {
+fn faults_produce_responses_without_a_usable_id() {
     let provider = Provider::start();
     let cases = [
         ("ok_without_id", 200, Some("{}")),
@@ -143,7 +143,7 @@ fn a_held_request_is_accepted_even_when_its_client_is_gone() {
 }
 
 #[test]
-fn a_mail_can_be_out_while_its_response_is_held() {
+fn a_mail_can_be_accepted_while_its_response_is_held() {
     let provider = Provider::start();
     provider.fault(json!({ "kind": "hold_accepted", "match": { "key": "k" } }));
     let stream = provider.open_send("k");
@@ -157,7 +157,7 @@ fn a_mail_can_be_out_while_its_response_is_held() {
 }
 
 #[test]
-fn a_reset_cuts_what_is_held_and_nothing_of_it_goes_out() {
+fn a_reset_closes_held_requests_without_accepting_their_mails() {
     let provider = Provider::start();
     provider.fault(json!({ "kind": "hold" }));
     let stream = provider.open_send("k");

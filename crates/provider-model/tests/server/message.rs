@@ -12,7 +12,7 @@ fn post(provider: &Provider, path: &str, fields: &Value) -> ModelResponse {
         .unwrap()
         .extend(fields.as_object().unwrap().clone());
     let headers = "authorization: Bearer re_test\r\nuser-agent: test/1\r\n";
-    provider.ask("POST", path, headers, &body.to_string()).unwrap()
+    provider.fetch("POST", path, headers, &body.to_string()).unwrap()
 }
 
 fn people(count: usize) -> Vec<String> {

@@ -10,7 +10,7 @@ use sealpost_provider_model::courier::{FIRST_WAIT_MS, RETRY_WAITS_MS};
 use sealpost_provider_model::webhook::sign;
 use serde_json::{Value, json};
 
-use crate::client::{PATIENCE, Provider, is_silent, response_of, sending};
+use crate::client::{Provider, TIMEOUT, is_silent, response_of, send_headers};
 
 const SECRET: &str = "whsec_C2FVsBQIhrscChlQIMV+b5sSYspob7oD";
 
@@ -58,8 +58,8 @@ impl Hook {
 
     /// Waits for the next event, and responds to it with this status.
     fn next(&self, status: u16) -> Event {
-        let stream = self.arrived.recv_timeout(PATIENCE).expect("an event");
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
+        let stream = self.arrived.recv_timeout(TIMEOUT).expect("an event");
+        stream.set_read_timeout(Some(TIMEOUT)).unwrap();
         let mut reader = BufReader::new(stream);
         let head: Vec<String> = reader
             .by_ref()
@@ -87,7 +87,7 @@ impl Hook {
 }
 
 /// Starts a provider that automatically posts the events of every accepted mail to `url`.
-fn with_auto(url: &str) -> Provider {
+fn with_automatic_events(url: &str) -> Provider {
     let provider = Provider::start();
     provider.control(
         "POST",
@@ -101,38 +101,38 @@ fn with_auto(url: &str) -> Provider {
 fn send(provider: &Provider, to: &str) {
     let mail = json!({ "from": "a@acme.test", "to": to, "subject": "s", "text": "t" });
     let sent = provider
-        .ask("POST", "/emails", &sending(to), &mail.to_string())
+        .fetch("POST", "/emails", &send_headers(to), &mail.to_string())
         .unwrap();
     assert_eq!(sent.status, 200, "{}", sent.body);
     provider.control("POST", "/_/clock", &json!({ "advanceMs": FIRST_WAIT_MS }));
 }
 
 /// Waits until the event counters (`news` in `/_/state`) have these values.
-fn until_event(provider: &Provider, sent: u64, refused: u64, given_up: u64, waiting: u64) {
+fn wait_for_event_counts(provider: &Provider, sent: u64, refused: u64, given_up: u64, waiting: u64) {
     let wanted = json!({ "sent": sent, "refused": refused, "givenUp": given_up, "waiting": waiting });
     provider.until("/_/state", |state| state["news"] == wanted);
 }
 
 #[test]
-fn news_follow_a_mail_by_themselves() {
+fn an_accepted_mail_gets_its_events_automatically() {
     let hook = Hook::open();
-    let provider = with_auto(&hook.url);
+    let provider = with_automatic_events(&hook.url);
     send(&provider, "Bo <bounced+today@resend.dev>");
     let events = [hook.next(200), hook.next(202)];
     assert_eq!(events.each_ref().map(Event::kind), ["email.sent", "email.bounced"]);
     assert!(events.iter().all(Event::is_signed));
     assert_ne!(events[0].id, events[1].id);
-    until_event(&provider, 2, 0, 0, 0);
+    wait_for_event_counts(&provider, 2, 0, 0, 0);
 }
 
 #[test]
-fn a_mail_sent_twice_under_one_key_and_one_that_was_refused_have_no_further_news() {
+fn repeated_and_refused_requests_cause_no_events() {
     let hook = Hook::open();
-    let provider = with_auto(&hook.url);
+    let provider = with_automatic_events(&hook.url);
     provider.fault(json!({ "kind": "security_error", "match": { "to": "never" } }));
     let mail = json!({ "from": "a@acme.test", "to": "never@acme.test", "subject": "s", "text": "t" });
     let refused = provider
-        .ask("POST", "/emails", &sending("k"), &mail.to_string())
+        .fetch("POST", "/emails", &send_headers("k"), &mail.to_string())
         .unwrap();
     assert_eq!(
         (refused.status, &refused.json()["name"]),
@@ -145,53 +145,53 @@ fn a_mail_sent_twice_under_one_key_and_one_that_was_refused_have_no_further_news
         [hook.next(200).kind(), hook.next(200).kind()],
         ["email.sent", "email.delivered"]
     );
-    until_event(&provider, 2, 0, 0, 0);
+    wait_for_event_counts(&provider, 2, 0, 0, 0);
 }
 
 #[test]
-fn without_the_order_nothing_goes_out_by_itself() {
+fn no_events_are_posted_without_auto() {
     let hook = Hook::open();
     let provider = Provider::start();
     provider.control("POST", "/_/webhook", &json!({ "url": hook.url, "secret": SECRET }));
     send(&provider, "ada@acme.test");
-    until_event(&provider, 0, 0, 0, 0);
+    wait_for_event_counts(&provider, 0, 0, 0, 0);
     assert!(hook.arrived.try_recv().is_err());
 }
 
 #[test]
-fn what_is_not_answered_2xx_comes_again_as_the_same_event() {
+fn an_event_without_a_2xx_response_is_retried_unchanged() {
     let hook = Hook::open();
-    let provider = with_auto(&hook.url);
+    let provider = with_automatic_events(&hook.url);
     send(&provider, "ada@acme.test");
     let first = hook.next(500);
     assert_eq!(hook.next(204).kind(), "email.delivered");
-    until_event(&provider, 1, 1, 0, 1);
+    wait_for_event_counts(&provider, 1, 1, 0, 1);
     provider.control("POST", "/_/clock", &json!({ "advanceMs": RETRY_WAITS_MS[0] }));
     let again = hook.next(200);
     assert_eq!((&again.id, &again.body), (&first.id, &first.body));
     assert!(first.is_signed() && again.is_signed());
-    until_event(&provider, 2, 1, 0, 0);
+    wait_for_event_counts(&provider, 2, 1, 0, 0);
 }
 
 #[test]
-fn a_receiver_that_stays_away_is_given_up() {
+fn events_for_an_unreachable_receiver_are_finally_dropped() {
     // A port that was free a moment ago, and that nobody listens at.
     let nobody = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-    let provider = with_auto(&format!("http://{nobody}/"));
+    let provider = with_automatic_events(&format!("http://{nobody}/"));
     send(&provider, "ada@acme.test");
     let mut refused = 2;
     for wait_ms in RETRY_WAITS_MS {
-        until_event(&provider, 0, refused, 0, 2);
+        wait_for_event_counts(&provider, 0, refused, 0, 2);
         provider.control("POST", "/_/clock", &json!({ "advanceMs": wait_ms }));
         refused += 2;
     }
-    until_event(&provider, 0, refused, 2, 0);
+    wait_for_event_counts(&provider, 0, refused, 2, 0);
 }
 
 #[test]
-fn news_may_be_there_before_the_response() {
+fn events_can_arrive_before_the_response_to_the_send() {
     let hook = Hook::open();
-    let provider = with_auto(&hook.url);
+    let provider = with_automatic_events(&hook.url);
     provider.fault(json!({ "kind": "hold_accepted" }));
     let stream = provider.open_send("k");
     provider.until("/_/faults", |now| now["held"] == 1);
@@ -206,21 +206,24 @@ fn news_may_be_there_before_the_response() {
 }
 
 #[test]
-fn one_recipient_of_several_bounces_on_order() {
+fn a_bounce_can_be_requested_for_one_of_several_recipients() {
     let (provider, hook) = (Provider::start(), Hook::open());
     provider.control("POST", "/_/webhook", &json!({ "url": hook.url, "secret": SECRET }));
     let mail = json!({ "from": "a@acme.test", "to": "b@acme.test", "bcc": "c@acme.test", "subject": "s", "text": "t" });
-    let sent = provider.ask("POST", "/binding", "", &mail.to_string()).unwrap().json();
-    let order = |recipient: &str| {
-        let order = json!({ "id": sent["messageId"], "type": "email.bounced", "recipient": recipient });
-        provider.open("POST", "/_/deliver", "", &order.to_string())
+    let sent = provider
+        .fetch("POST", "/binding", "", &mail.to_string())
+        .unwrap()
+        .json();
+    let deliver = |recipient: &str| {
+        let deliver = json!({ "id": sent["messageId"], "type": "email.bounced", "recipient": recipient });
+        provider.open("POST", "/_/deliver", "", &deliver.to_string())
     };
     assert_eq!(
-        response_of(order("d@acme.test")).unwrap().json()["error"],
+        response_of(deliver("d@acme.test")).unwrap().json()["error"],
         "webhook_recipient_unknown"
     );
-    let ordered = order("C@acme.test");
+    let pending = deliver("C@acme.test");
     let event: Value = serde_json::from_str(&hook.next(200).body).unwrap();
     assert_eq!(event["payload"]["recipient"], "c@acme.test");
-    assert_eq!(response_of(ordered).unwrap().json()["status"], 200);
+    assert_eq!(response_of(pending).unwrap().json()["status"], 200);
 }

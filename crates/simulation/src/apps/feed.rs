@@ -11,7 +11,7 @@ use std::rc::Rc;
 use sealpost::api::respond;
 use sealpost::http::Request;
 
-use super::{ABOUT, any_instance};
+use super::{SUBJECT, any_instance};
 use crate::oracle::{KEPT_MS, Role};
 use crate::ports::Worker;
 use crate::report::Invariant::E3;
@@ -44,17 +44,17 @@ pub struct Reader {
 pub fn start(sim: &Rc<Sim>) {
     let active = u32::try_from(sim.setting.active_ms).expect("hours");
     for is_shop in [false, true] {
-        if !sim.choices.chance(ABOUT, 600) {
+        if !sim.choices.chance(SUBJECT, 600) {
             continue;
         }
         let reader = Rc::new(Reader {
             is_shop,
-            limit: sim.choices.one(ABOUT, &[100, 3, 1]),
+            limit: sim.choices.one(SUBJECT, &[100, 3, 1]),
             caught_up_at: Cell::new(sim.now()),
             ..Reader::default()
         });
-        for _ in 0..sim.choices.below(ABOUT, VISITS_MAX + 1) {
-            let at = sim.choices.below(ABOUT, sim.choices.one(ABOUT, &[active, 120_000]));
+        for _ in 0..sim.choices.below(SUBJECT, VISITS_MAX + 1) {
+            let at = sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[active, 120_000]));
             visit(sim, &reader, i64::from(at));
         }
         sim.apps.readers.borrow_mut().push(reader);
@@ -117,7 +117,7 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
             worker.who.invocation, response.status
         )
     });
-    if has_faults && sim.choices.chance(ABOUT, 100) {
+    if has_faults && sim.choices.chance(SUBJECT, 100) {
         // The response is lost.
         return true;
     }

@@ -19,16 +19,16 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::choices::{Choices, Subject};
-use super::faults::{OTHERS, Outage};
+use super::faults::{OTHER_FAULTS, Outage};
 use super::oracle::{DAY_MS, Role, Routes, SOON_MS};
-use super::people::give;
+use super::people::post_operation;
 use super::ports::Worker;
 use super::report::Invariant::E4;
 use super::run::run_until;
 use super::schedule::TICK_MS;
 use super::sim::{Instance, Sim};
 
-pub const ABOUT: Subject = Subject::Apps;
+pub const SUBJECT: Subject = Subject::Apps;
 /// The second app's name and token.
 pub const SHOP: &str = "shop";
 /// The common endpoint and the shop's: address and secrets. The first is rotating its secret.
@@ -82,33 +82,33 @@ pub struct Apps {
 
 impl Apps {
     pub fn draw(choices: &Choices) -> Self {
-        if !choices.chance(ABOUT, RUNS_PERMILLE) {
+        if !choices.chance(SUBJECT, RUNS_PERMILLE) {
             return Self::default();
         }
         let routes = Routes {
-            has_endpoint: [choices.chance(ABOUT, 750), choices.chance(ABOUT, 400)],
-            is_apart: choices.chance(ABOUT, 400),
+            has_endpoint: [choices.chance(SUBJECT, 750), choices.chance(SUBJECT, 400)],
+            is_apart: choices.chance(SUBJECT, 400),
         };
-        let is_calm = choices.chance(ABOUT, 350);
-        let outage = choices.chance(ABOUT, 300).then(|| {
-            let from = i64::from(choices.below(ABOUT, 200_000));
-            let until = from + choices.one(ABOUT, &[60_000, 600_000, 7_200_000, 72_000_000]);
-            (choices.one(ABOUT, &[0, 1]), Outage { from, until })
+        let is_calm = choices.chance(SUBJECT, 350);
+        let outage = choices.chance(SUBJECT, 300).then(|| {
+            let from = i64::from(choices.below(SUBJECT, 200_000));
+            let until = from + choices.one(SUBJECT, &[60_000, 600_000, 7_200_000, 72_000_000]);
+            (choices.one(SUBJECT, &[0, 1]), Outage { from, until })
         });
         let apps = Self {
             is_on: true,
             routes,
             is_calm,
             hanging: None,
-            fault_permille: choices.one(ABOUT, &[0, 100, 500]) * u32::from(!is_calm),
+            fault_permille: choices.one(SUBJECT, &[0, 100, 500]) * u32::from(!is_calm),
             outage,
-            refuses: Cell::new(choices.chance(ABOUT, 300).then(|| choices.below(ABOUT, 4) as usize)),
+            refuses: Cell::new(choices.chance(SUBJECT, 300).then(|| choices.below(SUBJECT, 4) as usize)),
             readers: RefCell::default(),
         };
-        if !choices.chance(ABOUT, HANGING_PERMILLE) {
+        if !choices.chance(SUBJECT, HANGING_PERMILLE) {
             return apps;
         }
-        let hanging = choices.one(ABOUT, &[0, 1]);
+        let hanging = choices.one(SUBJECT, &[0, 1]);
         Self {
             routes: Routes {
                 has_endpoint: [true; 2],
@@ -166,10 +166,10 @@ impl Apps {
 /// app.
 pub fn config_of_caller(worker: &Worker) -> Config {
     let (sim, mut config) = (&worker.sim, worker.config());
-    if !sim.apps.is_on || !sim.choices.chance(ABOUT, 400) {
+    if !sim.apps.is_on || !sim.choices.chance(SUBJECT, 400) {
         return config;
     }
-    sim.oracle.is_the_shop(worker.who);
+    sim.oracle.serves_shop(worker.who);
     config.apps.clear();
     config.for_app(SHOP)
 }
@@ -184,7 +184,7 @@ pub fn start(sim: &Rc<Sim>) {
         return;
     }
     // In the other half of the runs, the webhook first runs when events already exist.
-    if sim.choices.chance(ABOUT, 500) {
+    if sim.choices.chance(SUBJECT, 500) {
         wake(sim);
     }
     let world = Rc::clone(sim);
@@ -224,36 +224,37 @@ pub fn wake(sim: &Rc<Sim>) {
 }
 
 fn any_instance(sim: &Sim) -> Instance {
-    sim.choices.one(ABOUT, &sim.instances.borrow())
+    sim.choices.one(SUBJECT, &sim.instances.borrow())
 }
 
 fn run(sim: &Rc<Sim>, before: RunState) {
     let instance = any_instance(sim);
     let worker = Worker::new(sim, Role::Webhook, instance);
     let invocation = worker.who.invocation;
-    let dies_in = sim.mix_for(Role::Webhook).and_then(|mix| {
+    let crashes_in = sim.mix_for(Role::Webhook).and_then(|mix| {
         sim.choices
-            .chance(ABOUT, mix.death_permille)
-            .then(|| sim.choices.below(ABOUT, AWAITS) + 1)
+            .chance(SUBJECT, mix.crash_permille)
+            .then(|| sim.choices.below(SUBJECT, AWAITS) + 1)
     });
     let world = Rc::clone(sim);
-    let on_death: Box<dyn FnOnce()> = Box::new(move || {
-        world.counted(OTHERS[0]);
+    let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+        world.count_fault(OTHER_FAULTS[0]);
         world.oracle.report().event("app: a run of the webhook died");
         world.note(|| format!("#{invocation} dies"));
     });
     let group = if sim.apps.is_calm { 0 } else { instance.group };
-    sim.kernel.spawn_mortal(group, dies_in, Some(on_death), async move {
-        let (sim, mut config) = (&worker.sim, worker.config());
-        if sim.apps.hanging.is_some() {
-            config.timing.subrequest_budget = HANGING_SUBREQUESTS;
-        }
-        let start_next = async |next| {
-            sim.oracle.report().event("app: a run started the next");
-            run(sim, next);
-        };
-        deliver_events(&worker, &config, before, start_next).await;
-    });
+    sim.kernel
+        .spawn_crashable(group, crashes_in, Some(on_crash), async move {
+            let (sim, mut config) = (&worker.sim, worker.config());
+            if sim.apps.hanging.is_some() {
+                config.timing.subrequest_budget = HANGING_SUBREQUESTS;
+            }
+            let start_next = async |next| {
+                sim.oracle.report().event("app: a run started the next");
+                run(sim, next);
+            };
+            deliver_events(&worker, &config, before, start_next).await;
+        });
 }
 
 /// At the end of a run, waits until every event has arrived or was retried for a day. Then the feed readers catch up.
@@ -265,10 +266,10 @@ pub fn end(sim: &Rc<Sim>) {
         }
         run_until(sim, sim.now() + SPARSE_TICK_MS);
     }
-    sim.oracle.events_arrived(began);
+    sim.oracle.check_events_arrived(began);
     send_again(sim);
     feed::end(sim);
-    sim.oracle.rows_for_apps(&sim.store);
+    sim.oracle.check_no_unused_app_rows(&sim.store);
 }
 
 /// Repairs the endpoint, and has an operator resend the event that it refused for a day.
@@ -280,7 +281,7 @@ fn send_again(sim: &Rc<Sim>) {
     let (world, order) = (Rc::clone(sim), json!({ "event": id }));
     sim.kernel.spawn(0, async move {
         let path = "/v1/webhook/retry".to_owned();
-        give(&world, "app: an operator sent an event again", path, &order, &[]).await;
+        post_operation(&world, "app: an operator sent an event again", path, &order, &[]).await;
     });
     // Wait a tick, because the event is not yet due on an instance whose clock is behind.
     run_until(sim, sim.now() + TICK_MS);

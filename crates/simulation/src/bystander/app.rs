@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 
 use super::refusals::JUNK_DOMAIN;
 use super::{CODES, EXPIRES_AFTER_S};
-use crate::endpoints::Ask;
+use crate::endpoints::SimRequest;
 use crate::limits::flood;
 use crate::report::Invariant::{B1, B2, I1, I6};
 use crate::run::run_until;
@@ -45,7 +45,7 @@ pub(super) struct App<'a> {
 impl To {
     /// A shared address is capitalised differently for each fact, so that the oracle can match a sent mail to its fact.
     fn address(self, fact: u32) -> String {
-        let word = flood::spelt(fact);
+        let word = flood::capitalised(fact);
         match self {
             Self::Good => format!("{MARKER}.{fact}@example.org"),
             Self::Junk => format!("{MARKER}.{fact}{JUNK_DOMAIN}"),
@@ -59,7 +59,7 @@ impl To {
 impl App<'_> {
     /// Submits `count` mails in one request. `recipients` pairs a field, such as `cc`, with a recipient; the first must
     /// be `to`.
-    pub(super) fn asks(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
+    pub(super) fn submit(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
         let (sim, from) = (self.sim, self.facts.len());
         for number in from as u32..(from + count) as u32 {
             let like = if family == PLAIN_FAMILY { family } else { CODES };
@@ -71,7 +71,7 @@ impl App<'_> {
                 fact.intent[field] = those.map(|one| one.1.address(number)).collect();
             }
             sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::Last)));
-            sim.oracle.meets_limits(&fact.name, true);
+            sim.oracle.subject_to_limits(&fact.name, true);
             self.facts.push(fact);
         }
         let (world, facts) = (Rc::clone(sim), self.facts[from..].to_vec());
@@ -82,12 +82,12 @@ impl App<'_> {
             )
         });
         let intents: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
-        let what = Ask {
+        let what = SimRequest {
             method: "POST",
             path: "/v1/intents".to_owned(),
             body: json!({ "intents": intents }).to_string(),
             authorization: Some("Bearer metered"),
-            ..Ask::default()
+            ..SimRequest::default()
         };
         sim.kernel
             .spawn(0, async move { flood::call(&world, &what, &facts).await });
@@ -106,24 +106,24 @@ impl App<'_> {
 
     /// Submits a code, and checks that it is sent within seconds. `when` describes the situation in a violation's
     /// message.
-    pub(super) fn needs_a_code(&mut self, recipients: &[(&str, To)], when: &str) {
-        let code = self.asks(1, CODES, recipients).remove(0);
+    pub(super) fn expect_prompt_code(&mut self, recipients: &[(&str, To)], when: &str) {
+        let code = self.submit(1, CODES, recipients).remove(0);
         self.waits(SOON_MS);
         if self.is_calm {
-            self.sim.oracle.has_left(&code.name, B1, when);
+            self.sim.oracle.check_sent(&code.name, B1, when);
         }
     }
 
     /// Checks that every mail to a valid address was sent, except codes, which may expire.
-    pub(super) fn has_lost_nothing(&self) {
-        let is_owed = |fact: &&Fact| self.is_calm && fact.family != CODES && !fact.to.ends_with(JUNK_DOMAIN);
-        for fact in self.facts.iter().filter(is_owed) {
-            self.sim.oracle.has_left(&fact.name, B2, "in the end");
+    pub(super) fn check_nothing_lost(&self) {
+        let must_be_sent = |fact: &&Fact| self.is_calm && fact.family != CODES && !fact.to.ends_with(JUNK_DOMAIN);
+        for fact in self.facts.iter().filter(must_be_sent) {
+            self.sim.oracle.check_sent(&fact.name, B2, "in the end");
         }
     }
 
     /// Checks that no code was sent after its `expires_after`, and that none expired earlier.
-    pub(super) fn has_kept_its_deadlines(&self) {
+    pub(super) fn check_expiry(&self) {
         let oracle = &self.sim.oracle;
         for code in self.facts.iter().filter(|fact| fact.family == CODES) {
             let Some(row) = oracle.row_of(&code.name) else { continue };

@@ -26,7 +26,7 @@ use super::schedule::TICK_MS;
 use super::setting::{Profile, Program, START_MS, Setting};
 use super::urgent::Urgency;
 
-const ABOUT: Subject = Subject::Bystander;
+const SUBJECT: Subject = Subject::Bystander;
 /// Any salt selects one run in ten. This one leaves alone the seeds that catch other bugs in `planted/seen.txt`.
 const SALT: u64 = 3_366;
 /// The family of the codes, which is urgent here, and that of the mailings.
@@ -65,10 +65,10 @@ pub struct Bystander {
 
 /// Randomly decides whether this is a bystander run, and returns its parameters if so.
 pub fn setting(choices: &Choices) -> Option<Setting> {
-    if mix(u64::from(choices.below(ABOUT, 1_000_000)) * SALT) % 10 < 9 {
+    if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 10 < 9 {
         return None;
     }
-    let trouble = match choices.below(ABOUT, 12) {
+    let trouble = match choices.below(SUBJECT, 12) {
         0..6 => Trouble::Junk,
         6 => Trouble::PartlyJunk,
         7 => Trouble::Loop,
@@ -77,28 +77,31 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
     };
     let profile = match trouble == Trouble::PartlyJunk {
         true => Profile::Smtp,
-        false => choices.one(ABOUT, &[Profile::Smtp, Profile::Binding, Profile::Ses, Profile::Usual]),
+        false => choices.one(
+            SUBJECT,
+            &[Profile::Smtp, Profile::Binding, Profile::Ses, Profile::Usual],
+        ),
     };
     let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != profile.provider()));
-    let fallback = choices.chance(ABOUT, 400).then(|| choices.one(ABOUT, &others));
+    let fallback = choices.chance(SUBJECT, 400).then(|| choices.one(SUBJECT, &others));
     // Not for `PartlyJunk`: an HTTP provider cannot refuse only some of a mail's recipients.
-    let refuses_too = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(ABOUT, 700));
-    let per_day = (trouble == Trouble::Mailing && choices.chance(ABOUT, 800)).then_some(PER_DAY);
+    let refuses_too = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(SUBJECT, 700));
+    let per_day = (trouble == Trouble::Mailing && choices.chance(SUBJECT, 800)).then_some(PER_DAY);
     let mut stage = Stage::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);
     stage.expires_after_s = Some(EXPIRES_AFTER_S);
     Some(Setting {
         start_ms: START_MS - EVENING_TICKS * TICK_MS,
         programs: vec![Program::Last],
         instances: 2,
-        skews: vec![0, choices.one(ABOUT, &[0, 0, -900, 900])],
+        skews: vec![0, choices.one(SUBJECT, &[0, 0, -900, 900])],
         mix: Mix::draw(choices),
-        rate_limit: choices.one(ABOUT, &[Buckets::AsTheProfile, Buckets::Defaults]),
+        rate_limit: choices.one(SUBJECT, &[Buckets::AsTheProfile, Buckets::Defaults]),
         urgency: Urgency::NoticesAndReports,
         fallback: fallback.map(Fallback::steady).unwrap_or_default(),
         stages: vec![stage],
         bystander: Some(Bystander {
             trouble,
-            has_faults: choices.chance(ABOUT, 250),
+            has_faults: choices.chance(SUBJECT, 250),
             refusals: Refusals::draw(choices, [Some(profile.provider()), refuses_too]),
         }),
         ..Setting::calm(profile, Vec::new())

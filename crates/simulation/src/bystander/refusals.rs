@@ -7,7 +7,7 @@ use std::cell::Cell;
 use sealpost::ports::CallResult;
 use serde_json::json;
 
-use super::ABOUT;
+use super::SUBJECT;
 use crate::choices::Choices;
 use crate::setting::MARKER;
 
@@ -20,10 +20,10 @@ pub const MALFORMED: &str = "Invalid `to` field.";
 
 /// A provider, a status, an error name, and a message in which `TO` stands for the address. For SMTP it is the reply to
 /// RCPT.
-type Way = (&'static str, u16, &'static str, &'static str);
+type ErrorReply = (&'static str, u16, &'static str, &'static str);
 
 #[rustfmt::skip]
-const OF_JUNK: [Way; 15] = [
+const JUNK_REPLIES: [ErrorReply; 15] = [
     ("smtp", 550, "", "550 no route to that domain"),
     ("smtp", 550, "", USER_UNKNOWN),
     ("smtp", 552, "", "552 5.2.2 Mailbox full"),
@@ -43,7 +43,7 @@ const OF_JUNK: [Way; 15] = [
 ];
 
 #[rustfmt::skip]
-const OF_THE_LIMIT: [Way; 4] = [
+const QUOTA_REPLIES: [ErrorReply; 4] = [
     ("smtp", 550, "", "550 Kontingent aufgebraucht"),
     ("ses", 400, "AllowanceException", "None is left."),
     ("cloudflare", 400, "E_VALIDATION_ERROR", "This account has had its share."),
@@ -54,23 +54,23 @@ const OF_THE_LIMIT: [Way; 4] = [
 #[derive(Clone, Debug, Default)]
 pub struct Refusals {
     /// How the primary provider and the fallback refuse junk. With `None`, that provider accepts it.
-    pub(super) of_junk: Cell<[Option<Way>; 2]>,
+    pub(super) of_junk: Cell<[Option<ErrorReply>; 2]>,
     /// The provider whose account is at its limit.
     pub(super) full: Cell<Option<&'static str>>,
 }
 
 /// One refusal.
 pub struct Refusal {
-    way: Way,
+    way: ErrorReply,
     /// The refused address, or `None` if the account's quota is exhausted.
     pub junk: Option<String>,
 }
 
 impl Refusals {
     pub(super) fn draw(choices: &Choices, providers: [Option<&str>; 2]) -> Self {
-        let ways = |provider| Vec::from_iter(OF_JUNK.into_iter().filter(|way| way.0 == provider));
+        let ways = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|way| way.0 == provider));
         Self {
-            of_junk: Cell::new(providers.map(|provider| Some(choices.one(ABOUT, &ways(provider?))))),
+            of_junk: Cell::new(providers.map(|provider| Some(choices.one(SUBJECT, &ways(provider?))))),
             full: Cell::new(None),
         }
     }
@@ -78,7 +78,7 @@ impl Refusals {
     /// Returns the provider's refusal, if any, of this request body or SMTP recipient.
     pub fn of(&self, provider: &str, text: &str) -> Option<Refusal> {
         if self.full.get() == Some(provider) {
-            let way = OF_THE_LIMIT.into_iter().find(|way| way.0 == provider)?;
+            let way = QUOTA_REPLIES.into_iter().find(|way| way.0 == provider)?;
             return Some(Refusal { way, junk: None });
         }
         let way = self.of_junk.get().into_iter().flatten().find(|way| way.0 == provider)?;

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use super::app::{App, To};
 use super::refusals::{JUNK_DOMAIN, Refusals};
-use super::{ABOUT, Bystander, CODES, CODES_PER_PERSON, MAILINGS, PER_DAY, Trouble};
+use super::{Bystander, CODES, CODES_PER_PERSON, MAILINGS, PER_DAY, SUBJECT, Trouble};
 use crate::oracle::{Call, DAY_MS};
 use crate::report::Invariant::B2;
 use crate::run::settle;
@@ -33,8 +33,8 @@ pub fn play(sim: &Rc<Sim>, run: &Bystander) {
     let app = &mut App { sim, is_calm, facts };
     sim.quiet.set(is_calm);
     sim.recovery.is_timed.set(is_calm);
-    sim.webhooks.fall_silent();
-    app.waits(sim.choices.below(ABOUT, TICK_MS as u32).into());
+    sim.webhooks.stop_random_events();
+    app.waits(sim.choices.below(SUBJECT, TICK_MS as u32).into());
     match run.trouble {
         Trouble::Junk => junk(app),
         Trouble::PartlyJunk => partly_junk(app, &run.refusals),
@@ -44,33 +44,33 @@ pub fn play(sim: &Rc<Sim>, run: &Bystander) {
     }
     // Codes expire, but other junk mail may be retried for ever. Let the provider accept it, so that the run can end.
     let lasts = |fact: &Fact| fact.family != CODES && fact.to.ends_with(JUNK_DOMAIN);
-    if app.facts.iter().any(lasts) || sim.choices.chance(ABOUT, 500) {
+    if app.facts.iter().any(lasts) || sim.choices.chance(SUBJECT, 500) {
         run.refusals.of_junk.take();
     }
     settle(sim);
-    app.has_lost_nothing();
-    app.has_kept_its_deadlines();
+    app.check_nothing_lost();
+    app.check_expiry();
 }
 
 fn a_code_follows(app: &mut App, when: &str) {
-    app.waits(app.sim.choices.one(ABOUT, &AFTER_MS));
-    app.needs_a_code(GOOD, when);
+    app.waits(app.sim.choices.one(SUBJECT, &AFTER_MS));
+    app.expect_prompt_code(GOOD, when);
 }
 
 /// Sends two bursts of mail to junk addresses, each followed by a legitimate code.
 fn junk(app: &mut App) {
     let choices = &app.sim.choices;
-    let family = choices.one(ABOUT, &[CODES, CODES, CODES, PLAIN_FAMILY, MAILINGS]);
-    let apart_ms = choices.one(ABOUT, &[400, 3_000, 15_000]);
-    let first = choices.one(ABOUT, &[(3, To::Junk), (15, To::Junk), (6, To::SameJunk)]);
-    for (count, to) in [first, (choices.one(ABOUT, &[1, 3]), To::Junk)] {
+    let family = choices.one(SUBJECT, &[CODES, CODES, CODES, PLAIN_FAMILY, MAILINGS]);
+    let apart_ms = choices.one(SUBJECT, &[400, 3_000, 15_000]);
+    let first = choices.one(SUBJECT, &[(3, To::Junk), (15, To::Junk), (6, To::SameJunk)]);
+    for (count, to) in [first, (choices.one(SUBJECT, &[1, 3]), To::Junk)] {
         for _ in 0..count {
             app.waits(apart_ms);
-            app.asks(1, family, &[("to", to)]);
+            app.submit(1, family, &[("to", to)]);
         }
         a_code_follows(app, "after junk addresses");
     }
-    app.asks(1, choices.one(ABOUT, &[PLAIN_FAMILY, MAILINGS]), GOOD);
+    app.submit(1, choices.one(SUBJECT, &[PLAIN_FAMILY, MAILINGS]), GOOD);
 }
 
 /// Sends mails with a valid and a junk recipient. After a clearly permanent refusal, the valid one must get the mail at
@@ -79,12 +79,15 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
     let refusal = refusals.of("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
     let says = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
     for field in ["cc", "bcc", "to"] {
-        let recipients = [GOOD[0], (field, app.sim.choices.one(ABOUT, &[To::Junk, To::SameJunk]))];
+        let recipients = [
+            GOOD[0],
+            (field, app.sim.choices.one(SUBJECT, &[To::Junk, To::SameJunk])),
+        ];
         if says("5.1.1") || says("5.2.2") {
-            app.needs_a_code(&recipients, "beside a refused recipient");
+            app.expect_prompt_code(&recipients, "beside a refused recipient");
         } else {
             // A refusal to relay holds the mail for everybody, until it expires.
-            app.asks(1, if says("Relay") { CODES } else { PLAIN_FAMILY }, &recipients);
+            app.submit(1, if says("Relay") { CODES } else { PLAIN_FAMILY }, &recipients);
         }
     }
     a_code_follows(app, "after partly refused mails");
@@ -94,15 +97,15 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
 ///
 /// Invariants L1 and L2 check that only ten go out, and that the archive gets each of those.
 fn in_a_loop(app: &mut App, refusals: &Refusals) {
-    let archive = (app.sim.choices.one(ABOUT, &["bcc", "cc"]), To::Archive);
+    let archive = (app.sim.choices.one(SUBJECT, &["bcc", "cc"]), To::Archive);
     for _ in 0..CODES_PER_PERSON + 3 {
-        app.asks(1, CODES, &[("to", To::SameGood), archive]);
-        app.waits(app.sim.choices.one(ABOUT, &[300, 5]));
+        app.submit(1, CODES, &[("to", To::SameGood), archive]);
+        app.waits(app.sim.choices.one(SUBJECT, &[300, 5]));
     }
-    app.needs_a_code(&[GOOD[0], archive], "beside a loop");
+    app.expect_prompt_code(&[GOOD[0], archive], "beside a loop");
     // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal.
     refusals.full.set(Some(app.sim.setting.profile.provider()));
-    app.asks(1, CODES, &[GOOD[0], ("to", To::SameGood)]);
+    app.submit(1, CODES, &[GOOD[0], ("to", To::SameGood)]);
     app.waits(1_000);
     refusals.full.take();
 }
@@ -111,17 +114,20 @@ fn in_a_loop(app: &mut App, refusals: &Refusals) {
 fn mailing(app: &mut App) {
     let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
     let all = [MAILINGS, PLAIN_FAMILY, MAILINGS];
-    let families = sim.choices.one(ABOUT, &[&all[..1], &all[1..2], &all[..2], &all[1..]]);
+    let families = sim.choices.one(SUBJECT, &[&all[..1], &all[1..2], &all[..2], &all[1..]]);
     for family in families {
-        app.asks(mails / families.len(), family, GOOD);
+        app.submit(mails / families.len(), family, GOOD);
     }
     // The short delays make the code race the mails that the first tick queues.
-    let after = || sim.choices.one(ABOUT, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS]);
+    let after = || {
+        sim.choices
+            .one(SUBJECT, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS])
+    };
     app.waits(TICK_MS - sim.now() % TICK_MS + after());
-    app.needs_a_code(GOOD, "behind a mailing");
+    app.expect_prompt_code(GOOD, "behind a mailing");
     // Wait until it is past midnight on every instance's clock.
     app.waits(DAY_MS - sim.now() % DAY_MS + after().max(2 * sim.setting.skews[1].abs()));
-    app.needs_a_code(GOOD, "behind yesterday's mailing");
+    app.expect_prompt_code(GOOD, "behind yesterday's mailing");
 }
 
 /// The provider refuses all mail for a while. A first mailing runs into that, and a second arrives once the Worker has
@@ -131,14 +137,14 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
     let (sim, oracle) = (app.sim, &app.sim.oracle);
     let providers = &sim.config(Program::Last).providers;
     refusals.full.set(Some(providers.usual));
-    let mut mails = app.asks(MAILING, MAILINGS, GOOD);
+    let mut mails = app.submit(MAILING, MAILINGS, GOOD);
     app.waits(3 * TICK_MS);
-    let (known_at, ticks) = (sim.now(), sim.choices.one(ABOUT, &[8, 8, 14, 57]));
-    mails.extend(app.asks(MAILING, MAILINGS, GOOD));
-    let ordinary = app.asks(1, PLAIN_FAMILY, GOOD);
+    let (known_at, ticks) = (sim.now(), sim.choices.one(SUBJECT, &[8, 8, 14, 57]));
+    mails.extend(app.submit(MAILING, MAILINGS, GOOD));
+    let ordinary = app.submit(1, PLAIN_FAMILY, GOOD);
     match providers.fallback {
-        Some(_) => app.needs_a_code(GOOD, "although the fallback works"),
-        None => drop(app.asks(1, CODES, GOOD)),
+        Some(_) => app.expect_prompt_code(GOOD, "although the fallback works"),
+        None => drop(app.submit(1, CODES, GOOD)),
     }
     app.waits(ticks * TICK_MS);
     let calls = mails.iter().flat_map(|fact| oracle.calls_for(&fact.name));
@@ -158,11 +164,11 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
     }
     sim.note(|| "the account has room again".to_owned());
     refusals.full.take();
-    if sim.choices.chance(ABOUT, 600) {
-        app.needs_a_code(GOOD, "although the account has room again");
+    if sim.choices.chance(SUBJECT, 600) {
+        app.expect_prompt_code(GOOD, "although the account has room again");
     }
     app.waits(RECOVERED_TICKS * TICK_MS);
     for fact in mails.iter().chain(&ordinary).filter(|_| app.is_calm) {
-        oracle.has_left(&fact.name, B2, "long after the limit");
+        oracle.check_sent(&fact.name, B2, "long after the limit");
     }
 }

@@ -20,7 +20,7 @@ use super::sim::Sim;
 use super::urgent::Urgency;
 use requests::Request;
 
-const ABOUT: Subject = Subject::Deploys;
+const SUBJECT: Subject = Subject::Deploys;
 /// How many runs in 20 have deployments, among those that test no other special feature.
 const RUNS_OF_TWENTY: u32 = 8;
 /// The probability in 1,000 that a given request is sent under a given deployment.
@@ -44,7 +44,7 @@ impl Setting {
     /// Randomly adds deployments. Their requests and one plain mail then replace the run's facts.
     pub fn perhaps_deploying(mut self, choices: &Choices, has_apps: bool) -> Self {
         let has_theme = has_apps || self.whole.is_on || self.urgency != Urgency::None || self.crowd > 0;
-        if choices.below(ABOUT, 20) < 20 - RUNS_OF_TWENTY || has_theme {
+        if choices.below(SUBJECT, 20) < 20 - RUNS_OF_TWENTY || has_theme {
             return self;
         }
         self.facts = vec![fact_of(0, PLAIN_FAMILY, (None, None), true)];
@@ -86,10 +86,10 @@ pub fn start(sim: &Rc<Sim>) {
             deploy(&world, number);
         });
         for request in 0..deploys.requests.len() {
-            if !sim.choices.chance(ABOUT, ASKED_PERMILLE) {
+            if !sim.choices.chance(SUBJECT, ASKED_PERMILLE) {
                 continue;
             }
-            let at = from + i64::from(sim.choices.below(ABOUT, deploys.every_ms as u32));
+            let at = from + i64::from(sim.choices.below(SUBJECT, deploys.every_ms as u32));
             let world = Rc::clone(sim);
             sim.kernel.spawn(0, async move {
                 world.kernel.sleep(at).await;
@@ -103,7 +103,7 @@ fn deploy(sim: &Sim, number: usize) {
     let all = &sim.setting.deploys.deployments;
     sim.note(|| format!("deployed: {}", all[number]));
     for change in all[number].changes_from(&all[number.saturating_sub(1)]) {
-        sim.counted(change);
+        sim.count_fault(change);
     }
     for instance in sim.instances.borrow_mut().iter_mut() {
         instance.program = all[number].program;

@@ -8,7 +8,7 @@ use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
 
-use super::ABOUT;
+use super::SUBJECT;
 use super::settings::team;
 use crate::choices::Choices;
 use crate::ledger::{LINK, SECRET_FAMILY};
@@ -73,7 +73,7 @@ pub struct Request {
 
 /// The random parameters from which requests are built. The blog reuses the shop's.
 #[derive(Clone, Copy)]
-struct Maker {
+struct RequestBuilder {
     way: Way,
     is_blogs: bool,
     /// For each mail: its sender, whether its recipient is on the allow list, and whether it has a large file or two
@@ -85,31 +85,31 @@ struct Maker {
 pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
     let mut requests = Vec::new();
     for (way, _) in WAYS {
-        if !choices.chance(ABOUT, WAY_PERMILLE) {
+        if !choices.chance(SUBJECT, WAY_PERMILLE) {
             continue;
         }
         let mail = |_| {
-            let from = choices.one(ABOUT, &["App <app@example.com>", "Shop <app@shop.example>"]);
-            (from, !choices.chance(ABOUT, 200), choices.chance(ABOUT, 300))
+            let from = choices.one(SUBJECT, &["App <app@example.com>", "Shop <app@shop.example>"]);
+            (from, !choices.chance(SUBJECT, 200), choices.chance(SUBJECT, 300))
         };
-        let maker = Maker {
+        let builder = RequestBuilder {
             way,
             is_blogs: false,
             mails: std::array::from_fn(mail),
-            charge_at: Millis::new(start + NOTICE_MS + choices.one(ABOUT, &[0, 600_000])),
+            charge_at: Millis::new(start + NOTICE_MS + choices.one(SUBJECT, &[0, 600_000])),
         };
-        requests.extend(maker.requests());
+        requests.extend(builder.requests());
         // Forms and letterbox rows belong to no app, so the blog has no separate version of them.
         let is_common = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
-        if !is_common && choices.chance(ABOUT, BLOG_PERMILLE) {
+        if !is_common && choices.chance(SUBJECT, BLOG_PERMILLE) {
             let is_blogs = true;
-            requests.extend(Maker { is_blogs, ..maker }.requests());
+            requests.extend(RequestBuilder { is_blogs, ..builder }.requests());
         }
     }
     requests
 }
 
-impl Maker {
+impl RequestBuilder {
     fn requests(self) -> Vec<Request> {
         match self.way {
             Way::Intents => {

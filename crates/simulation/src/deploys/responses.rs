@@ -12,8 +12,8 @@ use serde_json::{Value as Json, json};
 
 use super::requests::{APPLICATION, Request, WAYS, Way, needs_resend};
 use super::settings::ORIGIN;
-use super::{ABOUT, Deployment};
-use crate::endpoints::{Ask, ask};
+use super::{Deployment, SUBJECT};
+use crate::endpoints::{SimRequest, send_request};
 use crate::letterbox;
 use crate::oracle::Role;
 use crate::report::Invariant::{D1, D2, I1, I5};
@@ -21,7 +21,7 @@ use crate::setting::{Fact, SHADOW_FAMILY, SWITCHED_FAMILY};
 use crate::sim::Sim;
 
 /// The most attempts that a caller makes for one request.
-const TRIES_MAX: u32 = 4;
+const ATTEMPTS_MAX: u32 = 4;
 
 /// Observations from earlier requests, kept for later checks.
 #[derive(Default)]
@@ -31,18 +31,18 @@ pub struct Seen {
     /// By fact, when a notice's correction was first confirmed while no consumer had claimed the notice.
     corrected: RefCell<BTreeMap<String, i64>>,
     /// The ids of the letterbox rows whose mail was not yet recorded when they were written.
-    new_contents: RefCell<BTreeSet<String>>,
+    new_letterbox_rows: RefCell<BTreeSet<String>>,
 }
 
 impl Seen {
     /// Whether this letterbox row was for a new mail, which changed settings may rightly refuse.
-    pub fn is_new_content(&self, id: &str) -> bool {
-        self.new_contents.borrow().contains(id)
+    pub fn is_new_letterbox_row(&self, id: &str) -> bool {
+        self.new_letterbox_rows.borrow().contains(id)
     }
 }
 
 /// One attempt at a request.
-struct Try<'a> {
+struct Attempt<'a> {
     sim: &'a Sim,
     request: &'a Request,
     deployment: &'a Deployment,
@@ -59,22 +59,22 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
     }
     // Sometimes use an alternative route to the same mail: a replay, a web page's form, or HTTP instead of the
     // letterbox.
-    let is_other_way = sim.choices.chance(ABOUT, 300);
+    let is_other_way = sim.choices.chance(SUBJECT, 300);
     let first = &request.mails[0];
     if request.way == Way::Letterbox && !(is_other_way && is_recorded(first)) {
         let id = format!("letter-at-{}", sim.now());
         if !is_recorded(first) {
-            sim.seen.new_contents.borrow_mut().insert(id.clone());
+            sim.seen.new_letterbox_rows.borrow_mut().insert(id.clone());
         }
         return letterbox::put(sim, first, &id, false).await;
     }
     let mut has_applied = request.way != Way::Decision;
-    for attempt in 0..TRIES_MAX {
+    for attempt in 0..ATTEMPTS_MAX {
         if !has_applied {
-            let form = asked(sim, request, is_other_way, "/v1/flows/applications", &request.body);
-            has_applied = matches!(ask(sim, Role::Intake, &form).await, Some((202, _)));
+            let form = build_post(sim, request, is_other_way, "/v1/flows/applications", &request.body);
+            has_applied = matches!(send_request(sim, Role::Intake, &form).await, Some((202, _)));
         }
-        let this = Try {
+        let this = Attempt {
             sim,
             request,
             deployment: sim.setting.deployed_at(sim.now()).expect("the run deploys"),
@@ -82,7 +82,7 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
             recorded: request.mails.iter().map(is_recorded).collect(),
         };
         if has_applied {
-            match ask(sim, Role::Intake, &what(sim, request, is_other_way)).await {
+            match send_request(sim, Role::Intake, &what(sim, request, is_other_way)).await {
                 Some((..300, response)) => return this.accepted(&response),
                 Some((status @ ..500, response)) => {
                     return this.refused(status, &response["code"], 0..request.mails.len());
@@ -94,10 +94,10 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
     }
 }
 
-fn what(sim: &Sim, request: &Request, is_other_way: bool) -> Ask {
-    let to = |path: &str| asked(sim, request, false, path, &request.body);
-    let form = |path| asked(sim, request, is_other_way, path, &request.body);
-    let keyed = |path, key| Ask {
+fn what(sim: &Sim, request: &Request, is_other_way: bool) -> SimRequest {
+    let to = |path: &str| build_post(sim, request, false, path, &request.body);
+    let form = |path| build_post(sim, request, is_other_way, path, &request.body);
+    let keyed = |path, key| SimRequest {
         idempotency_key: Some(key),
         is_permissive: request.way == Way::PermissiveBatch,
         ..to(path)
@@ -105,7 +105,7 @@ fn what(sim: &Sim, request: &Request, is_other_way: bool) -> Ask {
     match request.way {
         Way::Intents | Way::Revisions if is_other_way => {
             let replay = json!({ "batch": "again", "intents": request.body["intents"] });
-            asked(sim, request, false, "/v1/replays", &replay)
+            build_post(sim, request, false, "/v1/replays", &replay)
         }
         Way::Intents | Way::Revisions | Way::Letterbox => to("/v1/intents"),
         Way::Email => keyed("/emails", "one"),
@@ -115,7 +115,7 @@ fn what(sim: &Sim, request: &Request, is_other_way: bool) -> Ask {
         Way::Demo => form("/v1/flows/demo-requests"),
         Way::Invitations => to("/v1/flows/invitations"),
         Way::Renewals => to("/v1/flows/renewal-notices"),
-        Way::Decision => Ask {
+        Way::Decision => SimRequest {
             body: json!({ "decision": "accepted" }).to_string(),
             ..to(&format!("/v1/flows/applications/{APPLICATION}/decision"))
         },
@@ -123,20 +123,20 @@ fn what(sim: &Sim, request: &Request, is_other_way: bool) -> Ask {
 }
 
 /// Builds a POST with the app's current token or, if `by_page`, with a web page's origin and no token.
-fn asked(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Json) -> Ask {
+fn build_post(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Json) -> SimRequest {
     let of_shop = sim.setting.deployed_at(sim.now()).map(Deployment::authorization);
     let token = if request.is_blogs { Some("Bearer blog") } else { of_shop };
-    Ask {
+    SimRequest {
         method: "POST",
         path: path.to_owned(),
         body: body.to_string(),
         authorization: token.filter(|_| !by_page),
         origin: by_page.then_some(ORIGIN),
-        ..Ask::default()
+        ..SimRequest::default()
     }
 }
 
-impl Try<'_> {
+impl Attempt<'_> {
     /// Checks a successful response. The field that holds the mails' ids depends on the endpoint.
     fn accepted(&self, response: &Json) {
         let (sim, request) = (self.sim, self.request);

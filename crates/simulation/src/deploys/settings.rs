@@ -13,10 +13,10 @@ use sealpost::render::template::version_of;
 use sealpost_testkit::config_with;
 use sha2::{Digest, Sha256};
 
-use super::{ABOUT, PROGRAMS};
+use super::{PROGRAMS, SUBJECT};
 use crate::choices::Choices;
+use crate::full_messages::ALLOWED;
 use crate::setting::{MARKER, Program};
-use crate::whole::ALLOWED;
 
 /// The site whose pages may post forms.
 pub const ORIGIN: &str = "https://www.example.com";
@@ -97,23 +97,23 @@ impl Deployment {
             &[Token::Unnamed, Token::Named, Token::Renamed],
             &[Token::Named, Token::Renamed, Token::Unnamed],
         ];
-        let (life, mut age) = (choices.one(ABOUT, &lives), 0);
-        let last = 2 + choices.below(ABOUT, 3);
+        let (life, mut age) = (choices.one(SUBJECT, &lives), 0);
+        let last = 2 + choices.below(SUBJECT, 3);
         let draw = |number| {
             let token = life[age.min(life.len() - 1)];
-            age += usize::from(choices.chance(ABOUT, 500));
-            let now_and_then = || number < last && choices.chance(ABOUT, 300);
-            let rule = |all: &[&'static str]| if now_and_then() { choices.one(ABOUT, all) } else { "" };
+            age += usize::from(choices.chance(SUBJECT, 500));
+            let now_and_then = || number < last && choices.chance(SUBJECT, 300);
+            let rule = |all: &[&'static str]| if now_and_then() { choices.one(SUBJECT, all) } else { "" };
             let rules = [
-                choices.one(ABOUT, &["", "mails=own"]),
+                choices.one(SUBJECT, &["", "mails=own"]),
                 rule(&["families=report_test", "families=emails,notice,invitation"]),
                 rule(&["senders=example.com", "senders=shop.example"]),
             ];
             let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
-            let families = (now_and_then() || now_and_then()).then(|| choices.one(ABOUT, &other));
-            let is_restricted = now_and_then() && choices.chance(ABOUT, 500);
+            let families = (now_and_then() || now_and_then()).then(|| choices.one(SUBJECT, &other));
+            let is_restricted = now_and_then() && choices.chance(SUBJECT, 500);
             Self {
-                program: choices.one(ABOUT, &PROGRAMS),
+                program: choices.one(SUBJECT, &PROGRAMS),
                 token,
                 rules,
                 families: families.unwrap_or(Families::Usual),

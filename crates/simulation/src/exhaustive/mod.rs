@@ -15,10 +15,10 @@ use std::time::Instant;
 use super::faults::DatabaseFault;
 use super::oracle::{Role, Violation};
 use super::planted::{NOTHING, Planted};
-use super::runner::side_by_side;
+use super::runner::parallel_map;
 use super::script::{Injection, Io, Step, Taken};
 use super::setting::{Fact, Profile};
-use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE, of_the_database, of_the_provider};
+use super::stage::{LOST_RESPONSE, REFUSED, Stage, UNAVAILABLE, database_injections, provider_injections};
 use super::store::Store;
 
 /// How many steps after the first fault a second one may be injected. This covers the rest of the invocation and the
@@ -38,7 +38,7 @@ pub struct Path {
     /// Brings the mails into the state in which the scenario begins.
     pub prepare: fn(&Stage),
     /// Starts the invocations under test.
-    pub go: fn(&Stage),
+    pub start: fn(&Stage),
     /// The handler under test. The steps of its first `invocations` invocations make up the path.
     pub role: Role,
     pub invocations: usize,
@@ -54,7 +54,7 @@ struct Run {
     /// The steps that the run took.
     taken: Vec<Taken>,
     /// How many of the planned faults were injected.
-    done: usize,
+    injected: usize,
     trace: Vec<String>,
 }
 
@@ -68,12 +68,12 @@ fn run(path: &Path, store: &Rc<Store>, planted: &'static Planted, plan: &[(usize
             .map(|(step, injection)| (Step::Nth(*step), *injection))
             .collect(),
     );
-    (path.go)(&stage);
-    let (outcome, taken, done) = stage.end();
+    (path.start)(&stage);
+    let (outcome, taken, injected) = stage.end();
     Run {
         violations: outcome.violations,
         taken,
-        done,
+        injected,
         trace: outcome.trace,
     }
 }
@@ -96,28 +96,28 @@ fn own_steps(path: &Path, taken: &[Taken]) -> Vec<usize> {
 }
 
 /// Returns every fault that can be injected at this kind of step.
-fn everything(io: Io) -> Vec<Injection> {
-    let deaths = [
+fn all_faults(io: Io) -> Vec<Injection> {
+    let crashes_and_stalls = [
         Injection::DieBefore,
         Injection::DieAfter,
         Injection::StandstillBefore(STANDSTILL_MS),
         Injection::StandstillAfter(STANDSTILL_MS),
     ];
     match io {
-        Io::Database => deaths.into_iter().chain(of_the_database()).collect(),
-        Io::Provider => deaths.into_iter().chain(of_the_provider()).collect(),
-        Io::Queue => deaths
+        Io::Database => crashes_and_stalls.into_iter().chain(database_injections()).collect(),
+        Io::Provider => crashes_and_stalls.into_iter().chain(provider_injections()).collect(),
+        Io::Queue => crashes_and_stalls
             .into_iter()
             .chain([Injection::QueueRefuses, Injection::QueueStoresAndRefuses])
             .collect(),
-        Io::Sleep => deaths.to_vec(),
+        Io::Sleep => crashes_and_stalls.to_vec(),
         // The acknowledgement is an invocation's last step, so a crash after it would change nothing.
         Io::Acknowledge => vec![Injection::DieBefore, Injection::StandstillBefore(STANDSTILL_MS)],
     }
 }
 
 /// Returns the few faults whose consequences differ most. Only these are combined into pairs.
-fn essentials(io: Io) -> Vec<Injection> {
+fn faults_for_pairs(io: Io) -> Vec<Injection> {
     match io {
         Io::Database => vec![
             Injection::DieBefore,
@@ -178,7 +178,7 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
         }
     }
     for step in &steps {
-        for injection in everything(calm.taken[*step].io) {
+        for injection in all_faults(calm.taken[*step].io) {
             let plan = [(*step, injection)];
             let single = run(path, store, planted, &plan, false);
             totals.singles += 1;
@@ -187,10 +187,10 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
         if !(path.pairs && with_pairs) {
             continue;
         }
-        for first in essentials(calm.taken[*step].io) {
+        for first in faults_for_pairs(calm.taken[*step].io) {
             let single = run(path, store, planted, &[(*step, first)], false);
             for (second_step, taken) in single.taken.iter().enumerate().skip(*step + 1).take(PAIR_REACH) {
-                for second in essentials(taken.io) {
+                for second in faults_for_pairs(taken.io) {
                     let plan = [(*step, first), (second_step, second)];
                     let pair = run(path, store, planted, &plan, false);
                     totals.pairs += 1;
@@ -204,10 +204,10 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
 
 impl Totals {
     fn note(&mut self, plan: &[(usize, Injection)], run: &Run) {
-        if run.done < plan.len() {
+        if run.injected < plan.len() {
             self.faults.push(format!(
                 "{} of {} faults found their step: {plan:?}",
-                run.done,
+                run.injected,
                 plan.len()
             ));
         }
@@ -245,16 +245,20 @@ pub fn main(only: Option<&str>) -> i32 {
     let (mut runs, mut violations, mut faults) = (0, 0, 0);
     let wanted = |path: &&Path| only.is_none_or(|text| path.name.contains(text));
     let paths: Vec<&Path> = paths::all().filter(wanted).collect();
-    let counters = side_by_side(
+    let results = parallel_map(
         paths.len(),
         || Rc::new(Store::open(&[], &[])),
         |store, at| exhaust(paths[at], store, &NOTHING, true),
     );
-    for (path, totals) in paths.into_iter().zip(counters) {
+    for (path, totals) in paths.into_iter().zip(results) {
         println!("{}", totals.line(path.name));
         for (plan, violation) in totals.broken.iter().take(SHOWN_MAX) {
             println!("  {:?}: {}", violation.invariant, violation.what);
-            println!("  after {}; again: {}", told(plan), again(path, plan));
+            println!(
+                "  after {}; again: {}",
+                describe_plan(plan),
+                repeat_arguments(path, plan)
+            );
         }
         for fault in totals.faults.iter().take(SHOWN_MAX) {
             println!("  the harness: {fault}");
@@ -280,7 +284,7 @@ pub fn repeat(name: &str, plan: &[&str]) -> i32 {
         return unknown("path", name, paths::all().map(|path| path.name));
     };
     let kinds = [Io::Database, Io::Provider, Io::Queue, Io::Sleep, Io::Acknowledge];
-    let all: Vec<Injection> = kinds.into_iter().flat_map(everything).collect();
+    let all: Vec<Injection> = kinds.into_iter().flat_map(all_faults).collect();
     let mut steps: Vec<(usize, Injection)> = Vec::new();
     for pair in plan.chunks(2) {
         let step = pair[0].parse();
@@ -315,7 +319,7 @@ pub fn unknown(what: &str, name: &str, there: impl Iterator<Item = impl std::fmt
 }
 
 /// Returns the command-line arguments that repeat a run.
-fn again(path: &Path, plan: &[(usize, Injection)]) -> String {
+fn repeat_arguments(path: &Path, plan: &[(usize, Injection)]) -> String {
     let mut arguments = format!("exhaustive {:?}", path.name);
     for (step, injection) in plan {
         arguments.push_str(&format!(" {step} {:?}", injection.name()));
@@ -323,7 +327,7 @@ fn again(path: &Path, plan: &[(usize, Injection)]) -> String {
     arguments
 }
 
-fn told(plan: &[(usize, Injection)]) -> String {
+fn describe_plan(plan: &[(usize, Injection)]) -> String {
     let parts: Vec<String> = plan
         .iter()
         .map(|(step, injection)| format!("step {step}: {}", injection.name()))

@@ -10,7 +10,7 @@
 
 use std::rc::Rc;
 
-use super::{Path, exhaust, paths, told};
+use super::{Path, describe_plan, exhaust, paths};
 use crate::planted::{NOTHING, Planted};
 use crate::report::Invariant;
 use crate::store::Store;
@@ -21,7 +21,7 @@ struct Expected {
     path: &'static str,
 }
 
-static FORGETS_WHATEVER_HAPPENED: Planted = Planted {
+static ALWAYS_ACKNOWLEDGES: Planted = Planted {
     name: "acknowledges whatever happened",
     breaks: Invariant::I11,
     decisions: |decisions| vec![sealpost::pipeline::consume::AckOrRetry::Acknowledge; decisions.len()],
@@ -71,7 +71,7 @@ static EXPECTED: [Expected; 4] = [
         path: "consumer, both copies in doubt",
     },
     Expected {
-        planted: &FORGETS_WHATEVER_HAPPENED,
+        planted: &ALWAYS_ACKNOWLEDGES,
         path: "consumer, a fresh row",
     },
     Expected {
@@ -117,7 +117,7 @@ fn is_found(expected: &Expected) -> bool {
         planted.name,
         totals.broken.len(),
         totals.singles,
-        told(plan),
+        describe_plan(plan),
         violation.invariant
     );
     true

@@ -35,9 +35,9 @@ impl Decider {
         // Each switch is offered a second time, with a standstill. The `exhaustive` search covers standstills without a
         // switch.
         let others = options.len().saturating_sub(1);
-        let giving_way = self.current.is_some_and(|current| waiting.contains(&current));
+        let current_can_continue = self.current.is_some_and(|current| waiting.contains(&current));
         let count = options.len()
-            + if giving_way && self.standstills_left > 0 {
+            + if current_can_continue && self.standstills_left > 0 {
                 others
             } else {
                 0

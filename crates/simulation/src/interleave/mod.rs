@@ -20,7 +20,7 @@ use super::kernel::TaskId;
 use super::oracle::Violation;
 use super::planted::{NOTHING, Planted};
 use super::ports::ms;
-use super::runner::side_by_side;
+use super::runner::parallel_map;
 use super::script::{Injection, Io, Step};
 use super::setting::{Fact, Profile, Program};
 use super::sim::Sim;
@@ -50,7 +50,7 @@ pub struct Pair {
     /// Brings the mails into the state in which the race begins.
     pub prepare: fn(&Stage),
     /// Starts both invocations.
-    pub go: fn(&Stage),
+    pub start: fn(&Stage),
     /// Whether the provider's response matters. If so, the search is repeated with the other `RESPONSES`.
     pub calls: bool,
     /// The minimum number of orders with `Grain::Effects`. Fewer would suggest that the invocations do not overlap.
@@ -88,7 +88,7 @@ fn run(
             .into_iter()
             .collect(),
     );
-    (pair.go)(&stage);
+    (pair.start)(&stage);
     let decider = Rc::new(RefCell::new(Decider {
         prefix,
         switches_left: if grain == Grain::Effects {
@@ -116,7 +116,12 @@ fn run(
         tasks.iter().position(|other| *other == task).unwrap_or(0)
     })));
     for _ in 0..STEPS_MAX {
-        if sim.kernel.mortals().iter().all(|task| !participants.contains(task)) {
+        if sim
+            .kernel
+            .worker_tasks()
+            .iter()
+            .all(|task| !participants.contains(task))
+        {
             break;
         }
         sim.kernel.step();
@@ -129,12 +134,12 @@ fn run(
 fn participants(sim: &Rc<Sim>) -> Vec<TaskId> {
     // A simulated caller or queue may need some steps to start the invocations.
     for _ in 0..STEPS_MAX {
-        if sim.kernel.mortals().len() >= 2 {
+        if sim.kernel.worker_tasks().len() >= 2 {
             break;
         }
         sim.kernel.step();
     }
-    let tasks = sim.kernel.mortals();
+    let tasks = sim.kernel.worker_tasks();
     assert_eq!(tasks.len(), 2, "a pair is two");
     tasks
 }
@@ -153,7 +158,7 @@ const RESPONSES: [(&str, Option<Injection>); 4] = [
 ];
 
 /// How many of `RESPONSES` are tried with `Grain::Responses`.
-const RESPONDS_FINE: usize = 2;
+const FINE_RESPONSE_COUNT: usize = 2;
 
 /// A run that broke an invariant, with everything needed to repeat it.
 struct Broken {
@@ -164,7 +169,7 @@ struct Broken {
 }
 
 impl Broken {
-    fn told(&self, pair: &str) -> String {
+    fn describe(&self, pair: &str) -> String {
         let grain = match self.grain {
             Grain::Effects => "effects",
             Grain::Responses => "answers",
@@ -199,7 +204,7 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
         let variants = match grain {
             _ if !pair.calls => 1,
             Grain::Effects => RESPONSES.len(),
-            Grain::Responses => RESPONDS_FINE,
+            Grain::Responses => FINE_RESPONSE_COUNT,
         };
         for (number, (_, response)) in RESPONSES.iter().enumerate().take(variants) {
             let mut prefix = Some(Vec::new());
@@ -272,12 +277,12 @@ pub fn main(only: Option<&str>) -> i32 {
     );
     let wanted = |pair: &&Pair| only.is_none_or(|text| pair.name.contains(text));
     let pairs: Vec<&Pair> = pairs::ALL.iter().filter(wanted).collect();
-    let counters = side_by_side(
+    let results = parallel_map(
         pairs.len(),
         || Rc::new(Store::open(&[], &[])),
         |store, at| interleave(pairs[at], store, &NOTHING, false),
     );
-    for (pair, totals) in pairs.into_iter().zip(counters) {
+    for (pair, totals) in pairs.into_iter().zip(results) {
         println!(
             "{:<56} {:>5} orders of effects, {:>5} of answers, {} violations",
             pair.name,
@@ -287,7 +292,7 @@ pub fn main(only: Option<&str>) -> i32 {
         );
         for broken in totals.broken.iter().take(SHOWN_MAX) {
             println!("  {:?}: {}", broken.violation.invariant, broken.violation.what);
-            println!("  {}", broken.told(pair.name));
+            println!("  {}", broken.describe(pair.name));
         }
         if totals.effects < pair.at_least {
             println!(

@@ -17,7 +17,7 @@ fn one() -> Vec<Fact> {
 }
 
 /// One mail that expires two minutes after the start.
-fn one_with_an_end() -> Vec<Fact> {
+fn one_with_deadline() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, Some(START_MS + 120_000)), true)]
 }
 
@@ -36,7 +36,7 @@ fn consumer_and_dead_letters(stage: &Stage) {
     stage.dead_letter_consumer(&[0], &[]);
 }
 
-fn dead_worker(stage: &Stage) {
+fn crashed_worker(stage: &Stage) {
     stage.claimed(&[0]);
     stage.until_claims_end(&[0]);
 }
@@ -52,7 +52,7 @@ const USUAL: Pair = Pair {
     profile: Profile::Usual,
     facts: one,
     prepare: |stage| stage.enqueued(&[0]),
-    go: two_consumers,
+    start: two_consumers,
     calls: true,
     at_least: 100,
 };
@@ -70,7 +70,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "two consumers, a suspect",
         profile: Profile::Short,
-        prepare: dead_worker,
+        prepare: crashed_worker,
         ..USUAL
     },
     Pair {
@@ -91,7 +91,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "two consumers, the row is over soon",
         profile: Profile::Short,
-        facts: one_with_an_end,
+        facts: one_with_deadline,
         prepare: |stage| {
             stage.enqueued(&[0]);
             stage.wait(100_000);
@@ -101,7 +101,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "consumer and relay, a row that is still pending",
         prepare: overdue,
-        go: consumer_and_tick,
+        start: consumer_and_tick,
         ..USUAL
     },
     Pair {
@@ -110,17 +110,17 @@ pub const ALL: &[Pair] = &[
             stage.called(&[0], LOST_RESPONSE);
             stage.until_relay(&[0]);
         },
-        go: consumer_and_tick,
+        start: consumer_and_tick,
         ..USUAL
     },
     Pair {
         name: "consumer and relay, a suspect",
         profile: Profile::Short,
         prepare: |stage| {
-            dead_worker(stage);
+            crashed_worker(stage);
             stage.until_relay(&[0]);
         },
-        go: consumer_and_tick,
+        start: consumer_and_tick,
         ..USUAL
     },
     Pair {
@@ -130,28 +130,28 @@ pub const ALL: &[Pair] = &[
             let fact = stage.fact(0);
             stage.sim.suppress(&fact.to);
         },
-        go: consumer_and_tick,
+        start: consumer_and_tick,
         calls: false,
         at_least: 10,
         ..USUAL
     },
     Pair {
         name: "consumer and dead-letter consumer, a fresh row",
-        go: consumer_and_dead_letters,
+        start: consumer_and_dead_letters,
         at_least: 40,
         ..USUAL
     },
     Pair {
         name: "consumer and dead-letter consumer, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        go: consumer_and_dead_letters,
+        start: consumer_and_dead_letters,
         at_least: 40,
         ..USUAL
     },
     Pair {
         name: "relay and dead-letter consumer, a row that is pending",
         prepare: overdue,
-        go: |stage| {
+        start: |stage| {
             stage.tick();
             stage.dead_letter_consumer(&[0], &[]);
         },
@@ -162,7 +162,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "two ticks, a row that is still pending",
         prepare: overdue,
-        go: |stage| {
+        start: |stage| {
             stage.tick();
             stage.tick();
         },
@@ -173,9 +173,9 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "two intakes of one fact",
         prepare: |_| {},
-        go: |stage| {
-            stage.state(&[0]);
-            stage.state(&[0]);
+        start: |stage| {
+            stage.submit(&[0]);
+            stage.submit(&[0]);
         },
         calls: false,
         at_least: 10,
@@ -184,7 +184,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "consumer and an event, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        go: |stage| {
+        start: |stage| {
             stage.consumer(&[0], &[]);
             // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
             stage.tell(0, "complained", true);
@@ -195,7 +195,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "consumer and an event without our id, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        go: |stage| {
+        start: |stage| {
             stage.consumer(&[0], &[]);
             stage.tell(0, "bounced", false);
         },
@@ -210,7 +210,7 @@ pub const ALL: &[Pair] = &[
             stage.claimed_after_acceptance(&[0]);
             stage.until_claims_end(&[0]);
         },
-        go: |stage| {
+        start: |stage| {
             stage.consumer(&[0], &[]);
             stage.tell(0, "delivered", true);
         },
@@ -224,7 +224,7 @@ pub const ALL: &[Pair] = &[
             stage.called(&[0], LOST_RESPONSE);
             stage.until_relay(&[0]);
         },
-        go: |stage| {
+        start: |stage| {
             stage.tick();
             stage.tell(0, "delivered", true);
         },
@@ -235,7 +235,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "two events of one mail, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        go: |stage| {
+        start: |stage| {
             stage.tell(0, "bounced", true);
             stage.tell(0, "delivered", true);
         },
@@ -246,8 +246,8 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "intake's mark and a consumer",
         prepare: |_| {},
-        go: |stage| {
-            stage.state(&[0]);
+        start: |stage| {
+            stage.submit(&[0]);
             // The intake runs alone until its message is in the queue, because no consumer can start earlier.
             while stage.sim.main.len() == 0 {
                 stage.sim.kernel.step();
@@ -261,8 +261,8 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "intake's mark and the relay",
         prepare: |_| {},
-        go: |stage| {
-            stage.state(&[0]);
+        start: |stage| {
+            stage.submit(&[0]);
             while stage.sim.main.len() == 0 {
                 stage.sim.kernel.step();
             }
@@ -278,7 +278,7 @@ pub const ALL: &[Pair] = &[
         name: "two clicks on send again",
         profile: Profile::WindowZero,
         prepare: |stage| stage.unknown(&[0]),
-        go: |stage| {
+        start: |stage| {
             stage.judge(0, SEND_AGAIN);
             stage.judge(0, SEND_AGAIN);
         },
@@ -290,7 +290,7 @@ pub const ALL: &[Pair] = &[
         name: "send again and an event that proves the mail",
         profile: Profile::WindowZero,
         prepare: |stage| stage.unknown(&[0]),
-        go: |stage| {
+        start: |stage| {
             stage.judge(0, SEND_AGAIN);
             stage.tell(0, "delivered", true);
         },
@@ -300,7 +300,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "a click and a consumer, a fresh row",
-        go: |stage| {
+        start: |stage| {
             stage.consumer(&[0], &[]);
             stage.click(0);
         },
@@ -310,7 +310,7 @@ pub const ALL: &[Pair] = &[
     Pair {
         name: "a click and a consumer, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        go: |stage| {
+        start: |stage| {
             stage.consumer(&[0], &[]);
             stage.click(0);
         },
@@ -321,7 +321,7 @@ pub const ALL: &[Pair] = &[
         name: "two retries of a dead letter",
         facts: one_unreadable,
         prepare: Stage::dead_letter,
-        go: |stage| {
+        start: |stage| {
             stage.retry_dead();
             stage.retry_dead();
         },
@@ -333,7 +333,7 @@ pub const ALL: &[Pair] = &[
         name: "relay and a retry of a dead letter",
         facts: one_unreadable,
         prepare: Stage::dead_letter,
-        go: |stage| {
+        start: |stage| {
             stage.tick();
             stage.retry_dead();
         },

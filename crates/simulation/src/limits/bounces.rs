@@ -7,14 +7,14 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use super::ABOUT;
+use super::SUBJECT;
 use crate::rate_limited::Buckets;
 use crate::report::Invariant::L5;
 use crate::run::settle;
 use crate::schedule::{self, TICK_MS};
 use crate::setting::{Fact, PLAIN_FAMILY};
 use crate::sim::Sim;
-use crate::{callers, pausing, recovery, rush, scenes, urgent};
+use crate::{callers, group_commit, pausing, recovery, scenes, urgent};
 
 /// The family with that setting. Only this scene has mails of it.
 pub(super) const FAMILY: &str = "announcement";
@@ -29,34 +29,34 @@ pub fn play(sim: &Rc<Sim>) {
     let is_possible = !setting.stages.is_empty()
         && ["resend", "cloudflare"].contains(&setting.profile.provider())
         && ![Buckets::Domain, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
-    if !is_possible || recovery::is_hindered(sim) || !choices.chance(ABOUT, RUNS_PERMILLE) {
+    if !is_possible || recovery::has_other_delays(sim) || !choices.chance(SUBJECT, RUNS_PERMILLE) {
         return;
     }
     sim.note(|| "mails that bounce".to_owned());
-    sim.webhooks.fall_silent();
-    let (event_type, events_min) = choices.one(ABOUT, &EVENTS_MIN);
+    sim.webhooks.stop_random_events();
+    let (event_type, events_min) = choices.one(SUBJECT, &EVENTS_MIN);
     let (own, others) = (
-        state(sim, 5_001..5_000 + MAILS_MIN),
+        submit(sim, 5_001..5_000 + MAILS_MIN),
         urgent::facts(5_100..5_102, PLAIN_FAMILY),
     );
-    callers::state_new(sim, &others);
+    callers::submit_new(sim, &others);
     // Stay one mail or one event short. Another family's mails, and a duplicate event, must not count.
-    let lacks_a_mail = choices.chance(ABOUT, 500);
+    let lacks_a_mail = choices.chance(SUBJECT, 500);
     if !lacks_a_mail {
-        state(sim, 5_000..5_001);
+        submit(sim, 5_000..5_001);
     }
     settle(sim);
-    if !own.iter().all(|fact| rush::is_told_of(sim, fact)) {
+    if !own.iter().all(|fact| group_commit::gets_provider_events(sim, fact)) {
         return;
     }
     let (first, rest) = own.split_at(events_min - usize::from(!lacks_a_mail));
     report(sim, &[first, &first[..1], &others].concat(), event_type, false);
-    state(sim, 5_000..5_001);
+    submit(sim, 5_000..5_001);
     settle(sim);
     report(sim, &rest[..1], event_type, true);
     sim.oracle.report().event("bounces: a family was paused");
     // Other invariants check that these mails wait during the pause (P3) and are sent eventually (I1).
-    state(sim, 5_200..5_202);
+    submit(sim, 5_200..5_202);
     report(sim, &[], event_type, true);
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move { pausing::lift(&world, FAMILY).await });
@@ -65,19 +65,19 @@ pub fn play(sim: &Rc<Sim>) {
     settle(sim);
 }
 
-fn state(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
+fn submit(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
     let mut facts = urgent::facts(numbers, "notice");
     for fact in &mut facts {
         (fact.family, fact.intent["family"]) = (FAMILY, FAMILY.into());
     }
-    callers::state_new(sim, &facts);
+    callers::submit_new(sim, &facts);
     facts
 }
 
 /// Sends a provider event for each mail, runs two ticks, and checks that the family is paused exactly if `must_pause`.
 fn report(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str, must_pause: bool) {
     for fact in facts {
-        rush::tell_of(sim, fact, || [event_type]);
+        group_commit::send_provider_events(sim, fact, || [event_type]);
     }
     for _ in 0..2 {
         schedule::fire(sim);

@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
 
-use super::{ABOUT, STAGE_MS};
-use crate::endpoints::{Ask, ask};
+use super::{STAGE_MS, SUBJECT};
+use crate::endpoints::{SimRequest, send_request};
 use crate::oracle::Role;
 use crate::people;
 use crate::report::Invariant::{I1, L2};
@@ -27,17 +27,17 @@ const KEYS: [&str; 18] = [
     "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p", "q", "r",
 ];
 /// The most attempts that an app makes for one request.
-const TRIES_MAX: u32 = 5;
+const ATTEMPTS_MAX: u32 = 5;
 
 /// Schedules the requests for the deployment number `stage`. They arrive almost together, and some are sent twice.
 pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
     let choices = &sim.choices;
-    let from = stage * STAGE_MS + choices.below(ABOUT, STAGE_MS);
-    let within = choices.one(ABOUT, &[5, 20, 5_000]);
+    let from = stage * STAGE_MS + choices.below(SUBJECT, STAGE_MS);
+    let within = choices.one(SUBJECT, &[5, 20, 5_000]);
     for number in stage * REQUESTS..(stage + 1) * REQUESTS {
         let (what, facts) = request(sim, number);
-        for after in choices.one(ABOUT, &[&[0][..], &[0], &[0, 0], &[0, STAGE_MS]]) {
-            let at = from + after + choices.below(ABOUT, within);
+        for after in choices.one(SUBJECT, &[&[0][..], &[0], &[0, 0], &[0, STAGE_MS]]) {
+            let at = from + after + choices.below(SUBJECT, within);
             let (world, what, facts) = (Rc::clone(sim), what.clone(), facts.clone());
             sim.kernel.spawn(0, async move {
                 world.kernel.sleep(at.into()).await;
@@ -48,13 +48,13 @@ pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
     }
 }
 
-fn request(sim: &Sim, number: u32) -> (Ask, Vec<Fact>) {
-    let (is_emails, is_metered) = (sim.choices.chance(ABOUT, 250), sim.choices.chance(ABOUT, 750));
-    let mails = 0..sim.choices.one(ABOUT, &[1, 1, 1, 1, MAILS_MAX]);
+fn request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
+    let (is_emails, is_metered) = (sim.choices.chance(SUBJECT, 250), sim.choices.chance(SUBJECT, 750));
+    let mails = 0..sim.choices.one(SUBJECT, &[1, 1, 1, 1, MAILS_MAX]);
     let facts = Vec::from_iter(mails.map(|at| fact(sim, number * MAILS_MAX + at, is_emails)));
     for fact in &facts {
         sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
-        sim.oracle.meets_limits(&fact.name, is_metered);
+        sim.oracle.subject_to_limits(&fact.name, is_metered);
     }
     let list: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
     let (path, body) = match (is_emails, facts.len()) {
@@ -62,7 +62,7 @@ fn request(sim: &Sim, number: u32) -> (Ask, Vec<Fact>) {
         (true, _) => ("/emails/batch", list),
         (false, _) => ("/v1/intents", json!({ "intents": list })),
     };
-    let what = Ask {
+    let what = SimRequest {
         method: "POST",
         path: path.to_owned(),
         body: body.to_string(),
@@ -72,40 +72,41 @@ fn request(sim: &Sim, number: u32) -> (Ask, Vec<Fact>) {
             "Bearer producer"
         }),
         idempotency_key: is_emails.then_some(KEYS[number as usize]),
-        ..Ask::default()
+        ..SimRequest::default()
     };
     (what, facts)
 }
 
 /// Returns "flooded" with a capitalisation that encodes the fact's number in binary.
-pub fn spelt(fact: u32) -> String {
-    let spelt = |(at, letter): (usize, char)| match ((fact + 1) >> at) & 1 {
+pub fn capitalised(fact: u32) -> String {
+    let capitalised = |(at, letter): (usize, char)| match ((fact + 1) >> at) & 1 {
         0 => letter,
         _ => letter.to_ascii_uppercase(),
     };
-    "flooded".char_indices().map(spelt).collect()
+    "flooded".char_indices().map(capitalised).collect()
 }
 
 fn address(person: u32, fact: u32) -> String {
-    format!("{MARKER}.{}.{}@example.org", spelt(fact), person % PEOPLE)
+    format!("{MARKER}.{}.{}@example.org", capitalised(fact), person % PEOPLE)
 }
 
 fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     let choices = &sim.choices;
-    let some_time =
-        |from: i64| (!is_emails && choices.chance(ABOUT, 150)).then(|| from + i64::from(choices.below(ABOUT, 200_000)));
+    let some_time = |from: i64| {
+        (!is_emails && choices.chance(SUBJECT, 150)).then(|| from + i64::from(choices.below(SUBJECT, 200_000)))
+    };
     let window = (some_time(sim.now()), some_time(sim.now() + 600_000));
     let mut fact = fact_of(FACTS_FROM + number, "notice", window, true);
     if is_emails {
         fact.intent = json!({ "from": "App <app@example.com>", "subject": fact.intent["content"]["subject"], "text": "Good news." });
         fact.family = "emails";
     }
-    let person = choices.one(ABOUT, &[0, 0, 1, 2]);
+    let person = choices.one(SUBJECT, &[0, 0, 1, 2]);
     fact.to = address(person, number);
     fact.intent["to"] = json!([fact.to]);
-    if choices.chance(ABOUT, 350) {
-        let other = address(person + 1 + choices.below(ABOUT, PEOPLE - 1), number);
-        match choices.one(ABOUT, &["to", "cc", "bcc"]) {
+    if choices.chance(SUBJECT, 350) {
+        let other = address(person + 1 + choices.below(SUBJECT, PEOPLE - 1), number);
+        match choices.one(SUBJECT, &["to", "cc", "bcc"]) {
             "to" => fact.intent["to"] = json!([fact.to, other]),
             field => fact.intent[field] = json!([other]),
         }
@@ -115,10 +116,10 @@ fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
 
 /// Sends a request with retries, and checks that the response reports correctly whether the recipient's limit stopped a
 /// mail.
-pub async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
-    for attempt in 0..TRIES_MAX {
+pub async fn call(sim: &Rc<Sim>, what: &SimRequest, facts: &[Fact]) {
+    for attempt in 0..ATTEMPTS_MAX {
         let asked_at = sim.now();
-        match ask(sim, Role::Intake, what).await {
+        match send_request(sim, Role::Intake, what).await {
             Some((200 | 202, response)) => {
                 for (at, fact) in facts.iter().enumerate() {
                     let intent = response["intents"].get(at);
@@ -146,8 +147,12 @@ pub async fn call(sim: &Rc<Sim>, what: &Ask, facts: &[Fact]) {
 
 /// Now and then a mail is canceled, or support sends it again.
 async fn intervene(sim: &Rc<Sim>, fact: &Fact) {
-    sim.kernel.sleep(sim.choices.below(ABOUT, 10_000).into()).await;
-    let Some(row) = sim.oracle.row_of(&fact.name).filter(|_| sim.choices.chance(ABOUT, 200)) else {
+    sim.kernel.sleep(sim.choices.below(SUBJECT, 10_000).into()).await;
+    let Some(row) = sim
+        .oracle
+        .row_of(&fact.name)
+        .filter(|_| sim.choices.chance(SUBJECT, 200))
+    else {
         return;
     };
     if row.relay_at.is_some() {
@@ -157,6 +162,6 @@ async fn intervene(sim: &Rc<Sim>, fact: &Fact) {
             format!("/v1/intents/{}/send-again", row.id),
             json!({ "orderId": row.id }),
         );
-        people::give(sim, "operator: sends again", path, &order, &[409]).await;
+        people::post_operation(sim, "operator: sends again", path, &order, &[409]).await;
     }
 }

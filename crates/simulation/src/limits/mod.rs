@@ -21,7 +21,7 @@ use super::oracle::DAY_MS;
 use super::setting::Setting;
 use super::sim::Sim;
 
-const ABOUT: Subject = Subject::Limits;
+const SUBJECT: Subject = Subject::Limits;
 /// Any salt selects one run in five. This one leaves alone the seeds that catch other bugs in `planted/seen.txt`.
 const SALT: u64 = 2_315_015;
 /// The families that get `max_per_recipient`.
@@ -64,13 +64,13 @@ impl Setting {
     /// Randomly adds limits, unless the run already tests a conflicting feature.
     pub fn perhaps_limited(mut self, choices: &Choices) -> Self {
         let has_theme = self.whole.is_on || self.crowd > 0 || self.deploys.any(|_| true);
-        if mix(u64::from(choices.below(ABOUT, 1_000_000)) * SALT) % 5 < 4 || has_theme {
+        if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 5 < 4 || has_theme {
             return self;
         }
         self.stages = (0..STAGES).map(|number| Stage::draw(choices, number)).collect();
         if self.start_ms % DAY_MS == 0 {
             // Start just before midnight, so that the daily count resets during the fault phase.
-            self.start_ms -= i64::from(choices.below(ABOUT, STAGES * STAGE_MS));
+            self.start_ms -= i64::from(choices.below(SUBJECT, STAGES * STAGE_MS));
         }
         self
     }
@@ -87,10 +87,10 @@ impl Stage {
     fn draw(choices: &Choices, number: u32) -> Self {
         // The last limit must be high enough for all mails to be sent within a few days.
         let lowest = if number + 1 == STAGES { 5 } else { 0 };
-        let per_day = choices.chance(ABOUT, 750).then(|| lowest + choices.below(ABOUT, 5));
+        let per_day = choices.chance(SUBJECT, 750).then(|| lowest + choices.below(SUBJECT, 5));
         let per_recipient = choices
-            .chance(ABOUT, 750)
-            .then(|| (1 + choices.below(ABOUT, 3), choices.one(ABOUT, &[3_600, 60])));
+            .chance(SUBJECT, 750)
+            .then(|| (1 + choices.below(SUBJECT, 3), choices.one(SUBJECT, &[3_600, 60])));
         Self::new(number, per_recipient, per_day)
     }
 

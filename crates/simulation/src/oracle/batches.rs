@@ -69,7 +69,7 @@ impl State {
     /// certainly not accepted.
     ///
     /// Deliberate duplicates are exempt: an operator's resend or copy, and the second copy that `at_least_once` allows.
-    pub(super) fn under_one_key(&mut self, key: &str, body: &str) {
+    pub(super) fn check_single_key(&mut self, key: &str, body: &str) {
         let facts: Vec<String> = self
             .facts
             .iter()
@@ -77,7 +77,7 @@ impl State {
             .map(|(name, _)| name.clone())
             .collect();
         for fact in facts {
-            self.carried(&fact, body);
+            self.check_recipients_and_files(&fact, body);
             let of_a_resend = self
                 .row_under(key, &fact)
                 .and_then(|id| self.rows.get(&id))

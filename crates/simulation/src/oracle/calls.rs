@@ -13,10 +13,10 @@
 use sha2::{Digest as _, Sha256};
 
 use super::{Call, Learned, Oracle, Role, State, Who};
+use crate::full_messages::REQUESTED_FAMILY;
 use crate::report::Invariant;
 use crate::setting::SHADOW_FAMILY;
 use crate::times::is_quiet;
-use crate::whole::REQUESTED_FAMILY;
 use sealpost::config::policy::Policy;
 use sealpost::mail::family::Mode;
 use sealpost::ports::CallResult;
@@ -29,13 +29,13 @@ impl Oracle {
     pub fn call_begins(&self, who: Who, now: i64, key: &str, body: &str, through: (&'static str, &str)) -> CallId {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
-        state.bytes(key, body, through.0);
-        state.link_called(key, body);
-        state.permitted(who, now, key, body, through);
+        state.check_same_bytes(key, body, through.0);
+        state.check_link_in_request(key, body);
+        state.check_call_allowed(who, now, key, body, through);
         state.rate_limited(who, now, key, through.0);
-        state.in_order(who, key, through.0);
-        state.probes_once(who, key);
-        state.charged(who, now, key);
+        state.check_priority_order(who, key, through.0);
+        state.check_single_probe_call(who, key);
+        state.charge_daily_limit(who, now, key);
         if who.role == Role::Intake {
             state.report.event(match through.0 {
                 "cloudflare" => "at once: a call to Cloudflare",
@@ -57,7 +57,7 @@ impl Oracle {
 
     /// Checks that the calling version sends only families that are live in its `policy`. For a family that it lacks,
     /// it may only retry a mail that may already have gone out.
-    pub fn sends_its_families(&self, policy: &Policy, key: &str) {
+    pub fn check_families_live(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_under(key) {
             // The count includes this call's open attempt, unless the mail is already `sent` and its batch is retried
@@ -103,11 +103,11 @@ impl Oracle {
         let has_two = row_id
             .as_ref()
             .is_some_and(|id| state.responses.first_copies.contains_key(id));
-        let owed = row.map_or_else(|| fact.clone(), |row| state.obligation(&row));
-        let ids = state.accepted.entry(owed.clone()).or_default();
+        let obligation_name = row.map_or_else(|| fact.clone(), |row| state.obligation(&row));
+        let ids = state.accepted.entry(obligation_name.clone()).or_default();
         ids.push(id.to_owned());
         if ids.len() > 1 + usize::from(has_two) {
-            let what = format!("{owed} was accepted {} times", ids.len());
+            let what = format!("{obligation_name} was accepted {} times", ids.len());
             state.broken(Invariant::I2, what);
         }
         if state
@@ -155,7 +155,7 @@ impl Oracle {
 }
 
 impl State {
-    fn bytes(&mut self, key: &str, body: &str, provider: &str) {
+    fn check_same_bytes(&mut self, key: &str, body: &str, provider: &str) {
         self.report.checked(Invariant::I5);
         let of_provider = format!("{provider} {key}");
         match self.bodies.get(&of_provider) {
@@ -167,10 +167,10 @@ impl State {
                 self.bodies.insert(of_provider, body.to_owned());
             }
         }
-        self.under_one_key(key, body);
+        self.check_single_key(key, body);
     }
 
-    fn permitted(&mut self, who: Who, now: i64, key: &str, body: &str, through: (&str, &str)) {
+    fn check_call_allowed(&mut self, who: Who, now: i64, key: &str, body: &str, through: (&str, &str)) {
         self.report.checked(Invariant::I6);
         let rows = self.rows_under(key);
         if rows.is_empty() {
@@ -179,16 +179,16 @@ impl State {
         for row in rows {
             // Retrying a batch does not send its `sent` members again: the provider recognises the key and returns the
             // same ids.
-            if row.batch.is_some() && row.status == "sent" && self.outranked(who, &row).is_none() {
+            if row.batch.is_some() && row.status == "sent" && self.claim_ended_by_proof(who, &row).is_none() {
                 self.report.event("batch: repeated with a mail that is sent");
                 continue;
             }
-            self.permitted_for(who, now, key, body, through, &row);
+            self.check_call_allowed_for(who, now, key, body, through, &row);
         }
     }
 
     /// Checks a call for one of its rows: the claim, the account, the bytes, the time and the suppressions.
-    fn permitted_for(
+    fn check_call_allowed_for(
         &mut self,
         who: Who,
         now: i64,
@@ -198,7 +198,7 @@ impl State {
         row: &crate::store::OutboxRow,
     ) {
         let mut wrong = Vec::new();
-        let token = row.token.clone().or_else(|| self.outranked(who, row));
+        let token = row.token.clone().or_else(|| self.claim_ended_by_proof(who, row));
         let own = token
             .as_ref()
             .and_then(|token| self.tokens.get(token))
@@ -217,7 +217,7 @@ impl State {
         }
         if self
             .responses
-            .sealed_for
+            .frozen_for
             .get(&row.id)
             .unwrap_or(&row.provider)
             .as_deref()
@@ -226,7 +226,10 @@ impl State {
             wrong.push("through another provider than the seal's");
         }
         let sha256: String = hex::encode(Sha256::digest(body.as_bytes()));
-        let assembled = row.sha256.as_ref().and_then(|seal| self.assembled.get(seal));
+        let assembled = row
+            .sha256
+            .as_ref()
+            .and_then(|request_hash| self.assembled.get(request_hash));
         if assembled.map_or(row.sha256 != Some(sha256), |assembled| assembled != body) {
             self.broken(
                 Invariant::I5,
@@ -239,7 +242,7 @@ impl State {
         if row.not_after.is_some_and(|at| now - self.skew_ms >= at) {
             wrong.push("after its time");
         }
-        wrong.extend(self.out_of_its_times(&row.id, local));
+        wrong.extend(self.timing_violations(&row.id, local));
         let in_doubt = |call: &&Call| call.key == key && call.is_unclear();
         if self.calls.iter().filter(in_doubt).any(|call| call.provider != provider) {
             wrong.push("that another provider may have taken");
@@ -301,7 +304,7 @@ impl State {
 impl State {
     /// Returns the ways in which a call at `now`, on the caller's clock, violates the mail's window or quiet hours.
     /// These come from the fact, because the row could be wrong.
-    fn out_of_its_times(&self, id: &str, now: i64) -> Vec<&'static str> {
+    fn timing_violations(&self, id: &str, now: i64) -> Vec<&'static str> {
         let Some(truth) = self.fact_of.get(id).and_then(|fact| self.facts.get(fact)) else {
             return Vec::new();
         };
@@ -324,7 +327,7 @@ impl State {
     /// Proof that an earlier call succeeded ends any claim, and the holder cannot notice without reading the database
     /// again. Its call is harmless, because it repeats the same bytes under the same key, so it is checked against the
     /// claim that ended.
-    fn outranked(&self, who: Who, row: &crate::store::OutboxRow) -> Option<String> {
+    fn claim_ended_by_proof(&self, who: Who, row: &crate::store::OutboxRow) -> Option<String> {
         let mut open = self
             .attempts
             .values()

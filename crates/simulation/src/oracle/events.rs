@@ -43,13 +43,13 @@ pub struct Routes {
 }
 
 impl Routes {
-    fn endpoint(self, is_shops: bool) -> Option<usize> {
-        let endpoint = usize::from(is_shops && (self.is_apart || self.has_endpoint[1]));
+    fn endpoint(self, belongs_to_shop: bool) -> Option<usize> {
+        let endpoint = usize::from(belongs_to_shop && (self.is_apart || self.has_endpoint[1]));
         self.has_endpoint[endpoint].then_some(endpoint)
     }
 
-    const fn is_in_feed(self, reader_is_shop: bool, is_shops: bool) -> bool {
-        !self.is_apart || reader_is_shop == is_shops
+    const fn is_in_feed(self, reader_is_shop: bool, belongs_to_shop: bool) -> bool {
+        !self.is_apart || reader_is_shop == belongs_to_shop
     }
 }
 
@@ -65,8 +65,8 @@ struct Record {
 
 /// The expected events of one `Key`. There are several if the provider reports the same thing under two ids.
 #[derive(Default)]
-struct Owed {
-    is_shops: bool,
+struct ExpectedEvents {
+    belongs_to_shop: bool,
     records: Vec<Record>,
     /// The event ids under which apps have received them.
     ids: Vec<String>,
@@ -82,7 +82,7 @@ struct Posts {
 }
 
 #[derive(Default)]
-pub(super) struct Account {
+pub(super) struct Tracker {
     routes: Option<Routes>,
     /// The invocations that the shop has called.
     of_shop: BTreeSet<u64>,
@@ -90,7 +90,7 @@ pub(super) struct Account {
     mails: BTreeMap<String, (String, bool)>,
     /// The provider events and unsubscriptions that are already among the expected events.
     counted: BTreeSet<String>,
-    owed: BTreeMap<Key, Owed>,
+    expected: BTreeMap<Key, ExpectedEvents>,
     key_of: BTreeMap<String, Key>,
     posts: BTreeMap<String, Posts>,
     /// When the webhook first wrote to the database.
@@ -99,37 +99,44 @@ pub(super) struct Account {
     feed_since: Option<i64>,
 }
 
-impl Account {
+impl Tracker {
     /// Returns the events that have an endpoint, each with the records up to `until` that the webhook must deliver.
-    fn for_webhook(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = (&Key, &Owed, Vec<Record>)> {
+    fn for_webhook(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = (&Key, &ExpectedEvents, Vec<Record>)> {
         let since = self.webhook_since.map_or(0, |at| at - REACH_MS + skew_ms);
-        let routed = |owed: &Owed| self.routes.and_then(|routes| routes.endpoint(owed.is_shops)).is_some();
-        let owed = self.owed.iter().filter(move |(_, owed)| routed(owed));
-        owed.map(move |(key, owed)| {
-            let due = owed.records.iter().filter(|one| one.stamp >= since && one.at <= until);
-            (key, owed, due.copied().collect())
+        let routed = |expected: &ExpectedEvents| {
+            self.routes
+                .and_then(|routes| routes.endpoint(expected.belongs_to_shop))
+                .is_some()
+        };
+        let expected = self.expected.iter().filter(move |(_, expected)| routed(expected));
+        expected.map(move |(key, expected)| {
+            let due = expected
+                .records
+                .iter()
+                .filter(|one| one.stamp >= since && one.at <= until);
+            (key, expected, due.copied().collect())
         })
     }
 
-    fn count(&self, owed: &Owed, is: impl Fn(&Posts) -> bool) -> usize {
-        let posts = owed.ids.iter().filter_map(|id| self.posts.get(id));
+    fn count(&self, expected: &ExpectedEvents, is: impl Fn(&Posts) -> bool) -> usize {
+        let posts = expected.ids.iter().filter_map(|id| self.posts.get(id));
         posts.filter(|posts| is(posts)).count()
     }
 }
 
 impl State {
     /// Adds the events that apps must receive because of a committed transaction.
-    pub(super) fn events_owed(&mut self, who: Who, now: i64, changes: &[EventRow], store: &Store) {
+    pub(super) fn expect_app_events(&mut self, who: Who, now: i64, changes: &[EventRow], store: &Store) {
         let moves = self.ids_changed(changes, store);
-        let account = &mut self.events;
-        if account.routes.is_none() {
+        let tracker = &mut self.events;
+        if tracker.routes.is_none() {
             return;
         }
         if who.role == Role::Webhook {
-            account.webhook_since.get_or_insert(now);
+            tracker.webhook_since.get_or_insert(now);
         }
         if who.role.is_for_apps() {
-            account.feed_since.get_or_insert(now);
+            tracker.feed_since.get_or_insert(now);
         }
         let mut new = Vec::new();
         for id in changes
@@ -141,9 +148,13 @@ impl State {
             let original = self
                 .rows
                 .get(id)
-                .and_then(|row| account.mails.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?));
-            let is_shops = original.map_or(account.of_shop.contains(&who.invocation), |(_, is_shops)| *is_shops);
-            account.mails.insert(id.clone(), (self.ids.given[id].clone(), is_shops));
+                .and_then(|row| tracker.mails.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?));
+            let belongs_to_shop = original.map_or(tracker.of_shop.contains(&who.invocation), |(_, belongs_to_shop)| {
+                *belongs_to_shop
+            });
+            tracker
+                .mails
+                .insert(id.clone(), (self.ids.given[id].clone(), belongs_to_shop));
         }
         for (change, state) in moves {
             let kind = match state.as_str() {
@@ -160,17 +171,17 @@ impl State {
                 "unsubscribed" => "sealpost.unsubscribed".to_owned(),
                 word => format!("email.{word}"),
             };
-            if account.counted.insert(name) {
+            if tracker.counted.insert(name) {
                 new.push((id, kind, at, stamp));
             }
         }
         for (id, kind, at, stamp) in new {
-            let Some((given, is_shops)) = account.mails.get(&id).cloned() else {
+            let Some((given, belongs_to_shop)) = tracker.mails.get(&id).cloned() else {
                 continue;
             };
-            let owed = account.owed.entry((given, kind, at)).or_default();
-            owed.is_shops = is_shops;
-            owed.records.push(Record { at: now, stamp });
+            let expected = tracker.expected.entry((given, kind, at)).or_default();
+            expected.belongs_to_shop = belongs_to_shop;
+            expected.records.push(Record { at: now, stamp });
         }
         const LEFT: &str = "SELECT count(*) FROM receipts WHERE details > ?1
           AND NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = receipts.outbox_id)";
@@ -182,7 +193,7 @@ impl State {
 
     /// Matches an event from the webhook or the feed with an expected one. Returns its key, or `None` if nothing
     /// matches.
-    fn event_heard(&mut self, event: &Json, now: i64) -> Option<Key> {
+    fn match_app_event(&mut self, event: &Json, now: i64) -> Option<Key> {
         self.report.checked(E2);
         let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
         let (id, mail, kind) = (
@@ -205,33 +216,33 @@ impl State {
         {
             self.broken(E2, format!("{id} names somebody to whom {mail} did not go"));
         }
-        let account = &mut self.events;
+        let tracker = &mut self.events;
         // Once retention has deleted a provider event, the app's event shows the time at which it was recorded instead.
-        let is_it = |key: &Key, owed: &Owed| {
+        let is_match = |key: &Key, expected: &ExpectedEvents| {
             let is_old = now - key.2 > KEPT_MS;
             key.0 == mail
                 && key.1 == kind
-                && (key.2 == at || (is_old && owed.records.iter().any(|one| one.stamp == at)))
+                && (key.2 == at || (is_old && expected.records.iter().any(|one| one.stamp == at)))
         };
-        if let Some(key) = account.key_of.get(&id).cloned() {
-            if !is_it(&key, &account.owed[&key]) {
+        if let Some(key) = tracker.key_of.get(&id).cloned() {
+            if !is_match(&key, &tracker.expected[&key]) {
                 self.broken(E2, format!("{id} is the id of two events"));
             }
             return Some(key);
         }
-        let mut without_id = account
-            .owed
+        let mut without_id = tracker
+            .expected
             .iter_mut()
-            .filter(|(_, owed)| owed.ids.len() < owed.records.len());
-        let Some((key, owed)) = without_id.find(|(key, owed)| is_it(key, owed)) else {
+            .filter(|(_, expected)| expected.ids.len() < expected.records.len());
+        let Some((key, expected)) = without_id.find(|(key, expected)| is_match(key, expected)) else {
             self.broken(
                 E2,
                 format!("{id} says {kind} of {mail}, which did not happen or has another id"),
             );
             return None;
         };
-        owed.ids.push(id.clone());
-        account.key_of.insert(id, key.clone());
+        expected.ids.push(id.clone());
+        tracker.key_of.insert(id, key.clone());
         Some(key.clone())
     }
 }
@@ -242,7 +253,7 @@ impl Oracle {
     }
 
     /// Records that this invocation serves the shop, so that its new mails belong to the shop.
-    pub fn is_the_shop(&self, who: Who) {
+    pub fn serves_shop(&self, who: Who) {
         self.inner.borrow_mut().events.of_shop.insert(who.invocation);
     }
 
@@ -253,14 +264,17 @@ impl Oracle {
     pub fn posted(&self, endpoint: usize, event: &Json, now: i64, is_calm: bool) -> usize {
         let state = &mut *self.inner.borrow_mut();
         let id = event["id"].as_str().unwrap_or_default();
-        let Some(key) = state.event_heard(event, now) else {
+        let Some(key) = state.match_app_event(event, now) else {
             return usize::MAX;
         };
-        let account = &mut state.events;
-        let owed = &account.owed[&key];
-        let is_own = account.routes.and_then(|routes| routes.endpoint(owed.is_shops)) == Some(endpoint);
-        let number = account.posts.len();
-        let posts = account.posts.entry(id.to_owned()).or_insert(Posts {
+        let tracker = &mut state.events;
+        let expected = &tracker.expected[&key];
+        let is_own = tracker
+            .routes
+            .and_then(|routes| routes.endpoint(expected.belongs_to_shop))
+            == Some(endpoint);
+        let number = tracker.posts.len();
+        let posts = tracker.posts.entry(id.to_owned()).or_insert(Posts {
             number,
             count: 0,
             last_at: 0,
@@ -268,9 +282,10 @@ impl Oracle {
         });
         let wait = ((WAITS_MS.0 << posts.count.min(16)) / 2).min(WAITS_MS.1) - state.skew_ms;
         // After a day, an early post may be an operator's manual retry.
-        let sends_inline = posts.is_taken || (now - posts.last_at < wait && now - owed.records[0].at < DAY_MS);
+        let is_needless_or_early =
+            posts.is_taken || (now - posts.last_at < wait && now - expected.records[0].at < DAY_MS);
         if is_calm && posts.count == 0 {
-            let is_soon = owed.records.iter().any(|one| now - one.at <= SOON_MS);
+            let is_soon = expected.records.iter().any(|one| now - one.at <= SOON_MS);
             state.report.event(if is_soon {
                 "app: posted within 2 s of its record"
             } else {
@@ -279,7 +294,7 @@ impl Oracle {
         }
         (posts.count, posts.last_at) = (posts.count + 1, now);
         let number = posts.number;
-        if is_calm && sends_inline {
+        if is_calm && is_needless_or_early {
             state.broken(
                 E4,
                 format!("{id} is posted again without need, or before its wait is over"),
@@ -303,30 +318,37 @@ impl Oracle {
     /// Whether an event recorded up to `until` has not arrived and may still be retried.
     pub fn awaits_events(&self, until: i64, now: i64) -> bool {
         let state = self.inner.borrow();
-        state.events.for_webhook(until, state.skew_ms).any(|(_, owed, due)| {
-            let is_missing = state.events.count(owed, |posts| posts.is_taken) < due.len();
-            is_missing && due.iter().any(|one| now < one.at + AWAITED_MS)
-        })
+        state
+            .events
+            .for_webhook(until, state.skew_ms)
+            .any(|(_, expected, due)| {
+                let is_missing = state.events.count(expected, |posts| posts.is_taken) < due.len();
+                is_missing && due.iter().any(|one| now < one.at + AWAITED_MS)
+            })
     }
 
     /// Describes the events recorded up to `until` that were never posted, except those for the `hanging` endpoint.
     pub fn unposted(&self, until: i64, hanging: Option<usize>) -> Vec<String> {
         let state = self.inner.borrow();
         let routes = state.events.routes.unwrap_or_default();
-        let late = state.events.for_webhook(until, state.skew_ms).filter(|(_, owed, due)| {
-            routes.endpoint(owed.is_shops) != hanging && state.events.count(owed, |_| true) < due.len()
-        });
+        let late = state
+            .events
+            .for_webhook(until, state.skew_ms)
+            .filter(|(_, expected, due)| {
+                routes.endpoint(expected.belongs_to_shop) != hanging
+                    && state.events.count(expected, |_| true) < due.len()
+            });
         late.map(|((mail, kind, _), ..)| format!("{kind} of {mail}")).collect()
     }
 
     /// Checks that each event recorded up to `until` has arrived, or was still being retried a day later.
-    pub fn events_arrived(&self, until: i64) {
+    pub fn check_events_arrived(&self, until: i64) {
         let state = &mut *self.inner.borrow_mut();
         let mut lost = Vec::new();
-        for ((mail, kind, _), owed, due) in state.events.for_webhook(until, state.skew_ms) {
+        for ((mail, kind, _), expected, due) in state.events.for_webhook(until, state.skew_ms) {
             state.report.checked(E1);
-            let is_done = |posts: &Posts| posts.is_taken || posts.last_at >= owed.records[0].at + DAY_MS;
-            if state.events.count(owed, is_done) < due.len() {
+            let is_done = |posts: &Posts| posts.is_taken || posts.last_at >= expected.records[0].at + DAY_MS;
+            if state.events.count(expected, is_done) < due.len() {
                 lost.push(format!("{kind} of {mail} never arrived, and was not tried for a day"));
             }
         }
@@ -335,9 +357,9 @@ impl Oracle {
 
     /// Returns the id of an event that has been refused for more than a day and is still stored.
     pub fn long_refused(&self, now: i64) -> Option<String> {
-        let account = &self.inner.borrow().events;
-        let refused = account.posts.iter().find(|(id, posts)| {
-            let at = account.owed[&account.key_of[*id]].records[0].at;
+        let tracker = &self.inner.borrow().events;
+        let refused = tracker.posts.iter().find(|(id, posts)| {
+            let at = tracker.expected[&tracker.key_of[*id]].records[0].at;
             !posts.is_taken && posts.last_at >= at + DAY_MS && now < at + KEPT_MS
         });
         refused.map(|(id, _)| id.clone())
@@ -366,8 +388,8 @@ impl Oracle {
         let state = &mut *self.inner.borrow_mut();
         let id = event["id"].as_str().unwrap_or_default();
         let routes = state.events.routes.unwrap_or_default();
-        let key = state.event_heard(event, now);
-        if key.is_some_and(|key| !routes.is_in_feed(is_shop, state.events.owed[&key].is_shops)) {
+        let key = state.match_app_event(event, now);
+        if key.is_some_and(|key| !routes.is_in_feed(is_shop, state.events.expected[&key].belongs_to_shop)) {
             state.broken(E2, format!("{id} is in another app's feed"));
         }
         id
@@ -378,9 +400,10 @@ impl Oracle {
         let state = &mut *self.inner.borrow_mut();
         state.report.checked(E3);
         let routes = state.events.routes.unwrap_or_default();
-        let gap = state.events.owed.iter().find(|(_, owed)| {
-            let due = owed.records.iter().filter(|one| times.contains(&one.at)).count();
-            routes.is_in_feed(is_shop, owed.is_shops) && owed.ids.iter().filter(|id| seen.contains(*id)).count() < due
+        let gap = state.events.expected.iter().find(|(_, expected)| {
+            let due = expected.records.iter().filter(|one| times.contains(&one.at)).count();
+            routes.is_in_feed(is_shop, expected.belongs_to_shop)
+                && expected.ids.iter().filter(|id| seen.contains(*id)).count() < due
         });
         if let Some(((mail, kind, _), _)) = gap {
             let what = format!("the feed leaves out {kind} of {mail}");
@@ -390,7 +413,7 @@ impl Oracle {
 
     /// Checks at the end of a run that no delivery rows exist without a webhook, and no event rows for apps if the feed
     /// was unused too.
-    pub fn rows_for_apps(&self, store: &Store) {
+    pub fn check_no_unused_app_rows(&self, store: &Store) {
         const DELIVERIES: &str = "SELECT count(*) FROM outbox_deliveries WHERE endpoint >= ?1";
         const OTHERS: &str = "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)
           + (SELECT count(*) FROM receipts WHERE details > ?1 AND news IN ('opened', 'clicked'))";

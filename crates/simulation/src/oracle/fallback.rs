@@ -28,7 +28,7 @@ use crate::store::{OutboxRow, PauseRow};
 const TRUSTED_MS: i64 = 45 * 60_000;
 
 #[derive(Default)]
-pub(super) struct Account {
+pub(super) struct Tracker {
     /// The invocations that have a fallback.
     pub(super) workers: BTreeSet<u64>,
     /// Every state of the pauses, by the number of the transaction that produced it.
@@ -39,7 +39,7 @@ pub(super) struct Account {
     moved: BTreeSet<(String, String)>,
 }
 
-impl Account {
+impl Tracker {
     /// Every state of the pauses from this transaction on.
     pub(super) fn since(&self, transaction: u64) -> Range<'_, u64, Rc<BTreeMap<String, PauseRow>>> {
         let first = self.history.range(..=transaction).next_back();
@@ -71,28 +71,32 @@ impl Oracle {
     ) {
         let state = &mut *self.inner.borrow_mut();
         let rows = state.rows_under(key);
-        let account = &mut state.pauses.fallback;
+        let tracker = &mut state.pauses.fallback;
         // `calls.rs` reports a call without a claim.
         let Some(token) = rows.iter().find_map(|row| row.token.clone()) else {
             return;
         };
         let claims = Vec::from_iter(rows.iter().map(|row| (token.clone(), row.id.clone())));
         if provider != own {
-            account.moved.extend(claims.iter().cloned());
+            tracker.moved.extend(claims.iter().cloned());
         }
         let is_in_doubt = claims.iter().any(|claim| state.claimed_in_doubt.contains(claim));
         if is_in_doubt || rows.iter().any(|row| row.token.is_none()) {
             return state.report.event("fallback: a mail in doubt stayed");
         }
-        let since = account.since(state.tokens[&token].1);
-        let pauses_of = |provider| since.clone().map(move |(_, stood)| stood.get(&pause_scope(provider)));
+        let since = tracker.since(state.tokens[&token].1);
+        let pauses_of = |provider| {
+            since
+                .clone()
+                .map(move |(_, snapshot)| snapshot.get(&pause_scope(provider)))
+        };
         let earlier = state
             .calls
             .iter()
             .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)));
         let other = if provider == own { fallback } else { own };
         // After a crash, a mail can be in doubt and change its provider although the first one was never called.
-        let is_a_copy = rows.iter().any(|row| account.second_copies.contains(&row.id));
+        let is_a_copy = rows.iter().any(|row| tracker.second_copies.contains(&row.id));
         let other_works = pauses_of(other).all(|pause| pause.is_none())
             && earlier.clone().all(|call| call.provider != other)
             && !is_a_copy
@@ -125,10 +129,10 @@ impl Oracle {
 impl State {
     /// Checks a changed row (F1). The claim that sent it to the fallback must not fail it, unless the recipient does
     /// not exist.
-    pub(super) fn survives_the_fallback(&mut self, old: &OutboxRow, row: &OutboxRow) {
-        let account = &self.pauses.fallback;
+    pub(super) fn check_fallback_outcome(&mut self, old: &OutboxRow, row: &OutboxRow) {
+        let tracker = &self.pauses.fallback;
         let claim = old.token.clone().map(|token| (token, row.id.clone()));
-        if !claim.is_some_and(|claim| account.moved.contains(&claim)) {
+        if !claim.is_some_and(|claim| tracker.moved.contains(&claim)) {
             return;
         }
         self.report.checked(F1);

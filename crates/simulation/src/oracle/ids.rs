@@ -17,14 +17,16 @@ use crate::report::Invariant::E6;
 use crate::store::{EventRow, Store};
 
 /// States for which the app gets no event.
-const UNTOLD: [&str; 6] = ["pending", "enqueued", "processing", "retry", "external", "shadowed"];
+const STATES_WITHOUT_EVENT: [&str; 6] = ["pending", "enqueued", "processing", "retry", "external", "shadowed"];
 
 /// Selects the state that polling returns for a mail id.
-static POLLED: LazyLock<String> = LazyLock::new(|| {
-    statement_text("SELECT told.status FROM outbox o JOIN outbox told ON told.seq = {in_its_place} WHERE o.id = ?1")
+static POLLED_STATE_SQL: LazyLock<String> = LazyLock::new(|| {
+    statement_text(
+        "SELECT told.status FROM outbox o JOIN outbox told ON told.seq = {reported_mail_seq} WHERE o.id = ?1",
+    )
 });
 /// Selects the state that an entry of the event log reports to the app, if the app gets that entry.
-static HEARD: LazyLock<String> = LazyLock::new(|| {
+static EVENT_STATE_SQL: LazyLock<String> = LazyLock::new(|| {
     statement_text("SELECT coalesce(e.id_status, e.to_status) FROM events e WHERE e.seq = ?1 AND {is_for_app}")
 });
 
@@ -42,7 +44,7 @@ struct Id {
     /// The expected combined state.
     state: String,
     /// The state in the app's last event.
-    heard: Option<String>,
+    last_event_state: Option<String>,
 }
 
 impl State {
@@ -76,10 +78,12 @@ impl State {
             if std::mem::replace(&mut id.state, state.clone()) != state {
                 moves.push((change, state));
             }
-            id.heard = store.one_text(&HEARD, &change.seq.to_string()).or(id.heard.take());
+            id.last_event_state = store
+                .one_text(&EVENT_STATE_SQL, &change.seq.to_string())
+                .or(id.last_event_state.take());
         }
         for change in changes {
-            self.polling_agrees(&change.outbox_id, store);
+            self.check_polled_state(&change.outbox_id, store);
         }
         moves
     }
@@ -94,10 +98,10 @@ impl State {
         (row.resend_of.is_some() || first.cause == "replaced_by_copy" || !has_gone).then_some(given)
     }
 
-    fn polling_agrees(&mut self, row: &str, store: &Store) {
+    fn check_polled_state(&mut self, row: &str, store: &Store) {
         let Some(given) = self.ids.given.get(row) else { return };
         let id = &self.ids.ids[given];
-        let Some(polled) = store.one_text(&POLLED, given) else {
+        let Some(polled) = store.one_text(&POLLED_STATE_SQL, given) else {
             return;
         };
         self.report.checked(E6);
@@ -107,10 +111,13 @@ impl State {
             && polled != "external"
             && NOTHING_WENT_OUT.contains(&polled.as_str())
             && rows.any(|row| self.keys(row).iter().any(|key| self.may_have_gone(key)));
-        if denies || polled != id.state || (!UNTOLD.contains(&polled.as_str()) && id.heard.as_ref() != Some(&polled)) {
+        if denies
+            || polled != id.state
+            || (!STATES_WITHOUT_EVENT.contains(&polled.as_str()) && id.last_event_state.as_ref() != Some(&polled))
+        {
             let what = format!(
                 "{given} polls {polled}, was last told as {:?}, and has the rows {:?}",
-                id.heard, id.rows
+                id.last_event_state, id.rows
             );
             self.broken(E6, what);
         }

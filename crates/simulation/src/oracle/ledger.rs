@@ -102,7 +102,7 @@ impl State {
     /// The link must be that of the fact's first mail to the same person which still has its content and was, may have
     /// been, or may yet be sent. Without such a mail, the row must have its own revision's link. A resend or copy keeps
     /// its original's link.
-    fn link_recorded(&mut self, row: &OutboxRow, content: &str, store: &Store) {
+    fn check_link(&mut self, row: &OutboxRow, content: &str, store: &Store) {
         let Some(link) = link_of(content) else { return };
         let before = self.links.iter().position(|(id, _)| *id == row.id);
         if before.is_some_and(|at| self.links[at].1 == link) {
@@ -148,7 +148,7 @@ impl State {
 
     /// Checks the links of new rows in recording order, and again when a row is claimed. Until then, a repeated intake
     /// may change the link because an earlier mail went out after all.
-    pub(super) fn links_recorded(
+    pub(super) fn check_links(
         &mut self,
         before: &BTreeMap<String, OutboxRow>,
         after: &BTreeMap<String, OutboxRow>,
@@ -162,12 +162,12 @@ impl State {
         rows.sort_by_key(|row| row.seq);
         for row in rows {
             let content = store.one_text(CONTENT, &row.id).unwrap_or_default();
-            self.link_recorded(row, &content, store);
+            self.check_link(row, &content, store);
         }
     }
 
     /// Checks that a request to the provider contains the link of the stored content.
-    pub(super) fn link_called(&mut self, key: &str, body: &str) {
+    pub(super) fn check_link_in_request(&mut self, key: &str, body: &str) {
         let Some(id) = self.key_of.get(key) else { return };
         let Some((_, link)) = self.links.iter().find(|(of, _)| of == id) else {
             return;

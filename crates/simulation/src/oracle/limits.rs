@@ -22,13 +22,13 @@ use crate::store::{AttemptRow, OutboxRow, Store};
 const SLACK_MS: i64 = 3_000;
 
 #[derive(Default)]
-pub(super) struct Account {
+pub(super) struct Tracker {
     /// The limits of each invocation, and the day on which it began.
     workers: BTreeMap<u64, (Stage, i64)>,
     /// The facts that are subject to the limits, and whether each is metered.
     facts: BTreeMap<String, bool>,
     /// The mails that `max_per_recipient` applied to, in recording order.
-    places: Vec<Place>,
+    places: Vec<CountedMail>,
     /// The addresses that were over their limit. Each fact spells a person's address differently, so an entry applies
     /// to one fact.
     pub(super) stopped: BTreeSet<String>,
@@ -41,7 +41,7 @@ pub(super) struct Account {
 }
 
 /// A mail to one person, as `max_per_recipient` counts it.
-struct Place {
+struct CountedMail {
     row: String,
     address: String,
     /// The family and the recipient's hash.
@@ -63,10 +63,10 @@ struct Charge {
     is_accepted: bool,
 }
 
-impl Place {
+impl CountedMail {
     /// Whether this mail and `others` together exceed the limit in some window. `slack_ms` is added to the window's
     /// length.
-    fn is_beyond<'a>(&self, others: impl Iterator<Item = &'a Self>, slack_ms: i64) -> bool {
+    fn exceeds_limit<'a>(&self, others: impl Iterator<Item = &'a Self>, slack_ms: i64) -> bool {
         let others = others.filter(|other| other.of == self.of).map(|other| other.due_at);
         let times = Vec::from_iter(others.chain([self.due_at]));
         let mut windows = times.iter().map(|from| *from..from + self.window_ms + slack_ms);
@@ -97,20 +97,20 @@ impl Oracle {
         workers.insert(who.invocation, (stage.clone(), day(who, now)));
     }
 
-    pub fn meets_limits(&self, fact: &str, is_metered: bool) {
+    pub fn subject_to_limits(&self, fact: &str, is_metered: bool) {
         self.inner.borrow_mut().limits.facts.insert(fact.to_owned(), is_metered);
     }
 
     /// Checks L4 after a run of the relay. The first held mail may keep waiting only if the day's attempts and the
     /// released mails fill its share of the quota.
-    pub fn has_released(&self, who: Who, now: i64) {
+    pub fn check_daily_release(&self, who: Who, now: i64) {
         let state = &mut *self.inner.borrow_mut();
         let held = state.rows.values().filter(|row| row.is_over_limit());
         let Some(held) = held.min_by_key(|row| (row.bulk, row.priority, row.seq)) else {
             return;
         };
         let (stage, first_day) = &state.limits.workers[&who.invocation];
-        let takes_room = |row: &&OutboxRow| {
+        let uses_quota = |row: &&OutboxRow| {
             let mut opened = state.limits.opened.iter();
             opened.any(|(id, days, _)| *id == row.id && days.end() >= first_day && *days.start() <= day(who, now))
                 || (state.limits.held_at.contains_key(&row.id) && row.relay_at.is_some() && !row.is_over_limit())
@@ -118,7 +118,7 @@ impl Oracle {
         let truths = state
             .rows
             .values()
-            .filter(takes_room)
+            .filter(uses_quota)
             .filter_map(|row| state.truth_of(row));
         let used: usize = truths.map(|truth| truth.recipients.len()).sum();
         state.report.checked(L4);
@@ -178,7 +178,7 @@ impl State {
         let mut new = Vec::from_iter(after.values().filter(|row| !before.contains_key(&row.id)));
         new.sort_by_key(|row| row.seq);
         for row in &new {
-            self.judged(row, &stage, store);
+            self.check_recipient_limit(row, &stage, store);
             // A simulated request has one mail or three, so any other number means a group commit.
             if row.cause == "recipient_limit" && ![1, 3].contains(&new.len()) {
                 self.report.event("max_per_recipient: stopped in a group");
@@ -202,7 +202,7 @@ impl State {
 
     /// Checks that a new mail is withheld only from recipients in `to` who have reached their limit (L2). Other
     /// invariants ensure that the rest get it.
-    fn judged(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
+    fn check_recipient_limit(&mut self, row: &OutboxRow, stage: &Stage, store: &Store) {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
         let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
         let is_limited = self.is_metered(&row.id).is_some() && !row.is_sent_again();
@@ -225,7 +225,7 @@ impl State {
                 }
                 continue;
             }
-            let place = Place {
+            let place = CountedMail {
                 row: row.id.clone(),
                 address: one.address,
                 of: (row.family.clone(), one.hash),
@@ -237,11 +237,11 @@ impl State {
             };
             if is_stopped {
                 self.report.checked(L2);
-                let counts = |other: &&Place| {
+                let counts = |other: &&CountedMail| {
                     !self.limits.stopped.contains(&other.address)
                         && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
                 };
-                if !place.is_beyond(self.limits.places.iter().filter(counts), SLACK_MS) {
+                if !place.exceeds_limit(self.limits.places.iter().filter(counts), SLACK_MS) {
                     self.broken(L2, format!("{} is kept from somebody who has room for it", row.id));
                 }
                 self.limits.stopped.insert(place.address.clone());
@@ -249,12 +249,12 @@ impl State {
             self.limits.places.push(place);
         }
         if row.status == "suppressed" {
-            self.rightly_suppressed(row);
+            self.check_suppression_justified(row);
         }
     }
 
     /// Counts a starting call against `per_day`. The retry of a mail in doubt is covered by the earlier call.
-    pub(super) fn charged(&mut self, who: Who, now: i64, key: &str) {
+    pub(super) fn charge_daily_limit(&mut self, who: Who, now: i64, key: &str) {
         let Some(per_day) = self.limits.workers.get(&who.invocation).map(|(stage, _)| stage.per_day) else {
             return;
         };
@@ -294,7 +294,7 @@ impl State {
     /// Checks L1. Each accepted mail is counted with those recorded before it, against the limit that applied when it
     /// was recorded.
     fn within_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
-        let Account { places, stopped, .. } = &mut self.limits;
+        let Tracker { places, stopped, .. } = &mut self.limits;
         for place in places.iter_mut().filter(|place| place.row == row.id) {
             self.report.checked(L1);
             place.is_accepted |= to.iter().any(|one| one.contains(&place.address));
@@ -302,7 +302,7 @@ impl State {
         let accepted = Vec::from_iter(places.iter().filter(|place| place.is_accepted));
         let is_over = |at: &usize| {
             stopped.contains(&accepted[*at].address)
-                || accepted[*at].is_beyond(
+                || accepted[*at].exceeds_limit(
                     accepted[..*at].iter().copied().filter(|other| !other.was_purged),
                     -SLACK_MS,
                 )

@@ -14,6 +14,7 @@ mod batches;
 mod calls;
 mod events;
 mod fallback;
+mod full_messages;
 mod ids;
 mod ledger;
 mod limits;
@@ -25,7 +26,6 @@ mod rate_limit;
 mod responses;
 mod rows;
 mod verdicts;
-mod whole;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,9 +33,9 @@ use std::rc::Rc;
 
 pub use calls::CallId;
 pub use events::{DAY_MS, KEPT_MS, Routes, SOON_MS};
-pub use provider_events::Told;
+pub use full_messages::Recipient;
+pub use provider_events::ReportedEvent;
 pub use responses::Call;
-pub use whole::Recipient;
 
 use super::report::{Invariant, Report};
 use super::store::{AttemptRow, OutboxRow};
@@ -92,7 +92,7 @@ pub struct Who {
 
 /// The mail that an app expects for one fact.
 #[derive(Clone, Debug)]
-pub struct Truth {
+pub struct ExpectedMail {
     /// The first recipient is always in `to`.
     pub recipients: Vec<Recipient>,
     pub family: &'static str,
@@ -121,7 +121,7 @@ pub struct Oracle {
 /// Everything that the oracle has observed. Facts are identified by name, rows by id, and transactions by their number.
 #[derive(Default)]
 struct State {
-    facts: BTreeMap<String, Truth>,
+    facts: BTreeMap<String, ExpectedMail>,
     /// The original row of each fact.
     row_of: BTreeMap<String, String>,
     /// The fact of each row, recognised by a recipient's address.
@@ -169,13 +169,13 @@ struct State {
     /// Token, row and request of each claim that found an attempt of that request which may have been accepted.
     claimed_with_unclear_request: BTreeSet<(String, String, String)>,
     /// The provider events that the Worker has acknowledged, by message id.
-    told_of: BTreeMap<String, Vec<Told>>,
+    acknowledged_events: BTreeMap<String, Vec<ReportedEvent>>,
     /// The transaction in which each row became `sent`.
     sent_at: BTreeMap<String, u64>,
     /// For each `unknown` row that was sent again, the new row's id as returned to the operator.
     again: BTreeMap<String, String>,
     /// All events that occurred at the provider, whether or not they reached the Worker.
-    happened: Vec<Told>,
+    occurred_events: Vec<ReportedEvent>,
     /// Each row whose content has a secret link, with that link, in recording order.
     links: Vec<(String, String)>,
     transactions: u64,
@@ -191,7 +191,7 @@ struct State {
     /// Each row's delivery status according to the event log.
     delivery_of: BTreeMap<String, String>,
     /// When each dead letter was last retried because a version could read it again.
-    driven: BTreeMap<String, i64>,
+    retried_at: BTreeMap<String, i64>,
     last_event: i64,
     violations: Vec<Violation>,
     report: Report,
@@ -200,12 +200,12 @@ struct State {
     call_ms: i64,
     is_restricted: bool,
     removed: &'static [&'static str],
-    responses: responses::Account,
-    rate_limit: rate_limit::Account,
-    limits: limits::Account,
-    order: order::Account,
-    pauses: pauses::Account,
-    events: events::Account,
+    responses: responses::Tracker,
+    rate_limit: rate_limit::Tracker,
+    limits: limits::Tracker,
+    order: order::Tracker,
+    pauses: pauses::Tracker,
+    events: events::Tracker,
 }
 
 /// The parts of the configuration that the oracle needs.
@@ -241,7 +241,7 @@ impl Oracle {
     }
 
     /// Registers a fact that callers may submit.
-    pub fn fact(&self, name: &str, truth: Truth) {
+    pub fn fact(&self, name: &str, truth: ExpectedMail) {
         self.inner.borrow_mut().facts.insert(name.to_owned(), truth);
     }
 
@@ -275,7 +275,7 @@ impl Oracle {
     }
 
     /// Reports a violation of `promise` unless a provider has accepted this fact's mail. `when` ends the message.
-    pub fn has_left(&self, fact: &str, promise: Invariant, when: &str) {
+    pub fn check_sent(&self, fact: &str, promise: Invariant, when: &str) {
         let row = self.row_of(fact);
         self.report().checked(promise);
         if row.as_ref().is_none_or(|row| self.mails_of(&row.id).is_empty()) {
@@ -357,7 +357,7 @@ impl Oracle {
     }
 
     /// Checks that a text written to `place` has no personal data (I8), which the simulation recognises by a marker.
-    pub fn public_text(&self, place: &str, text: &str) {
+    pub fn check_no_personal_data(&self, place: &str, text: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I8);
         if text.to_ascii_lowercase().contains(super::setting::MARKER) {
@@ -390,7 +390,7 @@ impl Oracle {
         for what in lost {
             state.broken(Invariant::I1, what);
         }
-        state.event_arrived();
+        state.check_final_deliveries();
     }
 }
 

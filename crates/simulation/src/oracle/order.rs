@@ -19,7 +19,7 @@ use crate::store::OutboxRow;
 
 /// The oracle's state for these checks.
 #[derive(Default)]
-pub(super) struct Account {
+pub(super) struct Tracker {
     /// Each invocation's last single-mail call: when it requested its rate limit slot, and its priority. With a rate
     /// limit, there is an entry for each provider.
     last: BTreeMap<(u64, Option<&'static str>), (i64, u8)>,
@@ -100,7 +100,7 @@ impl State {
         }
         self.report.event("bulk: a mail was admitted");
         self.order.asked.remove(&who.invocation);
-        let standing = |of: &str| {
+        let already_admitted = |of: &str| {
             let count = |rows: &BTreeMap<String, OutboxRow>| {
                 let admitted = rows.values().filter(|row| is_admitted(row) && asked.contains(&row.id));
                 admitted.filter(|row| of == "*" || row.family == of).count()
@@ -118,7 +118,7 @@ impl State {
             .chain([("*", all, intervals.provider)]);
         for (name, count, every) in limits.filter(|(_, _, every)| *every > 0).collect::<Vec<_>>() {
             self.report.checked(Invariant::P2);
-            let capacity = (intervals.drain / every - standing(name)).max(0);
+            let capacity = (intervals.drain / every - already_admitted(name)).max(0);
             if count > capacity {
                 let what = format!(
                     "{count} bulk mails of {name} are admitted, and {capacity} drain before the next two ticks"
@@ -130,7 +130,7 @@ impl State {
 
     /// Checks that a single-mail call does not follow a less urgent one from the same transaction. A lower priority
     /// number is more urgent.
-    pub(super) fn in_order(&mut self, who: Who, key: &str, provider: &'static str) {
+    pub(super) fn check_priority_order(&mut self, who: Who, key: &str, provider: &'static str) {
         let row = self.key_of.get(key).and_then(|id| self.rows.get(id));
         let Some(row) = row.filter(|row| row.batch.is_none()) else {
             return;

@@ -25,11 +25,11 @@ use crate::store::{AttemptRow, OutboxRow, PauseRow, Store};
 
 /// The oracle's state for these checks.
 #[derive(Default)]
-pub(super) struct Account {
+pub(super) struct Tracker {
     /// The current pauses, by scope.
-    stand: Rc<BTreeMap<String, PauseRow>>,
+    current: Rc<BTreeMap<String, PauseRow>>,
     /// The end time that was confirmed to an operator, for each scope that nobody has requested to lift.
-    told: BTreeMap<String, i64>,
+    confirmed_until: BTreeMap<String, i64>,
     /// The scopes for which a lift was requested. They stay here, because a request whose response was lost may take
     /// effect at any time.
     to_be_lifted: BTreeSet<String>,
@@ -40,7 +40,7 @@ pub(super) struct Account {
     /// The invocations that have taken a probe, with its scope.
     probers: BTreeSet<(u64, String)>,
     /// The state of the checks in `fallback.rs`.
-    pub(super) fallback: fallback::Account,
+    pub(super) fallback: fallback::Tracker,
 }
 
 /// The scopes whose pauses hold a row back.
@@ -66,21 +66,21 @@ impl Oracle {
     pub fn is_paused(&self, scope: &str, until: i64) {
         let pauses = &mut self.inner.borrow_mut().pauses;
         if !pauses.to_be_lifted.contains(scope) {
-            pauses.told.insert(scope.to_owned(), until);
+            pauses.confirmed_until.insert(scope.to_owned(), until);
         }
     }
 
     /// Records that an operator is about to lift the pause of `scope`.
-    pub fn is_to_be_lifted(&self, scope: &str) {
+    pub fn lift_requested(&self, scope: &str) {
         let pauses = &mut self.inner.borrow_mut().pauses;
-        pauses.told.remove(scope);
+        pauses.confirmed_until.remove(scope);
         pauses.to_be_lifted.insert(scope.to_owned());
     }
 
     /// Whether a probe of some pause is under way.
     pub fn is_probing(&self) -> bool {
         let state = self.inner.borrow();
-        state.pauses.stand.values().any(|pause| pause.probe.is_some())
+        state.pauses.current.values().any(|pause| pause.probe.is_some())
     }
 
     /// Whether a call is under way.
@@ -100,14 +100,14 @@ impl State {
         attempts_before: &BTreeMap<String, AttemptRow>,
         store: &Store,
     ) {
-        let stand = store.pauses();
-        let before = std::mem::replace(&mut self.pauses.stand, Rc::clone(&stand));
+        let current = store.pauses();
+        let before = std::mem::replace(&mut self.pauses.current, Rc::clone(&current));
         let history = &mut self.pauses.fallback.history;
-        if history.is_empty() || !Rc::ptr_eq(&before, &stand) {
-            history.insert(self.transactions, Rc::clone(&stand));
+        if history.is_empty() || !Rc::ptr_eq(&before, &current) {
+            history.insert(self.transactions, Rc::clone(&current));
         }
         let local = now + who.skew;
-        for (scope, pause) in stand.iter().filter(|(_, pause)| pause.probe.is_some()) {
+        for (scope, pause) in current.iter().filter(|(_, pause)| pause.probe.is_some()) {
             if let Some(old) = before.get(scope).filter(|old| old.probe != pause.probe) {
                 self.pauses.probers.insert((who.invocation, scope.clone()));
                 if old.until > local {
@@ -138,26 +138,26 @@ impl State {
             .filter(|(id, _)| !attempts_before.contains_key(*id));
         let opened: Vec<AttemptRow> = opened.map(|(_, attempt)| attempt.clone()).collect();
         for attempt in opened {
-            self.opened_against(
+            self.check_attempt_against_pauses(
                 &rows[&attempt.outbox_id],
                 &attempt.token,
                 local,
-                (&before, &stand),
+                (&before, &current),
                 store,
             );
         }
         for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
-            let lifted = match stand.get(scope) {
+            let lifted = match current.get(scope) {
                 None => true,
                 // If the reason has changed, the scope is still paused for that other reason, so no mail has to wake.
                 Some(now) if who.role == Role::People => now.until < pause.until && now.reason == pause.reason,
                 Some(now) => self.is_given_back(pause, now, local),
             };
             if lifted {
-                self.wakes(who, scope, local, rows_before, rows, &stand);
+                self.check_mails_woken(who, scope, local, rows_before, rows, &current);
             }
         }
-        self.probes_are_mails(who, local, rows, &stand);
+        self.check_probes_in_use(who, local, rows, &current);
     }
 
     /// Records that a provider event proved a claimed mail sent by an earlier call. This counts as the probe's one
@@ -187,14 +187,14 @@ impl State {
 
     /// Checks that each probe of this invocation still has a claimed mail or has made its call. Otherwise it blocks the
     /// scope for nothing.
-    fn probes_are_mails(
+    fn check_probes_in_use(
         &mut self,
         who: Who,
         local: i64,
         rows: &BTreeMap<String, OutboxRow>,
-        stand: &BTreeMap<String, PauseRow>,
+        current: &BTreeMap<String, PauseRow>,
     ) {
-        for (scope, pause) in stand {
+        for (scope, pause) in current {
             let Some(token) = pause.probe.as_ref().filter(|_| pause.until > local) else {
                 continue;
             };
@@ -221,7 +221,7 @@ impl State {
     }
 
     /// Checks a newly opened attempt against the pauses of each of its scopes.
-    fn opened_against(
+    fn check_attempt_against_pauses(
         &mut self,
         row: &OutboxRow,
         token: &str,
@@ -239,7 +239,7 @@ impl State {
                 let probes = self.pauses.probes.entry(token.to_owned()).or_default();
                 probes.entry(scope.to_owned()).or_default();
             }
-            let told = self.pauses.told.get(scope).copied().unwrap_or(i64::MIN);
+            let confirmed_until = self.pauses.confirmed_until.get(scope).copied().unwrap_or(i64::MIN);
             // A repeated transaction finds the probe that its first run took, which does not block it.
             let of_another = before.get(scope).filter(|pause| pause.probe.as_deref() != Some(token));
             if before.get(scope).is_some_and(PauseRow::is_partial) {
@@ -253,7 +253,7 @@ impl State {
                     self.broken(Invariant::P3, what);
                 }
             }
-            if told > local {
+            if confirmed_until > local {
                 self.report.checked(Invariant::P3);
                 let what = format!("{} is opened while an operator has {scope} paused", row.id);
                 self.broken(Invariant::P3, what);
@@ -274,7 +274,7 @@ impl State {
         }
         self.report.checked(Invariant::P3);
         let since = self.pauses.fallback.since(self.tokens[token].1);
-        let ends: Option<Vec<i64>> = since.map(|(_, stood)| Some(stood.get(scope)?.until)).collect();
+        let ends: Option<Vec<i64>> = since.map(|(_, snapshot)| Some(snapshot.get(scope)?.until)).collect();
         let Some(ends) = ends else { return };
         let probes = self.pauses.probes.entry(token.to_owned()).or_default();
         probes.entry(scope.to_owned()).or_default();
@@ -287,27 +287,27 @@ impl State {
     }
 
     /// Checks that no mail still waits for `scope` after its pause ended or its probe was released.
-    fn wakes(
+    fn check_mails_woken(
         &mut self,
         who: Who,
         scope: &str,
         local: i64,
         before: &BTreeMap<String, OutboxRow>,
         rows: &BTreeMap<String, OutboxRow>,
-        stand: &BTreeMap<String, PauseRow>,
+        current: &BTreeMap<String, PauseRow>,
     ) {
         self.report.checked(Invariant::P3);
-        if who.role.sends() && !stand.contains_key(scope) {
+        if who.role.sends() && !current.contains_key(scope) {
             self.report.event("pause: its probe ended it");
         }
         let of_scope = |row: &&OutboxRow| scope == "*" || row.family == scope;
         let others = |row: &OutboxRow| {
-            stand
+            current
                 .keys()
                 .any(|other| other != scope && (other == "*" || *other == row.family))
         };
         let was_woken = |row: &OutboxRow| row.cause == "pause_ran_out" && before.get(&row.id) != Some(row);
-        let causes: &[&str] = match stand.get(scope) {
+        let causes: &[&str] = match current.get(scope) {
             None if scope != "*" => &["paused", "provider_refuses"],
             // When the probe of a quota pause is released, waking a few mails for the next probe is enough.
             Some(pause) if pause.reason.ends_with("quota") && pause.strikes > 0 && rows.values().any(was_woken) => &[],
@@ -337,7 +337,7 @@ impl State {
     }
 
     /// Checks that a claim makes only one call in each scope that it probes.
-    pub(super) fn probes_once(&mut self, who: Who, key: &str) {
+    pub(super) fn check_single_probe_call(&mut self, who: Who, key: &str) {
         let tokens: BTreeSet<String> = self
             .rows_under(key)
             .into_iter()

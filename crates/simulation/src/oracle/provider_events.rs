@@ -7,13 +7,13 @@
 //! - I10: Sealpost's own event log (`EventRow`) is consistent with the rows.
 
 use super::{Oracle, State};
+use crate::full_messages::REQUESTED_FAMILY;
 use crate::report::Invariant;
 use crate::store::{EventRow, Store};
-use crate::whole::REQUESTED_FAMILY;
 
 /// An event that the simulated provider reports about a mail.
 #[derive(Clone, Debug)]
-pub struct Told {
+pub struct ReportedEvent {
     pub message_id: String,
     /// The provider's name for the event, such as `delivered`.
     pub event_type: &'static str,
@@ -23,9 +23,9 @@ pub struct Told {
     /// The hash of the recipient whom this event must suppress, if any.
     pub suppresses: Option<String>,
     /// When the Worker acknowledged the event.
-    pub heard_at: i64,
+    pub acknowledged_at: i64,
     /// Whether this is a bounce that may be an out-of-office reply, which is ignored for a delivered mail.
-    pub may_be_absence: bool,
+    pub may_be_out_of_office: bool,
     /// Whether this is a soft bounce, which is ignored for a mail that was opened.
     pub is_soft: bool,
 }
@@ -35,8 +35,8 @@ const RETENTION_MS: i64 = 604_800_000;
 
 /// Returns the sort key by which one event decides the delivery status: the worst wins, then the latest, then the
 /// furthest stage of delivery.
-fn weight(told: &Told) -> (u8, i64, u8) {
-    let (worse, rank) = match told.event_type {
+fn weight(reported: &ReportedEvent) -> (u8, i64, u8) {
+    let (worse, rank) = match reported.event_type {
         "scheduled" => (0, 0),
         "sent" => (0, 1),
         "delivery_delayed" => (0, 2),
@@ -47,11 +47,11 @@ fn weight(told: &Told) -> (u8, i64, u8) {
         "complained" => (7, 7),
         other => panic!("no news: {other}"),
     };
-    (worse, told.at, rank)
+    (worse, reported.at, rank)
 }
 
 /// Returns the delivery status that a row stores for this event type.
-fn word(event_type: &'static str) -> &'static str {
+fn delivery_status(event_type: &'static str) -> &'static str {
     match event_type {
         "delivery_delayed" => "delayed",
         "opened" | "clicked" => "delivered",
@@ -61,27 +61,27 @@ fn word(event_type: &'static str) -> &'static str {
 
 impl Oracle {
     /// Records an event at the provider, before it is delivered to the Worker.
-    pub fn said(&self, told: &Told) {
+    pub fn said(&self, reported: &ReportedEvent) {
         let mut state = self.inner.borrow_mut();
-        state.happened.push(told.clone());
+        state.occurred_events.push(reported.clone());
     }
 
     /// Records that the Worker acknowledged an event, and checks that the event has taken effect.
-    pub fn heard(&self, told: Told, store: &Store) {
+    pub fn heard(&self, reported: ReportedEvent, store: &Store) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
         let row = state
             .mail_of
-            .get(&told.message_id)
+            .get(&reported.message_id)
             .and_then(|id| state.rows.get(id))
             .cloned();
-        if let Some(row) = row.filter(|_| told.tagged) {
+        if let Some(row) = row.filter(|_| reported.tagged) {
             state.report.checked(Invariant::I3);
             // The row cannot become `sent` if another row already has this message id.
             let taken = state
                 .rows
                 .values()
-                .any(|other| other.id != row.id && other.message_id.as_ref() == Some(&told.message_id));
+                .any(|other| other.id != row.id && other.message_id.as_ref() == Some(&reported.message_id));
             let known = row.status == "sent" || (row.cause == "message_id_conflict" && taken);
             if !known {
                 let what = format!(
@@ -90,22 +90,26 @@ impl Oracle {
                 );
                 state.broken(Invariant::I3, what);
             }
-            if let Some(hash) = &told.suppresses {
+            if let Some(hash) = &reported.suppresses {
                 state.report.checked(Invariant::I7);
                 let lifted = store.one_number(
                     "SELECT coalesce(max(lifted_at), 0) FROM suppressions WHERE recipient_hash = ?1 AND family = '*'",
                     hash,
                 );
                 let stops = |family: &str| state.suppressed.contains_key(&(hash.clone(), family.to_owned()));
-                let stands = stops("*") && (stops(REQUESTED_FAMILY) || !state.spares_nothing(&told));
+                let stands = stops("*") && (stops(REQUESTED_FAMILY) || !state.suppresses_requested_mail(&reported));
                 // A suppression that was lifted after the event stays lifted. The comparison allows for clock skew.
-                if !stands && lifted + state.skew_ms < told.at {
-                    let what = format!("{} said {}, and may be written to", row.id, told.event_type);
+                if !stands && lifted + state.skew_ms < reported.at {
+                    let what = format!("{} said {}, and may be written to", row.id, reported.event_type);
                     state.broken(Invariant::I7, what);
                 }
             }
         }
-        state.told_of.entry(told.message_id.clone()).or_default().push(told);
+        state
+            .acknowledged_events
+            .entry(reported.message_id.clone())
+            .or_default()
+            .push(reported);
     }
 }
 
@@ -131,8 +135,13 @@ impl State {
                 &of.0,
             );
             let by_event = by_event > 0 && !self.responses.unknown_users.contains(&of.0);
-            let said = |told: &&Told| told.suppresses.as_ref() == Some(&of.0);
-            let last = self.happened.iter().filter(said).map(|told| told.at).max();
+            let said = |reported: &&ReportedEvent| reported.suppresses.as_ref() == Some(&of.0);
+            let last = self
+                .occurred_events
+                .iter()
+                .filter(said)
+                .map(|reported| reported.at)
+                .max();
             // Only a new event may restore a lifted suppression. It must be later than all events that had been
             // received and matched before the lift.
             let lifted = store.one_number(
@@ -140,18 +149,18 @@ impl State {
                  WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'",
                 &of.0,
             );
-            let heard = self.told_of.values().flatten().filter(said);
-            let before = heard.filter(|told| {
-                let event_type = format!("{} {}", told.message_id, told.event_type);
-                told.heard_at + self.skew_ms < lifted && store.one_number(APPLIED_AT, &event_type) < lifted
+            let heard = self.acknowledged_events.values().flatten().filter(said);
+            let before = heard.filter(|reported| {
+                let event_type = format!("{} {}", reported.message_id, reported.event_type);
+                reported.acknowledged_at + self.skew_ms < lifted && store.one_number(APPLIED_AT, &event_type) < lifted
             });
-            let known = before.map(|told| told.at).max();
+            let known = before.map(|reported| reported.at).max();
             if by_event && last.is_none_or(|last| known.is_some_and(|known| last <= known)) {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
                 self.broken(Invariant::I7, what);
             }
             if by_event && of.1 == REQUESTED_FAMILY {
-                self.stops_requested(&of.0);
+                self.check_requested_suppression(&of.0);
             }
             self.ever_suppressed.insert(of.clone());
             self.suppressed.insert(of.clone(), now);
@@ -159,16 +168,16 @@ impl State {
     }
 
     /// Whether the mail `id` may still count as delivered despite this bounce.
-    fn gives_way(&self, bounce: &Told, id: &String) -> bool {
-        let opens_it = |told: &Told| {
-            ["opened", "clicked"].contains(&told.event_type) && self.mail_of.get(&told.message_id) == Some(id)
+    fn allows_delivered(&self, bounce: &ReportedEvent, id: &String) -> bool {
+        let opens_it = |reported: &ReportedEvent| {
+            ["opened", "clicked"].contains(&reported.event_type) && self.mail_of.get(&reported.message_id) == Some(id)
         };
-        bounce.may_be_absence || (bounce.is_soft && self.happened.iter().any(opens_it))
+        bounce.may_be_out_of_office || (bounce.is_soft && self.occurred_events.iter().any(opens_it))
     }
 
     /// Returns whether an entry of the event log leaves the mail's state unchanged, and checks entries about delivery
     /// and acceptance.
-    pub(super) fn moves_nothing(&mut self, event: &EventRow) -> bool {
+    pub(super) fn keeps_state(&mut self, event: &EventRow) -> bool {
         if event.cause == "request_given_up" {
             self.report.event("event: request_given_up");
             return true;
@@ -187,23 +196,24 @@ impl State {
             let before = self.delivery_of.insert(id, delivery.to_owned());
             let undone = |worse: &str| before.as_deref() == Some(worse) && delivery == "delivered";
             let message_id = self.rows.get(&event.outbox_id).and_then(|row| row.message_id.as_ref());
-            let gives_way =
-                |told: &Told| self.gives_way(told, &event.outbox_id) && Some(&told.message_id) == message_id;
-            if (undone("bounced") && !self.happened.iter().any(gives_way)) || undone("complained") {
+            let allows_delivered = |reported: &ReportedEvent| {
+                self.allows_delivered(reported, &event.outbox_id) && Some(&reported.message_id) == message_id
+            };
+            if (undone("bounced") && !self.occurred_events.iter().any(allows_delivered)) || undone("complained") {
                 let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
                 self.broken(Invariant::I10, what);
             }
             return true;
         }
         if event.cause == "accepted" {
-            self.was_never_in_doubt(&event.outbox_id);
+            self.check_never_in_doubt(&event.outbox_id);
         }
         false
     }
 
     /// Checks that the cause `accepted` is justified: by a response, or by an event that overtook the response of the
     /// only call that could have succeeded.
-    fn was_never_in_doubt(&mut self, id: &str) {
+    fn check_never_in_doubt(&mut self, id: &str) {
         let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == id);
         let outcomes: Vec<Option<&str>> = attempts
             .filter(|attempt| !attempt.is_ruled_out)
@@ -225,48 +235,49 @@ impl State {
     ///
     /// An event of higher weight is also allowed, because the Worker may have stored it although the acknowledgement
     /// was lost.
-    pub(super) fn event_arrived(&mut self) {
+    pub(super) fn check_final_deliveries(&mut self) {
         let mut broken = Vec::new();
-        for (message_id, told) in &self.told_of {
+        for (message_id, reported) in &self.acknowledged_events {
             let row = self
                 .rows
                 .values()
                 .find(|row| row.message_id.as_deref() == Some(message_id));
             let Some(row) = row else { continue };
             // An event without Sealpost's id waits for its mail only until retention deletes it.
-            let waited = |told: &Told| row.updated_at - told.heard_at > RETENTION_MS;
-            let known = told.iter().filter(|told| told.tagged || !waited(told));
-            let mut suppressed = known.clone().filter_map(|told| told.suppresses.clone());
+            let waited = |reported: &ReportedEvent| row.updated_at - reported.acknowledged_at > RETENTION_MS;
+            let known = reported.iter().filter(|reported| reported.tagged || !waited(reported));
+            let mut suppressed = known.clone().filter_map(|reported| reported.suppresses.clone());
             if suppressed.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
                 broken.push((Invariant::I7, format!("the news of {} suppressed nobody", row.id)));
             }
-            let is_delivery = |told: &Told| word(told.event_type) == "delivered";
+            let is_delivery = |reported: &ReportedEvent| delivery_status(reported.event_type) == "delivered";
             let has_arrived = known.clone().any(is_delivery);
-            let counts = |told: &&Told| !(told.may_be_absence && has_arrived);
-            let Some(last) = known.filter(counts).max_by_key(|told| weight(told)) else {
+            let counts = |reported: &&ReportedEvent| !(reported.may_be_out_of_office && has_arrived);
+            let Some(last) = known.filter(counts).max_by_key(|reported| weight(reported)) else {
                 continue;
             };
             self.report.checked(Invariant::I1);
             // A delivery whose event was stored but not acknowledged voids an out-of-office reply, and a later event outweighs both.
-            let arrivals = self
-                .happened
-                .iter()
-                .filter(|told| last.may_be_absence && told.message_id == *message_id && is_delivery(told));
+            let arrivals = self.occurred_events.iter().filter(|reported| {
+                last.may_be_out_of_office && reported.message_id == *message_id && is_delivery(reported)
+            });
             let least = arrivals.map(weight).fold(weight(last), Ord::min);
             let possible = self
-                .happened
+                .occurred_events
                 .iter()
-                .filter(|told| told.message_id == *message_id && counts(told))
-                .filter(|told| weight(told) >= least);
+                .filter(|reported| reported.message_id == *message_id && counts(reported))
+                .filter(|reported| weight(reported) >= least);
             // If the mail went out through two providers, a delivered copy outweighs one that a provider dropped.
-            let is_dropped = |told: &Told| ["failed", "suppressed"].contains(&told.event_type);
+            let is_dropped = |reported: &ReportedEvent| ["failed", "suppressed"].contains(&reported.event_type);
             let of_the_other = self
-                .happened
+                .occurred_events
                 .iter()
-                .filter(|told| told.message_id != *message_id && self.mail_of.get(&told.message_id) == Some(&row.id))
-                .filter(|told| match is_delivery(told) {
-                    true => weight(last).0 == 0 || is_dropped(last) || self.gives_way(last, &row.id),
-                    false => weight(told).0 > weight(last).0 && !(is_dropped(told) && is_delivery(last)),
+                .filter(|reported| {
+                    reported.message_id != *message_id && self.mail_of.get(&reported.message_id) == Some(&row.id)
+                })
+                .filter(|reported| match is_delivery(reported) {
+                    true => weight(last).0 == 0 || is_dropped(last) || self.allows_delivered(last, &row.id),
+                    false => weight(reported).0 > weight(last).0 && !(is_dropped(reported) && is_delivery(last)),
                 });
             // An accepted copy without further events also outweighs a dropped one.
             let has_other = self
@@ -278,7 +289,7 @@ impl State {
             }
             if !possible
                 .chain(of_the_other)
-                .any(|told| row.delivery.as_deref() == Some(word(told.event_type)))
+                .any(|reported| row.delivery.as_deref() == Some(delivery_status(reported.event_type)))
             {
                 broken.push((
                     Invariant::I1,

@@ -29,20 +29,20 @@ const WAITED_MS: i64 = 400;
 
 /// The oracle's state for these checks.
 #[derive(Default)]
-pub(super) struct Account {
+pub(super) struct Tracker {
     intervals: Intervals,
     /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
     pub(super) lacks: BTreeSet<(u64, String)>,
     /// When each invocation made its last database request, on its own clock, and whether the request has succeeded.
     asked: BTreeMap<u64, (i64, bool)>,
-    buckets: BTreeMap<String, Vec<Taken>>,
+    buckets: BTreeMap<String, Vec<SlotUse>>,
     /// Each invocation's last call to each provider: when the slot was requested, and when the call was made.
     last: BTreeMap<(u64, &'static str), (i64, i64)>,
 }
 
 /// One call's use of a bucket: `mails` slots, the first of which lies between `asked` and `called`.
 #[derive(Clone, Copy)]
-struct Taken {
+struct SlotUse {
     asked: i64,
     called: i64,
     mails: i64,
@@ -76,10 +76,10 @@ impl Oracle {
         }
     }
 
-    pub fn has_response(&self, who: Who, well: bool) {
+    pub fn has_response(&self, who: Who, succeeded: bool) {
         let mut state = self.inner.borrow_mut();
         if let Some((_, responded)) = state.rate_limit.asked.get_mut(&who.invocation) {
-            *responded |= well;
+            *responded |= succeeded;
         }
     }
 
@@ -92,7 +92,7 @@ impl Oracle {
     pub fn looks_up(&self, who: Who, now: i64, provider: &str) {
         let mut state = self.inner.borrow_mut();
         let every = state.rate_limit.intervals.provider;
-        state.takes(who, now, provider, every, 1);
+        state.take_slots(who, now, provider, every, 1);
         state.fits_both_lanes(who, now, provider);
     }
 }
@@ -124,8 +124,8 @@ impl State {
         let intervals = self.rate_limit.intervals.clone();
         let is_urgent = self.rows_under(key).iter().any(|row| intervals.is_urgent(row));
         if !is_urgent || intervals.urgent == 0 {
-            self.takes(who, now, provider, intervals.provider, 1);
-            self.keeps_its_distance(who, now, provider);
+            self.take_slots(who, now, provider, intervals.provider, 1);
+            self.check_call_spacing(who, now, provider);
         }
         self.fits_both_lanes(who, now, provider);
         let (mut families, mut domains): (BTreeMap<String, i64>, BTreeMap<String, i64>) = Default::default();
@@ -138,21 +138,21 @@ impl State {
         families.retain(|family, _| !self.rate_limit.lacks.contains(&(who.invocation, family.clone())));
         for (family, mails) in families {
             let every = intervals.families.get(&family).copied().unwrap_or(0);
-            self.takes(who, now, &format!("family {family}"), every, mails);
+            self.take_slots(who, now, &format!("family {family}"), every, mails);
         }
         for (domain, mails) in domains {
-            self.takes(who, now, &format!("domain {domain}"), intervals.domain, mails);
+            self.take_slots(who, now, &format!("domain {domain}"), intervals.domain, mails);
         }
     }
 
     /// Adds a call to a bucket and checks that it fits. `every` is the interval in ms, or 0 for no limit.
-    fn takes(&mut self, who: Who, now: i64, bucket: &str, every: i64, mails: i64) {
+    fn take_slots(&mut self, who: Who, now: i64, bucket: &str, every: i64, mails: i64) {
         if every == 0 {
             return;
         }
         self.report.checked(Invariant::P1);
         let called = now + who.skew;
-        let taken = Taken {
+        let taken = SlotUse {
             asked: self.asked(who).min(called),
             called,
             mails,
@@ -187,7 +187,7 @@ impl State {
         }
         self.report.checked(Invariant::P1);
         let called = now + who.skew;
-        let taken = Taken {
+        let taken = SlotUse {
             asked: self.asked(who).min(called),
             called,
             mails: 1,
@@ -202,7 +202,7 @@ impl State {
     }
 
     /// Checks that calls whose slots one Worker requested together are at least the provider's interval apart.
-    fn keeps_its_distance(&mut self, who: Who, now: i64, provider: &'static str) {
+    fn check_call_spacing(&mut self, who: Who, now: i64, provider: &'static str) {
         let asked = self.asked(who);
         let before = self.rate_limit.last.insert((who.invocation, provider), (asked, now));
         let every = self.rate_limit.intervals.provider;
@@ -221,7 +221,7 @@ impl State {
 
 /// Finds a period around the `new` call that has more mails than slots, and returns its number of mails and its length.
 /// `capacity` returns how many intervals fit into a length.
-fn overfull(slots: &[Taken], new: Taken, capacity: impl Fn(i64) -> i64) -> Option<(i64, i64)> {
+fn overfull(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) -> i64) -> Option<(i64, i64)> {
     let ends = slots.iter().map(|slot| slot.called).filter(|end| *end >= new.called);
     for end in ends {
         let starts = slots.iter().map(|slot| slot.asked).filter(|start| *start <= new.asked);

@@ -17,14 +17,14 @@ use crate::report::Invariant::{A1, A2, I2, I3, I6};
 use crate::store::OutboxRow;
 
 #[derive(Default)]
-pub(super) struct Account {
+pub(super) struct Tracker {
     /// The families with `at_least_once`.
     pub(super) twice: &'static [&'static str],
     /// The idempotency key of each row's first copy.
     pub(super) first_copies: BTreeMap<String, String>,
     /// The provider of each row's request when the row was last claimed. The row itself may differ, because proof of a
     /// first copy overwrites its provider.
-    pub(super) sealed_for: BTreeMap<String, Option<String>>,
+    pub(super) frozen_for: BTreeMap<String, Option<String>>,
     /// The rows that a provider refused because of their own content or recipient.
     bad: BTreeSet<String>,
     /// The hashes of the recipients that were refused as nonexistent.
@@ -85,7 +85,7 @@ impl Oracle {
     }
 
     /// Updates what the Worker can conclude from its SMTP session so far.
-    pub fn call_shows(&self, call: CallId, learned: Option<Learned>) {
+    pub fn set_call_outcome(&self, call: CallId, learned: Option<Learned>) {
         self.inner.borrow_mut().calls[call].learned = learned;
     }
 
@@ -130,7 +130,7 @@ impl Call {
 
 impl State {
     /// Checks that a changed row's failure or doubt is justified by the provider's responses.
-    pub(super) fn follows_from_its_responses(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
+    pub(super) fn check_against_responses(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         if row.status == "failed" && old.status == "processing" {
             self.report.checked(A1);
             if !self.responses.bad.contains(&row.id) {

@@ -70,7 +70,7 @@ impl Oracle {
             first.into_iter().skip(usize::from(known.is_some()))
         });
         let events = Vec::from_iter(first.chain(store.events(state.last_event)));
-        state.events_owed(who, now, &events, store);
+        state.expect_app_events(who, now, &events, store);
         if is_written || !events.is_empty() {
             state.replay(events, &after);
         }
@@ -84,7 +84,7 @@ fn is_claimed(row: &OutboxRow, now: i64) -> bool {
 
 impl Oracle {
     /// Checks that each row's last event still matches its state after retention has pruned the log.
-    pub fn last_events(&self, store: &Store) {
+    pub fn check_last_events(&self, store: &Store) {
         let mut last = BTreeMap::new();
         let mails = store.outbox();
         let first = mails.keys().flat_map(|id| store.first_events(id));
@@ -123,26 +123,26 @@ impl State {
                 Some(old) if old == row => continue,
                 Some(old) => {
                     self.moved(who, now, old, row);
-                    self.put_aside(old, row, store);
+                    self.check_deferral(old, row, store);
                     if old.sha256 != row.sha256 {
                         self.frozen(row, store);
                     }
                     if row.status == "suppressed" && old.status != row.status {
-                        self.rightly_suppressed(row);
+                        self.check_suppression_justified(row);
                     }
                 }
-                None => self.recorded(row, before, store),
+                None => self.check_new_row(row, before, store),
             }
             self.changed_at.insert(id.clone(), now);
         }
-        self.links_recorded(before, after, store);
+        self.check_links(before, after, store);
         for id in before.keys().filter(|id| !after.contains_key(*id)) {
             self.broken(Invariant::I1, format!("the row {id} is gone"));
         }
     }
 
     /// Finds a new row's fact by the recipients in its content, and checks that the row is no duplicate.
-    fn recorded(&mut self, row: &OutboxRow, before: &BTreeMap<String, OutboxRow>, store: &Store) {
+    fn check_new_row(&mut self, row: &OutboxRow, before: &BTreeMap<String, OutboxRow>, store: &Store) {
         let content = store
             .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
             .unwrap_or_default();
@@ -161,7 +161,7 @@ impl State {
             return;
         };
         if let Some(of) = row.resend_of.clone() {
-            self.made_again(row, &of);
+            self.check_resend(row, &of);
         } else if let Some(first) = row.copy_of.as_ref().and_then(|of| before.get(of)) {
             self.copied(row, first);
         } else if let Some(first) = self.row_of.insert(fact.clone(), row.id.clone()) {
@@ -172,9 +172,9 @@ impl State {
     }
 
     fn moved(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
-        self.claims(who, now, old, row);
-        self.survives_the_fallback(old, row);
-        self.follows_from_its_responses(who, old, row);
+        self.check_claims(who, now, old, row);
+        self.check_fallback_outcome(old, row);
+        self.check_against_responses(who, old, row);
         self.report.checked(Invariant::I4);
         if row.status == "sent" && old.status != "sent" {
             self.sent_at.insert(row.id.clone(), self.transactions);
@@ -193,7 +193,7 @@ impl State {
             }
         }
         if old.key != row.key {
-            self.another_key(who, old, row);
+            self.check_key_change(who, old, row);
         }
         self.batched(old, row);
         let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
@@ -204,7 +204,7 @@ impl State {
 
     /// Checks a change of idempotency key. The frozen request must be discarded with it, and must certainly not have
     /// been accepted, unless `at_least_once` applies.
-    fn another_key(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
+    fn check_key_change(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         self.report.event("request: of one mail given up");
         if old.sha256.is_none()
             || row.sha256.is_some()
@@ -221,7 +221,7 @@ impl State {
 
     /// Checks that a row is deferred only by a pause or hold that applies to it, and that the relay then skips it until
     /// it is nearly due.
-    fn put_aside(&mut self, old: &OutboxRow, row: &OutboxRow, store: &Store) {
+    fn check_deferral(&mut self, old: &OutboxRow, row: &OutboxRow, store: &Store) {
         const NEARLY_DUE_MS: i64 = 5 * 60_000;
         let is_early = row.next_attempt_at > Some(row.updated_at + NEARLY_DUE_MS);
         if is_early && row.publish_count > old.publish_count && ["held", "paused"].contains(&row.cause.as_str()) {
@@ -247,9 +247,9 @@ impl State {
     }
 
     /// Records a new claim, and checks that no invocation changed a row under another's live claim.
-    fn claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
+    fn check_claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         if row.token.is_some() {
-            self.responses.sealed_for.insert(row.id.clone(), row.provider.clone());
+            self.responses.frozen_for.insert(row.id.clone(), row.provider.clone());
         }
         if let Some(token) = row.token.clone().filter(|token| Some(token) != old.token.as_ref()) {
             let taken = (who.invocation, self.transactions);
@@ -270,7 +270,7 @@ impl State {
             }
         }
         let Some(token) = &old.token else {
-            self.without_claim(who, old, row);
+            self.check_unclaimed_change(who, old, row);
             return;
         };
         self.report.checked(Invariant::I9);
@@ -293,7 +293,7 @@ impl State {
 
     /// Checks a consumer's change to an unclaimed row. It may only claim the row, wake it after a pause, or record the
     /// provider's acceptance.
-    fn without_claim(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
+    fn check_unclaimed_change(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         const CAUSES: [&str; 4] = ["claimed", "pause_lifted", "pause_ran_out", "message_id_conflict"];
         if who.role != Role::Consumer || row.status == "sent" {
             return;
@@ -315,8 +315,8 @@ impl State {
             self.broken(Invariant::I4, format!("{} is sent without a message id", row.id));
             return;
         };
-        let owed = self.obligation(row);
-        let accepted = self.accepted.get(&owed).is_some_and(|ids| ids.contains(id));
+        let obligation_name = self.obligation(row);
+        let accepted = self.accepted.get(&obligation_name).is_some_and(|ids| ids.contains(id));
         if !accepted {
             let what = format!(
                 "{} is sent with {id}, and the provider gave that id to no such mail",
@@ -349,10 +349,10 @@ impl State {
 
     /// Checks that a dead letter is not retried too often. Two versions that both cannot read a row could otherwise
     /// pass it back and forth every minute.
-    fn driven_again(&mut self, id: &str, at: i64) {
+    fn check_retry_interval(&mut self, id: &str, at: i64) {
         const REST_MS: i64 = 5 * 60_000;
         self.report.checked(Invariant::I12);
-        if let Some(before) = self.driven.insert(id.to_owned(), at)
+        if let Some(before) = self.retried_at.insert(id.to_owned(), at)
             && at - before < REST_MS
         {
             self.broken(Invariant::I12, format!("{id} runs in circles between two versions"));
@@ -364,13 +364,13 @@ impl State {
     fn replay(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
         for event in events {
             self.last_event = self.last_event.max(event.seq);
-            if self.moves_nothing(&event) {
+            if self.keeps_state(&event) {
                 continue;
             }
             let from = event.from.as_deref().unwrap_or_default();
             self.report.arrow(arrows::name(from, &event.to));
             if event.cause == "readable_again" {
-                self.driven_again(&event.outbox_id, event.at);
+                self.check_retry_interval(&event.outbox_id, event.at);
             }
             if event.to == "suppressed" {
                 // For coverage: a suppression has prevented a call, so invariant I7 was exercised.

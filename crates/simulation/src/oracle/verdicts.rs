@@ -63,8 +63,8 @@ impl State {
     /// Returns the name of the obligation that this row fulfils.
     pub(super) fn obligation(&self, row: &OutboxRow) -> String {
         let fact = self.fact_of.get(&row.id).cloned().unwrap_or_default();
-        if let Some(owed) = self.copies.get(&row.id) {
-            owed.clone()
+        if let Some(obligation_name) = self.copies.get(&row.id) {
+            obligation_name.clone()
         } else if row.resend_of.is_some() {
             format!("{fact}, again as {}", row.id)
         } else {
@@ -75,18 +75,18 @@ impl State {
     /// Records a copy's obligation. A dead letter never went out, so its copy inherits the obligation. `first` is the
     /// original before the transaction.
     pub(super) fn copied(&mut self, row: &OutboxRow, first: &OutboxRow) {
-        let owed = if first.status == "dead_letter" || first.cause == "replaced_by_copy" {
+        let obligation_name = if first.status == "dead_letter" || first.cause == "replaced_by_copy" {
             self.report.event("operator: a dead letter got a copy");
             self.obligation(first)
         } else {
             format!("{}, copied as {}", self.obligation(first), row.id)
         };
-        self.copies.insert(row.id.clone(), owed);
+        self.copies.insert(row.id.clone(), obligation_name);
     }
 
     /// Checks a new resend of the row `of`: it has the same recipient and family, has a new idempotency key, and is the
     /// only one.
-    pub(super) fn made_again(&mut self, row: &OutboxRow, of: &str) {
+    pub(super) fn check_resend(&mut self, row: &OutboxRow, of: &str) {
         self.report.checked(Invariant::I2);
         let first = self.rows.get(of).cloned();
         let right = first.is_some_and(|first| {

@@ -66,7 +66,7 @@ pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
     ..BASE
 };
 
-fn turned_around(response: CallResult) -> CallResult {
+fn with_reversed_ids(response: CallResult) -> CallResult {
     let CallResult::Response {
         status,
         headers,
@@ -92,7 +92,7 @@ fn turned_around(response: CallResult) -> CallResult {
 static IDS_IN_ANOTHER_ORDER: Planted = Planted {
     name: "the ids of a batch are given in another order",
     breaks: Invariant::I4,
-    response: turned_around,
+    response: with_reversed_ids,
     ..BASE
 };
 

@@ -14,12 +14,12 @@
 
 use sealpost::ports::CallResult;
 
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{B1, B2, I6, I7, L2, L3, P3};
 
 /// The fifth of an app's daily limit that bulk mail must leave for other mail.
-const BULK_LEAVES: &str = "(rule.value ->> 'per_day') / 5";
+const RESERVED_FROM_BULK: &str = "(rule.value ->> 'per_day') / 5";
 /// The end of the statement that reads the pauses.
 const PAUSES: &str = "AS probing FROM pauses";
 
@@ -42,7 +42,11 @@ pub static ALL: [Planted; 11] = [
         },
         ..BASE
     },
-    in_sql("bystander: a mailing takes the whole day", B1, &[(BULK_LEAVES, "0")]),
+    in_sql(
+        "bystander: a mailing takes the whole day",
+        B1,
+        &[(RESERVED_FROM_BULK, "0")],
+    ),
     in_sql(
         "bystander: a backlog takes the whole day",
         B1,
@@ -51,7 +55,7 @@ pub static ALL: [Planted; 11] = [
     in_sql(
         "bystander: a mailing leaves room only for codes",
         L3,
-        &[(BULK_LEAVES, "(rule.value ->> 'per_day') / 10")],
+        &[(RESERVED_FROM_BULK, "(rule.value ->> 'per_day') / 10")],
     ),
     in_sql(
         "bystander: an archive has a limit",

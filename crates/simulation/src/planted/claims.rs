@@ -22,7 +22,7 @@ use crate::report::Invariant;
 pub const ALL: [&Planted; 14] = [
     &LIVE_CLAIM_IGNORED,
     &ENDED_CLAIM_KEPT,
-    &DEATHS_UNCOUNTED,
+    &CRASHES_UNCOUNTED,
     &SUSPECTS_AMONG_OTHERS,
     &SETTLED_WITHOUT_TOKEN,
     &CLOSED_BY_ROW,
@@ -82,7 +82,7 @@ static ENDED_CLAIM_KEPT: Planted = Planted {
 };
 
 /// Crashes are not counted, so a mail that always crashes its Worker is retried for ever.
-static DEATHS_UNCOUNTED: Planted = Planted {
+static CRASHES_UNCOUNTED: Planted = Planted {
     name: "tries count when they are settled only",
     breaks: Invariant::I1,
     sql: &[(

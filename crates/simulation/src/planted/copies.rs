@@ -7,11 +7,11 @@
 //! - I2: One business event causes at most one mail.
 
 use super::Planted;
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use crate::report::Invariant::I2;
 
 /// Disables the consumer's own check for copies, which would hide both bugs in nearly every run.
-const NO_LOOK_AT_COPIES: (&str, &str) = (" AS copied_recipients", " * 0 AS copied_recipients");
+const SKIP_COPY_CHECK: (&str, &str) = (" AS copied_recipients", " * 0 AS copied_recipients");
 
 pub static ALL: [Planted; 2] = [
     in_sql(
@@ -19,7 +19,7 @@ pub static ALL: [Planted; 2] = [
         I2,
         &[
             ("WHERE id = :id AND status = 'dead_letter'", "WHERE id = :id AND false"),
-            NO_LOOK_AT_COPIES,
+            SKIP_COPY_CHECK,
         ],
     ),
     in_sql(
@@ -27,7 +27,7 @@ pub static ALL: [Planted; 2] = [
         I2,
         &[
             ("WHERE live.id NOT IN (SELECT id FROM unsent) AND", "WHERE false AND"),
-            NO_LOOK_AT_COPIES,
+            SKIP_COPY_CHECK,
         ],
     ),
 ];

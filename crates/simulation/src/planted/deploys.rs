@@ -12,7 +12,7 @@
 //! - D2: A corrected notice does not go out, whatever was deployed since.
 
 use super::Planted;
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use crate::report::Invariant::{D1, D2, I2, I5};
 
 /// The join condition that matches an intent's key with a stored one.

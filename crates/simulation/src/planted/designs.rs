@@ -54,17 +54,17 @@ static PUBLISH_THEN_SAVE: Planted = Planted {
     ..BASE
 };
 
-type Taking<'a> = Pin<Box<dyn Future<Output = Result<Accepted, IntakeError>> + 'a>>;
+type IntakeFuture<'a> = Pin<Box<dyn Future<Output = Result<Accepted, IntakeError>> + 'a>>;
 
-fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> Taking<'a> {
+fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> IntakeFuture<'a> {
     Box::pin(async move {
         let mut accepted = record_intents(worker, config, body, &[]).await?;
         // Also publish the new mails that the real intake leaves to the relay, so that only a fault loses one.
-        for receipt in &accepted.provider_events {
-            let known = accepted.to_publish.iter().any(|row| row.id == receipt.id);
-            if !receipt.duplicate && receipt.status == Status::Pending && !known {
+        for intent in &accepted.mails {
+            let known = accepted.to_publish.iter().any(|row| row.id == intent.id);
+            if !intent.duplicate && intent.status == Status::Pending && !known {
                 accepted.to_publish.push(Reservation {
-                    id: receipt.id.clone(),
+                    id: intent.id.clone(),
                     publish_count: 0,
                     claim_count: 0,
                     due_at: 0,
@@ -77,7 +77,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
     })
 }
 
-fn publish_then_save<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> Taking<'a> {
+fn publish_then_save<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> IntakeFuture<'a> {
     Box::pin(async move {
         let mut accepted = record_intents(worker, config, body, &[]).await?;
         accepted.to_publish.clear();

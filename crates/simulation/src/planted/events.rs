@@ -11,7 +11,7 @@
 //! - E5: No rows are written for a webhook or feed that is not used.
 //! - E6: Polling and events agree on one truthful state for a mail id.
 
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{E1, E2, E3, E4, E5, E6, I8};
 

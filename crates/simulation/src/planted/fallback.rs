@@ -16,7 +16,7 @@
 //! - A3: A mail that was certainly not accepted goes out soon if any provider would accept it.
 
 use super::Planted;
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, P3};
 
 pub static ALL: [Planted; 16] = [

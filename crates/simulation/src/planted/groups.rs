@@ -11,7 +11,7 @@
 
 use sealpost::ports::database::DatabaseError;
 
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{G1, I1, I2, I7};
 

@@ -11,7 +11,7 @@ use crate::choices::Choices;
 use crate::oracle::Violation;
 use crate::report::Invariant;
 use crate::run;
-use crate::runner::side_by_side;
+use crate::runner::parallel_map;
 use crate::store::Store;
 
 /// The result of the search for one bug, printed as one line.
@@ -57,11 +57,11 @@ fn seen(bug: &Planted) -> Option<u64> {
 /// `seeds_max`. The results and their order are deterministic.
 pub fn run_all(seeds_max: u64, named: &str) -> Vec<Line> {
     let bugs: Vec<&'static Planted> = all().into_iter().filter(|bug| bug.name.contains(named)).collect();
-    let mut lines = side_by_side(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
+    let mut lines = parallel_map(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
     // A seed that also fails without the bug proves nothing.
     let seeds: BTreeSet<u64> = lines.iter().filter(|line| line.caught).map(|line| line.seed).collect();
     let seeds: Vec<u64> = seeds.into_iter().collect();
-    let passes = side_by_side(
+    let passes = parallel_map(
         seeds.len(),
         || Rc::new(Store::open(&[], &[])),
         |store, at| violations(seeds[at], store, &NOTHING).is_empty(),
@@ -121,7 +121,7 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
 ///
 /// [`Store::open`] panics if a piece of the schema is missing.
 pub fn check_pieces() {
-    let statements = sealpost_testkit::inside::statements();
+    let statements = sealpost_testkit::internals::statements();
     let mut usual = Store::open(&[], &[]);
     let mut missing = Vec::new();
     for bug in all() {

@@ -9,10 +9,10 @@
 use super::{BASE, Planted};
 use crate::report::Invariant;
 
-pub const ALL: [&Planted; 2] = [&NOBODY_LOOKS, &NOBODY_IS_TOLD];
+pub const ALL: [&Planted; 2] = [&NEVER_POLLED, &REFUSAL_NOT_QUARANTINED];
 
 /// The relay (the periodic job) never checks the letterbox, so rows are adopted only if the app wakes the Worker.
-static NOBODY_LOOKS: Planted = Planted {
+static NEVER_POLLED: Planted = Planted {
     name: "nobody looks into the letterbox",
     breaks: Invariant::I1,
     sql: &[(
@@ -23,7 +23,7 @@ static NOBODY_LOOKS: Planted = Planted {
 };
 
 /// An invalid letterbox row is closed without being quarantined, so no operator sees it.
-static NOBODY_IS_TOLD: Planted = Planted {
+static REFUSAL_NOT_QUARANTINED: Planted = Planted {
     name: "a refused letter is parked nowhere",
     breaks: Invariant::I1,
     schema: &[(

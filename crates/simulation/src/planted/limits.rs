@@ -9,7 +9,7 @@
 //! - L4: No mail waits for `per_day` while its app has quota.
 //! - L5: A family is paused exactly when enough of its own mails bounce, and not twice for the same ones.
 
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{L1, L2, L3, L4, L5};
 

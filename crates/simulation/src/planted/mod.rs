@@ -13,6 +13,7 @@ mod designs;
 mod doubt;
 mod events;
 mod fallback;
+mod full_messages;
 mod groups;
 mod hunt;
 mod keys;
@@ -26,7 +27,6 @@ mod rate_limit;
 mod records;
 mod times;
 mod urgent;
-mod whole;
 
 use sealpost::config::Config;
 use sealpost::mail::time::Millis;
@@ -55,7 +55,7 @@ pub type Intake = for<'a> fn(
 pub type Parts = Vec<Vec<usize>>;
 
 /// The result of a transaction.
-pub type Found = Result<Vec<Rows>, DatabaseError>;
+pub type TransactionResult = Result<Vec<Rows>, DatabaseError>;
 
 /// One planted bug. The fields after `breaks` are hooks, which change nothing by default.
 pub struct Planted {
@@ -83,7 +83,7 @@ pub struct Planted {
     /// Whether a queue batch is acknowledged on delivery, before it is handled.
     pub acknowledges_first: bool,
     /// Rewrites the database's response. The second argument is the number of statements.
-    pub database: fn(Found, usize) -> Found,
+    pub database: fn(TransactionResult, usize) -> TransactionResult,
     /// Cuts a transaction into several.
     pub parts: fn(&Transaction) -> Option<Parts>,
     /// Whether new mails are published to the queue before they are recorded.
@@ -145,7 +145,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(ledger::ALL);
     all.extend(letterbox::ALL);
     all.extend(rate_limit::ALL);
-    all.extend(&whole::ALL);
+    all.extend(&full_messages::ALL);
     all.extend(&deploys::ALL);
     all.extend(&events::ALL);
     all.extend(&urgent::ALL);

@@ -32,7 +32,7 @@ pub const ALL: [&Planted; 11] = [
 ];
 
 /// Fabricates a successful provider response with this message id.
-fn made_up(id: &str) -> CallResult {
+fn fake_acceptance(id: &str) -> CallResult {
     CallResult::Response {
         status: 200,
         headers: Vec::new(),
@@ -45,7 +45,7 @@ static CONFLICT_IS_SENT: Planted = Planted {
     name: "each 409 is taken for sent",
     breaks: Invariant::I4,
     response: |response| match response {
-        CallResult::Response { status: 409, .. } => made_up("sent-before"),
+        CallResult::Response { status: 409, .. } => fake_acceptance("sent-before"),
         CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => response,
     },
     ..BASE
@@ -66,7 +66,7 @@ static SUCCESS_WITHOUT_ID: Planted = Planted {
             if id.is_some_and(|id| !id.is_empty()) {
                 response
             } else {
-                made_up("no-id")
+                fake_acceptance("no-id")
             }
         }
         CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => response,

@@ -21,17 +21,17 @@ pub const ALL: [&Planted; 17] = [
     &MARKED_FIRST,
     &PROOF_SPARES_UNKNOWN,
     &PROOF_NEEDS_THE_CLAIM,
-    &LAST_WORD,
-    &BETTER_EVENT,
+    &LAST_ARRIVAL_WINS,
+    &LATEST_EVENT_WINS,
     &NEVER_JOINED,
     &EVERY_BOUNCE,
     &COMPLAINTS_ONLY_SHOWN,
     &OTHER_ENVIRONMENT,
-    &LIFTED_IN_VAIN,
+    &OLD_EVENT_UNDOES_LIFT,
     &SENT_AGAIN_AND_AGAIN,
-    &CLICK_TAKES_ALL,
+    &UNSUBSCRIBE_IGNORES_CLAIM,
     &OF_ANOTHER_MAIL,
-    &ABSENCE_NOTE,
+    &OUT_OF_OFFICE_BOUNCES,
     &FULL_MAILBOX,
     &ONLY_THIS_ACCOUNT,
     &DOUBT_FORGOTTEN,
@@ -79,7 +79,7 @@ static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
 };
 
 /// The event that arrives last sets the delivery status, regardless of when it happened.
-static LAST_WORD: Planted = Planted {
+static LAST_ARRIVAL_WINS: Planted = Planted {
     name: "the order of arrival decides about the delivery",
     breaks: Invariant::I1,
     sql: &[
@@ -93,7 +93,7 @@ static LAST_WORD: Planted = Planted {
 };
 
 /// The latest event sets the delivery status, even after a bounce or complaint.
-static BETTER_EVENT: Planted = Planted {
+static LATEST_EVENT_WINS: Planted = Planted {
     name: "delivered undoes bounced",
     breaks: Invariant::I10,
     sql: &[(
@@ -143,7 +143,7 @@ static OTHER_ENVIRONMENT: Planted = Planted {
 };
 
 /// An old event that is sent again brings back a lifted suppression.
-static LIFTED_IN_VAIN: Planted = Planted {
+static OLD_EVENT_UNDOES_LIFT: Planted = Planted {
     name: "an old event undoes a lift",
     breaks: Invariant::I7,
     sql: &[("excluded.news_at > coalesce(news_at, 0)", "true")],
@@ -170,7 +170,7 @@ static SENT_AGAIN_AND_AGAIN: Planted = Planted {
 };
 
 /// An unsubscription ends a mail that a consumer is sending at that moment.
-static CLICK_TAKES_ALL: Planted = Planted {
+static UNSUBSCRIBE_IGNORES_CLAIM: Planted = Planted {
     name: "an unsubscription ends a row that somebody holds",
     breaks: Invariant::I9,
     sql: &[(
@@ -193,7 +193,7 @@ static OF_ANOTHER_MAIL: Planted = Planted {
 };
 
 /// The bounce that an out-of-office reply causes outranks the delivery.
-static ABSENCE_NOTE: Planted = Planted {
+static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
     name: "a transient bounce undoes delivered",
     breaks: Invariant::I1,
     sql: &[("FROM weighed WHERE NOT is_void", "FROM weighed")],

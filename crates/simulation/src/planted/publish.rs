@@ -21,7 +21,7 @@ pub const ALL: [&Planted; 9] = [
     &MARKED_BEFORE,
     &LATE_MARK_OVER_A_CLAIM,
     &LATE_MARK_OVER_SENT,
-    &PAGE_OF_THE_STUCK,
+    &HELD_MAILS_FILL_PAGE,
     &PAUSED_WITH_OTHERS,
     &ROWS_PRUNED,
     &KEYS_PRUNED,
@@ -29,7 +29,7 @@ pub const ALL: [&Planted; 9] = [
 ];
 
 /// Removes the schema's rule that every open mail has a time at which the relay looks at it.
-const ENQUEUED_IS_UNWATCHED: (&str, &str) = (
+const RELAY_AT_OPTIONAL: (&str, &str) = (
     "((status IN ('pending', 'enqueued', 'processing', 'retry')) = (relay_at IS NOT NULL))",
     "(status <> 'pending' OR relay_at IS NOT NULL)",
 );
@@ -44,7 +44,7 @@ static MARKED_THOUGH_REFUSED: Planted = Planted {
         "relay_at = :relay_at + max(0,",
         "relay_at = nullif(:relay_at, :relay_at) + max(0,",
     )],
-    schema: &[ENQUEUED_IS_UNWATCHED],
+    schema: &[RELAY_AT_OPTIONAL],
     ..BASE
 };
 
@@ -59,7 +59,7 @@ static MARKED_BEFORE: Planted = Planted {
          cause = CASE WHEN status = 'processing' THEN cause ELSE 'published' END, next_attempt_at = NULL,
          relay_at = CASE WHEN status = 'processing' THEN :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]') END",
     )],
-    schema: &[ENQUEUED_IS_UNWATCHED],
+    schema: &[RELAY_AT_OPTIONAL],
     ..BASE
 };
 
@@ -112,7 +112,7 @@ static LATE_MARK_OVER_SENT: Planted = Planted {
 };
 
 /// Held and paused mails stay due, so they come first in every page that the relay reads.
-static PAGE_OF_THE_STUCK: Planted = Planted {
+static HELD_MAILS_FILL_PAGE: Planted = Planted {
     name: "mails that are kept back fill the relay's page",
     breaks: Invariant::I12,
     sql: &[(

@@ -27,7 +27,7 @@ pub const ALL: [&Planted; 14] = [
     &PROOF_WAKES_NOTHING,
     &PROBE_WITHOUT_A_CALL,
     &PROBE_REPEATED_LATE,
-    &DEAD_PROBER_KEEPS_THE_PAUSE,
+    &CRASHED_PROBE_KEEPS_PAUSE,
     &LIFT_LEFT_TO_THE_RELAY,
 ];
 
@@ -177,7 +177,7 @@ static PROBE_REPEATED_LATE: Planted = Planted {
 };
 
 /// A probe's timeout is five minutes longer, so a crash during the probe blocks mail for that long.
-static DEAD_PROBER_KEEPS_THE_PAUSE: Planted = Planted {
+static CRASHED_PROBE_KEEPS_PAUSE: Planted = Planted {
     name: "a probe that died keeps its pause for minutes",
     breaks: Invariant::P4,
     sql: &[("until = :probe_ends", "until = :probe_ends + 300000")],

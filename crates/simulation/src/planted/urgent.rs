@@ -8,12 +8,12 @@
 //! - P5: Urgent mails leave at once, and do not starve the others.
 //! - P6: Refusing or stopping one mail of a batch does not stop the others.
 
-use super::whole::in_sql;
+use super::full_messages::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{P1, P5, P6};
 
 /// The start of the claim's check for free rate limit slots. A null `:slot_by` skips the check.
-const ROOM: &str = "(:slot_by IS NULL OR ";
+const FREE_SLOT_CHECK: &str = "(:slot_by IS NULL OR ";
 
 pub static ALL: [Planted; 7] = [
     in_sql(
@@ -34,7 +34,7 @@ pub static ALL: [Planted; 7] = [
     in_sql(
         "urgent: they leave at once only if few mails are claimed",
         P5,
-        &[(ROOM, "(:slot_by IS NULL AND :expires_at - :now > 25000 OR ")],
+        &[(FREE_SLOT_CHECK, "(:slot_by IS NULL AND :expires_at - :now > 25000 OR ")],
     ),
     in_sql(
         "urgent: a flood takes every call of a claim",

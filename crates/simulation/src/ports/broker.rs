@@ -8,7 +8,7 @@ use std::rc::Rc;
 use sealpost::ports::{Broker, BrokerError, QueueMessage};
 
 use crate::choices::Subject;
-use crate::faults::OTHERS;
+use crate::faults::OTHER_FAULTS;
 use crate::oracle::Who;
 use crate::script::Io;
 use crate::sim::Sim;
@@ -40,34 +40,34 @@ impl SimBroker {
             sim.mix()
                 .is_some_and(|mix| sim.choices.chance(Subject::Queue, mix.queue_permille[at]))
         };
-        let away = sim
+        let is_down = sim
             .mix()
             .and_then(|mix| mix.queue_outage)
             .is_some_and(|outage| outage.covers(sim.now() - sim.setting.start_ms));
-        if away {
-            sim.counted(OTHERS[10]);
+        if is_down {
+            sim.count_fault(OTHER_FAULTS[10]);
         }
         let scripted = sim.script.next(self.who, Io::Queue);
         // In `faults::QUEUE`, 0 is a refusal, and 1 is an error after the messages were stored.
-        let drawn = || (away || chance(0), chance(1));
-        let (refused, lied) = scripted.queue().unwrap_or_else(drawn);
+        let drawn = || (is_down || chance(0), chance(1));
+        let (refused, stored_but_failed) = scripted.queue().unwrap_or_else(drawn);
         sim.kernel.sleep(sim.latency()).await;
         scripted.before(sim).await;
         if refused {
-            sim.counted(crate::faults::QUEUE[0]);
+            sim.count_fault(crate::faults::QUEUE[0]);
             sim.note(|| format!("#{} the queue refuses {}", self.who.invocation, messages.len()));
             return Err(BrokerError::Refused);
         }
         for message in messages {
-            sim.oracle.public_text("a message", &message.body);
+            sim.oracle.check_no_personal_data("a message", &message.body);
             sim.oracle.handed_over(self.who, &message.body);
             sim.main
                 .put(sim, message.body, i64::from(message.delay_seconds) * 1_000, 0);
         }
         scripted.after(sim).await;
-        sim.way_back(sim.latency()).await;
-        if lied {
-            sim.counted(crate::faults::QUEUE[1]);
+        sim.response_delay(sim.latency()).await;
+        if stored_but_failed {
+            sim.count_fault(crate::faults::QUEUE[1]);
             sim.note(|| format!("#{} the queue stored, and answers with an error", self.who.invocation));
             return Err(BrokerError::Refused);
         }

@@ -10,7 +10,7 @@ use sealpost::ports::database::{DatabaseError, Mode, Rows, Transaction};
 
 use super::ms;
 use crate::choices::Subject;
-use crate::faults::{DatabaseFault, OTHERS};
+use crate::faults::{DatabaseFault, OTHER_FAULTS};
 use crate::oracle::{Role, Who};
 use crate::script::Io;
 use crate::setting::{Poison, Program};
@@ -39,27 +39,27 @@ impl SimDatabase {
             .database_outage
             .is_some_and(|outage| outage.covers(self.sim.now() - self.sim.setting.start_ms))
         {
-            self.sim.counted(OTHERS[8]);
+            self.sim.count_fault(OTHER_FAULTS[8]);
             return Some(DatabaseFault::Refused);
         }
         if mix.database.is_empty() || !self.sim.choices.chance(self.about(), mix.database_permille) {
             return None;
         }
         let fault = self.sim.choices.one(self.about(), &mix.database);
-        self.sim.counted(fault.name());
+        self.sim.count_fault(fault.name());
         Some(fault)
     }
 
     /// Randomly suspends the Worker. Returns the time in ms, and true for before the request or false for after it.
     ///
     /// Provider calls are never stretched like this, because the length of a claim relies on their timeout.
-    fn frozen(&self) -> Option<(i64, bool)> {
+    fn suspension(&self) -> Option<(i64, bool)> {
         let mix = self.sim.mix_for(self.who.role)?;
         let choices = &self.sim.choices;
         if mix.freeze_permille == 0 || !choices.chance(self.about(), mix.freeze_permille) {
             return None;
         }
-        self.sim.counted(OTHERS[11]);
+        self.sim.count_fault(OTHER_FAULTS[11]);
         // Each length is a minimum and a random extra. The last two outlast the claim, so another consumer may take
         // over.
         let lease = self.sim.setting.version(Program::First).config.timing.claim_time;
@@ -91,7 +91,7 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
     if result.is_ok() && transaction.mode == Mode::Write {
         sim.oracle.committed(who, sim.now(), &sim.store);
         if !sim.setting.stages.is_empty() && releases(transaction) {
-            sim.oracle.has_released(who, sim.now());
+            sim.oracle.check_daily_release(who, sim.now());
         }
     }
     result
@@ -179,7 +179,7 @@ impl SimDatabase {
         let scripted = sim.script.next(self.who, Io::Database);
         let fault = scripted.database().or_else(|| self.fault());
         let (mut there, mut back) = (sim.latency_for(self.who.role), sim.latency_for(self.who.role));
-        match self.frozen() {
+        match self.suspension() {
             Some((ms, true)) => there += ms,
             Some((ms, false)) => back += ms,
             None => {}
@@ -191,7 +191,7 @@ impl SimDatabase {
                 .as_ref()
                 .is_some_and(|poison| freezes(transaction, poison))
         {
-            sim.die_of_it(self.who).await;
+            sim.crash_on_poison(self.who).await;
         }
         if let Some(fault) = fault {
             sim.note(|| format!("#{} {}", self.who.invocation, fault.name()));
@@ -233,7 +233,7 @@ impl SimDatabase {
             Some(DatabaseFault::Unauthorized) => Err(WireError::Database(DatabaseError::Refused { status: 401 })),
         };
         scripted.after(sim).await;
-        sim.way_back(back).await;
+        sim.response_delay(back).await;
         result
     }
 }

@@ -17,7 +17,7 @@ use crate::report::Invariant;
 use crate::sim::Sim;
 
 /// The interval in ms, and the number of rounds, of `take_memory`.
-const STRANGERS: (i64, u32) = (7_000, 12);
+const MEMORY_PRESSURE: (i64, u32) = (7_000, 12);
 
 /// In runs with store faults, imitates other invocations that reserve all memory for files and are killed before
 /// releasing it.
@@ -28,13 +28,13 @@ pub fn take_memory(sim: &Rc<Sim>) {
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
         let mut ended = Vec::new();
-        for _ in (0..STRANGERS.1).take_while(|_| !world.quiet.get()) {
+        for _ in (0..MEMORY_PRESSURE.1).take_while(|_| !world.quiet.get()) {
             for bytes in [usize::MAX, 4 * 1024 * 1024] {
                 let holder = world.memory.holder("stranger");
                 holder.ask(Budget::Files, bytes, Millis::new(world.now()));
                 ended.push(holder);
             }
-            world.kernel.sleep(STRANGERS.0).await;
+            world.kernel.sleep(MEMORY_PRESSURE.0).await;
         }
     });
 }
@@ -55,7 +55,7 @@ impl Bucket for SimFileStore {
         let (sim, choices) = (&self.sim, &self.sim.choices);
         let name = match what {
             Operation::Put(key) => {
-                sim.oracle.public_text("the key of a file", key);
+                sim.oracle.check_no_personal_data("the key of a file", key);
                 "file store: put"
             }
             Operation::Get(_) => "file store: get",
@@ -67,25 +67,25 @@ impl Bucket for SimFileStore {
         sim.kernel.sleep(sim.latency()).await;
         sim.note(|| format!("#{} {name}, {}", self.who.invocation, fault.unwrap_or("answered")));
         sim.oracle.report().event(name);
-        fault.inspect(|fault| sim.counted(fault));
+        fault.inspect(|fault| sim.count_fault(fault));
         // The first fault is a refusal. With the second, the request takes effect and only its response is lost.
         let done = (fault != Some(FILE_STORE[0])).then(|| {
             let mut objects = sim.objects.borrow_mut();
             match what {
-                Operation::Get(key) if !objects.contains_key(key) => self.is_gone(key),
-                Operation::Delete(keys) => keys.iter().for_each(|key| self.is_gone(key)),
+                Operation::Get(key) if !objects.contains_key(key) => self.check_unreferenced(key),
+                Operation::Delete(keys) => keys.iter().for_each(|key| self.check_unreferenced(key)),
                 Operation::Put(_) | Operation::Get(_) | Operation::List => {}
             }
             work(&mut objects, Millis::new(sim.now()))
         });
-        sim.way_back(sim.latency()).await;
+        sim.response_delay(sim.latency()).await;
         done.filter(|_| !fails).ok_or(StoreError)
     }
 }
 
 impl SimFileStore {
     /// Checks that no attachment refers to an object that is missing or being deleted.
-    fn is_gone(&self, key: &str) {
+    fn check_unreferenced(&self, key: &str) {
         const NAMED: &str = "SELECT count(*) FROM attachments WHERE instr(body, ?1) > 0";
         self.sim.oracle.report().checked(Invariant::I1);
         if self.sim.store.one_number(NAMED, key) > 0 {

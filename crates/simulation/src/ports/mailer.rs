@@ -20,7 +20,7 @@ use super::ses;
 use super::smtp::{self, NoHandover};
 use crate::bystander::refusals::{MALFORMED, Refusal, USER_UNKNOWN};
 use crate::choices::Subject;
-use crate::faults::{OTHERS, provider_name};
+use crate::faults::{OTHER_FAULTS, provider_name};
 use crate::oracle::{CallId, Who};
 use crate::report::Invariant;
 use crate::script::{Io, Scripted};
@@ -46,7 +46,7 @@ pub struct SimMailer {
 
 /// A send that the provider is processing. Dropping it completes the send, as a provider does after its client has
 /// crashed.
-struct Working {
+struct PendingSend {
     sim: Rc<Sim>,
     scope: String,
     call: CallId,
@@ -54,7 +54,7 @@ struct Working {
     timeout: i64,
 }
 
-impl Working {
+impl PendingSend {
     fn finish(&mut self) -> Option<(Reply, Wire)> {
         let ticket = self.ticket.take()?;
         let sim = &self.sim;
@@ -80,7 +80,7 @@ impl Working {
         for (to, id) in taken {
             sim.note(|| format!("the provider accepts {id}"));
             sim.oracle.accepted(self.call, &to, &id);
-            crate::webhooks::follow(sim, &self.scope, &id, &to);
+            crate::provider_events::follow(sim, &self.scope, &id, &to);
         }
         if outcome.wire == Wire::AfterRelease {
             // The provider keeps the idempotency key locked until after the client's timeout.
@@ -95,7 +95,7 @@ impl Working {
     }
 }
 
-impl Drop for Working {
+impl Drop for PendingSend {
     fn drop(&mut self) {
         self.finish();
     }
@@ -111,7 +111,7 @@ impl SimMailer {
         if let Some((outage, (kind, name))) = mix.provider_outage
             && outage.covers(self.sim.now() - self.sim.setting.start_ms)
         {
-            self.sim.counted(OTHERS[9]);
+            self.sim.count_fault(OTHER_FAULTS[9]);
             return Some((Fault::once(kind), name));
         }
         if mix.provider.is_empty() || !choices.chance(Subject::Provider, mix.provider_permille) {
@@ -133,8 +133,8 @@ impl SimMailer {
     }
 
     /// Records an injected fault in the coverage report and the trace.
-    pub(super) fn meets(&self, fault: &'static str) {
-        self.sim.counted(fault);
+    pub(super) fn record_fault(&self, fault: &'static str) {
+        self.sim.count_fault(fault);
         self.sim.note(|| format!("#{} {fault}", self.who.invocation));
     }
 
@@ -161,7 +161,7 @@ impl SimMailer {
     async fn check_health(&self, request: &MailRequest<'_>) -> CallResult {
         let (sim, body) = (&self.sim, request.body.whole());
         sim.note(|| format!("#{} checks the health of {}", self.who.invocation, request.provider));
-        sim.oracle.public_text("a health check", &body);
+        sim.oracle.check_no_personal_data("a health check", &body);
         sim.oracle.checks_health(self.who, request.provider);
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = scripted
@@ -199,9 +199,9 @@ impl SimMailer {
         handover: Option<&impl Handover>,
     ) -> CallResult {
         let sim = &self.sim;
-        sim.oracle.sends_its_families(self.policy, key);
+        sim.oracle.check_families_live(self.policy, key);
         if self.is_restricted {
-            sim.oracle.names_the_allowed(body);
+            sim.oracle.check_allowed_recipients(body);
         }
         if let Some(ways) = self.ways {
             sim.oracle
@@ -286,7 +286,7 @@ impl SimMailer {
             fault
         };
         if let Some((_, name)) = &fault {
-            self.meets(name);
+            self.record_fault(name);
         }
         let arrival = self.arrives(fault.map(|(fault, _)| fault), key, body, request);
         let (reply, wire) = match arrival {
@@ -297,7 +297,7 @@ impl SimMailer {
                 (outcome.reply, outcome.wire)
             }
             Next::Running { ticket, .. } => {
-                let mut working = Working {
+                let mut working = PendingSend {
                     sim: Rc::clone(sim),
                     scope: self.scope.clone(),
                     call,
@@ -329,7 +329,7 @@ impl SimMailer {
             sim.kernel.sleep_until(began + self.timeout).await;
         } else {
             // After a crash at this await, the response is never read.
-            sim.way_back(back).await;
+            sim.response_delay(back).await;
         }
         response
     }
@@ -340,10 +340,10 @@ impl SimMailer {
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
         let poison = sim.setting.poison.as_ref();
         if poison.is_some_and(|poison| poison.by_call && body.contains(&poison.to)) {
-            sim.die_of_it(self.who).await;
+            sim.crash_on_poison(self.who).await;
         }
         if sim.recovery.kills(sim, &body) {
-            sim.die_of_it(self.who).await;
+            sim.crash_on_poison(self.who).await;
         }
         let mut response = self.call(&key, &body, &request, handover).await;
         if sim.planted.calls_again && matches!(response, CallResult::Disconnected | CallResult::TimedOut) {
@@ -376,7 +376,7 @@ impl Mailer for SimMailer {
         let now = Millis::new(sim.now());
         let reply = sim.with_provider(&self.scope, |model| provider::look_up(model, now, query));
         // After a crash at this await, the response is never read.
-        sim.way_back(back).await;
+        sim.response_delay(back).await;
         provider::response(&reply, Some(reply.body.clone()))
     }
 }

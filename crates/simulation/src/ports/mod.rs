@@ -35,12 +35,12 @@ pub use file_store::take_memory;
 use mailer::SimMailer;
 
 use super::deploys::Deployment;
+use super::full_messages::ALLOWED;
 use super::limits::Stage;
 use super::oracle::{Role, Who};
 use super::script::Io;
 use super::setting::Program;
 use super::sim::{Instance, Sim};
-use super::whole::ALLOWED;
 
 /// The environment of one invocation of a handler.
 pub struct Worker {
@@ -48,7 +48,7 @@ pub struct Worker {
     pub who: Who,
     pub program: Program,
     /// Identifies the isolate. Only invocations of the same isolate can share a transaction.
-    life: u64,
+    isolate: u64,
     deployed: Option<Deployment>,
     /// The values of `max_per_recipient` and `per_day` when the invocation began.
     stage: Option<Stage>,
@@ -123,7 +123,7 @@ impl Worker {
             clock,
             program: instance.program,
             // Two versions never share an isolate.
-            life: instance.group + stage.map_or(0, |stage| u64::from(stage.number) << 32),
+            isolate: instance.group + stage.map_or(0, |stage| u64::from(stage.number) << 32),
             stage: stage.cloned(),
             deployed: deployed.cloned(),
             sim: Rc::clone(sim),
@@ -132,7 +132,7 @@ impl Worker {
     }
 
     pub fn config(&self) -> Config {
-        told(&self.sim, self.program, self.deployed.as_ref(), self.stage.as_ref())
+        build_config(&self.sim, self.program, self.deployed.as_ref(), self.stage.as_ref())
     }
 
     pub fn broker(&self) -> SimBroker {
@@ -144,7 +144,7 @@ impl Worker {
 }
 
 /// Builds an invocation's configuration from its version's settings, the run's features and the planted bug.
-fn told(sim: &Sim, program: Program, deployed: Option<&Deployment>, stage: Option<&Stage>) -> Config {
+fn build_config(sim: &Sim, program: Program, deployed: Option<&Deployment>, stage: Option<&Stage>) -> Config {
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
     if sim.setting.whole.restricts(program) {
@@ -199,7 +199,7 @@ impl World for Worker {
         self
     }
     fn join_group(&self, call: Call) -> Option<Member> {
-        super::rush::join(&self.sim, self.life, call, self.clock.now())
+        super::group_commit::join(&self.sim, self.isolate, call, self.clock.now())
     }
     fn memory(&self) -> Option<&Memory> {
         Some(&self.sim.memory)
@@ -247,7 +247,7 @@ impl Log for SimLog {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         let code = code.as_str();
         let text = format!("{fields:?}");
-        self.0.oracle.public_text("a note", &text);
+        self.0.oracle.check_no_personal_data("a note", &text);
         let fields: Vec<String> = fields
             .iter()
             .map(|(name, field)| match field {

@@ -16,10 +16,10 @@ pub enum Act {
     /// A status, a name, and a message in which `FROM` and `TO` stand for the addresses.
     Error(u16, &'static str, &'static str),
     Cut {
-        takes: bool,
+        accepts: bool,
     },
     Hang {
-        takes: bool,
+        accepts: bool,
     },
 }
 
@@ -38,10 +38,10 @@ pub const FAULTS: [(&[Kind], &str, Act); 14] = [
     (&[Kind::OkWithoutId], "ses: sending paused", Error(400, "SendingPausedException", "Sending is paused.")),
     (&[Kind::Refuse], "ses: a virus", Error(400, "MessageRejected", "Message contains a virus.")),
     (&[Kind::ServiceUnavailable, Kind::InternalError, Kind::BadGatewayHtml], "ses: 503", Error(503, "ServiceUnavailable", "")),
-    (&[Kind::RefuseConnection, Kind::NoContent], "ses: connection refused", Cut { takes: false }),
-    (&[Kind::AcceptThenDrop, Kind::TruncatedJson], "ses: accepted, connection cut", Cut { takes: true }),
-    (&[Kind::Stall, Kind::StallAfterHeaders], "ses: never answered", Hang { takes: false }),
-    (&[Kind::AcceptThenStall, Kind::StallBodyAccepted, Kind::HoldAccepted, Kind::Slow], "ses: accepted, never answered", Hang { takes: true }),
+    (&[Kind::RefuseConnection, Kind::NoContent], "ses: connection refused", Cut { accepts: false }),
+    (&[Kind::AcceptThenDrop, Kind::TruncatedJson], "ses: accepted, connection cut", Cut { accepts: true }),
+    (&[Kind::Stall, Kind::StallAfterHeaders], "ses: never answered", Hang { accepts: false }),
+    (&[Kind::AcceptThenStall, Kind::StallBodyAccepted, Kind::HoldAccepted, Kind::Slow], "ses: accepted, never answered", Hang { accepts: true }),
 ];
 
 const NO_RECIPIENT: Act = Error(400, "BadRequestException", "Missing required header 'To'.");
@@ -62,14 +62,16 @@ pub(super) async fn exchange(
     sim.kernel.sleep(sim.latency()).await;
     scripted.before(sim).await;
     let fault = fault.and_then(|kind| FAULTS.iter().find(|(kinds, ..)| kinds.contains(&kind)));
-    let act = fault.inspect(|(_, name, _)| mailer.meets(name)).map(|(.., act)| *act);
+    let act = fault
+        .inspect(|(_, name, _)| mailer.record_fault(name))
+        .map(|(.., act)| *act);
     let id = format!("0102-{}-000000", call.unwrap_or_default());
-    if let (Some(call), None | Some(Cut { takes: true } | Hang { takes: true })) = (call, act) {
+    if let (Some(call), None | Some(Cut { accepts: true } | Hang { accepts: true })) = (call, act) {
         sim.note(|| format!("the provider accepts {id}"));
         sim.oracle.accepted(call, &to, &id);
     }
     scripted.after(sim).await;
-    sim.way_back(sim.latency()).await;
+    sim.response_delay(sim.latency()).await;
     let (status, body) = match act.or(to.is_empty().then_some(NO_RECIPIENT)) {
         None => (200, json!({ "MessageId": id })),
         Some(Error(status, name, message)) => {

@@ -146,7 +146,7 @@ impl Dialogue<'_> {
     /// Reports to the oracle what the Worker can conclude so far. `None` means that the outcome is open.
     fn shows(&self, learned: Option<Learned>) {
         if let Some(call) = self.call {
-            self.mailer.sim.oracle.call_shows(call, learned);
+            self.mailer.sim.oracle.set_call_outcome(call, learned);
         }
     }
 
@@ -173,14 +173,14 @@ impl Dialogue<'_> {
         sim.note(|| format!("#{} writes the final dot", who.invocation));
         sim.oracle.writes_the_dot(who, sim.now(), call);
         self.shows(None);
-        let takes = self.fault_at(Step::Dot).is_none();
+        let accepts = self.fault_at(Step::Dot).is_none();
         self.steps
             .borrow_mut()
-            .push_back(if takes { Step::Taken } else { Step::Dot });
-        if takes && self.has_refused.get() {
+            .push_back(if accepts { Step::Taken } else { Step::Dot });
+        if accepts && self.has_refused.get() {
             sim.oracle.report().event("bystander: a mail went to the others");
         }
-        if takes {
+        if accepts {
             sim.note(|| format!("the provider accepts {}", self.message_id));
             sim.oracle.accepted(call, &self.recipients.borrow(), &self.message_id);
         }
@@ -223,12 +223,12 @@ impl Socket for &Dialogue<'_> {
             .expect("the client reads no reply too many");
         let fault = self.fault_at(step);
         if let Some((name, _)) = fault {
-            self.mailer.meets(name);
+            self.mailer.record_fault(name);
         }
         let is_last = [Step::Dot, Step::Taken].contains(&step);
         if is_last {
             self.scripted.after(sim).await;
-            sim.way_back(sim.latency()).await;
+            sim.response_delay(sim.latency()).await;
         }
         let reply = match fault.map(|(_, act)| act) {
             Some(Say(reply)) => reply.to_owned(),

@@ -7,7 +7,7 @@ use sealpost_provider_model::webhook::sign;
 use serde_json::Value as Json;
 
 use super::{Worker, ms};
-use crate::apps::{ABOUT, ENDPOINTS};
+use crate::apps::{ENDPOINTS, SUBJECT};
 use crate::faults::APP_ENDPOINT;
 use crate::report::Invariant;
 use crate::sim::Sim;
@@ -33,17 +33,17 @@ impl WebhookSender for Worker {
         let number = sim.oracle.posted(endpoint, &event, sim.now(), sim.apps.is_calm);
         let fault = fault(sim, endpoint, number);
         let (is_taken, result) = match fault {
-            None => (true, Ok(sim.choices.one(ABOUT, &[200, 204]))),
-            Some(0) => (false, Ok(sim.choices.one(ABOUT, &[500, 429, 404, 302]))),
+            None => (true, Ok(sim.choices.one(SUBJECT, &[200, 204]))),
+            Some(0) => (false, Ok(sim.choices.one(SUBJECT, &[500, 429, 404, 302]))),
             Some(1) => (false, Err(PostError::TimedOut)),
             Some(2) => (true, Err(PostError::TimedOut)),
             Some(3) if sim.apps.hanging.is_some() => (false, Err(PostError::TimedOut)),
-            Some(3) if !sim.apps.is_calm && sim.choices.chance(ABOUT, 500) => (false, Err(PostError::TimedOut)),
+            Some(3) if !sim.apps.is_calm && sim.choices.chance(SUBJECT, 500) => (false, Err(PostError::TimedOut)),
             Some(3) => (false, Err(PostError::Unreachable)),
             Some(_) => (false, Ok(400)),
         };
         if let Some(fault) = fault {
-            sim.counted(APP_ENDPOINT[fault]);
+            sim.count_fault(APP_ENDPOINT[fault]);
         }
         if is_taken {
             sim.oracle.taken(id);
@@ -74,7 +74,7 @@ fn fault(sim: &Sim, endpoint: usize, number: usize) -> Option<usize> {
     if apps.refuses.get() == Some(number) {
         return Some(4);
     }
-    (!sim.quiet.get() && sim.choices.chance(ABOUT, apps.fault_permille)).then(|| sim.choices.one(ABOUT, &[0, 1, 2]))
+    (!sim.quiet.get() && sim.choices.chance(SUBJECT, apps.fault_permille)).then(|| sim.choices.one(SUBJECT, &[0, 1, 2]))
 }
 
 fn header<'a>(post: &'a Post<'_>, name: &str) -> &'a str {

@@ -15,12 +15,12 @@ use super::choices::{Choices, Subject};
 use super::deploys::Deploys;
 use super::fallback::Fallback;
 use super::faults::Mix;
+use super::full_messages::Whole;
 use super::ledger::Ledger;
 use super::limits::Stage;
 use super::rate_limited::Buckets;
 use super::times::Start;
 use super::urgent::Urgency;
-use super::whole::Whole;
 
 /// Part of all simulated personal data, so that a leak can be found by searching for this text.
 pub const MARKER: &str = "zq7pd";
@@ -63,7 +63,7 @@ pub struct Setting {
     /// How long faults last, in ms.
     pub active_ms: i64,
     /// Whether the run ends by skipping past retention and repeating all requests.
-    pub after_life: bool,
+    pub after_retention: bool,
     pub suppressions: u32,
     pub pauses: u32,
     /// The number of extra mails of a family on hold, which must not delay other mails. Usually 0.
@@ -147,7 +147,7 @@ impl Setting {
             mix: Mix::draw(choices),
             max_retries: choices.one(about, &[100, 3, 1]),
             active_ms: choices.one(about, &[10 * MINUTE, 30 * MINUTE, 2 * MINUTE, 3 * HOUR]),
-            after_life: choices.chance(about, 250),
+            after_retention: choices.chance(about, 250),
             suppressions: if choices.chance(about, 300) {
                 1 + choices.below(about, 2)
             } else {
@@ -162,7 +162,7 @@ impl Setting {
             bystander: None,
             fallback: Fallback::draw(choices, profile),
         }
-        .perhaps_together(choices)
+        .perhaps_campaign(choices)
         .perhaps_rate_limited(choices)
         .perhaps_whole(choices)
         .perhaps_urgent(choices)

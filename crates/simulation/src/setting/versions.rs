@@ -13,10 +13,10 @@ use sealpost_testkit::config_with;
 
 use super::{HELD_FAMILY, SHADOW_FAMILY, SWITCHED_FAMILY};
 use crate::fallback::Routes;
+use crate::full_messages::REQUESTED_FAMILY;
 use crate::rate_limited::Buckets;
 use crate::times;
 use crate::urgent::Urgency;
-use crate::whole::REQUESTED_FAMILY;
 
 /// The address of the simulated mail server. No real socket is opened.
 pub const SMTP_URL: &str = "smtps://user:password@mail.invalid";

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use rusqlite::types::ValueRef;
 
 use super::{AttemptRow, EventRow, OutboxRow, PauseRow, Store};
-use crate::whole::REQUESTED_FAMILY;
+use crate::full_messages::REQUESTED_FAMILY;
 
 impl Store {
     /// The rows of the outbox, by id. The same `Rc` is returned until the table is written.

@@ -25,7 +25,7 @@ impl<'a> Usage<'a, '_> {
                 self.print_block(method.name, 0);
                 return Referent::Own;
             }
-            match self.referent(&method.expr, Use::Needed, Kind::Asked) {
+            match self.referent(&method.expr, Use::Needed, Kind::Tested) {
                 Referent::Module(module) => self.export(module, method.name, span),
                 receiver => return self.method(&receiver, method.name, call, span),
             }
@@ -45,7 +45,7 @@ impl<'a> Usage<'a, '_> {
             }
             Referent::Own
         } else {
-            self.referent(&call.expr, Use::Needed, Kind::Asked)
+            self.referent(&call.expr, Use::Needed, Kind::Tested)
         };
         if let Referent::Macro(file, definition) = callee {
             self.call_macro(file, definition, &call.args);
@@ -61,14 +61,14 @@ impl<'a> Usage<'a, '_> {
         let changes = ["append", "extend", "insert", "pop", "update"].contains(&name);
         let is_data = matches!(receiver, Referent::Data(_) | Referent::Unknown);
         if changes {
-            let cure = "Keep it in a namespace: {% set all.items = all.items + [item] %}";
-            self.refuse(span, &format!("a list or map cannot be changed with {name}. {cure}."));
+            let hint = "Keep it in a namespace: {% set all.items = all.items + [item] %}";
+            self.refuse(span, &format!("a list or map cannot be changed with {name}. {hint}."));
         } else if is_data && !(self.is_known)(Callable::Method, name) {
-            let cure = "Data are JSON: format a time with the filters date, time and datetime, or send the text ready";
-            self.refuse(span, &format!("there is no method {name}. {cure}."));
+            let hint = "Data are JSON: format a time with the filters date, time and datetime, or send the text ready";
+            self.refuse(span, &format!("there is no method {name}. {hint}."));
         }
         let is_of_map = ["get", "items", "keys", "values"].contains(&name);
-        self.note(receiver, true, if is_of_map { Kind::Map } else { Kind::Passed });
+        self.record_use(receiver, true, if is_of_map { Kind::Map } else { Kind::Passed });
         let usage = if name == "get" { Use::Passed } else { Use::Needed };
         for argument in &call.args {
             self.expression(value_of(argument), usage, Kind::Passed);
@@ -98,7 +98,7 @@ impl<'a> Usage<'a, '_> {
             };
             // An argument for a parameter with a default may be missing, so its uses inside the macro are not tracked.
             let is_followed = position.is_some_and(|position| position < first_default);
-            let kind = if is_followed { Kind::Asked } else { Kind::Passed };
+            let kind = if is_followed { Kind::Tested } else { Kind::Passed };
             let referent = self.expression(value_of(argument), Use::Passed, kind);
             if let Some(name) = position.and_then(|position| names.get(position)) {
                 let is_data = matches!(referent, Referent::Data(_));
@@ -122,7 +122,7 @@ impl<'a> Usage<'a, '_> {
             definition
                 .defaults
                 .iter()
-                .for_each(|default| walk.optional(default, Use::Passed, Kind::Asked));
+                .for_each(|default| walk.optional(default, Use::Passed, Kind::Tested));
             walk.captured(|walk| walk.scoped(scope, |walk| walk.statements(&definition.body)));
         });
         self.scopes = outer;
@@ -134,7 +134,7 @@ impl<'a> Usage<'a, '_> {
             return names.iter().flat_map(|name| self.files_named(name, true)).collect();
         }
         if let Expr::IfExpr(choice) = name {
-            self.ask(&choice.test_expr);
+            self.condition(&choice.test_expr);
             let names = core::iter::once(&choice.true_expr).chain(&choice.false_expr);
             return names.flat_map(|name| self.files_named(name, may_be_missing)).collect();
         }

@@ -15,7 +15,7 @@ use crate::shape::{ITEM, Kind};
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Use {
     /// The value is a condition or has a fallback, so it may be missing.
-    Asked,
+    Tested,
     /// The value is assigned or passed on, so its later uses decide. Operands that it is computed from are required.
     Passed,
     /// The value goes into the mail, so it is required.
@@ -29,14 +29,14 @@ pub(super) enum Use {
 impl Use {
     /// Returns how the operands of a computed value are used.
     pub(super) fn of_parts(self) -> Self {
-        if self == Self::Asked { self } else { Self::Needed }
+        if self == Self::Tested { self } else { Self::Needed }
     }
 }
 
 impl<'a> Usage<'a, '_> {
     /// Analyses an expression that is only tested, so its value may be missing.
-    pub(super) fn ask(&mut self, expression: &'a Expr<'a>) {
-        self.expression(expression, Use::Asked, Kind::Asked);
+    pub(super) fn condition(&mut self, expression: &'a Expr<'a>) {
+        self.expression(expression, Use::Tested, Kind::Tested);
     }
 
     /// Records how an expression is used. If its value comes from the data and can make rendering fail, inserts a
@@ -44,13 +44,13 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         let referent = self.referent(expression, usage, kind);
         let is_needed = matches!(usage, Use::Needed | Use::Looped | Use::Counted);
-        self.note(&referent, is_needed, kind);
+        self.record_use(&referent, is_needed, kind);
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
         // Testing a value or converting it to a string cannot fail.
-        let may_fail = is_needed || !matches!(kind, Kind::Asked | Kind::Word);
+        let may_fail = is_needed || !matches!(kind, Kind::Tested | Kind::Word);
         if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::Unknown) {
             let check = match (usage, kind) {
-                (Use::Asked | Use::Passed, _) => "_seen",
+                (Use::Tested | Use::Passed, _) => "_seen",
                 (Use::Looped, _) => "_looped",
                 (Use::Counted, _) | (_, Kind::Number) => "_number",
                 _ => "_needed",
@@ -61,7 +61,7 @@ impl<'a> Usage<'a, '_> {
     }
 
     /// Records a data value's type and, if `is_needed`, that the current branch requires it.
-    pub(super) fn note(&mut self, referent: &Referent<'a>, is_needed: bool, kind: Kind) {
+    pub(super) fn record_use(&mut self, referent: &Referent<'a>, is_needed: bool, kind: Kind) {
         if let Referent::Data(path) = referent {
             let shape = self.shape.at(path);
             shape.kind = shape.kind.max(kind);
@@ -75,31 +75,31 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn referent(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         match expression {
             Expr::Const(_) => {
-                self.wording.has_words |= usage != Use::Asked && kind <= Kind::Word && has_contents(expression)
+                self.features.has_words |= usage != Use::Tested && kind <= Kind::Word && has_alphabetic_text(expression)
             }
             Expr::Var(name) => {
-                self.wording.reads_language |= matches!(name.id, "lang" | "locale");
+                self.features.reads_language |= matches!(name.id, "lang" | "locale");
                 return match self.look_up(name.id) {
-                    Some(Referent::Lacking(module, member)) => self.export(module, member, name.span()),
+                    Some(Referent::MissingImport(module, member)) => self.export(module, member, name.span()),
                     referent => referent.unwrap_or(Referent::Data(vec![name.id.to_owned()])),
                 };
             }
             Expr::GetAttr(member) => {
-                let parent = self.referent(&member.expr, usage, Kind::Asked);
+                let parent = self.referent(&member.expr, usage, Kind::Tested);
                 return self.member(parent, member.name, member.span());
             }
             Expr::GetItem(item) => {
-                let parent = self.referent(&item.expr, usage, Kind::Asked);
+                let parent = self.referent(&item.expr, usage, Kind::Tested);
                 match item.subscript_expr.as_const() {
                     Some(key) => return self.member(parent, key.as_str().unwrap_or(ITEM), item.span()),
-                    None => self.note(&parent, false, Kind::Map),
+                    None => self.record_use(&parent, false, Kind::Map),
                 }
                 // Check the key too, so that a failed look-up in a map literal is attributed to the key.
                 self.expression(&item.subscript_expr, usage.of_parts(), Kind::Word);
                 return Referent::Unknown;
             }
             Expr::Slice(slice) => {
-                let whole = match start_of_path(&slice.expr).filter(|_| usage != Use::Asked) {
+                let whole = match start_of_path(&slice.expr).filter(|_| usage != Use::Tested) {
                     // `a|check[1:]` is not valid Jinja, so write `(a|check)[1:]`.
                     Some(start) => {
                         self.edit(Edit::insert(start, 2, "("));
@@ -109,14 +109,14 @@ impl<'a> Usage<'a, '_> {
                     None => self.referent(&slice.expr, usage, Kind::Passed),
                 };
                 let bounds = [&slice.start, &slice.stop, &slice.step];
-                bounds.into_iter().flatten().for_each(|bound| self.ask(bound));
+                bounds.into_iter().flatten().for_each(|bound| self.condition(bound));
                 return whole;
             }
             Expr::UnaryOp(operation) => match operation.op {
-                UnaryOpKind::Not => self.ask(&operation.expr),
+                UnaryOpKind::Not => self.condition(&operation.expr),
                 UnaryOpKind::Neg => {
                     let number = self.referent(&operation.expr, usage, Kind::Number);
-                    self.note(&number, true, Kind::Number);
+                    self.record_use(&number, true, Kind::Number);
                     // A filter binds less tightly than the sign.
                     if let Some(start) = start_of_path(&operation.expr) {
                         self.edit(Edit::insert(start, 2, "("));
@@ -126,11 +126,11 @@ impl<'a> Usage<'a, '_> {
             },
             Expr::BinOp(operation) => return self.operation(operation, operation.span(), usage, kind),
             Expr::Compare(chain) => {
-                self.ask(&chain.expr);
-                chain.ops.iter().for_each(|next| self.ask(&next.expr));
+                self.condition(&chain.expr);
+                chain.ops.iter().for_each(|next| self.condition(&next.expr));
             }
             Expr::IfExpr(choice) => {
-                self.ask(&choice.test_expr);
+                self.condition(&choice.test_expr);
                 let then = self.branch(|walk| walk.alternative(&choice.true_expr, usage, kind));
                 let rest = choice.false_expr.iter();
                 let otherwise = self.branch(|walk| rest.for_each(|rest| walk.alternative(rest, usage, kind)));
@@ -151,8 +151,8 @@ impl<'a> Usage<'a, '_> {
                 if let (Some(name), "defined" | "undefined") = (name_of(&test.expr), test.name) {
                     self.tested.insert(name.to_owned());
                 }
-                self.ask(&test.expr);
-                test.args.iter().for_each(|argument| self.ask(value_of(argument)));
+                self.condition(&test.expr);
+                test.args.iter().for_each(|argument| self.condition(value_of(argument)));
             }
             Expr::Call(call) => return self.call(call),
             Expr::List(_) | Expr::Tuple(_) | Expr::Map(_) => {
@@ -161,7 +161,7 @@ impl<'a> Usage<'a, '_> {
                 } else {
                     &[]
                 };
-                let usage = if usage == Use::Asked { usage } else { Use::Passed };
+                let usage = if usage == Use::Tested { usage } else { Use::Passed };
                 for item in items_of(expression).unwrap_or_default().iter().chain(keys) {
                     self.expression(item, usage, Kind::Passed);
                 }
@@ -187,7 +187,7 @@ impl<'a> Usage<'a, '_> {
         } else {
             kind
         };
-        self.expression(expression, Use::Asked, kind);
+        self.expression(expression, Use::Tested, kind);
     }
 
     pub(super) fn look_up(&self, name: &str) -> Option<Referent<'a>> {
@@ -198,7 +198,7 @@ impl<'a> Usage<'a, '_> {
         match parent {
             Referent::Data(path) => Referent::Data([path, vec![name.to_owned()]].concat()),
             Referent::Module(module) => self.export(module, name, span),
-            Referent::Loop | Referent::Macro(..) | Referent::Lacking(..) => Referent::Own,
+            Referent::Loop | Referent::Macro(..) | Referent::MissingImport(..) => Referent::Own,
             Referent::Unknown | Referent::Own => Referent::Unknown,
         }
     }
@@ -209,13 +209,13 @@ impl<'a> Usage<'a, '_> {
         let (uses, kind) = match operation.op {
             BinOpKind::ScOr | BinOpKind::ScAnd => {
                 let is_or = matches!(operation.op, BinOpKind::ScOr);
-                self.optional(left, usage, if is_or { kind } else { Kind::Asked });
+                self.optional(left, usage, if is_or { kind } else { Kind::Tested });
                 self.branch(|walk| walk.alternative(right, usage, kind));
                 return if is_or { Referent::Unknown } else { Referent::Own };
             }
             BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
                 for (side, other) in [(left, right), (right, left)] {
-                    if let Referent::Data(path) = self.expression(side, Use::Asked, Kind::Asked) {
+                    if let Referent::Data(path) = self.expression(side, Use::Tested, Kind::Tested) {
                         let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
                         let texts = choices.iter().filter_map(Expr::as_const);
                         let texts = texts.filter_map(|text| text.as_str().map(str::to_owned));
@@ -226,8 +226,8 @@ impl<'a> Usage<'a, '_> {
             }
             // A missing value sorts before all others, so the side on which it would make the comparison true is
             // required.
-            BinOpKind::Lt | BinOpKind::Lte => ([Use::Needed, Use::Asked], Kind::Word),
-            BinOpKind::Gt | BinOpKind::Gte => ([Use::Asked, Use::Needed], Kind::Word),
+            BinOpKind::Lt | BinOpKind::Lte => ([Use::Needed, Use::Tested], Kind::Word),
+            BinOpKind::Gt | BinOpKind::Gte => ([Use::Tested, Use::Needed], Kind::Word),
             BinOpKind::Rem if is_text(left) => {
                 self.format_with_filter(operation, span);
                 let items = items_of(right).filter(|_| !matches!(right, Expr::Map(_)));
@@ -303,7 +303,7 @@ fn has_text(expression: &Expr<'_>) -> bool {
     }
 }
 
-fn has_contents(constant: &Expr<'_>) -> bool {
+fn has_alphabetic_text(constant: &Expr<'_>) -> bool {
     let value = constant.as_const().unwrap_or_default();
     value.as_str().is_some_and(|text| text.contains(char::is_alphabetic))
 }

@@ -10,7 +10,7 @@ use crate::Callable;
 use crate::languages::{Plural, WHAT};
 use crate::shape::{ITEM, Kind};
 
-fn kind_taken_by(filter: &str) -> Kind {
+fn input_kind_of(filter: &str) -> Kind {
     match filter {
         "link" => Kind::Link,
         "paragraph" | "truncate" | "wordwrap" => Kind::Text,
@@ -32,8 +32,8 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn filter(&mut self, filter: &'a Filter<'a>, span: Span, usage: Use, kind: Kind) -> Referent<'a> {
         let name = filter.name;
         if !(self.is_known)(Callable::Filter, name) {
-            let cure = "Correct its name, or have the app send the value ready";
-            self.refuse(span, &format!("there is no filter {name}. {cure}."));
+            let hint = "Correct its name, or have the app send the value ready";
+            self.refuse(span, &format!("there is no filter {name}. {hint}."));
         }
         if matches!(name, "default" | "d") {
             filter.expr.iter().for_each(|value| self.optional(value, usage, kind));
@@ -41,23 +41,23 @@ impl<'a> Usage<'a, '_> {
             self.branch(|walk| substitutes.for_each(|value| walk.alternative(value, usage, kind)));
             return Referent::Own;
         }
-        let taken = kind_taken_by(name);
+        let input_kind = input_kind_of(name);
         // The input may be missing: `tojson` prints null, `bool` returns false, and `refuse` rejects the mail anyway.
         let parts = if matches!(name, "tojson" | "bool" | "refuse") {
-            Use::Asked
+            Use::Tested
         } else {
             usage.of_parts()
         };
         let value = match &filter.expr {
             Some(value @ Expr::BinOp(sum)) if name == "money" && matches!(sum.op, BinOpKind::Add) => {
-                self.expression(value, Use::Counted, taken)
+                self.expression(value, Use::Counted, input_kind)
             }
-            Some(value) => self.expression(value, parts, taken),
+            Some(value) => self.expression(value, parts, input_kind),
             None => Referent::Own,
         };
         let (had_words, is_format) = (
-            self.wording.has_words,
-            matches!(name, "money" | "number") || taken == Kind::Time,
+            self.features.has_words,
+            matches!(name, "money" | "number") || input_kind == Kind::Time,
         );
         for (position, argument) in filter.args.iter().enumerate() {
             let kind = if (name, position) == ("money", 0) {
@@ -67,11 +67,11 @@ impl<'a> Usage<'a, '_> {
             };
             // The arguments of a test are compared, not printed.
             let is_test = name.starts_with("select") || name.starts_with("reject");
-            self.expression(value_of(argument), if is_test { Use::Asked } else { parts }, kind);
+            self.expression(value_of(argument), if is_test { Use::Tested } else { parts }, kind);
         }
         if is_format {
             // A formatting filter's arguments are options, so they do not count as words that need translating.
-            (self.wording.has_formats, self.wording.has_words) = (true, had_words);
+            (self.features.has_formats, self.features.has_words) = (true, had_words);
         }
         if name == "plural" {
             let form = |argument: &CallArg<'_>| match argument {
@@ -80,12 +80,12 @@ impl<'a> Usage<'a, '_> {
             };
             let forms = filter.args.iter().map(form).collect::<Option<_>>();
             let warning = self.describe(self.file, span, WHAT);
-            self.wording
+            self.features
                 .plurals
                 .extend(forms.map(|forms| Plural { warning, forms }));
         }
         if name == "refuse" {
-            self.note(&value, true, taken);
+            self.record_use(&value, true, input_kind);
             self.needs.refuses = true;
         }
         match (name, value) {
@@ -108,7 +108,7 @@ impl<'a> Usage<'a, '_> {
                     .chain([ITEM].into_iter().chain(steps).map(str::to_owned))
                     .collect();
                 self.shape.require(&path, depth);
-                self.note(
+                self.record_use(
                     &Referent::Data(path),
                     false,
                     if name == "sum" { Kind::Number } else { Kind::Word },

@@ -23,7 +23,7 @@ use minijinja::machinery::Span;
 use minijinja::machinery::ast::{Block, Expr, Macro, Stmt};
 
 use crate::files::{Files, Parsed};
-use crate::languages::Wording;
+use crate::languages::LanguageFeatures;
 use crate::rewrite::Edit;
 use crate::shape::{Kind, Path, Shape};
 use crate::{Callable, mistake};
@@ -47,7 +47,7 @@ enum Referent<'a> {
     /// An imported file.
     Module(&'a str),
     /// An import of a name that the file does not define, as (file, name). It is an error only if the name is used.
-    Lacking(&'a str, &'a str),
+    MissingImport(&'a str, &'a str),
 }
 
 type Scope<'a> = BTreeMap<&'a str, Referent<'a>>;
@@ -97,7 +97,7 @@ pub(crate) struct Usage<'a, 'f> {
     /// Whether the untranslated files are written in `language`.
     is_own: bool,
     /// The language-dependent features found so far in the current subject or body.
-    wording: Wording,
+    features: LanguageFeatures,
     file: &'a str,
     scopes: Vec<Scope<'a>>,
     modules: BTreeMap<&'a str, Scope<'a>>,
@@ -131,7 +131,7 @@ impl<'a, 'f> Usage<'a, 'f> {
             tested: BTreeSet::new(),
             language: String::new(),
             is_own: false,
-            wording: Wording::default(),
+            features: LanguageFeatures::default(),
             file: "",
             scopes: Vec::new(),
             modules: BTreeMap::new(),
@@ -146,15 +146,20 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     /// Analyses a mail's subject, HTML body and text body in one language.
-    pub(crate) fn mail(&mut self, parts: [Option<&'a str>; 3], language: &str, is_own: bool) -> (Needs, [Wording; 3]) {
+    pub(crate) fn mail(
+        &mut self,
+        parts: [Option<&'a str>; 3],
+        language: &str,
+        is_own: bool,
+    ) -> (Needs, [LanguageFeatures; 3]) {
         self.is_own = is_own;
         language.clone_into(&mut self.language);
-        let wordings = parts.map(|part| {
+        let part_features = parts.map(|part| {
             self.scopes = vec![Scope::new()];
             part.into_iter().for_each(|part| self.include(part));
-            take(&mut self.wording)
+            take(&mut self.features)
         });
-        (take(&mut self.needs), wordings)
+        (take(&mut self.needs), part_features)
     }
 
     /// Analyses a file and its layouts with a fresh set of blocks, and warns of blocks that no layout prints.
@@ -192,7 +197,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         };
         self.findings.edits.entry(file.to_owned()).or_default();
         if self.files.is_translation(file) {
-            self.wording.translations.push(file.to_owned());
+            self.features.translations.push(file.to_owned());
         }
         self.within(file, "", |usage| {
             usage.collect_blocks(statements);
@@ -220,7 +225,7 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     fn assign(&mut self, target: &'a Expr<'a>, value: &'a Expr<'a>) {
-        let referent = self.expression(value, Use::Passed, Kind::Asked);
+        let referent = self.expression(value, Use::Passed, Kind::Tested);
         self.bind(target, referent);
     }
 

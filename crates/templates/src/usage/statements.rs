@@ -50,17 +50,17 @@ impl<'a> Usage<'a, '_> {
                 self.warn_of_lost_text(span);
             }
             Stmt::Block(block) if is_printed => self.print_block(block.name, 0),
-            Stmt::EmitRaw(text) => self.wording.has_words |= text.raw.contains(char::is_alphabetic),
+            Stmt::EmitRaw(text) => self.features.has_words |= text.raw.contains(char::is_alphabetic),
             Stmt::Block(_) | Stmt::Template(_) => {}
             Stmt::IfCond(choice) => {
-                self.expression(&choice.expr, Use::Asked, Kind::Asked);
+                self.expression(&choice.expr, Use::Tested, Kind::Tested);
                 let then = self.branch(|usage| {
                     // Inside `{% if a == "x" %}`, `a` is known to be present.
                     if let Expr::BinOp(test) = &choice.expr
                         && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
                     {
-                        let compared = usage.referent(&test.left, Use::Asked, Kind::Asked);
-                        usage.note(&compared, true, Kind::Asked);
+                        let compared = usage.referent(&test.left, Use::Tested, Kind::Tested);
+                        usage.record_use(&compared, true, Kind::Tested);
                     }
                     usage.statements(&choice.true_body);
                 });
@@ -70,7 +70,7 @@ impl<'a> Usage<'a, '_> {
             Stmt::ForLoop(each) => {
                 self.expression(&each.iter, Use::Looped, Kind::List);
                 let (list, is_filtered) = list_of(&each.iter);
-                let item = match self.referent(list, Use::Asked, Kind::Asked) {
+                let item = match self.referent(list, Use::Tested, Kind::Tested) {
                     Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
                     _ => None,
                 };
@@ -78,7 +78,7 @@ impl<'a> Usage<'a, '_> {
                 let needs = self.branch(|usage| {
                     usage.scoped(Scope::from([("loop", Referent::Loop)]), |usage| {
                         usage.bind(&each.target, item.clone().map_or(Referent::Unknown, Referent::Data));
-                        each.filter_expr.iter().for_each(|test| usage.ask(test));
+                        each.filter_expr.iter().for_each(|test| usage.condition(test));
                         usage.statements(&each.body);
                     });
                 });
@@ -99,11 +99,11 @@ impl<'a> Usage<'a, '_> {
             }),
             Stmt::SetBlock(set) => {
                 self.captured(|usage| usage.statements(&set.body));
-                set.filter.iter().for_each(|filter| self.ask(filter));
+                set.filter.iter().for_each(|filter| self.condition(filter));
                 self.bind(&set.target, Referent::Own);
             }
             Stmt::FilterBlock(filtered) => {
-                self.ask(&filtered.filter);
+                self.condition(&filtered.filter);
                 self.statements(&filtered.body);
             }
             Stmt::AutoEscape(escaped) => self.statements(&escaped.body),
@@ -135,7 +135,7 @@ impl<'a> Usage<'a, '_> {
                     let member = module.zip(expressions::name_of(name));
                     let referent = member.map_or(Referent::Own, |(module, member)| {
                         let found = self.modules.get(module).and_then(|scope| scope.get(member));
-                        found.cloned().unwrap_or(Referent::Lacking(module, member))
+                        found.cloned().unwrap_or(Referent::MissingImport(module, member))
                     });
                     self.bind(alias.as_ref().unwrap_or(name), referent);
                 }
@@ -155,7 +155,7 @@ impl<'a> Usage<'a, '_> {
                 .in_language(name, &self.language, self.is_own)
                 .unwrap_or(name);
             if self.files.is_translation(file) && self.open.first().is_some_and(|(part, _)| *part == self.file) {
-                self.wording.imports.push(file.to_owned());
+                self.features.imports.push(file.to_owned());
             }
             self.modules.insert(file, self.scopes.pop().unwrap_or_default());
             module = self.parsed.get(file).is_some_and(Result::is_ok).then_some(file);

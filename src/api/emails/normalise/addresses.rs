@@ -6,7 +6,7 @@
 
 use serde_json::{Value, json};
 
-use super::{cut, is_nothing, list, one_line};
+use super::{cut, is_empty_value, list, one_line};
 use crate::mail::message::address::{self, Address, AddressError, NAME_BYTES_MAX, NAME_CHARS_MAX, breaks_a_header};
 use crate::mail::message::invisible::{is_hidden, without_needless};
 
@@ -23,7 +23,7 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
             Some(text) if address::parse(&text).is_err() => {
                 found.extend(split(&text).map(|one| mailbox(one.into(), may_hide_recipient)));
             }
-            _ if is_nothing(&entry) => {}
+            _ if is_empty_value(&entry) => {}
             _ => found.push(mailbox(entry, may_hide_recipient)),
         }
     }
@@ -32,7 +32,7 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
 
 /// Normalises the sender. Its display name may contain an address, because no recipient can be lost that way.
 pub(in crate::api::emails) fn sender(value: Value) -> Value {
-    mailbox(value, ends_a_mailbox)
+    mailbox(value, contains_list_entry)
 }
 
 /// Splits a list at each unquoted separator that follows an address. The comma in `Lovelace, Ada <a@b.example>` comes
@@ -50,19 +50,19 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
 
 /// Normalises one mailbox. Apps often fail to quote display names such as `Ada (via Example)` or `"Acme" status`.
 ///
-/// `is_no_name` gets the supposed display name and the parse error. If it returns true, the name may contain another
+/// `may_contain_mailbox` gets the supposed display name and the parse error. If it returns true, the name may contain another
 /// mailbox, and is not fixed.
-fn mailbox(value: Value, is_no_name: fn(&str, AddressError) -> bool) -> Value {
+fn mailbox(value: Value, may_contain_mailbox: fn(&str, AddressError) -> bool) -> Value {
     match value {
         Value::String(text) => {
             let text = unfolded(&text);
             let normalised = address::parse(&text).err().and_then(|error| {
-                let (before, email) = parts(&text).filter(|(before, _)| !is_no_name(before, error))?;
+                let (before, email) = parts(&text).filter(|(before, _)| !may_contain_mailbox(before, error))?;
                 Some(json!({ "name": name(unquoted(before)), "email": email }))
             });
             normalised.unwrap_or_else(|| text.into())
         }
-        Value::Array(mut list) if list.len() == 1 => mailbox(list.pop().unwrap_or_default(), is_no_name),
+        Value::Array(mut list) if list.len() == 1 => mailbox(list.pop().unwrap_or_default(), may_contain_mailbox),
         Value::Object(mut members) => {
             // Nodemailer calls this member `address`.
             if !members.contains_key("email")
@@ -101,11 +101,12 @@ fn parts(text: &str) -> Option<(&str, &str)> {
 /// Whether a supposed display name may contain another recipient, who would be lost if it were quoted. A bare address
 /// is allowed as a name, as in `ada@example.org <ada@example.org>`.
 fn may_hide_recipient(name: &str, error: AddressError) -> bool {
-    ends_a_mailbox(name, error) || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
+    contains_list_entry(name, error)
+        || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
 }
 
 /// Whether a supposed display name contains a complete list entry, perhaps a mistyped one, as in `Ada <ada>, Bob`.
-fn ends_a_mailbox(name: &str, error: AddressError) -> bool {
+fn contains_list_entry(name: &str, error: AddressError) -> bool {
     let after = name.split_once('<').and_then(|(_, rest)| rest.split_once('>'));
     error != AddressError::NameNeedsQuotes && after.is_some_and(|(_, after)| after.contains(SEPARATORS))
 }

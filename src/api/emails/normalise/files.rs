@@ -4,7 +4,7 @@
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
-use super::{CUT, one_line, text_changed};
+use super::{ELLIPSIS, map_text, one_line};
 use crate::mail::message::attachment::FILE_NAME_CHARS_MAX;
 use crate::mail::message::attachment::check;
 use crate::mail::message::invisible::without_needless;
@@ -24,7 +24,7 @@ const REFERENCE_ENDS: [char; 4] = ['"', '\'', ')', '>'];
 pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value>) -> Value {
     let in_url = || url?.as_str()?.split(['?', '#']).next()?.rsplit('/').next();
     let name = name.cloned().unwrap_or_else(|| in_url().unwrap_or_default().into());
-    text_changed(name, |name| {
+    map_text(name, |name| {
         let name = without_needless(&one_line(name)).replace(['/', '\\'], "_");
         let name = name.trim_end_matches(|last: char| last == '.' || last.is_whitespace());
         match name.chars().count() {
@@ -33,7 +33,7 @@ pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value
             count => {
                 let start = name.chars().take(FILE_NAME_CHARS_MAX - ENDING_CHARS - 1);
                 let ending = name.chars().skip(count.saturating_sub(ENDING_CHARS));
-                start.chain([CUT]).chain(ending).collect()
+                start.chain([ELLIPSIS]).chain(ending).collect()
             }
         }
     })
@@ -50,7 +50,7 @@ pub(in crate::api::emails) fn content_type(value: Value) -> Value {
 
 /// Returns a replacement for a content id that is not valid in a header, or `None` for a valid id. Laravel, for
 /// example, uses the file name as the id.
-pub(in crate::api::emails) fn other_content_id(id: &str) -> Option<String> {
+pub(in crate::api::emails) fn replacement_content_id(id: &str) -> Option<String> {
     let is_wrong = check::content_id(&id.into()).is_err();
     is_wrong.then(|| hex::encode(Sha256::digest(id)).chars().take(ID_CHARS).collect())
 }

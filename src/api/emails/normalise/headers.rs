@@ -6,15 +6,15 @@ use std::collections::BTreeSet;
 use serde_json::{Map, Value};
 
 use super::addresses::{AT, mailboxes, parsed};
-use super::{is_nothing, list, one_line, pairs, text_changed};
+use super::{is_empty_value, list, map_text, one_line, pairs};
 use crate::mail::message::head::REPLY_TO_MAX;
 use crate::mail::message::headers::{VIA_EMAILS, is_reserved};
 use crate::mail::sorting::Gather;
 
 /// Headers that name the sender or recipients.
-const OF_PEOPLE: [&str; 4] = ["from", "to", "cc", "bcc"];
+const ADDRESS_HEADERS: [&str; 4] = ["from", "to", "cc", "bcc"];
 /// Headers whose values are separated by spaces.
-const OF_IDS: [&str; 2] = ["references", "in-reply-to"];
+const MESSAGE_ID_HEADERS: [&str; 2] = ["references", "in-reply-to"];
 
 /// Converts headers into an object with one line for each name, and drops empty ones. Several values of one name are
 /// joined, because providers accept each name only once.
@@ -33,11 +33,11 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
             .clone();
         let values = headers.remove(&name).into_iter().chain(list(value));
         let lines = values
-            .filter(|one| !is_nothing(one))
-            .map(|one| text_changed(one, one_line));
+            .filter(|one| !is_empty_value(one))
+            .map(|one| map_text(one, one_line));
         let mut lines = Vec::from_iter(lines.filter(|line| line.as_str().is_none_or(|line| !line.trim().is_empty())));
         lines.dedup();
-        let separator = if OF_IDS.contains(&name.to_ascii_lowercase().as_str()) {
+        let separator = if MESSAGE_ID_HEADERS.contains(&name.to_ascii_lowercase().as_str()) {
             " "
         } else {
             ", "
@@ -56,7 +56,7 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
 /// into `reply_to`.
 ///
 /// `people` holds the normalised fields `from`, `to`, `cc` and `bcc`.
-pub(in crate::api::emails) fn without_fields(
+pub(in crate::api::emails) fn remove_reserved_headers(
     headers: &mut Map<String, Value>,
     people: [Option<&Value>; 4],
     reply_to: &mut Vec<Value>,
@@ -66,7 +66,7 @@ pub(in crate::api::emails) fn without_fields(
     let named: BTreeSet<_> = named.filter_map(|one| email_of(&one)).gather();
     headers.retain(|name, value| {
         let (name, addresses) = (name.to_ascii_lowercase(), || list(mailboxes(value.clone())));
-        if OF_PEOPLE.contains(&name.as_str()) {
+        if ADDRESS_HEADERS.contains(&name.as_str()) {
             let is_named = |one: &Value| email_of(one).is_some_and(|email| named.contains(&email));
             // If the header has an address that the fields lack, it is unclear who should get the mail. The header is
             // then kept, so that validation refuses it. `undisclosed-recipients:;` has no address.

@@ -10,17 +10,17 @@ mod headers;
 use serde_json::{Map, Value};
 
 pub(super) use self::addresses::{mailboxes, parsed, sender};
-pub(super) use self::files::{content_type, file_name, other_content_id, with_content_id};
-pub(super) use self::headers::{headers, without_fields};
+pub(super) use self::files::{content_type, file_name, replacement_content_id, with_content_id};
+pub(super) use self::headers::{headers, remove_reserved_headers};
 use crate::mail::message::address::breaks_a_header;
 use crate::mail::message::headers::HEADER_VALUE_BYTES_MAX;
 use crate::mail::message::tags::USER_TAGS_MAX;
 
 /// Marks the place at which a text was truncated.
-const CUT: char = '…';
+const ELLIPSIS: char = '…';
 
 /// Whether a value is null, `false`, an empty text or an empty list.
-pub(super) fn is_nothing(value: &Value) -> bool {
+pub(super) fn is_empty_value(value: &Value) -> bool {
     value.is_null() || value == false || value == "" || value.as_array().is_some_and(Vec::is_empty)
 }
 
@@ -38,7 +38,7 @@ pub(super) fn list(value: Value) -> Vec<Value> {
 
 /// Puts a subject on one line, and truncates it to the maximum length of a header.
 pub(super) fn subject(value: Value) -> Value {
-    text_changed(value, |text| cut(one_line(text), HEADER_VALUE_BYTES_MAX))
+    map_text(value, |text| cut(one_line(text), HEADER_VALUE_BYTES_MAX))
 }
 
 /// Converts tags into an object, and drops tags without a value.
@@ -52,7 +52,7 @@ pub(super) fn tags(value: Value) -> Option<Value> {
     pairs.retain(|(_, value)| !(value.is_null() || value == ""));
     let mut tags = Map::new();
     for (name, value) in pairs {
-        let value = text_changed(value, str::to_owned);
+        let value = map_text(value, str::to_owned);
         let further = (2..=USER_TAGS_MAX).map(|number| format!("{name}_{number}"));
         let mut names = [name.clone()].into_iter().chain(further);
         let name = names.find(|name| tags.get(name).is_none_or(|known| *known == value))?;
@@ -88,7 +88,7 @@ fn pairs(value: Value) -> Option<Vec<(String, Value)>> {
 }
 
 /// Applies `change` to a string, or to a number or boolean written as a string. Other values are returned unchanged.
-fn text_changed(value: Value, change: impl Fn(&str) -> String) -> Value {
+fn map_text(value: Value, change: impl Fn(&str) -> String) -> Value {
     match &value {
         Value::String(text) => change(text).into(),
         Value::Number(_) | Value::Bool(_) => change(&value.to_string()).into(),
@@ -107,8 +107,8 @@ fn one_line(text: &str) -> String {
 
 fn cut(mut text: String, bytes_max: usize) -> String {
     if text.len() > bytes_max {
-        text.truncate(text.floor_char_boundary(bytes_max.saturating_sub(CUT.len_utf8())));
-        text.push(CUT);
+        text.truncate(text.floor_char_boundary(bytes_max.saturating_sub(ELLIPSIS.len_utf8())));
+        text.push(ELLIPSIS);
     }
     text
 }

@@ -40,7 +40,7 @@ fn file(name: &str, content: &str) -> Value {
 
 #[test]
 #[rustfmt::skip]
-fn what_has_one_safe_meaning_is_the_mail_that_was_meant() {
+fn a_malformed_but_unambiguous_mail_equals_its_correct_form() {
     let base64 = |text: &str| STANDARD.encode(text);
     let calendar = "BEGIN:VCALENDAR\r\nSUMMARY:Gr\u{fc}\u{df}e\r\nEND:VCALENDAR\r\n";
     let ids = "0199a1b2-3c4d-7e5f-8a6b-7c8d9e0f1a2b\n".repeat(3_000);
@@ -99,7 +99,7 @@ fn what_has_one_safe_meaning_is_the_mail_that_was_meant() {
 
 #[test]
 #[rustfmt::skip]
-fn what_has_none_is_refused() {
+fn an_ambiguous_or_unsafe_mail_is_refused() {
     for (sent, code) in [
         (json!({ "headers": { "Bcc": "eve@example.org" } }), "header_reserved"),
         (json!({ "headers": { "X-A\r\nBcc": "eve@example.org" } }), "header_name_invalid"),

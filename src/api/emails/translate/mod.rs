@@ -12,7 +12,7 @@ use std::borrow::Cow;
 use serde_json::{Value, json};
 
 use self::times::time_of;
-use super::normalise::{self, is_nothing};
+use super::normalise::{self, is_empty_value};
 use crate::mail::codes::FieldCode;
 use crate::mail::family::EMAILS;
 use crate::mail::intent::{Checks, FactRequest, Intent, IntentRequest, ScheduleRequest, SendRequest, invalid};
@@ -137,7 +137,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let refused = |fault: Fault, place: &Pointer| invalid(vec![fault.at(place)]);
     let root = Member::<()>::root(mail);
     fields::object(mail).map_err(|fault| refused(fault, &root.place))?;
-    let mail = normalised(EmailRequest::take(&mut root.members(is_nothing)));
+    let mail = normalised(EmailRequest::take(&mut root.members(is_empty_value)));
     if mail.topic_id.is_sent() {
         return Err(refused(NO_TOPICS, &mail.topic_id.place));
     }
@@ -150,7 +150,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let at = at.map_err(|fault| refused(fault, &mail.scheduled_at.place))?;
     let tag = |name| tags.as_ref()?.get(name);
     let has_template = mail.template.is_sent();
-    let template = EmailTemplate::take(&mut mail.template.members(is_nothing));
+    let template = EmailTemplate::take(&mut mail.template.members(is_empty_value));
     if has_template && !template.id.is_sent() {
         return Err(refused(fields::REQUIRED, &template.id.place));
     }
@@ -238,12 +238,12 @@ pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> 
     let EmailUpdateRequest { scheduled_at } = EmailUpdateRequest::take(&mut root.members(|_| false));
     let sent = scheduled_at.value.as_deref().ok_or(fields::REQUIRED);
     let at = sent.and_then(|at| time_of(at, now));
-    at.map_err(|fault| invalid(vec![in_resends_names(fault.at(&scheduled_at.place))]))
+    at.map_err(|fault| invalid(vec![with_resend_field_names(fault.at(&scheduled_at.place))]))
 }
 
 /// Rewrites an error's path in Resend's notation, such as `attachments[0].content_type`, and adapts its advice where
 /// the APIs differ.
-pub(super) fn in_resends_names(error: FieldError) -> FieldError {
+pub(super) fn with_resend_field_names(error: FieldError) -> FieldError {
     let mut path = String::new();
     for (depth, name) in error.path.split('/').skip(1).enumerate() {
         match NAMES
@@ -274,39 +274,39 @@ pub(super) fn in_resends_names(error: FieldError) -> FieldError {
 /// Normalises all members except the tags and the individual attachments, which `intent_of` handles.
 fn normalised(mail: EmailRequest<'_>) -> EmailRequest<'_> {
     let mut mail = EmailRequest {
-        from: changed(mail.from, normalise::sender),
-        to: changed(mail.to, normalise::mailboxes),
-        cc: changed(mail.cc, normalise::mailboxes),
-        bcc: changed(mail.bcc, normalise::mailboxes),
-        reply_to: changed(mail.reply_to, normalise::mailboxes),
-        subject: changed(mail.subject, normalise::subject),
-        headers: changed(mail.headers, normalise::headers),
-        attachments: changed(mail.attachments, |files| normalise::list(files).into()),
+        from: map_member(mail.from, normalise::sender),
+        to: map_member(mail.to, normalise::mailboxes),
+        cc: map_member(mail.cc, normalise::mailboxes),
+        bcc: map_member(mail.bcc, normalise::mailboxes),
+        reply_to: map_member(mail.reply_to, normalise::mailboxes),
+        subject: map_member(mail.subject, normalise::subject),
+        headers: map_member(mail.headers, normalise::headers),
+        attachments: map_member(mail.attachments, |files| normalise::list(files).into()),
         ..mail
     };
     if let Some(Value::Object(headers)) = mail.headers.value.as_mut().map(Cow::to_mut) {
         let mut reply_to = mail.reply_to.get().cloned().map(normalise::list).unwrap_or_default();
         let people = [&mail.from, &mail.to, &mail.cc, &mail.bcc].map(Member::get);
-        normalise::without_fields(headers, people, &mut reply_to);
+        normalise::remove_reserved_headers(headers, people, &mut reply_to);
         mail.reply_to.value = Some(Cow::Owned(reply_to.into()));
     }
     mail
 }
 
 /// Applies `change` to a member's value. An empty result counts as an omitted member.
-fn changed(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member<'_> {
+fn map_member(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member<'_> {
     let value = member.value.map(|value| change(value.into_owned()));
-    let value = value.filter(|value| !is_nothing(value)).map(Cow::Owned);
+    let value = value.filter(|value| !is_empty_value(value)).map(Cow::Owned);
     Member { value, ..member }
 }
 
 /// Translates one attachment. If its content id must be replaced, the references in `html` are updated too.
 fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
-    let mut file = EmailAttachment::take(&mut entry.members(is_nothing));
+    let mut file = EmailAttachment::take(&mut entry.members(is_empty_value));
     file.filename.value = Some(Cow::Owned(normalise::file_name(file.filename.get(), file.path.get())));
     file.content_id.value = file.content_id.value.or(file.inline_content_id.value);
     if let Some(id) = file.content_id.get().and_then(Value::as_str)
-        && let Some(new_id) = normalise::other_content_id(id)
+        && let Some(new_id) = normalise::replacement_content_id(id)
     {
         if let Some(text) = html.get().and_then(Value::as_str) {
             html.value = Some(Cow::Owned(
@@ -317,7 +317,7 @@ fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentReq
     }
     AttachmentRequest {
         filename: file.filename,
-        content_type: changed(file.content_type, normalise::content_type),
+        content_type: map_member(file.content_type, normalise::content_type),
         content_id: file.content_id,
         content: file.content,
         path: file.path,
@@ -332,7 +332,7 @@ mod tests {
     const NOW: Millis = Millis::new(1_800_000_000_000);
 
     #[test]
-    fn what_the_sdks_send_for_nothing_is_left_out() {
+    fn empty_values_from_sdks_count_as_omitted() {
         let mail = json!({
             "from": "Ada (via Example) <a@b.example>", "to": ["b@b.example"], "cc": "", "bcc": [], "reply_to": null, "subject": "s",
             "html": "h", "text": "", "tags": [], "attachments": [], "headers": { "X-A": "" }, "topic_id": null, "react": {},
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_is_iso_8601_or_a_distance() {
+    fn a_time_is_iso_8601_or_relative() {
         let ahead = |text: &str| time_of(&text.into(), NOW).ok().map(|at| at.get() - NOW.get());
         assert_eq!(NOW.to_string(), "2027-01-15T08:00:00.000Z");
         for text in [
@@ -392,7 +392,7 @@ mod tests {
                 path: ours.to_owned(),
                 ..fields::REQUIRED.at(&Pointer::default())
             };
-            assert_eq!(in_resends_names(error).path, theirs);
+            assert_eq!(with_resend_field_names(error).path, theirs);
         }
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{EmailRequest, EmailTemplate, family_name};
-use crate::api::emails::normalise::{self, is_nothing};
+use crate::api::emails::normalise::{self, is_empty_value};
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::Member;
 use crate::mail::message::recipients::RECIPIENTS_MAX;
@@ -11,10 +11,10 @@ use crate::mail::message::recipients::RECIPIENTS_MAX;
 /// The family that a mail names, whatever else is wrong with it.
 pub(in crate::api) fn family_of(mail: &Value) -> String {
     let root = Member::<()>::root(mail);
-    let mail = EmailRequest::take(&mut root.members(is_nothing));
+    let mail = EmailRequest::take(&mut root.members(is_empty_value));
     let tags = mail.tags.get().cloned().and_then(normalise::tags);
     family_name(
-        &EmailTemplate::take(&mut mail.template.members(is_nothing)),
+        &EmailTemplate::take(&mut mail.template.members(is_empty_value)),
         tags.as_ref(),
     )
 }
@@ -22,7 +22,7 @@ pub(in crate::api) fn family_of(mail: &Value) -> String {
 /// The valid recipients of a mail or an intent, whatever else is wrong with it.
 pub(in crate::api) fn recipients_of(mail: &Value) -> Vec<Address> {
     let root = Member::<()>::root(mail);
-    let EmailRequest { to, cc, bcc, .. } = EmailRequest::take(&mut root.members(is_nothing));
+    let EmailRequest { to, cc, bcc, .. } = EmailRequest::take(&mut root.members(is_empty_value));
     let sent = [to, cc, bcc].into_iter().filter_map(|member| member.value);
     let mailboxes = sent.flat_map(|value| normalise::list(normalise::mailboxes(value.into_owned())));
     mailboxes

@@ -45,13 +45,13 @@ pub(super) fn time_of(value: &Value, now: Millis) -> Result<Millis, Fault> {
                 .zip(unit)
                 .and_then(|(count, (_, ms))| now.shifted(i64::from(count).saturating_mul(*ms)))
         }
-        _ => moment(text),
+        _ => absolute_time(text),
     };
     at.ok_or(TIME_INVALID)
 }
 
 /// Parses ISO 8601, with or without seconds, and Ruby's format: `2026-01-31 09:00:00 UTC`.
-fn moment(text: &str) -> Option<Millis> {
+fn absolute_time(text: &str) -> Option<Millis> {
     let (minutes, rest) = text.split_at_checked("2026-01-31T09:00".len())?;
     let seconds = if rest.starts_with(':') { "" } else { ":00" };
     let text = [minutes, seconds, &rest.replace(' ', "").replace("UTC", "Z")].concat();

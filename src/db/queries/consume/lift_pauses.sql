@@ -2,5 +2,5 @@
 -- call that tests whether a pause can end. A partial pause holds only bulk mail and retries. It needs no probe, so an
 -- empty :token deletes only partial pauses.
 DELETE FROM pauses
-WHERE (probe_token = :token OR {is_partial}) AND scope IN (SELECT value FROM json_each(:scopes))
+WHERE (probe_token = :token OR {is_partial_pause}) AND scope IN (SELECT value FROM json_each(:scopes))
 RETURNING scope

@@ -45,6 +45,7 @@ WHERE o.claim_token = :token
   AND NOT EXISTS (
     SELECT 1
     FROM pauses p
-    WHERE p.scope IN ('*', o.family, 'provider:' || o.provider) AND p.probe_token IS NOT :token AND NOT {is_partial}
+    WHERE p.scope IN ('*', o.family, 'provider:' || o.provider) AND p.probe_token IS NOT :token
+      AND NOT {is_partial_pause}
   )
 ON CONFLICT (id) DO NOTHING

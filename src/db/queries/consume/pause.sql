@@ -25,7 +25,7 @@ SET
     -- (a reason in :passing) or both lasting.
     FROM (
       SELECT set_by = 'system'
-        AND {is_partial} <> :is_full
+        AND {is_partial_pause} <> :is_full
         AND (reason IN (SELECT value FROM json_each(:passing))) = (
           :reason IN (SELECT value FROM json_each(:passing))
         ) AS goes_on
@@ -36,4 +36,4 @@ WHERE
   probe_token = :token
   -- Otherwise the pause must have expired, so that simultaneous failures are one strike. After a lift only the probe
   -- counts, because other calls began before the lift. A full pause always replaces a partial one, but not the reverse.
-  OR iif({is_partial}, :is_full OR until <= :now, :is_full AND until <= :now AND strikes > 0)
+  OR iif({is_partial_pause}, :is_full OR until <= :now, :is_full AND until <= :now AND strikes > 0)

@@ -10,7 +10,7 @@ WITH totals AS MATERIALIZED (
   CROSS JOIN attempts a ON a.id = m.value ->> 'attempt'
   CROSS JOIN outbox o ON o.id = a.outbox_id
   CROSS JOIN json_each(:limits) rule ON rule.key = m.value ->> 'app'
-  WHERE {daily_place} IS NULL
+  WHERE {daily_used_before} IS NULL
   GROUP BY rule.key
 )
 -- The total is stored under the app's name and under each token, so that either may change.

@@ -25,7 +25,7 @@ WHERE (kind, day, name) IN (
         WHERE o.id = noted.name
           AND o.relay_at IS NOT NULL
           AND o.cause NOT IN (SELECT value FROM json_each(:kept_back))
-          AND {daily_place} IS NULL
+          AND {daily_used_before} IS NULL
           -- A bulk mail gets no such cause before it is queued, so its family is checked: it must be live (0) and not
           -- paused.
           AND (

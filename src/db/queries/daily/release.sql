@@ -19,7 +19,7 @@ WITH owners AS MATERIALIZED (
       FROM json_each(coalesce(o.app_tokens, json_array(o.app)))
       WHERE value IN (SELECT value FROM json_each(:tokens))
     ) AS has_token
-  FROM {held_owners} waiting
+  FROM {apps_over_quota} waiting
   CROSS JOIN outbox o ON o.seq = waiting.seq
   LEFT JOIN json_each(:limits) rule ON rule.key = {limit_of_mail}
 ),

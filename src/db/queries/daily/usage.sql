@@ -7,7 +7,7 @@
 -- - `doubts` counts the attempts that the provider may have accepted.
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH own_mails AS MATERIALIZED (
-  SELECT o.id, {limit_of_mail} AS position, {daily_place} AS place
+  SELECT o.id, {limit_of_mail} AS position, {daily_used_before} AS place
   FROM outbox o
   WHERE o.claim_token = :token
 ),

@@ -6,7 +6,7 @@
 -- - `request_sha256` is NULL until the mail's provider request is frozen (stored for all attempts).
 INSERT INTO outbox_limit_checks (id, family, hashes, replaces, due_at, mails, window_ms, now)
 SELECT
-  o.id, o.family, {people_of_mail}, '[]', j.value ->> 'due_at', j.value ->> 'mails', j.value ->> 'window_ms', :now
+  o.id, o.family, {to_recipients}, '[]', j.value ->> 'due_at', j.value ->> 'mails', j.value ->> 'window_ms', :now
 FROM outbox o
 CROSS JOIN json_each(:limits) j ON j.key = o.family
 WHERE o.id = :id

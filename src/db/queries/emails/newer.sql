@@ -5,7 +5,7 @@
 -- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
 SELECT {email}, iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), '') AS content
 FROM outbox o
-CROSS JOIN outbox told ON told.seq = {in_its_place}
+CROSS JOIN outbox told ON told.seq = {reported_mail_seq}
 CROSS JOIN letters l ON l.outbox_id = told.id
 WHERE o.app = :app
   AND o.via_emails = 1

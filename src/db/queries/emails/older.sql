@@ -6,7 +6,7 @@
 -- - 9223372036854775807, the largest integer, stands for "no end".
 SELECT {email}, iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), '') AS content
 FROM outbox o
-CROSS JOIN outbox told ON told.seq = {in_its_place}
+CROSS JOIN outbox told ON told.seq = {reported_mail_seq}
 CROSS JOIN letters l ON l.outbox_id = told.id
 WHERE o.app = :app
   AND o.via_emails = 1

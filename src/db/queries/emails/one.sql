@@ -5,6 +5,6 @@
 -- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
 SELECT {email}, l.body AS content
 FROM outbox o
-CROSS JOIN outbox told ON told.seq = {in_its_place}
+CROSS JOIN outbox told ON told.seq = {reported_mail_seq}
 CROSS JOIN letters l ON l.outbox_id = told.id
 WHERE o.id = :id AND o.app IN (SELECT value FROM json_each(:names)) AND o.via_emails = 1

@@ -7,7 +7,7 @@ SELECT
   a.outbox_id, o.seq AS mail_seq, told.status, told.delivery
 FROM applications a
 LEFT JOIN outbox o ON o.id = a.outbox_id
-LEFT JOIN outbox told ON told.seq = {in_its_place}
+LEFT JOIN outbox told ON told.seq = {reported_mail_seq}
 WHERE a.seq < :before
 ORDER BY a.seq DESC
 LIMIT :rows_max

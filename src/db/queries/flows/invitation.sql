@@ -6,5 +6,5 @@ SELECT
   i.seq, i.id, i.programme, i.email, i.name, i.inviter_name, i.invited_at, i.outbox_id, told.status, told.delivery
 FROM invitations i
 JOIN outbox o ON o.id = i.outbox_id
-CROSS JOIN outbox told ON told.seq = {in_its_place}
+CROSS JOIN outbox told ON told.seq = {reported_mail_seq}
 WHERE i.id = :id AND (:owner = 'null' OR o.app IN (SELECT value FROM json_each(:owner)))

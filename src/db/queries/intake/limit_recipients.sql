@@ -7,7 +7,7 @@
 INSERT INTO outbox_limit_checks (id, family, hashes, replaces, due_at, mails, window_ms, now)
 WITH revised AS MATERIALIZED ({revisions})
 SELECT
-  o.id, o.family, {people_of_mail},
+  o.id, o.family, {to_recipients},
   -- The lower revisions that this mail is certain to cancel do not count against it.
   (
     SELECT json_group_array(waiting.id)

@@ -46,5 +46,5 @@ JOIN outbox o
     )
   )
 -- The state comes from `o`, or from a mail that an operator sent in its place.
-CROSS JOIN outbox mail ON mail.seq = {in_its_place}
+CROSS JOIN outbox mail ON mail.seq = {reported_mail_seq}
 ORDER BY j.key

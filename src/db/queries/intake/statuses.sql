@@ -10,6 +10,6 @@ SELECT
 FROM json_each(:ids) j
 LEFT JOIN letterbox l ON l.id = j.value
 LEFT JOIN outbox o ON o.id = coalesce(l.outbox_id, j.value)
-LEFT JOIN outbox told ON told.seq = {in_its_place}
+LEFT JOIN outbox told ON told.seq = {reported_mail_seq}
 WHERE (l.id IS NOT NULL OR o.id IS NOT NULL) AND (:owner = 'null' OR o.app IN (SELECT value FROM json_each(:owner)))
 ORDER BY j.key

@@ -15,7 +15,7 @@ SELECT
   code, figure, since, told_at,
   coalesce(told_at = :now, 0) AS is_new,
   unheard,
-  iif(code = 'app_limit', (SELECT replace(group_concat(DISTINCT app), ',', ', ') FROM {held_owners}), apps) AS apps,
+  iif(code = 'app_limit', (SELECT replace(group_concat(DISTINCT app), ',', ', ') FROM {apps_over_quota}), apps) AS apps,
   (
     SELECT reason
     FROM paused

@@ -14,7 +14,7 @@
 -- - 86400000 is a day in ms.
 WITH found (code, figure) AS MATERIALIZED (
   -- How long the oldest due mail has waited.
-  SELECT 'rows_late', :now - {oldest_owed}
+  SELECT 'rows_late', :now - {oldest_due}
   UNION ALL
   -- How long the oldest letterbox row has waited.
   SELECT
@@ -29,7 +29,7 @@ WITH found (code, figure) AS MATERIALIZED (
     SELECT 'app_limit_near', (SELECT count(*) FROM {near_limits})
     WHERE :limits <> '[]'
     UNION ALL
-    SELECT 'app_limit', (SELECT count(DISTINCT app) FROM {held_owners})
+    SELECT 'app_limit', (SELECT count(DISTINCT app) FROM {apps_over_quota})
     WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
   )
   UNION ALL

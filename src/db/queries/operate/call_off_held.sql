@@ -1,3 +1,3 @@
 -- Records the cancellation of the mail :id and its resends where cancel.sql could not cancel them and they might still
 -- be sent.
-WITH {mail_and_resends} {call_off}
+WITH {mail_and_resends} {mark_canceled}

@@ -12,6 +12,6 @@ SELECT
   told.status AS id_status, told.cause AS id_cause
 FROM mail
 CROSS JOIN outbox o ON o.id = mail.id
-CROSS JOIN outbox told ON told.seq = (SELECT {in_its_place} FROM outbox o WHERE o.id = :id)
+CROSS JOIN outbox told ON told.seq = (SELECT {reported_mail_seq} FROM outbox o WHERE o.id = :id)
 -- The last row is a mail that is still unfinished, or else one that was canceled, or else the newest.
 ORDER BY o.relay_at IS NOT NULL, o.cause = :cause, o.seq

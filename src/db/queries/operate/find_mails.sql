@@ -1,7 +1,7 @@
 -- Finds the mails that an operator's search term identifies exactly, the newest first. The table `event` only passes
 -- the providers to the fragment `accounts`, which defines their accounts `s`.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
-SELECT {found_mail}, {reach}
+SELECT {found_mail}, {recipient_outcomes}
 FROM outbox o
 WHERE
   o.seq IN (

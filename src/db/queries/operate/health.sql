@@ -30,7 +30,7 @@ SELECT
         WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now
       )
   ) AS broker_error,
-  {oldest_owed} AS oldest_due_at,
+  {oldest_due} AS oldest_due_at,
   (
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting

@@ -19,7 +19,7 @@ SELECT
   coalesce(json_array_length(left_out), 0) AS recipients_left_out,
   pruned_at,
   coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
-  (SELECT told.id FROM outbox told WHERE told.seq = nullif({in_its_place}, o.seq)) AS state_of,
+  (SELECT told.id FROM outbox told WHERE told.seq = nullif({reported_mail_seq}, o.seq)) AS state_of,
   {state} AS state, doubts, first_copy_provider,
   -- The provider that has, or may have, accepted the second copy.
   iif(

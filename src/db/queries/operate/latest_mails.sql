@@ -1,6 +1,6 @@
 -- Lists the latest mails to one recipient, with the outcome for each person. `outbox` has a mail's first recipient, and
 -- `outbox_recipients` all recipients of a mail with several.
-SELECT {found_mail}, {reach}
+SELECT {found_mail}, {recipient_outcomes}
 FROM outbox o
 WHERE seq IN (
   SELECT seq

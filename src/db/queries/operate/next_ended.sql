@@ -1,6 +1,6 @@
 -- Selects the next purged or failed mails for an operator's retry, the oldest first. `stays` is the reason why a mail
 -- cannot be retried, or NULL.
-SELECT id, seq, {why_it_stays} AS stays
+SELECT id, seq, {why_not_retryable} AS stays
 FROM outbox o INDEXED BY outbox_undoable
 WHERE (status = 'failed' OR cause = 'purged')
   AND pruned_at IS NULL

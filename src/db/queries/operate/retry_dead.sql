@@ -19,7 +19,7 @@ FROM (
   FROM json_each(:decisions) d
   CROSS JOIN outbox o ON o.id = d.value ->> 'id'
   -- A mail that has changed since the decision is skipped.
-  WHERE d.value ->> 'status' IS NOT NULL AND o.status = d.value ->> 'was' AND {why_it_stays} IS NULL
+  WHERE d.value ->> 'status' IS NOT NULL AND o.status = d.value ->> 'was' AND {why_not_retryable} IS NULL
 ) AS decided
 WHERE outbox.id = decided.id
 RETURNING id

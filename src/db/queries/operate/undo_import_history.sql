@@ -3,4 +3,4 @@
 INSERT INTO suppression_history (recipient_hash, family, change, reason, at)
 SELECT recipient_hash, family, 'lifted', reason, :now
 FROM suppressions s
-WHERE {rests_on_import} AND NOT EXISTS {other_grounds}
+WHERE {is_based_on_import} AND NOT EXISTS {other_suppression_sources}

@@ -2,6 +2,6 @@
 -- of recipients.
 INSERT INTO operator_log (at, operator, action, subject, result, note)
 SELECT :now, :operator, 'import_undone', 'suppressions', CAST(people AS TEXT), :note
-FROM (SELECT count(DISTINCT recipient_hash) AS people FROM suppressions s WHERE {rests_on_import})
+FROM (SELECT count(DISTINCT recipient_hash) AS people FROM suppressions s WHERE {is_based_on_import})
 WHERE people > 0
 RETURNING CAST(result AS INTEGER)

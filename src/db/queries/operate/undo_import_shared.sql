@@ -6,7 +6,7 @@
 -- - 9223372036854775807, the largest integer, stands for "no end".
 UPDATE suppressions AS s
 SET
-  reason = (SELECT reason FROM {other_grounds} ORDER BY ends_at DESC, id LIMIT 1),
+  reason = (SELECT reason FROM {other_suppression_sources} ORDER BY ends_at DESC, id LIMIT 1),
   (until, spares_from, complained_about, grounds) = (
     SELECT
       nullif(max(ends_at), 9223372036854775807),
@@ -15,6 +15,6 @@ SET
       iif(max(spares_at) < max(ends_at), coalesce(s.complained_about, ''), s.complained_about),
       -- If only the state from 'before' the imports remains, there is nothing left to undo.
       iif(max(key <> 'before'), json_group_object(key, json(value)), NULL)
-    FROM {other_grounds}
+    FROM {other_suppression_sources}
   )
-WHERE {rests_on_import}
+WHERE {is_based_on_import}

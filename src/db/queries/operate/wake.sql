@@ -23,7 +23,7 @@ freed (family) AS MATERIALIZED (
     AND NOT EXISTS (
       SELECT 1
       FROM pauses p
-      WHERE p.scope IN ('*', aside.family) AND p.until > :now AND NOT {is_partial}
+      WHERE p.scope IN ('*', aside.family) AND p.until > :now AND NOT {is_partial_pause}
     )
   ORDER BY (SELECT priority FROM paused_mails WHERE family = aside.family ORDER BY seq LIMIT 1), family
   LIMIT 1000

@@ -30,7 +30,7 @@ said (id, person, news, at, detail, is_refusal) AS (
     ),
     r.news, r.at, r.detail, r.is_refusal
   FROM receipts r
-  JOIN outbox o ON o.id = r.outbox_id AND {tells_delivery}
+  JOIN outbox o ON o.id = r.outbox_id AND {counts_for_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
   -- The stored delivery stands in for its event once that has been pruned.

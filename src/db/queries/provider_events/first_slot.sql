@@ -9,7 +9,7 @@ SELECT max(
       SELECT p.next_free_at
       FROM json_each(:ids) j
       JOIN outbox o ON o.id = j.value
-      JOIN pace p ON p.name = {asked_provider}
+      JOIN pace p ON p.name = {look_up_provider}
       LIMIT 1
     ),
     0

@@ -4,7 +4,7 @@
 UPDATE OR IGNORE outbox
 SET
   status = 'sent', cause = 'look_up_found', provider_message_id = j.value ->> 'message_id',
-  provider = (SELECT {asked_provider} FROM outbox o WHERE o.id = outbox.id),
+  provider = (SELECT {look_up_provider} FROM outbox o WHERE o.id = outbox.id),
   settled_at = coalesce(settled_at, :now),
   last_error = NULL, updated_at = :now
 FROM json_each(:findings) j

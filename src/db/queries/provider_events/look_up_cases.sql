@@ -3,7 +3,7 @@
 -- :due_only, only mails whose look-up is due count.
 WITH asked AS MATERIALIZED (
   SELECT
-    {sent_twice}, {asked_provider} AS provider, o.provider_scope, o.look_ups, o.request_id, o.request_position,
+    {sent_twice}, {look_up_provider} AS provider, o.provider_scope, o.look_ups, o.request_id, o.request_position,
     j.key AS place,
     -- An attempt that was never closed may have lasted until its claim expired (:lease_ms).
     (

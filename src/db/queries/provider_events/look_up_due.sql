@@ -10,7 +10,7 @@ FROM (
       AND resolved_at IS NULL
       AND look_up_at IS NULL
       AND look_ups < :look_ups_max
-      AND {asked_provider} IN (SELECT value FROM json_each(:providers))
+      AND {look_up_provider} IN (SELECT value FROM json_each(:providers))
     ORDER BY seq
     LIMIT :rows_max
   )
@@ -23,7 +23,7 @@ FROM (
       AND resolved_at IS NULL
       AND look_up_at <= :now
       AND look_ups < :look_ups_max
-      AND {asked_provider} IN (SELECT value FROM json_each(:providers))
+      AND {look_up_provider} IN (SELECT value FROM json_each(:providers))
     ORDER BY look_up_at, seq
     LIMIT :rows_max
   )

@@ -6,7 +6,7 @@
 INSERT INTO pace (name, next_free_at)
 SELECT asked.provider, max(:now, coalesce(p.next_free_at, 0)) + asked.calls * :interval_ms
 FROM (
-  SELECT min({asked_provider}) AS provider, count(*) * :calls_max AS calls
+  SELECT min({look_up_provider}) AS provider, count(*) * :calls_max AS calls
   FROM json_each(:ids) j
   JOIN outbox o ON o.id = j.value
   WHERE o.status = 'unknown' AND o.resolved_at IS NULL AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now)

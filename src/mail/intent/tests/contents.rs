@@ -62,7 +62,7 @@ fn an_intent_with_ready_content_keeps_all_of_it() {
 }
 
 #[test]
-fn the_family_says_whether_data_or_content_is_due() {
+fn the_family_decides_whether_data_or_content_is_required() {
     let content = Some(json!({"subject": "s", "text": "t"}));
     for (intent, expected) in [
         (with(invitation(), &[("data", None)]), vec![("/data", "data_required")]),
@@ -105,7 +105,7 @@ fn the_family_says_whether_data_or_content_is_due() {
 }
 
 #[test]
-fn content_cannot_carry_a_header_of_its_own() {
+fn content_cannot_inject_a_header() {
     let content = |content: Value| with(notice(), &[("content", Some(content))]);
     for subject in ["a\rb", "a\nBcc: z@example.com", "a\u{2028}b", "a\0b"] {
         assert_eq!(
@@ -144,7 +144,7 @@ fn content_cannot_carry_a_header_of_its_own() {
 }
 
 #[test]
-fn content_says_something_and_nothing_unknown() {
+fn empty_content_and_unknown_fields_are_refused() {
     let content = |content: Value| with(notice(), &[("content", Some(content))]);
     for (value, path, code) in [
         (json!({"subject": "s"}), "/content", "content_required"),
@@ -187,7 +187,7 @@ fn content_says_something_and_nothing_unknown() {
 }
 
 #[test]
-fn a_content_is_bounded_as_it_is_stored() {
+fn the_size_limit_applies_to_the_stored_json() {
     let overhead = r#"{"data":{"x":""},"to":{"email":"a@b.example"},"v":1}"#.len();
     let data = |bytes: usize| {
         with(
@@ -249,7 +249,7 @@ fn a_long_thread_fits_into_references() {
 }
 
 #[test]
-fn all_that_is_added_to_a_mail_is_part_of_its_meaning() {
+fn every_optional_field_changes_the_fingerprint() {
     let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
     let (a, b) = (json!("a@b.example"), json!({"filename": "a", "content": "QQ=="}));
     let mut inline = b.clone();

@@ -118,7 +118,7 @@ fn the_identity_is_the_tuple_or_the_callers_key() {
 }
 
 #[test]
-fn a_window_has_a_length_and_names_instants() {
+fn an_empty_window_or_an_invalid_time_is_refused() {
     let window = |from: &str, to: &str| {
         with(
             invitation(),

@@ -128,7 +128,7 @@ fn a_request_is_bounded_and_is_a_list_of_intents() {
 }
 
 #[test]
-fn everything_wrong_is_told_at_once_up_to_twenty() {
+fn up_to_twenty_errors_are_reported_together() {
     let broken = with(
         invitation(),
         &[
@@ -181,7 +181,7 @@ fn the_order_of_members_has_no_meaning() {
 }
 
 #[test]
-fn a_program_makes_an_intent_by_the_same_rules() {
+fn a_single_intent_is_validated_like_one_in_a_list() {
     let value = invitation();
     let intent = parse_intent(&value, &families()).unwrap();
     assert!(intent == parse(&[invitation()]).unwrap()[0]);

@@ -22,15 +22,18 @@ impl FamilyLookup for Printing {
 /// Validates `intent` against a template that prints these secrets. Errors are pairs of path and code.
 fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec<(String, &'static str)>> {
     let families = Printing(printed, families());
-    let told = |problem: Problem| {
+    let reported = |problem: Problem| {
         problem
             .errors
             .into_iter()
             .map(|error| (error.path, error.code.as_str()))
             .collect()
     };
-    let mut intent = parse_intent(intent, &families).map_err(told)?;
-    intent.refusal.take().map_or(Ok(intent), |problem| Err(told(problem)))
+    let mut intent = parse_intent(intent, &families).map_err(reported)?;
+    intent
+        .refusal
+        .take()
+        .map_or(Ok(intent), |problem| Err(reported(problem)))
 }
 
 #[test]
@@ -56,7 +59,7 @@ fn a_secret_that_the_template_never_prints_is_refused_by_its_name() {
 }
 
 #[test]
-fn what_else_is_wrong_with_a_secret_is_told_as_ever() {
+fn other_errors_take_precedence_over_secret_not_printed() {
     for (family, value, code) in [
         ("invitation", "", "secret_invalid"),
         ("unheard_of", "8127", "family_unknown"),
@@ -66,9 +69,12 @@ fn what_else_is_wrong_with_a_secret_is_told_as_ever() {
             ("family", Some(json!(family))),
             ("secret", Some(json!({ "code": value }))),
         ];
-        let told = check(&with(invitation(), &changes), &[]).err().unwrap();
-        assert!(told.iter().any(|(_, told)| *told == code), "{told:?}");
-        assert!(told.iter().all(|(_, told)| *told != "secret_not_printed"), "{told:?}");
+        let reported = check(&with(invitation(), &changes), &[]).err().unwrap();
+        assert!(reported.iter().any(|(_, reported)| *reported == code), "{reported:?}");
+        assert!(
+            reported.iter().all(|(_, reported)| *reported != "secret_not_printed"),
+            "{reported:?}"
+        );
     }
 }
 

@@ -12,10 +12,10 @@ impl Address {
     pub fn is_in(&self, text: &str) -> bool {
         let text = half_width(&unescaped(text));
         // Any character beyond ASCII that is no punctuation may belong to somebody else's address.
-        let is_content =
+        let is_letter =
             |one: char| one.is_alphanumeric() || matches!(one, '\u{300}'..='\u{1fff}' | '\u{200c}' | '\u{200d}');
-        let is_local = |one: char| is_content(one) || LOCAL_MARKS.contains(one);
-        let is_domain = |one: char| is_content(one) || matches!(one, '.' | '-' | '_');
+        let is_local = |one: char| is_letter(one) || LOCAL_MARKS.contains(one);
+        let is_domain = |one: char| is_letter(one) || matches!(one, '.' | '-' | '_');
         let (own_local, _) = self.email.split_once('@').unwrap_or_default();
         text.match_indices('@').any(|(at, _)| {
             let (before, after) = (text.get(..at), text.get(at.saturating_add(1)..));

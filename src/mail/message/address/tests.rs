@@ -24,7 +24,7 @@ fn takes_addresses_that_strict_checks_refuse() {
 }
 
 #[test]
-fn what_was_validated_is_what_is_kept() {
+fn an_address_is_trimmed_and_its_domain_normalised() {
     assert_eq!(email("  a@example.com "), "a@example.com");
     assert_eq!(email("Reader@EXAMPLE.Com"), "Reader@example.com");
     assert_eq!(email("a@b\u{fc}cher.example"), "a@xn--bcher-kva.example");
@@ -219,7 +219,7 @@ proptest! {
 }
 
 #[test]
-fn what_anybody_can_add_to_an_address_counts_for_nobody_else() {
+fn tags_and_dots_are_ignored_when_counting_recipients() {
     let counted = |text: &str| parse(text).unwrap().counted_as();
     for same in ["A.d.a@b.example", "ada+x@B.example", "a.da+x.y+z@b.example"] {
         assert_eq!(counted(same), "ada@b.example", "{same}");

@@ -210,9 +210,9 @@ fn is_extension(ending: &str) -> bool {
 /// `pdf.html` shows as `html.pdf`.
 fn is_reordered(name: &str) -> bool {
     let mut parts = name.split(['\u{200f}', '\u{61c}']);
-    let has_contents = |part: &str| part.contains(char::is_alphabetic);
-    let starts_right_to_left = !parts.next().is_some_and(has_contents);
-    starts_right_to_left && parts.filter(|part| has_contents(part)).count() > 1 && !name.contains(is_right_to_left)
+    let has_letters = |part: &str| part.contains(char::is_alphabetic);
+    let starts_right_to_left = !parts.next().is_some_and(has_letters);
+    starts_right_to_left && parts.filter(|part| has_letters(part)).count() > 1 && !name.contains(is_right_to_left)
 }
 
 /// Validates a content type: `type/subtype`, each a token (RFC 9110, section 5.6.2), with optional parameters in

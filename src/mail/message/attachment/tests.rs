@@ -174,7 +174,7 @@ fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
 
 /// A direction override makes `exe` look like `pdf`. Invisible or stripped characters make two names look alike.
 #[test]
-fn a_file_name_shows_what_it_is() {
+fn a_deceptive_file_name_is_refused() {
     let hidden = "\u{7}\u{1b}\u{85}\u{ad}\u{34f}\u{180e}\u{200b}\u{2028}\u{2029}\u{202a}\u{202b}\
         \u{202c}\u{202d}\u{202e}\u{2060}\u{2066}\u{2067}\u{2068}\u{2069}\u{3164}\u{feff}\u{fff9}\u{e0041}";
     for character in hidden.chars() {
@@ -238,7 +238,7 @@ fn all_files_of_a_mail_together_have_a_limit() {
 }
 
 #[test]
-fn there_is_one_way_to_write_a_file() {
+fn only_canonical_base64_is_accepted() {
     for (text, bytes) in [
         ("", 0),
         ("QQ==", 1),
@@ -270,7 +270,7 @@ fn there_is_one_way_to_write_a_file() {
 }
 
 #[test]
-fn what_is_stored_comes_back_and_nothing_else_does() {
+fn stored_attachments_round_trip_and_other_json_is_refused() {
     let files = checked(&json!([
         { "filename": "\"a\".csv", "contentType": "text/csv", "content": "QUJD" }, { "filename": "b", "content": "QQ==", "contentId": "b" }, { "filename": "c", "path": "https://x.example/c" },
     ]))

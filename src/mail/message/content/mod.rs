@@ -93,7 +93,7 @@ impl MailContent {
             secret,
             attachments,
         } = self;
-        let mut members = self.further_members();
+        let mut members = self.optional_members();
         members.extend(stored::object([
             ("v", Some(CONTENT_VERSION.into())),
             ("to", Some(stored::address(recipients.first()))),
@@ -110,7 +110,7 @@ impl MailContent {
 
     /// Returns the optional JSON members: all recipients but the first and, for a template, the sender, reply
     /// addresses, headers and subject. It is empty for a mail that sets none of them.
-    pub(crate) fn further_members(&self) -> Map<String, Value> {
+    pub(crate) fn optional_members(&self) -> Map<String, Value> {
         let mut members = match self.body {
             Body::Data(_) => self.head.to_members(),
             Body::Ready(_) => Map::new(),
@@ -138,8 +138,8 @@ impl MailContent {
         if version != u64::from(CONTENT_VERSION) {
             return Err(ContentError::VersionUnknown);
         }
-        let says = canonical(&value);
-        let content = Self::of(value).filter(|content| content.to_json() == says);
+        let stored_json = canonical(&value);
+        let content = Self::of(value).filter(|content| content.to_json() == stored_json);
         content.ok_or(ContentError::Unreadable)
     }
 

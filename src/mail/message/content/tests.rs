@@ -47,7 +47,7 @@ fn with_secret() -> MailContent {
 }
 
 #[test]
-fn a_content_says_where_answers_go_and_means_the_same() {
+fn the_reply_address_survives_a_round_trip() {
     let content = MailContent {
         head: Head {
             reply_to: vec![parse("Eve <eve@b.example>").unwrap()],
@@ -127,7 +127,7 @@ fn reads_back_what_was_written() {
 }
 
 #[test]
-fn what_is_not_a_content_is_told_apart_from_a_newer_one() {
+fn invalid_content_and_a_newer_version_have_different_errors() {
     for text in [
         "",
         "null",

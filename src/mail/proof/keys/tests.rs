@@ -126,7 +126,7 @@ fn the_encoding_of_a_recipient_is_fixed() {
 }
 
 #[test]
-fn no_two_facts_share_a_key() {
+fn different_identities_have_different_keys() {
     let facts = [
         tuple(&[("a", text("1")), ("b", text("2"))]),
         tuple(&[("a", text("2")), ("b", text("1"))]),
@@ -154,7 +154,7 @@ fn family_revision_and_secret_make_other_keys() {
 }
 
 #[test]
-fn every_part_of_the_meaning_changes_the_fingerprint() {
+fn every_part_of_the_content_changes_the_fingerprint() {
     let changes: [fn(&mut Intent); 13] = [
         |intent| intent.content.recipients = parse("\"Ada, VP\" <eve@b\u{fc}cher.example>").unwrap().into(),
         |intent| intent.content.recipients = parse("Ada@b\u{fc}cher.example").unwrap().into(),
@@ -182,7 +182,7 @@ fn every_part_of_the_meaning_changes_the_fingerprint() {
 }
 
 #[test]
-fn which_fact_it_is_has_no_part_in_the_meaning() {
+fn key_and_revision_do_not_change_the_fingerprint() {
     let mut other = intent();
     other.revision = 3;
     other.identity = Identity::Caller("x".to_owned());
@@ -248,7 +248,7 @@ fn the_encoding_of_a_send_id_is_fixed_and_belongs_to_the_family() {
 
 /// The key covers only family, identity and revision, so a replay with other options is still recognised.
 #[test]
-fn nothing_of_the_attempt_enters_the_key() {
+fn sending_options_do_not_change_the_key() {
     let ring = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
     let first = intent();
     let mut again = intent();
@@ -274,7 +274,7 @@ fn nothing_of_the_attempt_enters_the_key() {
 }
 
 #[test]
-fn a_fact_is_one_however_its_text_is_spelled() {
+fn keys_ignore_outer_spaces_and_unicode_normalisation() {
     let ring = KeyRing::parse(&format!("a:{}", "YWFhYWFhYWFhYWFhYWFhYQ==")).unwrap();
     let keys = |text: &str| {
         let identity = Identity::Tuple(vec![("id".to_owned(), KeyValue::Text(text.to_owned()))]);

@@ -45,14 +45,14 @@ pub fn is_zone_name(text: &str) -> bool {
 pub fn next_permitted(hours: (u16, u16), at: Millis, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<Millis> {
     let mut at = at.get();
     for _ in 0..CHANGES_MAX {
-        let ahead = offset(Millis::new(at))?;
-        let left = quiet_left(hours, at.saturating_add(i64::from(ahead).saturating_mul(1_000)));
+        let offset_s = offset(Millis::new(at))?;
+        let left = quiet_left(hours, at.saturating_add(i64::from(offset_s).saturating_mul(1_000)));
         let end = at.saturating_add(left);
-        if left == 0 || offset(Millis::new(end))? == ahead {
+        if left == 0 || offset(Millis::new(end))? == offset_s {
             return Some(Millis::new(end));
         }
         // The UTC offset changes before the quiet hours would end, so compute again from that change.
-        at = first_change(at, end, ahead, offset)?;
+        at = first_change(at, end, offset_s, offset)?;
     }
     Some(Millis::new(at))
 }
@@ -67,11 +67,11 @@ fn quiet_left((from, until): (u16, u16), local_ms: i64) -> i64 {
 
 /// Bisects for the first millisecond after `before` at which the offset differs from `ahead`. It must differ at
 /// `after`.
-fn first_change(before: i64, after: i64, ahead: i32, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<i64> {
+fn first_change(before: i64, after: i64, offset_s: i32, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<i64> {
     let (mut before, mut after) = (before, after);
     while after.saturating_sub(before) > 1 {
         let middle = before.saturating_add(after.saturating_sub(before) / 2);
-        if offset(Millis::new(middle))? == ahead {
+        if offset(Millis::new(middle))? == offset_s {
             before = middle;
         } else {
             after = middle;

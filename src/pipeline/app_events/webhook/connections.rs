@@ -16,7 +16,7 @@ pub(super) const QUICK_TIME_MAX: Duration = Duration::from_secs(1);
 
 /// A third of the connections: the limit for a slower class, and the share that a faster endpoint may free by aborting
 /// hanging posts.
-fn few_of(connections: usize) -> usize {
+fn limited_share(connections: usize) -> usize {
     (connections / 3).max(1)
 }
 
@@ -31,7 +31,7 @@ pub(super) enum Speed {
 
 /// The pending deliveries and response times of one endpoint during a run.
 #[derive(Default)]
-pub(super) struct Line {
+pub(super) struct EndpointState {
     /// Deliveries that are leased and not posted yet.
     pub(super) leased: VecDeque<Rc<Delivery>>,
     /// Whether the database may have more that are due.
@@ -48,7 +48,7 @@ pub(super) struct Line {
     has_hung: bool,
 }
 
-impl Line {
+impl EndpointState {
     /// Takes the next delivery for a post that begins now.
     pub(super) fn begin(&mut self, now: Millis) -> Option<Rc<Delivery>> {
         let delivery = self.leased.pop_front()?;
@@ -99,46 +99,48 @@ impl Line {
 }
 
 /// Counts the open posts of all endpoints of this speed.
-fn open_of(lines: &[Line], speed: Speed, now: Millis) -> usize {
-    let of_speed = lines.iter().filter(|line| line.speed(now) == speed);
-    of_speed.map(|line| line.open).sum()
+fn open_of(states: &[EndpointState], speed: Speed, now: Millis) -> usize {
+    let of_speed = states.iter().filter(|state| state.speed(now) == speed);
+    of_speed.map(|state| state.open).sum()
 }
 
 /// The speed of the fastest endpoint that has work.
-pub(super) fn fastest(lines: &[Line], now: Millis) -> Option<Speed> {
-    let working = lines.iter().filter(|line| line.has_work());
-    working.map(|line| line.speed(now)).min()
+pub(super) fn fastest(states: &[EndpointState], now: Millis) -> Option<Speed> {
+    let working = states.iter().filter(|state| state.has_work());
+    working.map(|state| state.speed(now)).min()
 }
 
 /// The index of the endpoint that posts next. Among those within their limit, the one with the fewest open posts wins.
-pub(super) fn next_to_post(lines: &[Line], connections: usize, now: Millis) -> Option<usize> {
-    let fastest = fastest(lines, now)?;
-    let is_shared = lines.iter().filter(|line| line.has_work()).count() > 1;
-    let may_post = |line: &Line| {
-        let speed = line.speed(now);
-        let awaits_first_response = speed == Speed::Unknown && is_shared && line.open > 0;
-        !awaits_first_response && (speed == fastest || open_of(lines, speed, now) < few_of(connections))
+pub(super) fn next_to_post(states: &[EndpointState], connections: usize, now: Millis) -> Option<usize> {
+    let fastest = fastest(states, now)?;
+    let is_shared = states.iter().filter(|state| state.has_work()).count() > 1;
+    let may_post = |state: &EndpointState| {
+        let speed = state.speed(now);
+        let awaits_first_response = speed == Speed::Unknown && is_shared && state.open > 0;
+        !awaits_first_response && (speed == fastest || open_of(states, speed, now) < limited_share(connections))
     };
-    let turns = lines.iter().enumerate().filter_map(|(at, line)| {
-        let next = line.leased.front().filter(|_| may_post(line))?;
-        Some((line.open, line.posts, next.is_behind, at))
+    let turns = states.iter().enumerate().filter_map(|(at, state)| {
+        let next = state.leased.front().filter(|_| may_post(state))?;
+        Some((state.open, state.posts, next.is_behind, at))
     });
     turns.min().map(|(.., at)| at)
 }
 
 /// Whether a hanging post must be aborted to make way for a responsive endpoint. Called when no connection is free.
-pub(super) fn must_cut_off(lines: &[Line], connections: usize, now: Millis) -> bool {
-    let next = next_to_post(lines, connections, now).and_then(|at| lines.get(at));
-    let mut waiting = next.into_iter().chain(lines.iter().filter(|line| line.needs_lease()));
-    open_of(lines, Speed::Hanging, now) > few_of(connections)
-        && waiting.any(|line| line.open < few_of(connections) && line.speed(now) != Speed::Hanging)
+pub(super) fn must_cut_off(states: &[EndpointState], connections: usize, now: Millis) -> bool {
+    let next = next_to_post(states, connections, now).and_then(|at| states.get(at));
+    let mut waiting = next
+        .into_iter()
+        .chain(states.iter().filter(|state| state.needs_lease()));
+    open_of(states, Speed::Hanging, now) > limited_share(connections)
+        && waiting.any(|state| state.open < limited_share(connections) && state.speed(now) != Speed::Hanging)
 }
 
 /// Whether a run that is out of time or subrequests should start its successor without awaiting its open posts. It
 /// should if only slow endpoints have open posts and a faster one has events waiting.
-pub(super) fn must_hand_over(lines: &[Line], now: Millis) -> bool {
-    let waiting = lines.iter().filter(|line| line.waits());
-    let mut open = lines.iter().filter(|line| line.open > 0);
-    let fastest = waiting.map(|line| line.speed(now)).min();
-    fastest.is_some_and(|fastest| open.all(|line| line.speed(now) > fastest.max(Speed::Unknown)))
+pub(super) fn must_hand_over(states: &[EndpointState], now: Millis) -> bool {
+    let waiting = states.iter().filter(|state| state.waits());
+    let mut open = states.iter().filter(|state| state.open > 0);
+    let fastest = waiting.map(|state| state.speed(now)).min();
+    fastest.is_some_and(|fastest| open.all(|state| state.speed(now) > fastest.max(Speed::Unknown)))
 }

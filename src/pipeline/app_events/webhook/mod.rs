@@ -38,7 +38,7 @@ const POST_TIME_MAX: Duration = Duration::from_secs(10);
 const FIRST_RUN_REACH: Duration = Duration::from_secs(300);
 
 /// A delivery with the result of its post; `None` if it was not tried.
-type Tried = (Rc<Delivery>, Option<Result<(), PostError>>);
+type DeliveryResult = (Rc<Delivery>, Option<Result<(), PostError>>);
 
 /// Step 1: leases due deliveries for the endpoints whose indexes are in `asked`. Returns `None` if the database failed.
 async fn lease<W: World>(
@@ -110,7 +110,7 @@ pub(super) async fn post_once<W: World>(
 
 /// Step 3: stores the results. A delivery that was not attempted is due again at once. Returns false if the write
 /// failed.
-async fn settle<W: World>(world: &W, token: &str, results: Vec<Tried>) -> bool {
+async fn settle<W: World>(world: &W, token: &str, results: Vec<DeliveryResult>) -> bool {
     if results.is_empty() {
         return true;
     }

@@ -13,9 +13,9 @@ use std::rc::Rc;
 use futures_util::FutureExt as _;
 use futures_util::future::{LocalBoxFuture, join};
 
-use super::connections::{self, Line, Speed};
+use super::connections::{self, EndpointState, Speed};
 use super::run_state::RunState;
-use super::{POST_TIME_MAX, Tried, lease, post, settle};
+use super::{DeliveryResult, POST_TIME_MAX, lease, post, settle};
 use crate::config::Config;
 use crate::db::app_events::deliveries::{Delivery, Leased};
 use crate::mail::app_event::AppEventType;
@@ -49,15 +49,15 @@ pub async fn deliver_events<W: World>(
 ) {
     let clock = world.clock();
     let mut run = Run::new(world, config, before);
-    while !run.is_spent() || run.database.is_some() || !connections::must_hand_over(&run.lines, clock.now()) {
+    while !run.is_spent() || run.database.is_some() || !connections::must_hand_over(&run.states, clock.now()) {
         run.use_connections();
         if run.posts.is_empty() && run.database.is_none() {
             break;
         }
         run.await_one().await;
     }
-    let (has_more, mut next) = (run.lines.iter().any(Line::waits), run.hand_over());
-    let not_tried = run.lines.iter_mut().flat_map(|line| line.leased.drain(..));
+    let (has_more, mut next) = (run.states.iter().any(EndpointState::waits), run.hand_over());
+    let not_tried = run.states.iter_mut().flat_map(|state| state.leased.drain(..));
     run.results.extend(not_tried.map(|delivery| (delivery, None)));
     let (token, results, has_failed) = (run.token.clone(), core::mem::take(&mut run.results), run.has_failed);
     let hand_over = async {
@@ -100,13 +100,13 @@ struct Run<'a, W> {
     /// it.
     leased_until: Millis,
     /// One for each endpoint of the settings.
-    lines: Vec<Line>,
+    states: Vec<EndpointState>,
     posts: Vec<OpenPost<'a>>,
     /// The settle or lease that is running; it gives `None` if it fails.
     database: Option<LocalBoxFuture<'a, Option<Leased>>>,
     has_failed: bool,
     /// The results that are not stored yet.
-    results: Vec<Tried>,
+    results: Vec<DeliveryResult>,
     /// Whether `results` includes one from a quick endpoint.
     has_quick_results: bool,
 }
@@ -122,7 +122,7 @@ impl<'a, W: World> Run<'a, W> {
             ends_at: now.plus(RUN_TIME_MAX),
             subrequests: config.timing.subrequests(),
             leased_until: now,
-            lines: config.app_endpoints.iter().map(|_| Line::default()).collect(),
+            states: config.app_endpoints.iter().map(|_| EndpointState::default()).collect(),
             posts: Vec::new(),
             database: None,
             has_failed: false,
@@ -137,14 +137,14 @@ impl<'a, W: World> Run<'a, W> {
     /// Marks every endpoint as possibly having due deliveries, except the slow ones that the previous run told us to
     /// skip.
     fn expect_more(&mut self) {
-        for (at, line) in self.lines.iter_mut().enumerate() {
-            line.has_more = !self.before.slow.contains(&at);
+        for (at, state) in self.states.iter_mut().enumerate() {
+            state.has_more = !self.before.slow.contains(&at);
         }
     }
 
     /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
     fn is_spent(&self) -> bool {
-        let needed = REQUEST + usize::from(self.lines.iter().any(Line::needs_lease));
+        let needed = REQUEST + usize::from(self.states.iter().any(EndpointState::needs_lease));
         !self.subrequests.has(needed) || self.world.clock().now() >= self.ends_at
     }
 
@@ -155,14 +155,14 @@ impl<'a, W: World> Run<'a, W> {
         while !self.is_spent() {
             if self.posts.len().saturating_add(self.database.iter().len()) >= connections {
                 let hangs = |post: &OpenPost<'_>| {
-                    self.lines.get(post.endpoint).map(|line| line.speed(now)) == Some(Speed::Hanging)
+                    self.states.get(post.endpoint).map(|state| state.speed(now)) == Some(Speed::Hanging)
                 };
-                let must_cut_off = self.database.is_none() && connections::must_cut_off(&self.lines, connections, now);
+                let must_cut_off = self.database.is_none() && connections::must_cut_off(&self.states, connections, now);
                 let Some(newest) = self.posts.iter().rposition(hangs).filter(|_| must_cut_off) else {
                     return;
                 };
                 self.cut_off(newest, now);
-            } else if !self.ask_database(now) && self.begin_post(connections, now).is_none() {
+            } else if !self.begin_database_step(now) && self.begin_post(connections, now).is_none() {
                 return;
             }
         }
@@ -172,16 +172,16 @@ impl<'a, W: World> Run<'a, W> {
     /// free.
     fn cut_off(&mut self, at: usize, now: Millis) {
         let post = self.posts.remove(at);
-        if let Some(line) = self.lines.get_mut(post.endpoint) {
-            line.end(None, now);
-            line.leased.push_front(post.delivery);
+        if let Some(state) = self.states.get_mut(post.endpoint) {
+            state.end(None, now);
+            state.leased.push_front(post.delivery);
         }
     }
 
     fn begin_post(&mut self, connections: usize, now: Millis) -> Option<()> {
-        let at = connections::next_to_post(&self.lines, connections, now)?;
+        let at = connections::next_to_post(&self.states, connections, now)?;
         let endpoint = self.config.app_endpoints.get(at)?;
-        let delivery = self.lines.get_mut(at)?.begin(now)?;
+        let delivery = self.states.get_mut(at)?.begin(now)?;
         self.subrequests.take(REQUEST);
         self.posts.push(OpenPost {
             endpoint: at,
@@ -194,13 +194,13 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Begins a lease for the endpoints that have run out of deliveries. It settles first if there is much to settle, or if the
     /// quick endpoints are done and others are not. Returns whether it has begun anything.
-    fn ask_database(&mut self, now: Millis) -> bool {
-        let lines = || self.lines.iter().enumerate();
-        let asked: Vec<usize> = lines()
-            .filter(|(_, line)| line.needs_lease())
+    fn begin_database_step(&mut self, now: Millis) -> bool {
+        let states = || self.states.iter().enumerate();
+        let asked: Vec<usize> = states()
+            .filter(|(_, state)| state.needs_lease())
             .map(|(at, _)| at)
             .collect();
-        let is_idle = self.has_quick_results && connections::fastest(&self.lines, now) > Some(Speed::Quick);
+        let is_idle = self.has_quick_results && connections::fastest(&self.states, now) > Some(Speed::Quick);
         let settles =
             (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests.has(REPEATED + 2 * REQUEST);
         if self.database.is_some() || (asked.is_empty() && !settles) {
@@ -209,7 +209,7 @@ impl<'a, W: World> Run<'a, W> {
         self.subrequests
             .take(usize::from(!asked.is_empty()) + usize::from(settles) * REPEATED);
         let sharing =
-            lines().filter(|(_, line)| line.needs_lease() || (line.has_more && line.speed(now) == Speed::Quick));
+            states().filter(|(_, state)| state.needs_lease() || (state.has_more && state.speed(now) == Speed::Quick));
         let events_max = LEASE_EVENTS_MAX.min(self.subrequests.left);
         let rows_max = events_max.checked_div(sharing.count()).unwrap_or(0).max(1);
         self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
@@ -236,12 +236,12 @@ impl<'a, W: World> Run<'a, W> {
         let clock = self.world.clock();
         let now = clock.now();
         let hangs_at = self
-            .lines
+            .states
             .iter()
-            .filter_map(Line::hangs_at)
+            .filter_map(EndpointState::hangs_at)
             .filter(|at| *at > now)
             .min();
-        let wait = hangs_at.filter(|_| self.lines.len() > 1).map(|at| at.since(now));
+        let wait = hangs_at.filter(|_| self.states.len() > 1).map(|at| at.since(now));
         let mut timer = pin!(clock.sleep(wait.unwrap_or_default()));
         poll_fn(|context| {
             let mut posts = self.posts.iter_mut().enumerate();
@@ -263,9 +263,9 @@ impl<'a, W: World> Run<'a, W> {
 
     fn end_post(&mut self, at: usize, result: Result<(), PostError>) {
         let (post, now) = (self.posts.remove(at), self.world.clock().now());
-        if let Some(line) = self.lines.get_mut(post.endpoint) {
-            line.end((result != Err(PostError::TimedOut)).then(|| now.since(post.began)), now);
-            self.has_quick_results |= line.speed(now) == Speed::Quick;
+        if let Some(state) = self.states.get_mut(post.endpoint) {
+            state.end((result != Err(PostError::TimedOut)).then(|| now.since(post.began)), now);
+            self.has_quick_results |= state.speed(now) == Speed::Quick;
         }
         self.results.push((post.delivery, Some(result)));
     }
@@ -274,20 +274,20 @@ impl<'a, W: World> Run<'a, W> {
         self.database = None;
         let Some(leased) = leased else {
             self.has_failed = true;
-            return self.lines.iter_mut().for_each(|line| line.has_more = false);
+            return self.states.iter_mut().for_each(|state| state.has_more = false);
         };
         for share in leased.shares {
             let endpoint = self.config.app_endpoints.get(share.endpoint);
-            if let Some((line, endpoint)) = self.lines.get_mut(share.endpoint).zip(endpoint) {
+            if let Some((state, endpoint)) = self.states.get_mut(share.endpoint).zip(endpoint) {
                 for delivery in share.deliveries.into_iter().map(Rc::new) {
                     // The current event filter applies, so removing a type from it also stops that type's pending
                     // retries.
                     match AppEventType::of(&delivery.event.word, delivery.event.is_provider_event) {
                         Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push((delivery, Some(Ok(())))),
-                        _ => line.leased.push_back(delivery),
+                        _ => state.leased.push_back(delivery),
                     }
                 }
-                line.has_more = share.has_more;
+                state.has_more = share.has_more;
             }
         }
         if leased.has_more_events {
@@ -305,8 +305,8 @@ impl<'a, W: World> Run<'a, W> {
         if let Some(newest) = self.posts.last() {
             next = next.at(now);
             next.until = next.until.max(newest.began.plus(POST_TIME_MAX).get());
-            let lines = self.lines.iter().enumerate();
-            let slow = lines.filter(|(_, line)| line.open > 0 || line.speed(now) == Speed::Hanging);
+            let states = self.states.iter().enumerate();
+            let slow = states.filter(|(_, state)| state.open > 0 || state.speed(now) == Speed::Hanging);
             next.slow.extend(slow.map(|(at, _)| at));
             let kept = KEPT_CONNECTIONS_MAX.saturating_sub(next.connections);
             while self.posts.len() > kept {

@@ -18,7 +18,7 @@ use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::facts::{Conditions, Mail, Pause};
 use crate::mail::findings::{Findings, NewPause, Streak};
 use crate::mail::providers::pause_scope;
-use crate::mail::route::{Route, grown};
+use crate::mail::route::{Route, probe_interval};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
@@ -64,19 +64,19 @@ pub(super) struct Failure {
     pub(super) max: Duration,
     /// Set if a health check (a request without a recipient) might miss the fault. After this time a real mail has to
     /// probe.
-    pub(super) hidden_for: Option<Duration>,
+    pub(super) mail_probes_after: Option<Duration>,
 }
 
 impl Failure {
     /// A fault of the account, for which the provider clearly refuses all mail. Real mails may probe it early, since a
     /// refusal delays them by only a second.
     pub(super) fn of_account(reason: &'static str, first: Duration, max: Duration, timing: &Timing) -> Self {
-        let hidden_for = Some(first.saturating_add(timing.tick.saturating_mul(HEALTH_CHECK_TICKS)));
+        let mail_probes_after = Some(first.saturating_add(timing.tick.saturating_mul(HEALTH_CHECK_TICKS)));
         Self {
             reason,
             first,
             max,
-            hidden_for,
+            mail_probes_after,
         }
     }
 
@@ -135,12 +135,12 @@ impl<'a> Breaker<'a> {
 
     /// The pauses that a call of this mail probes.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
-        let (guards, passes) = (
-            guards(mail, provider),
+        let (scopes_of, passes) = (
+            scopes_of(mail, provider),
             self.conditions.program.passes_partial_pause(mail, provider),
         );
         let pauses = self.conditions.pauses.iter();
-        pauses.filter(move |pause| guards.contains(&pause.scope) && !(passes && pause.is_partial()))
+        pauses.filter(move |pause| scopes_of.contains(&pause.scope) && !(passes && pause.is_partial()))
     }
 
     /// Registers that a mail will be sent to this provider. If it is a probe, other mails under the same pauses must
@@ -154,7 +154,7 @@ impl<'a> Breaker<'a> {
     /// wait.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
         let passes = self.conditions.program.passes_partial_pause(mail, provider);
-        let stops = guards(mail, provider).map(|scope| self.stopped.get(&scope).copied());
+        let stops = scopes_of(mail, provider).map(|scope| self.stopped.get(&scope).copied());
         stops
             .into_iter()
             .flatten()
@@ -216,9 +216,9 @@ impl<'a> Breaker<'a> {
                 // outage lasts.
                 let own = self.conditions.pause(&pause_scope(provider));
                 if let Some(pause) = own.filter(|pause| self.config.providers.is_unclear(pause)) {
-                    failure.hidden_for = failure
-                        .hidden_for
-                        .map(|time| grown(time, now.since(Millis::new(pause.created_at))));
+                    failure.mail_probes_after = failure
+                        .mail_probes_after
+                        .map(|time| probe_interval(time, now.since(Millis::new(pause.created_at))));
                 }
                 self.pause(failure, mail, provider, now);
             }
@@ -275,7 +275,7 @@ impl<'a> Breaker<'a> {
         if self.streak(provider).is_some() {
             self.set_streak(provider, None);
         }
-        for scope in guards(mail, provider) {
+        for scope in scopes_of(mail, provider) {
             let has_begun = matches!(self.stopped.get(&scope), Some((Wait::ProviderRefuses, _)));
             if has_begun {
                 self.stopped.remove(&scope);
@@ -290,7 +290,7 @@ impl<'a> Breaker<'a> {
     /// Pauses the scopes that the failure affects. Responses arrive in any order, so among pauses of the same scopes
     /// the strictest wins.
     fn pause(&mut self, failure: Failure, mail: &Mail, provider: &str, now: Millis) {
-        let is_partial = Code::pauses_in_part(failure.reason);
+        let is_partial = Code::is_partial_pause(failure.reason);
         let has_own_sender = self
             .config
             .policy
@@ -313,8 +313,12 @@ impl<'a> Breaker<'a> {
         } else {
             (wait, now.plus(failure.first))
         };
-        let new = failure.pause(scopes, Some(mail), failure.hidden_for.map(|time| now.plus(time).get()));
-        let rank = |pause: &NewPause| (!Code::pauses_in_part(pause.reason), pause.first, pause.mail_probes_at);
+        let new = failure.pause(
+            scopes,
+            Some(mail),
+            failure.mail_probes_after.map(|time| now.plus(time).get()),
+        );
+        let rank = |pause: &NewPause| (!Code::is_partial_pause(pause.reason), pause.first, pause.mail_probes_at);
         let pauses = &mut self.findings.pauses;
         pauses.retain(|other| other.scopes != new.scopes || rank(other) >= rank(&new));
         if pauses
@@ -329,7 +333,7 @@ impl<'a> Breaker<'a> {
 }
 
 /// The scopes whose pauses apply to a call: all mail, the mail's family, and the provider.
-fn guards(mail: &Mail, provider: &str) -> [String; 3] {
+fn scopes_of(mail: &Mail, provider: &str) -> [String; 3] {
     ["*".to_owned(), mail.family.clone(), pause_scope(provider)]
 }
 

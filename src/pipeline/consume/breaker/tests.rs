@@ -12,7 +12,7 @@ const FAILURE: Failure = Failure {
     reason: "why",
     first: Duration::from_secs(5),
     max: Duration::from_secs(9),
-    hidden_for: None,
+    mail_probes_after: None,
 };
 
 /// A configuration with Resend as the provider. An empty `fallback` means that there is none.
@@ -109,7 +109,7 @@ fn paused(breaker: &Breaker<'_>) -> String {
 }
 
 #[test]
-fn refusals_are_the_accounts_once_several_mails_get_them_in_a_row() {
+fn consecutive_refusals_of_several_mails_start_a_pause() {
     for (fallback, letters, expected) in [
         ("", "ab", ""),
         ("", "abc", "notice"),
@@ -230,7 +230,7 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
 }
 
 #[test]
-fn a_failure_pauses_everything_or_beside_a_fallback_its_provider_and_the_longest_counts() {
+fn a_failure_pauses_all_mail_or_only_its_provider_and_the_longest_pause_wins() {
     let longer = Failure {
         first: Duration::from_secs(7),
         ..FAILURE
@@ -286,7 +286,7 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
 }
 
 #[test]
-fn a_probe_without_a_result_renews_no_familys_pause_beside_that_of_everything() {
+fn a_failed_probe_renews_the_global_pause_but_not_the_family_pause() {
     let config = config("");
     let conditions = conditions(&config, &[pause("*", 0), pause("notice", 0)]);
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
@@ -315,9 +315,12 @@ fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
         );
         let conditions = conditions(&config, &pauses);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        let hidden_for = Some(Duration::from_secs(first));
+        let mail_probes_after = Some(Duration::from_secs(first));
         breaker.observe(
-            Signal::Fails(Failure { hidden_for, ..FAILURE }),
+            Signal::Fails(Failure {
+                mail_probes_after,
+                ..FAILURE
+            }),
             &mail("a"),
             provider,
             NOW,

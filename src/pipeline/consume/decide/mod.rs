@@ -14,7 +14,7 @@ pub(super) use self::case::{Case, History, Recipients, Role, Sender};
 use super::breaker::{Failure, Signal};
 use crate::config::Timing;
 use crate::mail::attempt::RATE_LIMITS_PER_REFUSAL;
-use crate::mail::attempt::{GivesUp, Outcome, Refusal};
+use crate::mail::attempt::{DiscardReason, Outcome, Refusal};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::status::Status;
@@ -63,7 +63,7 @@ pub(super) struct Decision {
     /// Whether the attempt counts towards the family's retry limit.
     pub(super) counts_as_try: bool,
     /// Set if the stored request is discarded, with the reason.
-    pub(super) gives_up: Option<GivesUp>,
+    pub(super) gives_up: Option<DiscardReason>,
     /// The refusal to store with the mail, which affects the choice of provider for its next attempt.
     pub(super) refusal: Option<Refusal>,
     /// Whether the response proves that no earlier call with this request was accepted.
@@ -87,7 +87,7 @@ impl Decision {
     }
 
     /// The request is given up, and the next claim chooses a provider and freezes a new one.
-    const fn anew(gives_up: GivesUp, outcome: Outcome, code: &'static str) -> Self {
+    const fn with_new_request(gives_up: DiscardReason, outcome: Outcome, code: &'static str) -> Self {
         let mut decision = Self::new(Next::Waits(SHORT_WAIT), outcome, code);
         decision.gives_up = Some(gives_up);
         decision
@@ -121,31 +121,36 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
     case.history.is_in_doubt &= !rules_out;
     let (case, history, timing) = (&case, &case.history, &timing);
     let ends = |status, outcome, cause: Cause| Decision::new(Next::Ends(status), outcome, cause.as_str()).counted();
-    let paused = |outcome, failure: Failure| (held(outcome, &failure, case, timing), Signal::Fails(failure));
+    let paused = |outcome, failure: Failure| {
+        (
+            after_provider_failure(outcome, &failure, case, timing),
+            Signal::Fails(failure),
+        )
+    };
     let (decision, signal) = match *response {
         ProviderResponse::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
         ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => {
             (refused(code, case), Signal::Works)
         }
-        ProviderResponse::Declined { code } => (kept(code, true, case, timing), Signal::Works),
+        ProviderResponse::Declined { code } => (after_temporary_refusal(code, true, case, timing), Signal::Works),
         ProviderResponse::Unexplained { code }
         | ProviderResponse::Misconfigured {
             code: code @ Code::TestingRecipient,
         } => (
-            kept(code, case.was_overtaken, case, timing),
+            after_temporary_refusal(code, case.was_overtaken, case, timing),
             unexplained(code, None, case, timing),
         ),
         ProviderResponse::Misconfigured { code } => match (code, case.sender) {
             (Code::DomainNotVerified, Sender::Former) if !history.is_in_doubt => {
                 let cause = Cause::SenderChanged.as_str();
                 (
-                    Decision::anew(GivesUp::Outdated, Outcome::NotSent, cause),
+                    Decision::with_new_request(DiscardReason::Outdated, Outcome::NotSent, cause),
                     Signal::Nothing,
                 )
             }
             (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => (refused(code, case), Signal::Works),
             (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
-                (kept(code, false, case, timing), Signal::Nothing)
+                (after_temporary_refusal(code, false, case, timing), Signal::Nothing)
             }
             _ => paused(
                 Outcome::NotSent,
@@ -193,7 +198,9 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             ends(Status::Unknown, Outcome::PayloadConflict, Cause::PayloadConflict),
             Signal::Works,
         ),
-        ProviderResponse::Ambiguous { code, wait } => unclear(code.as_str(), wait.unwrap_or_default(), case, timing),
+        ProviderResponse::Ambiguous { code, wait } => {
+            after_ambiguous_result(code.as_str(), wait.unwrap_or_default(), case, timing)
+        }
     };
     let signal = if case.role == Role::Former {
         Signal::Nothing
@@ -206,13 +213,13 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
 /// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
 /// the responses to other mails.
 fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
-    let reason = if Code::pauses_in_part(code.as_str()) {
+    let reason = if Code::is_partial_pause(code.as_str()) {
         code
     } else {
         Code::RefusalUnexplained
     };
     let mut failure = Failure::of_account(reason.as_str(), timing.pause, timing.pause, timing);
-    failure.hidden_for = outage.map_or(failure.hidden_for, |outage| outage.hidden_for);
+    failure.mail_probes_after = outage.map_or(failure.mail_probes_after, |outage| outage.mail_probes_after);
     Signal::Unexplained {
         failure,
         outage,
@@ -222,22 +229,27 @@ fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing
 
 /// Decides after a permanent refusal: the provider will never accept this request.
 fn refused(code: Code, case: &Case) -> Decision {
-    let anew = |gives_up, cause: Cause| Decision::anew(gives_up, Outcome::Refused, cause.as_str());
+    let with_new_request =
+        |gives_up, cause: Cause| Decision::with_new_request(gives_up, Outcome::Refused, cause.as_str());
     let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counted();
     match (code, case.recipients) {
         _ if case.history.is_in_doubt => failed,
-        _ if case.history.is_a_batch => Decision::anew(GivesUp::Refused, Outcome::Refused, code.as_str()),
+        _ if case.history.is_a_batch => {
+            Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str())
+        }
         (Code::RecipientUnknown, _) => failed,
         _ if case.role == Role::Fallback => {
-            anew(GivesUp::Outdated, Cause::FallbackRefused).remembering(Refusal::ForGood)
+            with_new_request(DiscardReason::Outdated, Cause::FallbackRefused).remembering(Refusal::ForGood)
         }
-        _ if case.role == Role::Former => anew(GivesUp::Outdated, Cause::FrozenAnew),
+        _ if case.role == Role::Former => with_new_request(DiscardReason::Outdated, Cause::FrozenAnew),
         // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
         // recipients remain, an operator has to find out.
-        (Code::SuppressedByProvider, Recipients::WithCopies) => anew(GivesUp::Copies, Cause::CopiesLeftOut),
+        (Code::SuppressedByProvider, Recipients::WithCopies) => {
+            with_new_request(DiscardReason::Copies, Cause::CopiesLeftOut)
+        }
         (Code::SuppressedByProvider, Recipients::Several) => Decision {
             next: Next::Ends(Status::DeadLetter),
-            ..anew(GivesUp::Outdated, Cause::SuppressedRecipientUnclear).counted()
+            ..with_new_request(DiscardReason::Outdated, Cause::SuppressedRecipientUnclear).counted()
         },
         _ => failed,
     }
@@ -245,17 +257,17 @@ fn refused(code: Code, case: &Case) -> Decision {
 
 /// Decides after a refusal that may be temporary, or specific to this provider. It counts towards the retry limit only
 /// if the mail itself is at fault.
-fn kept(code: Code, is_the_mails: bool, case: &Case, timing: &Timing) -> Decision {
+fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timing: &Timing) -> Decision {
     let history = &case.history;
     if history.is_in_doubt {
         return Decision::new(history.repeat(Duration::ZERO, timing), Outcome::Refused, code.as_str()).counted();
     }
     if history.is_a_batch {
-        return Decision::anew(GivesUp::Refused, Outcome::Refused, code.as_str());
+        return Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str());
     }
-    let counts_as_try = is_the_mails && !code.is_of_the_set_up() && case.role != Role::Fallback;
+    let counts_as_try = is_mail_at_fault && !code.is_account_fault() && case.role != Role::Fallback;
     let wait = |base, earlier: u32| backoff(base, earlier.saturating_add(1), history.random);
-    let wait = match (code.is_of_the_set_up(), counts_as_try) {
+    let wait = match (code.is_account_fault(), counts_as_try) {
         // A configuration error gets a long wait, but not if there is a second provider, which may become available
         // much sooner.
         (true, _) if !case.role.has_fallback() => wait(timing.pause, history.idle_claims).min(PAUSE_MAX),
@@ -276,31 +288,31 @@ fn kept(code: Code, is_the_mails: bool, case: &Case, timing: &Timing) -> Decisio
         counts_as_try: counts_as_try && !(case.was_refused && matches!(next, Next::Waits(early) if early < wait)),
         // Render the mail again if its next attempt may use another provider, or if the fix may be to configure another
         // sender.
-        gives_up: (case.role.has_fallback() || !counts_as_try).then_some(GivesUp::Outdated),
+        gives_up: (case.role.has_fallback() || !counts_as_try).then_some(DiscardReason::Outdated),
         ..Decision::new(next, Outcome::Refused, code.as_str()).remembering(deferral.unwrap_or(Refusal::ForNow))
     }
 }
 
 /// Decides about a mail whose provider accepts nothing at present and is being paused.
-fn held(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> Decision {
+fn after_provider_failure(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> Decision {
     let waits = |wait| Decision::new(Next::Waits(wait), outcome, failure.reason);
     match case.role {
         Role::Only => waits(failure.first).because(Cause::Paused),
         Role::Former => waits(case.history.throttled_wait(failure.first, timing)),
         Role::Own | Role::Fallback if case.history.is_in_doubt => waits(failure.first).because(Cause::ProviderDown),
         Role::Own | Role::Fallback => {
-            Decision::anew(GivesUp::Outdated, outcome, failure.reason).because(Cause::ProviderDown)
+            Decision::with_new_request(DiscardReason::Outdated, outcome, failure.reason).because(Cause::ProviderDown)
         }
     }
 }
 
 /// Decides after an ambiguous result, such as a timeout. `asked` is the wait that the provider requested, if any.
-fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
+fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
     let next = case.history.repeat(asked, timing);
     let is_repeated = matches!(next, Next::Waits(_));
     let decision = if case.may_go_twice && (!is_repeated || case.can_move()) {
-        let anew = Decision::anew(GivesUp::FirstCopy, Outcome::Ambiguous, code);
-        anew.because(Cause::SecondCopy)
+        let with_new_request = Decision::with_new_request(DiscardReason::FirstCopy, Outcome::Ambiguous, code);
+        with_new_request.because(Cause::SecondCopy)
     } else {
         Decision::new(next, Outcome::Ambiguous, code)
     };
@@ -308,8 +320,11 @@ fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) ->
     let signal = if case.role.has_fallback() && !case.history.is_in_doubt {
         // Pause at once, since each further mail with this result could not switch to the other provider. A failed
         // retry does not count, because that request itself may be the cause.
-        let hidden_for = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
-        Signal::Fails(Failure { hidden_for, ..failure })
+        let mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
+        Signal::Fails(Failure {
+            mail_probes_after,
+            ..failure
+        })
     } else if timing.window.usable().is_zero() {
         // This provider has no idempotency keys, so each further mail with this result would become `unknown`.
         Signal::Fails(Failure {
@@ -338,7 +353,7 @@ const fn outage(reason: &'static str, first: Duration) -> Failure {
         reason,
         first,
         max: OUTAGE_WAIT_MAX,
-        hidden_for: None,
+        mail_probes_after: None,
     }
 }
 

@@ -69,7 +69,7 @@ fn decided(response: &ProviderResponse, words: &str) -> String {
                      reason,
                      first,
                      max,
-                     hidden_for,
+                     mail_probes_after,
                  }| {
         let is_partial = matches!(name, "New" | "Known") && error != Some("testing_recipient");
         assert_eq!(
@@ -78,7 +78,9 @@ fn decided(response: &ProviderResponse, words: &str) -> String {
         );
         format!(
             "{name} {first:?}..{max:?}{}",
-            hidden_for.map(|time| format!(" hidden {time:?}")).unwrap_or_default()
+            mail_probes_after
+                .map(|time| format!(" hidden {time:?}"))
+                .unwrap_or_default()
         )
     };
     let signal = match signal {

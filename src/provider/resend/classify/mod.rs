@@ -18,9 +18,9 @@ use crate::mail::codes::provider::ProviderCode;
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::CallResult;
+use crate::provider::keywords::Words;
 use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 use crate::provider::retry_after;
-use crate::provider::words::Words;
 
 /// The wait after a rate limit error without `Retry-After`. Resend's limit is per second.
 pub const RATE_WAIT_DEFAULT: Duration = Duration::from_secs(1);
@@ -46,17 +46,17 @@ pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
                     None => ambiguous(ProviderCode::ResponseWithoutId),
                 };
             }
-            let asked = response
+            let requested_wait = response
                 .header(retry_after::HEADER)
                 .and_then(|header| retry_after::parse(header, now));
             let error = ErrorBody::read(json.as_ref());
             match first_rule(*status, &error).map(|(_, rule)| rule.classification) {
-                Some(Classification::Refuse(code) | Classification::NotTaken(code))
+                Some(Classification::Refuse(code) | Classification::NotAccepted(code))
                     if is_malformed(*status, &error) =>
                 {
                     ProviderResponse::Malformed { code }
                 }
-                Some(classification) => apply(classification, &Words::of(&error.message), asked),
+                Some(classification) => apply(classification, &Words::of(&error.message), requested_wait),
                 None => ambiguous(ProviderCode::StatusUnexpected),
             }
         }
@@ -94,7 +94,7 @@ fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule
     RULES.iter().enumerate().find(|(_, rule)| {
         (rule.from..=rule.to).contains(&status)
             && rule.name.is_none_or(|name| name == body.name)
-            && rule.says.is_none_or(|words| body.message.contains(words))
+            && rule.message_contains.is_none_or(|words| body.message.contains(words))
             && (!rule.readable || body.is_object)
     })
 }
@@ -104,36 +104,39 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
     matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
 }
 
-fn apply(classification: Classification, words: &Words, asked: Option<Duration>) -> ProviderResponse {
+fn apply(classification: Classification, words: &Words, requested_wait: Option<Duration>) -> ProviderResponse {
     match classification {
-        Classification::Refuse(code) if !words.without("limit|exceed").may_be_about_us() => {
+        Classification::Refuse(code) if !words.without("limit|exceed").may_blame_our_account() => {
             ProviderResponse::Refused { code }
         }
         // A sender can be invalid for this account only.
-        Classification::NotTaken(code) if words.blame_the_mail() && !words.say("from field") => {
+        Classification::NotAccepted(code) if words.blame_the_mail() && !words.contains_any("from field") => {
             ProviderResponse::Refused { code }
         }
-        Classification::Refuse(_) | Classification::NotTaken(_) => ProviderResponse::Unexplained {
+        Classification::Refuse(_) | Classification::NotAccepted(_) => ProviderResponse::Unexplained {
             code: ProviderCode::RefusalUnexplained,
         },
         Classification::Decline(code) => ProviderResponse::Declined { code },
         Classification::Misconfigured(code) => ProviderResponse::Misconfigured { code },
         Classification::Throttle(kind) => ProviderResponse::Throttled {
             kind,
-            wait: throttle_wait(kind, asked),
+            wait: throttle_wait(kind, requested_wait),
         },
         Classification::InProgress => ProviderResponse::InProgress {
-            wait: asked.unwrap_or(IN_PROGRESS_WAIT_DEFAULT),
+            wait: requested_wait.unwrap_or(IN_PROGRESS_WAIT_DEFAULT),
         },
         Classification::PayloadConflict => ProviderResponse::PayloadConflict,
-        Classification::Ambiguous(code) => ProviderResponse::Ambiguous { code, wait: asked },
+        Classification::Ambiguous(code) => ProviderResponse::Ambiguous {
+            code,
+            wait: requested_wait,
+        },
     }
 }
 
 /// Chooses the wait. `Retry-After` is ignored for quotas, because it may refer to the rate limit.
-fn throttle_wait(kind: ThrottleKind, asked: Option<Duration>) -> Duration {
+fn throttle_wait(kind: ThrottleKind, requested_wait: Option<Duration>) -> Duration {
     match kind {
-        ThrottleKind::Rate => asked.unwrap_or(RATE_WAIT_DEFAULT),
+        ThrottleKind::Rate => requested_wait.unwrap_or(RATE_WAIT_DEFAULT),
         ThrottleKind::Day | ThrottleKind::Month => QUOTA_WAIT,
     }
 }
@@ -159,7 +162,7 @@ mod malformed_tests {
         "The email address needs to follow the `email@example.com` or `Name <email@example.com>` format.";
 
     #[test]
-    fn only_a_fault_of_the_bytes_says_something_about_earlier_calls() {
+    fn only_field_validation_errors_are_malformed() {
         let (to, from) = (
             format!("Invalid `to` field. {FORMAT}"),
             format!("Invalid `from` field. {FORMAT}"),

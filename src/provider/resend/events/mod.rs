@@ -9,9 +9,9 @@
 
 use serde_json::{Map, Value as Json};
 
-use super::named::named;
+use super::event_recipient::named;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Reading};
-use crate::mail::id::{has_our_shape, is_message_id, is_outbox_id, message_id_names};
+use crate::mail::id::{has_our_shape, is_message_id, is_outbox_id, parse_message_id};
 use crate::mail::message::address;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
@@ -55,7 +55,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     }
     let nothing = Map::new();
     let data = event.get("data").and_then(Json::as_object).unwrap_or(&nothing);
-    let header = header(data, MESSAGE_ID_HEADER).and_then(message_id_names);
+    let header = header(data, MESSAGE_ID_HEADER).and_then(parse_message_id);
     // This comes before the other checks, so that only the other environment reports faults in its events.
     let is_elsewhere = match tag(data, ENVIRONMENT_TAG) {
         Some(value) => tags::restore(value).as_deref() != Some(environment),
@@ -140,7 +140,7 @@ pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
 /// Whether a mail has a tag or `Message-ID` from any Sealpost deployment. Other programs write similar headers, so the
 /// id's format is checked too.
 fn has_label(data: &Map<String, Json>) -> bool {
-    let names = header(data, MESSAGE_ID_HEADER).and_then(message_id_names);
+    let names = header(data, MESSAGE_ID_HEADER).and_then(parse_message_id);
     tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some() || names.is_some_and(|(id, _)| has_our_shape(id))
 }
 
@@ -240,23 +240,23 @@ fn tag<'a>(data: &'a Map<String, Json>, name: &str) -> Option<&'a str> {
 
 /// The value of a header, whatever the case of its name.
 fn header<'a>(data: &'a Map<String, Json>, name: &str) -> Option<&'a str> {
-    let is_it = |other: &str| other.eq_ignore_ascii_case(name);
+    let name_matches = |other: &str| other.eq_ignore_ascii_case(name);
     match data.get("headers")? {
         Json::Object(headers) => headers
             .iter()
             .take(HEADERS_LOOKED_AT_MAX)
-            .find_map(|(other, value)| value.as_str().filter(|_| is_it(other))),
-        Json::Array(headers) => pair(headers, HEADERS_LOOKED_AT_MAX, is_it),
+            .find_map(|(other, value)| value.as_str().filter(|_| name_matches(other))),
+        Json::Array(headers) => pair(headers, HEADERS_LOOKED_AT_MAX, name_matches),
         Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => None,
     }
 }
 
 /// The first value in a list of `{name, value}` whose name fits; entries of another form are skipped.
-fn pair(list: &[Json], looked_at_max: usize, is_it: impl Fn(&str) -> bool) -> Option<&str> {
+fn pair(list: &[Json], looked_at_max: usize, name_matches: impl Fn(&str) -> bool) -> Option<&str> {
     list.iter().take(looked_at_max).find_map(|entry| {
         let name = entry.get("name")?.as_str()?;
         let value = entry.get("value")?.as_str()?;
-        is_it(name).then_some(value)
+        name_matches(name).then_some(value)
     })
 }
 

@@ -126,7 +126,7 @@ fn a_page_counts_what_it_cannot_read() {
 }
 
 #[test]
-fn what_is_no_mail_is_no_proof_of_anything() {
+fn errors_and_unreadable_responses_give_no_record() {
     let wait = LookUpResult::Throttled(Duration::from_secs(7));
     let cases = [
         (404, r#"{"statusCode":404,"name":"not_found"}"#, LookUpResult::NotFound),
@@ -171,7 +171,7 @@ fn what_is_no_mail_is_no_proof_of_anything() {
 
 proptest! {
     #[test]
-    fn no_text_is_too_strange(time in ".{0,40}", header in ".{0,40}", to in ".{0,40}", tag in ".{0,40}") {
+    fn arbitrary_text_neither_panics_nor_matches(time in ".{0,40}", header in ".{0,40}", to in ".{0,40}", tag in ".{0,40}") {
         let body = json!({ "id": ID, "created_at": time, "message_id": header, "to": [to], "subject": tag,
             "tags": { "sealpost_id": tag, "sealpost_env": tag } });
         let read = one(&body);

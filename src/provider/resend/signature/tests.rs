@@ -86,7 +86,7 @@ fn sign(secret: &str, id: &str, timestamp: &str, body: &[u8]) -> String {
 }
 
 #[test]
-fn the_published_vectors_are_believed() {
+fn the_published_vectors_are_accepted() {
     for vector in [RUST, JAVASCRIPT] {
         let verified = verify(&open(vector.secret), vector.headers(), vector.body, vector.at()).unwrap();
         assert_eq!(verified.event_id(), vector.id);
@@ -97,7 +97,7 @@ fn the_published_vectors_are_believed() {
 }
 
 #[test]
-fn another_secret_body_id_or_timestamp_is_not_believed() {
+fn another_secret_body_id_or_timestamp_is_rejected() {
     let check = |secret: &str, headers, body: &[u8]| verify(&open(secret), headers, body, RUST.at()).map(|_| ());
     let invalid = Err(SignatureError::Invalid);
     assert_eq!(check(JAVASCRIPT.secret, RUST.headers(), RUST.body), invalid);
@@ -132,7 +132,7 @@ fn a_timestamp_is_signed_as_it_was_written() {
 }
 
 #[test]
-fn the_bytes_count_and_not_what_they_mean() {
+fn the_body_is_verified_as_raw_bytes() {
     let now = Millis::new(1_700_000_000_000);
     for body in [
         r#"{"a":"\u00e9\ud83d\ude00"}"#.as_bytes(),
@@ -166,7 +166,7 @@ fn a_good_signature_counts_wherever_it_stands() {
 }
 
 #[test]
-fn what_only_looks_like_the_signature_is_none() {
+fn near_misses_of_the_signature_are_rejected() {
     let value = RUST.signature.strip_prefix("v1,").unwrap();
     for header in [
         WRONG.to_owned(),
@@ -200,7 +200,7 @@ fn what_only_looks_like_the_signature_is_none() {
 }
 
 #[test]
-fn five_minutes_pass_in_both_directions_and_no_second_more() {
+fn the_tolerance_is_five_minutes_in_both_directions() {
     let now_s = 1_700_000_000;
     for (offset_s, expected) in [
         (0, Ok(())),

@@ -10,7 +10,7 @@ fn written(message: &str, extensions: &str) -> String {
     let mut body: serde_json::Value = serde_json::from_str(&frozen(&Smtp)).unwrap();
     body["parts"] = serde_json::json!([{ "text": message }]);
     let offer = format!("250-hi\r\n250-{extensions}\r\n250 AUTH PLAIN");
-    let script = [&WELL[..3], &[&offer], &WELL[4..]].concat();
+    let script = [&SUCCESS_REPLIES[..3], &[&offer], &SUCCESS_REPLIES[4..]].concat();
     converse(&script, &body.to_string(), 1, Waited::Briefly, Some(TIMEOUT)).1
 }
 
@@ -29,7 +29,7 @@ fn the_size_is_announced_to_a_server_that_asks() {
 #[test]
 fn a_server_without_plain_gets_user_and_password_in_turn() {
     let login = ["250-hi\r\n250 AUTH=LOGIN", "334 user", "334 password"];
-    let (responses, written) = send(&[&WELL[..3], &login, &WELL[4..]].concat(), 1);
+    let (responses, written) = send(&[&SUCCESS_REPLIES[..3], &login, &SUCCESS_REPLIES[4..]].concat(), 1);
     assert_eq!(classification(&responses[0]), "Accepted");
     assert!(written.contains("AUTH LOGIN\r\nYWRh\r\ncEBzcw==\r\nMAIL"), "{written}");
 }
@@ -44,7 +44,13 @@ fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
         "354 go on",
     ];
     let body = addressed(&["a@example.net"], &[]);
-    let (_, written) = converse(&[&WELL[..3], &rest].concat(), &body, 2, Waited::Briefly, None);
+    let (_, written) = converse(
+        &[&SUCCESS_REPLIES[..3], &rest].concat(),
+        &body,
+        2,
+        Waited::Briefly,
+        None,
+    );
     assert!(written.ends_with("DATA\r\n[connect]"), "{written}");
 }
 
@@ -52,7 +58,7 @@ fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
 fn a_reply_may_be_long_but_not_endless() {
     for (bytes, wanted) in [(30_000, "Accepted"), (40_000, "Unavailable Unreachable")] {
         let start = format!("220-{}", "a".repeat(bytes));
-        let (responses, _) = send(&[&[&*start], &WELL[..]].concat(), 1);
+        let (responses, _) = send(&[&[&*start], &SUCCESS_REPLIES[..]].concat(), 1);
         assert_eq!(classification(&responses[0]), wanted);
     }
 }
@@ -89,7 +95,7 @@ impl Sockets for PlainOnly {
 }
 
 #[test]
-fn a_bad_certificate_is_told_from_a_server_that_is_down() {
+fn a_bad_certificate_is_distinguished_from_a_server_that_is_down() {
     let (script, body) = (Script::default(), frozen(&Smtp));
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
     for (url, is_up, wanted) in [

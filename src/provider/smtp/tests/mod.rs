@@ -91,7 +91,7 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const URL: &str = "smtp://ada:p%40ss@mail.example.com";
 /// The replies of a successful send: greeting, EHLO, STARTTLS, EHLO, AUTH, MAIL, three times RCPT, DATA, and the final
 /// dot.
-const WELL: [&str; 11] = [
+const SUCCESS_REPLIES: [&str; 11] = [
     "220 hi",
     "250-hi\r\n250 STARTTLS",
     "220 go on",
@@ -161,8 +161,8 @@ fn addressed(to: &[&str], bcc: &[&str]) -> String {
 }
 
 /// Sends one mail with the successful script, in which the reply at `step` is replaced.
-fn with(step: usize, reply: &str) -> (CallResult, String) {
-    let mut replies = WELL.to_vec();
+fn send_with_reply(step: usize, reply: &str) -> (CallResult, String) {
+    let mut replies = SUCCESS_REPLIES.to_vec();
     replies.splice(step..=step, [reply]);
     let (mut responses, written) = send(&replies, 1);
     (responses.remove(0), written)
@@ -170,7 +170,7 @@ fn with(step: usize, reply: &str) -> (CallResult, String) {
 
 #[test]
 fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
-    let (responses, written) = send(&[&WELL[..], &WELL[SENDER..]].concat(), 2);
+    let (responses, written) = send(&[&SUCCESS_REPLIES[..], &SUCCESS_REPLIES[SENDER..]].concat(), 2);
     let accepted = ProviderResponse::Accepted {
         message_id: "ntc_01234567.4XyZ".to_owned(),
     };
@@ -185,18 +185,24 @@ fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
         [1, 2, 2]
     );
 
-    let (response, written) = with(1, "250-hi\r\n250 AUTH PLAIN");
+    let (response, written) = send_with_reply(1, "250-hi\r\n250 AUTH PLAIN");
     assert_eq!(
         (classification(&response).as_str(), written.contains("AUTH")),
         ("Misconfigured TlsFailed", false)
     );
     // A reply injected before the TLS handshake is discarded.
-    assert_eq!(classification(&with(2, "220 go on\r\n554 slipped in").0), "Accepted");
+    assert_eq!(
+        classification(&send_with_reply(2, "220 go on\r\n554 slipped in").0),
+        "Accepted"
+    );
 }
 
 #[test]
 fn a_connection_that_has_ended_between_two_mails_is_replaced() {
-    let (responses, written) = send(&[&WELL[..], &["421 idle for too long"], &WELL[..]].concat(), 2);
+    let (responses, written) = send(
+        &[&SUCCESS_REPLIES[..], &["421 idle for too long"], &SUCCESS_REPLIES[..]].concat(),
+        2,
+    );
     assert_eq!(
         (
             classification(&responses[1]).as_str(),
@@ -207,9 +213,9 @@ fn a_connection_that_has_ended_between_two_mails_is_replaced() {
 }
 
 #[test]
-fn a_cut_is_ambiguous_only_after_the_final_dot() {
+fn a_disconnect_is_ambiguous_only_after_the_final_dot() {
     for step in 0..=END {
-        let (responses, written) = send(&WELL[..step], 1);
+        let (responses, written) = send(&SUCCESS_REPLIES[..step], 1);
         let wanted = if step == END {
             "Ambiguous Disconnected"
         } else if step >= TO {
@@ -226,13 +232,17 @@ fn a_cut_is_ambiguous_only_after_the_final_dot() {
 
 #[test]
 fn without_a_handover_the_connection_is_cut_before_the_dot() {
-    let (_, written) = converse(&WELL, &frozen(&Smtp), 1, Waited::Briefly, None);
+    let (_, written) = converse(&SUCCESS_REPLIES, &frozen(&Smtp), 1, Waited::Briefly, None);
     assert!(written.ends_with("DATA\r\n[handover]"), "{written}");
 }
 
 #[test]
-fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails() {
-    let opening = [&WELL[..3], &["250-hi\r\n250-PIPELINING\r\n250 AUTH PLAIN", "235 ok"]].concat();
+fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
+    let opening = [
+        &SUCCESS_REPLIES[..3],
+        &["250-hi\r\n250-PIPELINING\r\n250 AUTH PLAIN", "235 ok"],
+    ]
+    .concat();
     let (refused, taken) = (
         ["250 ok", "550 No such user"],
         ["250 ok", "250 ok", "354 go on", "250 ok"],
@@ -264,11 +274,11 @@ fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails()
 #[test]
 fn a_health_check_ends_after_the_sender() {
     let body = Smtp.health_check("Northwind <post@example.com>");
-    let (responses, written) = converse(&WELL, &body, 1, Waited::Briefly, None);
+    let (responses, written) = converse(&SUCCESS_REPLIES, &body, 1, Waited::Briefly, None);
     assert_eq!(classification(&responses[0]), "Refused MissingRequiredField");
     assert!(written.ends_with("MAIL FROM:<post@example.com>\r\nRSET\r\nQUIT\r\n"));
     let (responses, _) = converse(
-        &[&WELL[..SENDER], &["550 no"]].concat(),
+        &[&SUCCESS_REPLIES[..SENDER], &["550 no"]].concat(),
         &body,
         1,
         Waited::Briefly,

@@ -23,14 +23,14 @@ struct Host {
     further: &'static str,
     last_reply_after: Duration,
     /// Overrides one reply: ((connection index, reply index), text, delay in seconds).
-    odd: Option<((usize, usize), &'static str, u64)>,
+    overridden_reply: Option<((usize, usize), &'static str, u64)>,
     connections: Cell<usize>,
     now: Cell<Duration>,
     sleepers: RefCell<Vec<Waker>>,
 }
 
 /// A connection: (server, next reply, its delay, (connection index, reply index)).
-struct Line<'a>(&'a Host, &'static str, Duration, (usize, usize));
+struct MockConnection<'a>(&'a Host, &'static str, Duration, (usize, usize));
 
 impl Clock for Host {
     fn now(&self) -> Millis {
@@ -52,21 +52,25 @@ impl Clock for Host {
 }
 
 impl<'a> Sockets for &'a Host {
-    type Socket = Line<'a>;
+    type Socket = MockConnection<'a>;
 
-    async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<Line<'a>, Broken> {
+    async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<MockConnection<'a>, Broken> {
         let others = self.connections.replace(self.connections.get() + 1);
         Ok(match self.further {
-            _ if others < self.allows => Line(self, "220 hi", ROUND_TRIP, (others, 0)),
+            _ if others < self.allows => MockConnection(self, "220 hi", ROUND_TRIP, (others, 0)),
             HANGS => pending().await,
-            further => Line(self, further, ROUND_TRIP / 2, (others, 0)),
+            further => MockConnection(self, further, ROUND_TRIP / 2, (others, 0)),
         })
     }
 }
 
-impl Socket for Line<'_> {
+impl Socket for MockConnection<'_> {
     async fn read(&mut self) -> Result<Vec<u8>, Broken> {
-        if let Some((_, reply, seconds)) = self.0.odd.filter(|odd| odd.0 == self.3) {
+        if let Some((_, reply, seconds)) = self
+            .0
+            .overridden_reply
+            .filter(|overridden_reply| overridden_reply.0 == self.3)
+        {
             (self.1, self.2) = (reply, Duration::from_secs(seconds));
         }
         self.3.1 += 1;
@@ -148,7 +152,7 @@ fn a_server_gets_as_many_connections_as_it_allows() {
 #[test]
 fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
     let (greeting, sender) = (0, 2);
-    for (mails, odd, wanted) in [
+    for (mails, overridden_reply, wanted) in [
         (1, ((0, greeting), "220 slow", 3), "Accepted"),
         (1, ((0, sender), "250 too slow", 11), "Unavailable Unreachable"),
         (2, ((1, sender), "421 busy", 0), "Accepted"),
@@ -161,13 +165,13 @@ fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
     ] {
         let host = Host {
             allows: 9,
-            odd: Some(odd),
+            overridden_reply: Some(overridden_reply),
             ..Host::default()
         };
         assert_eq!(
             (&*classifications(&host, mails), host.connections.get()),
             (wanted, mails),
-            "{odd:?}"
+            "{overridden_reply:?}"
         );
     }
 }
@@ -178,7 +182,7 @@ fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
     let host = Host {
         allows: 1,
         further: HANGS,
-        odd: Some(((0, final_dot), "432 Concurrent connections limit exceeded", 1)),
+        overridden_reply: Some(((0, final_dot), "432 Concurrent connections limit exceeded", 1)),
         ..Host::default()
     };
     let (client, body) = (Client::new(&host), frozen(&Smtp));

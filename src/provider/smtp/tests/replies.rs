@@ -3,7 +3,7 @@
 
 use super::*;
 
-const KEPT: &str = "Unexplained RefusalUnexplained";
+const UNEXPLAINED: &str = "Unexplained RefusalUnexplained";
 const REFUSED: &str = "Refused RefusedByServer";
 
 #[test]
@@ -22,10 +22,10 @@ fn what_each_reply_means() {
         (SENDER, "451 try later", "Unavailable ServiceUnavailable"),
         (SENDER, "530 5.7.0 Authentication required", "Misconfigured Unauthorized"),
         (SENDER, "552 5.3.4 too large", "Refused RequestTooLarge"),
-        (SENDER, "550 no", KEPT),
+        (SENDER, "550 no", UNEXPLAINED),
         (SENDER, "550 5.7.0 Mail relay denied. Invalid credentials for relay", "Misconfigured DomainNotVerified"),
-        (SENDER, "450 4.1.8 Sender address rejected: Domain not found", KEPT),
-        (SENDER, "550 Sender has exceeded the hourly limit", KEPT),
+        (SENDER, "450 4.1.8 Sender address rejected: Domain not found", UNEXPLAINED),
+        (SENDER, "550 Sender has exceeded the hourly limit", UNEXPLAINED),
         (SENDER, "552 5.3.4 Message size exceeds fixed limit", "Refused RequestTooLarge"),
         (TO, "450 4.2.0 greylisted", "Declined DeferredByServer"),
         (TO, "554 5.7.1 <bo@example.net>: Relay access denied", "Misconfigured TestingRecipient"),
@@ -35,25 +35,25 @@ fn what_each_reply_means() {
         (TO, "550 5.1.1 Sender verify failed", "Misconfigured DomainNotVerified"),
         (TO, "550 Sending domain not found", "Misconfigured DomainNotVerified"),
         (TO, "504 5.5.2 Helo command rejected", "Misconfigured Unauthorized"),
-        (TO, "552 Too many recipients", KEPT),
+        (TO, "552 Too many recipients", UNEXPLAINED),
         (TO, "421 4.3.2 Shutting down", "Unexplained ServiceUnavailable"),
         (TO, "450 4.1.2 <a@b.example>: Recipient address rejected: Domain not found", "Declined DeferredByServer"),
         (TO, "452 4.2.2 The email account that you tried to reach is over quota", "Declined DeferredByServer"),
-        (TO, "450 4.7.1 Recipient address rejected: Policy Rejection- Quota Exceeded", KEPT),
+        (TO, "450 4.7.1 Recipient address rejected: Policy Rejection- Quota Exceeded", UNEXPLAINED),
         (TO, "501 5.1.3 Bad recipient address syntax", REFUSED),
         (TO, "550 5.1.1 The email account that you tried to reach does not exist", "Refused RecipientUnknown"),
         (TO, "550 5.1.1 <sender@quota.example>: User unknown", "Refused RecipientUnknown"),
         (TO, "550 5.2.1 The email account that you tried to reach is disabled", REFUSED),
         (TO, "552 5.2.2 Mailbox full", REFUSED),
-        (TO, "552 5.2.2 Your mailbox is full", KEPT),
-        (TO, "550 5.1.1 Account disabled", KEPT),
-        (TO, "550 User has exceeded outgoing email quota", KEPT),
-        (TO, "550-Requested action not taken: mailbox unavailable\r\n550 Failure sending mail. Try again later", KEPT),
-        (TO, "550 Rejected as spam", KEPT),
+        (TO, "552 5.2.2 Your mailbox is full", UNEXPLAINED),
+        (TO, "550 5.1.1 Account disabled", UNEXPLAINED),
+        (TO, "550 User has exceeded outgoing email quota", UNEXPLAINED),
+        (TO, "550-Requested action not taken: mailbox unavailable\r\n550 Failure sending mail. Try again later", UNEXPLAINED),
+        (TO, "550 Rejected as spam", UNEXPLAINED),
         (TO, "550 Authentication is required", "Unexplained Unauthorized"),
-        (DATA, "451 try later", KEPT),
+        (DATA, "451 try later", UNEXPLAINED),
         (DATA, "250 out of step", "Unexplained Unreachable"),
-        (DATA, "554 5.7.1 <DATA>: Data command rejected: only 10 messages per day", KEPT),
+        (DATA, "554 5.7.1 <DATA>: Data command rejected: only 10 messages per day", UNEXPLAINED),
         (DATA, "354 go on\r\n250 too early", "Unexplained Unreachable"),
         (END, "554 5.2.252 SendAsDenied", "Misconfigured DomainNotVerified"),
         (END, "554 5.2.0 Exception:SubmissionQuotaExceededException", "Throttled Day"),
@@ -63,23 +63,23 @@ fn what_each_reply_means() {
         (END, "452 4.3.1 no room", "Unexplained ServiceUnavailable"),
         (END, "554 5.7.1 spam", REFUSED),
         (END, "550 5.4.5 Daily user sending limit exceeded", "Throttled Day"),
-        (END, "554 Message rejected: Email address is not verified.", KEPT),
+        (END, "554 Message rejected: Email address is not verified.", UNEXPLAINED),
         (END, "354 out of step", "Ambiguous StatusUnexpected"),
         (END, "what?", "Ambiguous Disconnected"),
         (END, "432 4.3.2 Concurrent connections limit exceeded", "Throttled Rate"),
         (END, "454 Throttling failure: Maximum sending rate exceeded.", "Throttled Rate"),
-        (END, "450 4.7.1 End-of-data rejected: Number messages per hour exceeded", KEPT),
-        (END, "451 service failure", KEPT),
-        (END, "502 5.7.0 account awaits activation", KEPT),
-        (END, "550 5.1.0 spam detected", KEPT),
-        (END, "550 Compte bloque pour spam", KEPT),
-        (END, "550 message rejected", KEPT),
-        (END, "550 send spam mail rejected: exceeded hour limit", KEPT),
-        (END, "550 [192.0.2.1] is a source of spam", KEPT),
-        (END, "552 Message would take you over your relay quota of 500", KEPT),
-        (END, "554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException", KEPT),
-        (END, "554 5.2.2 mailbox full", KEPT),
-        (END, "554 5.7.1 sender is over 300 mails this hour", KEPT),
+        (END, "450 4.7.1 End-of-data rejected: Number messages per hour exceeded", UNEXPLAINED),
+        (END, "451 service failure", UNEXPLAINED),
+        (END, "502 5.7.0 account awaits activation", UNEXPLAINED),
+        (END, "550 5.1.0 spam detected", UNEXPLAINED),
+        (END, "550 Compte bloque pour spam", UNEXPLAINED),
+        (END, "550 message rejected", UNEXPLAINED),
+        (END, "550 send spam mail rejected: exceeded hour limit", UNEXPLAINED),
+        (END, "550 [192.0.2.1] is a source of spam", UNEXPLAINED),
+        (END, "552 Message would take you over your relay quota of 500", UNEXPLAINED),
+        (END, "554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException", UNEXPLAINED),
+        (END, "554 5.2.2 mailbox full", UNEXPLAINED),
+        (END, "554 5.7.1 sender is over 300 mails this hour", UNEXPLAINED),
         (END, "552 Message rejected for spam or virus content", REFUSED),
         (END, "554 5.7.0 Your message is infected with Eicar-Test-Signature", REFUSED),
         (END, "550 5.7.1 message content rejected", REFUSED),
@@ -87,7 +87,7 @@ fn what_each_reply_means() {
     ];
     for (step, reply, wanted) in table {
         // Repeat the reply, because the mail has three recipients.
-        let (responses, written) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
+        let (responses, written) = send(&[&SUCCESS_REPLIES[..step], &[reply; 3]].concat(), 1);
         assert_eq!(
             (classification(&responses[0]).as_str(), written.contains("\r\n.\r\n")),
             (wanted, step == END),
@@ -97,7 +97,7 @@ fn what_each_reply_means() {
 }
 
 #[test]
-fn whom_a_mail_goes_without() {
+fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
     use Waited::{Briefly, Minutes, ToTheEnd, Tries};
     let [ok, no, gone, later] = [
         "250 ok",
@@ -136,7 +136,7 @@ fn whom_a_mail_goes_without() {
         ([ok, ok, "450 Greylisted"], Tries, declined, ""),
         ([ok, ok, "451 4.3.0 Lookup failure"], Briefly, declined, ""),
         ([ok, ok, "550 5.2.0 Hourly limit"], Tries, declined, ""),
-        ([no, gone, ok], Minutes, KEPT, "b"),
+        ([no, gone, ok], Minutes, UNEXPLAINED, "b"),
         (
             [ok, ok, "552 5.2.2 Mailbox size limit exceeded"],
             Briefly,
@@ -149,7 +149,12 @@ fn whom_a_mail_goes_without() {
             REFUSED,
             "abc",
         ),
-        (["554 5.7.1 Over 300 mails this hour", gone, ok], Minutes, KEPT, "b"),
+        (
+            ["554 5.7.1 Over 300 mails this hour", gone, ok],
+            Minutes,
+            UNEXPLAINED,
+            "b",
+        ),
         (["554 5.7.1 Over 300 mails this hour", ok, ok], Minutes, declined, ""),
         ([ok, ok, no], Briefly, declined, ""),
         ([ok, ok, no], Tries, "Accepted", "c"),
@@ -158,7 +163,7 @@ fn whom_a_mail_goes_without() {
         ([later, ok, ok], Tries, declined, ""),
         ([later, ok, ok], Minutes, "Accepted", "a"),
         ([gone, gone, later], Minutes, declined, "ab"),
-        ([no, gone, gone], Minutes, KEPT, "bc"),
+        ([no, gone, gone], Minutes, UNEXPLAINED, "bc"),
         ([gone, "552 Mailbox full", gone], Briefly, REFUSED, "abc"),
         ([ok, "552 Too many recipients", ok], Minutes, declined, ""),
         ([ok, ok, "550 Hourly quota used up"], Tries, declined, ""),
@@ -170,7 +175,7 @@ fn whom_a_mail_goes_without() {
             "",
         ),
     ] {
-        let script = [&WELL[..TO], &replies, &WELL[DATA..]].concat();
+        let script = [&SUCCESS_REPLIES[..TO], &replies, &SUCCESS_REPLIES[DATA..]].concat();
         let (responses, _) = converse(&script, &body, 1, waited, Some(TIMEOUT));
         let refused = Smtp.refused_recipients(&responses[0]);
         let names = String::from_iter(refused.iter().filter_map(|one| one.address.email.get(..1)));
@@ -200,7 +205,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         ("550 Mailbox unavailable or access denied", false),
         ("550 5.7.1 RESOLVER.RST.AuthRequired; authentication required", false),
     ] {
-        let mut script = WELL;
+        let mut script = SUCCESS_REPLIES;
         script[CC] = reply;
         let (mut responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Minutes, Some(TIMEOUT));
         let response = responses.remove(0);
@@ -216,6 +221,6 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         assert_eq!(classification(&response), "Accepted");
     }
     // A server may accept local recipients without a login, and require one for the others.
-    let (response, _) = with(CC, "530 5.7.0 Authentication required");
+    let (response, _) = send_with_reply(CC, "530 5.7.0 Authentication required");
     assert_eq!(classification(&response), "Misconfigured Unauthorized");
 }

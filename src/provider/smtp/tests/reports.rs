@@ -5,13 +5,13 @@ use super::*;
 use crate::mail::message::attachment::{Attachment, FileContent};
 
 #[test]
-fn it_has_a_dialogue_judges_each_sender_and_needs_no_events() {
-    let ways = EventWays {
+fn the_provider_reports_its_capabilities() {
+    let channels = EventChannels {
         has_webhook_secrets: false,
         has_queue: false,
     };
-    assert!(Smtp.has_dialogue() && Smtp.judges_each_sender());
-    assert!(!Smtp.reports_delivery() && Smtp.is_heard(&Access::default(), ways));
+    assert!(Smtp.has_dialogue() && Smtp.authorises_each_sender());
+    assert!(!Smtp.reports_delivery() && Smtp.has_events_configured(&Access::default(), channels));
 }
 
 #[test]
@@ -52,14 +52,14 @@ fn each_refusal_is_quoted_once_and_that_of_the_login_never() {
         (END, "554 spam", Some("554 spam")),
         (CC, "450 later", Some("bo@example.net: 450 later")),
     ] {
-        assert_eq!(Smtp.reply(&with(step, reply).0).as_deref(), wanted);
+        assert_eq!(Smtp.reply(&send_with_reply(step, reply).0).as_deref(), wanted);
     }
 }
 
 #[test]
 fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
     for (word, suffix) in [("1a-B_2", ".1a-B_2"), ("<a@b>", ""), (&"a".repeat(61), "")] {
-        let (response, _) = with(END, &format!("250 OK id={word}"));
+        let (response, _) = send_with_reply(END, &format!("250 OK id={word}"));
         let message_id = format!("ntc_01234567{suffix}");
         assert_eq!(
             Smtp.classify(&response, "", None, Millis::new(0)),
@@ -76,7 +76,7 @@ fn a_deferred_copy_is_left_out_only_if_the_mail_goes() {
         ("450 4.1.1 Address verification in progress", "250 ok", "Accepted", 1),
         ("354 out of step", "250 ok", "Unexplained Unreachable", 0),
     ] {
-        let mut script = WELL;
+        let mut script = SUCCESS_REPLIES;
         (script[CC], script[END]) = (copy, end);
         let (responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Tries, Some(TIMEOUT));
         let found = (
@@ -88,30 +88,30 @@ fn a_deferred_copy_is_left_out_only_if_the_mail_goes() {
 }
 
 #[test]
-fn one_sign_in_a_refusal_decides_whose_fault_it_is() {
-    let (sender, kept) = ("Misconfigured DomainNotVerified", "Unexplained RefusalUnexplained");
+fn one_keyword_or_status_can_decide_the_classification() {
+    let (sender, unexplained) = ("Misconfigured DomainNotVerified", "Unexplained RefusalUnexplained");
     for (step, reply, wanted) in [
-        (SENDER, "452 no room", kept),
+        (SENDER, "452 no room", unexplained),
         (SENDER, "550 Authenticate first", "Unexplained Unauthorized"),
         (SENDER, "550 Domain not allowed", sender),
         (TO, "553 5.1.7 no", sender),
         (TO, "553 5.1.8 no", sender),
-        (TO, "550 Sender address is over its limit", kept),
-        (TO, "550 Sender address refused by this recipient", kept),
+        (TO, "550 Sender address is over its limit", unexplained),
+        (TO, "550 Sender address refused by this recipient", unexplained),
         (
             TO,
             "550 5.1.1 User unknown, check your spelling",
             "Refused RecipientUnknown",
         ),
-        (TO, "550 5.1.1 You may not write here", kept),
-        (TO, "552 5.2.2 Quota exceeded", kept),
-        (TO, "550 Disabled", kept),
+        (TO, "550 5.1.1 You may not write here", unexplained),
+        (TO, "552 5.2.2 Quota exceeded", unexplained),
+        (TO, "550 Disabled", unexplained),
         (DATA, "421 closing", "Unexplained ServiceUnavailable"),
-        (DATA, "554 spam", kept),
-        (END, "554 Message rejected as spam: SPF failed", kept),
+        (DATA, "554 spam", unexplained),
+        (END, "554 Message rejected as spam: SPF failed", unexplained),
         (END, "554 Not identity/a.example", "Misconfigured TestingRecipient"),
     ] {
-        let (responses, _) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
+        let (responses, _) = send(&[&SUCCESS_REPLIES[..step], &[reply; 3]].concat(), 1);
         assert_eq!(classification(&responses[0]), wanted, "{reply}");
     }
 }
@@ -119,7 +119,7 @@ fn one_sign_in_a_refusal_decides_whose_fault_it_is() {
 #[test]
 fn nobody_is_left_out_for_a_fault_of_ours_however_long_the_mail_has_waited() {
     for reply in ["452 Too many recipients", "550 Relay denied"] {
-        let mut script = WELL;
+        let mut script = SUCCESS_REPLIES;
         script[CC] = reply;
         let (_, written) = converse(&script, &frozen(&Smtp), 1, Waited::ToTheEnd, Some(TIMEOUT));
         assert!(written.ends_with("RCPT TO:<bo@example.net>\r\nQUIT\r\n"), "{written}");

@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{invitation, render, samples, with};
 
 #[test]
-fn text_from_right_to_left_is_set_apart_wherever_it_stands() {
+fn right_to_left_text_is_isolated_in_every_part() {
     let word = "\u{5d3}\u{5df}!";
     for (name, needed, optional) in samples() {
         let mut data = with(&needed, &with(&optional, &json!({"companyAddress": ""})));

@@ -332,7 +332,7 @@ fn lists_and_objects_are_not_text() {
 }
 
 #[test]
-fn a_decision_without_words_is_refused() {
+fn a_decision_that_the_template_has_no_text_for_is_refused() {
     let data = &samples()[1].1;
     let decide = |decision: &str| render("application_decision", &with(data, &json!({"decision": decision})));
     assert!(decide("accepted").unwrap().subject.contains("was accepted"));
@@ -370,7 +370,7 @@ fn a_subject_is_one_line() {
 }
 
 #[test]
-fn a_content_has_a_size() {
+fn oversized_content_is_refused() {
     // 200 kB of text fits once in each part; escaped to five times its size it does not.
     assert!(invitation(json!({"note": "a".repeat(200_000)})).is_ok());
     assert_eq!(
@@ -384,7 +384,7 @@ fn a_content_has_a_size() {
 }
 
 #[test]
-fn what_is_not_there_is_missing() {
+fn an_unknown_template_or_non_object_data_is_an_error() {
     assert_eq!(render("notice", &json!({})).err(), Some(RenderError::TemplateMissing));
     assert_eq!(
         render("../layout", &json!({})).err(),

@@ -8,19 +8,19 @@
 //! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
 //! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
 
-use super::{ALWAYS, ORPHAN, Path, STRANGE, USUAL, notices, three};
+use super::{ANY_TIME, ORPHAN_MESSAGE, Path, UNREADABLE_MESSAGE, USUAL, notices, three};
 use crate::script::Io;
 use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS, fact_of};
 use crate::stage::{LOST_RESPONSE, REFUSED, UNAVAILABLE};
 
 fn one_invitation() -> Vec<Fact> {
-    vec![fact_of(0, "invitation", ALWAYS, true)]
+    vec![fact_of(0, "invitation", ANY_TIME, true)]
 }
 
 /// Three mails that are sent in one batch call.
-fn together() -> Vec<Fact> {
+fn batch_of_three() -> Vec<Fact> {
     (0..3)
-        .map(|number| fact_of(number, BATCH_FAMILY, ALWAYS, true))
+        .map(|number| fact_of(number, BATCH_FAMILY, ANY_TIME, true))
         .collect()
 }
 
@@ -32,10 +32,10 @@ fn five() -> Vec<Fact> {
 /// path suppresses.
 fn mixed() -> Vec<Fact> {
     vec![
-        fact_of(0, "notice", ALWAYS, true),
-        fact_of(1, "invitation", ALWAYS, false),
+        fact_of(0, "notice", ANY_TIME, true),
+        fact_of(1, "invitation", ANY_TIME, false),
         fact_of(2, "notice", (None, Some(START_MS + 60_000)), true),
-        fact_of(3, "notice", ALWAYS, true),
+        fact_of(3, "notice", ANY_TIME, true),
     ]
 }
 
@@ -49,43 +49,43 @@ pub const ALL: &[Path] = &[
         name: "consumer, three fresh rows",
         facts: three,
         prepare: |stage| stage.enqueued(&[0, 1, 2]),
-        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
         at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
         pairs: false,
         ..USUAL
     },
     Path {
         name: "consumer, mails that go out together",
-        facts: together,
+        facts: batch_of_three,
         prepare: |stage| stage.enqueued(&[0, 1, 2]),
-        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
         ..USUAL
     },
     Path {
         name: "consumer, a batch in doubt, one message of it",
-        facts: together,
+        facts: batch_of_three,
         prepare: |stage| stage.called(&[0, 1, 2], LOST_RESPONSE),
-        go: |stage| _ = stage.consumer(&[1], &[]),
+        start: |stage| _ = stage.consumer(&[1], &[]),
         ..USUAL
     },
     Path {
         name: "consumer, a batch in doubt with somebody who is suppressed now",
-        facts: together,
+        facts: batch_of_three,
         prepare: |stage| {
             stage.called(&[0, 1, 2], LOST_RESPONSE);
             let fact = stage.fact(2);
             stage.sim.suppress(&fact.to);
         },
-        go: |stage| _ = stage.consumer(&[0, 1], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1], &[]),
         at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
         pairs: false,
         ..USUAL
     },
     Path {
         name: "consumer, a batch that was refused",
-        facts: together,
+        facts: batch_of_three,
         prepare: |stage| stage.called(&[0, 1, 2], REFUSED),
-        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
         at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
         pairs: false,
         ..USUAL
@@ -150,7 +150,7 @@ pub const ALL: &[Path] = &[
             let fact = stage.fact(3);
             stage.sim.suppress(&fact.to);
         },
-        go: |stage| _ = stage.consumer(&[0, 1, 2, 3], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1, 2, 3], &[]),
         pairs: false,
         ..USUAL
     },
@@ -158,7 +158,7 @@ pub const ALL: &[Path] = &[
         name: "consumer, strange messages among good ones",
         facts: three,
         prepare: |stage| stage.enqueued(&[0, 1]),
-        go: |stage| _ = stage.consumer(&[0, 1], &[STRANGE, ORPHAN]),
+        start: |stage| _ = stage.consumer(&[0, 1], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
         at_least: &[(Io::Database, 5), (Io::Provider, 2), (Io::Acknowledge, 1)],
         pairs: false,
         ..USUAL
@@ -168,7 +168,7 @@ pub const ALL: &[Path] = &[
         profile: Profile::WindowZero,
         facts: five,
         prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
-        go: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
         at_least: &[(Io::Database, 5), (Io::Provider, 5), (Io::Acknowledge, 1)],
         pairs: false,
         ..USUAL
@@ -189,7 +189,7 @@ pub const ALL: &[Path] = &[
         profile: Profile::Smtp,
         facts: three,
         prepare: |stage| stage.enqueued(&[0, 1, 2]),
-        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
         at_least: &[(Io::Database, 4), (Io::Provider, 3), (Io::Acknowledge, 1)],
         pairs: false,
         ..USUAL
@@ -227,7 +227,7 @@ pub const ALL: &[Path] = &[
         profile: Profile::RateLimited,
         facts: five,
         prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
-        go: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
+        start: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
         at_least: &[
             (Io::Database, 3),
             (Io::Provider, 5),

@@ -14,15 +14,15 @@ use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS, fact_of};
 use crate::stage::{LOST_RESPONSE, Stage, UNAVAILABLE};
 
 /// A sending window with neither a start nor a deadline.
-const ALWAYS: (Option<i64>, Option<i64>) = (None, None);
+const ANY_TIME: (Option<i64>, Option<i64>) = (None, None);
 /// A queue message that cannot be parsed.
-const STRANGE: &str = "hello";
+const UNREADABLE_MESSAGE: &str = "hello";
 /// A valid queue message for a mail that does not exist.
-const ORPHAN: &str = r#"{"kind":"sealpost-outbox","version":1,"outboxId":"ntc_00000000000000000000000000"}"#;
+const ORPHAN_MESSAGE: &str = r#"{"kind":"sealpost-outbox","version":1,"outboxId":"ntc_00000000000000000000000000"}"#;
 
 fn notices(count: u32) -> Vec<Fact> {
     (0..count)
-        .map(|number| fact_of(number, "notice", ALWAYS, true))
+        .map(|number| fact_of(number, "notice", ANY_TIME, true))
         .collect()
 }
 
@@ -33,17 +33,17 @@ fn one() -> Vec<Fact> {
 /// Three facts of different families. The first has attachments.
 fn three() -> Vec<Fact> {
     vec![
-        fact_of(0, "report", ALWAYS, true),
-        fact_of(1, "notice", ALWAYS, true),
-        fact_of(2, "invitation", ALWAYS, true),
+        fact_of(0, "report", ANY_TIME, true),
+        fact_of(1, "notice", ANY_TIME, true),
+        fact_of(2, "invitation", ANY_TIME, true),
     ]
 }
 
 /// One fact for each state in which the relay can find a mail.
 fn for_the_relay() -> Vec<Fact> {
     let mut facts = notices(5);
-    facts.push(fact_of(5, HELD_FAMILY, ALWAYS, true));
-    facts.push(fact_of(6, "invitation", ALWAYS, true));
+    facts.push(fact_of(5, HELD_FAMILY, ANY_TIME, true));
+    facts.push(fact_of(6, "invitation", ANY_TIME, true));
     facts.push(fact_of(7, "notice", (None, Some(START_MS + 120_000)), true));
     facts
 }
@@ -58,7 +58,7 @@ const USUAL: Path = Path {
     profile: Profile::Usual,
     facts: one,
     prepare: |stage| stage.enqueued(&[0]),
-    go: |stage| _ = stage.consumer(&[0], &[]),
+    start: |stage| _ = stage.consumer(&[0], &[]),
     role: Role::Consumer,
     invocations: 1,
     at_least: DATABASE_AND_CALL,
@@ -73,7 +73,7 @@ const INTAKE: &[Path] = &[
     Path {
         name: "intake, one fact",
         prepare: nothing,
-        go: |stage| stage.state(&[0]),
+        start: |stage| stage.submit(&[0]),
         role: Role::Intake,
         at_least: &[(Io::Database, 2), (Io::Queue, 1)],
         ..USUAL
@@ -82,7 +82,7 @@ const INTAKE: &[Path] = &[
         name: "intake, three facts, one of them known",
         facts: three,
         prepare: |stage| stage.enqueued(&[1]),
-        go: |stage| stage.state(&[0, 1, 2]),
+        start: |stage| stage.submit(&[0, 1, 2]),
         role: Role::Intake,
         at_least: &[(Io::Database, 2), (Io::Queue, 1)],
         pairs: false,
@@ -91,9 +91,9 @@ const INTAKE: &[Path] = &[
     Path {
         name: "intake, a repetition races",
         prepare: nothing,
-        go: |stage| {
-            stage.state(&[0]);
-            stage.state(&[0]);
+        start: |stage| {
+            stage.submit(&[0]);
+            stage.submit(&[0]);
         },
         role: Role::Intake,
         invocations: 2,
@@ -111,7 +111,7 @@ const OTHERS: &[Path] = &[
             stage.are(&[0], "pending");
             stage.until_relay(&[0]);
         },
-        go: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.tick(),
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Queue, 1)],
         ..USUAL
@@ -129,7 +129,7 @@ const OTHERS: &[Path] = &[
             stage.until_relay(&[0, 1, 2, 3, 4, 6, 7]);
             stage.sim.pause("invitation", 3_600_000);
         },
-        go: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.tick(),
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Queue, 1)],
         pairs: false,
@@ -142,7 +142,7 @@ const OTHERS: &[Path] = &[
             stage.called(&[0], UNAVAILABLE);
             stage.wait(60_000);
         },
-        go: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.tick(),
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Provider, 1)],
         pairs: false,
@@ -159,7 +159,7 @@ const OTHERS: &[Path] = &[
             stage.enqueued(&[1]);
             stage.until_relay(&[1]);
         },
-        go: |stage| _ = stage.tick(),
+        start: |stage| _ = stage.tick(),
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Queue, 1)],
         pairs: false,
@@ -177,7 +177,7 @@ const OTHERS: &[Path] = &[
             stage.claimed(&[2]);
             stage.enqueued(&[0]);
         },
-        go: |stage| _ = stage.dead_letter_consumer(&[0, 1, 2], &[STRANGE, ORPHAN]),
+        start: |stage| _ = stage.dead_letter_consumer(&[0, 1, 2], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
         role: Role::DeadLetters,
         at_least: &[(Io::Database, 3), (Io::Acknowledge, 1)],
         pairs: false,
@@ -185,7 +185,7 @@ const OTHERS: &[Path] = &[
     },
     Path {
         name: "dead letters, an open row",
-        go: |stage| _ = stage.dead_letter_consumer(&[0], &[]),
+        start: |stage| _ = stage.dead_letter_consumer(&[0], &[]),
         role: Role::DeadLetters,
         at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
         ..USUAL
@@ -194,7 +194,7 @@ const OTHERS: &[Path] = &[
         name: "an event, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
-        go: |stage| stage.tell(0, "complained", true),
+        start: |stage| stage.tell(0, "complained", true),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
         ..USUAL
@@ -206,7 +206,7 @@ const OTHERS: &[Path] = &[
             stage.enqueued(&[0]);
             stage.claimed_after_acceptance(&[0]);
         },
-        go: |stage| stage.tell(0, "bounced", true),
+        start: |stage| stage.tell(0, "bounced", true),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
         ..USUAL
@@ -214,7 +214,7 @@ const OTHERS: &[Path] = &[
     Path {
         name: "an event without our id, which waits for the answer's repetition",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        go: |stage| stage.tell(0, "bounced", false),
+        start: |stage| stage.tell(0, "bounced", false),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
         pairs: false,
@@ -224,14 +224,14 @@ const OTHERS: &[Path] = &[
         name: "send again",
         profile: Profile::WindowZero,
         prepare: |stage| stage.unknown(&[0]),
-        go: |stage| stage.judge(0, r#"{"verdict":"send_again","note":"it matters"}"#),
+        start: |stage| stage.judge(0, r#"{"verdict":"send_again","note":"it matters"}"#),
         role: Role::People,
         at_least: &[(Io::Database, 1), (Io::Queue, 1)],
         ..USUAL
     },
     Path {
         name: "an unsubscription",
-        go: |stage| stage.click(0),
+        start: |stage| stage.click(0),
         role: Role::People,
         at_least: &[(Io::Database, 1)],
         ..USUAL
@@ -239,9 +239,9 @@ const OTHERS: &[Path] = &[
     Path {
         name: "a retry of a dead letter",
         // `false` leaves out data that the template needs, so the mail becomes a dead letter.
-        facts: || vec![fact_of(0, "invitation", ALWAYS, false)],
+        facts: || vec![fact_of(0, "invitation", ANY_TIME, false)],
         prepare: Stage::dead_letter,
-        go: |stage| stage.retry_dead(),
+        start: |stage| stage.retry_dead(),
         role: Role::People,
         at_least: &[(Io::Database, 1)],
         ..USUAL

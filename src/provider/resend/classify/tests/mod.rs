@@ -36,7 +36,7 @@ enum Body {
 }
 use Body::{Error, Lost, Raw};
 
-const KEPT: Want = Want::Unexplained(Code::RefusalUnexplained);
+const UNEXPLAINED: Want = Want::Unexplained(Code::RefusalUnexplained);
 const HTML: Body = Raw("<html><body><h1>Bad Gateway</h1></body></html>");
 const TESTING: &str = "You can only send testing emails to your own email address (ada@example.com). To send emails to \
     other recipients, please verify a domain, and change the `from` address to an email using this domain.";
@@ -76,8 +76,8 @@ const TABLE: &[(u16, Body, Want)] = &[
     (400, Error("missing_api_key", ""),                          Misconfigured(Code::MissingApiKey)),
     (400, Error("invalid_idempotency_key", ""),                  Refused(Code::InvalidIdempotencyKey)),
     (400, Error("validation_error", "Invalid `to` field."),      Refused(Code::ValidationError)),
-    (400, Error("something_new", ""),                            KEPT),
-    (400, Raw("{}"),                                             KEPT),
+    (400, Error("something_new", ""),                            UNEXPLAINED),
+    (400, Raw("{}"),                                             UNEXPLAINED),
     (400, HTML,                                                  Ambiguous(Code::ResponseUnreadable)),
     (400, Raw(r#"{"name":"validation_err"#),                     Ambiguous(Code::ResponseUnreadable)),
     (400, Raw("[]"),                                             Ambiguous(Code::ResponseUnreadable)),
@@ -129,17 +129,17 @@ const TABLE: &[(u16, Body, Want)] = &[
     (413, Lost,                                                  Refused(Code::RequestTooLarge)),
     (421, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
     (422, Error("invalid_attachment", ""),                       Refused(Code::InvalidAttachment)),
-    (422, Error("invalid_from_address", ""),                     KEPT),
-    (422, Error("invalid_access", ""),                           KEPT),
+    (422, Error("invalid_from_address", ""),                     UNEXPLAINED),
+    (422, Error("invalid_access", ""),                           UNEXPLAINED),
     (422, Error("invalid_parameter", ""),                        Refused(Code::InvalidParameter)),
-    (422, Error("invalid_region", ""),                           KEPT),
+    (422, Error("invalid_region", ""),                           UNEXPLAINED),
     (422, Error("missing_required_field", ""),                   Refused(Code::MissingRequiredField)),
     (422, Error("missing_required_parameter", ""),               Refused(Code::MissingRequiredField)),
-    (422, Error("validation_error", "ada@example.com is bad"),   KEPT),
-    (422, Error("something_new", ""),                            KEPT),
-    (422, Raw(r#"{"name":["a"]}"#),                              KEPT),
-    (422, HTML,                                                  KEPT),
-    (422, Lost,                                                  KEPT),
+    (422, Error("validation_error", "ada@example.com is bad"),   UNEXPLAINED),
+    (422, Error("something_new", ""),                            UNEXPLAINED),
+    (422, Raw(r#"{"name":["a"]}"#),                              UNEXPLAINED),
+    (422, HTML,                                                  UNEXPLAINED),
+    (422, Lost,                                                  UNEXPLAINED),
     (425, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
     // 429.
     (429, Error("daily_quota_exceeded", ""),                     Throttled(ThrottleKind::Day)),
@@ -150,9 +150,9 @@ const TABLE: &[(u16, Body, Want)] = &[
     (429, Lost,                                                  Throttled(ThrottleKind::Rate)),
     // The rest of 4xx.
     (451, Error("security_error", ""),                           Declined(Code::SecurityError)),
-    (451, Lost,                                                  KEPT),
+    (451, Lost,                                                  UNEXPLAINED),
     (499, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
-    (418, Error("something_new", ""),                            KEPT),
+    (418, Error("something_new", ""),                            UNEXPLAINED),
     (431, HTML,                                                  Ambiguous(Code::ResponseUnreadable)),
     (431, Lost,                                                  Ambiguous(Code::ResponseUnreadable)),
     // The message decides.
@@ -163,9 +163,9 @@ const TABLE: &[(u16, Body, Want)] = &[
     (422, Error("invalid_region", "Bad `region` field."),        Refused(Code::InvalidRegion)),
     (422, Error("invalid_from_address", "Missing `from` field."), Refused(Code::InvalidFromAddress)),
     (422, Error("invalid_attachment", "Over the size limit."),   Refused(Code::InvalidAttachment)),
-    (422, Error("invalid_from_address", "Invalid `from` field."), KEPT),
-    (422, Error("invalid_attachment", "Not on this plan."),      KEPT),
-    (422, Error("validation_error", "Account closed for spam"),  KEPT),
+    (422, Error("invalid_from_address", "Invalid `from` field."), UNEXPLAINED),
+    (422, Error("invalid_attachment", "Not on this plan."),      UNEXPLAINED),
+    (422, Error("validation_error", "Account closed for spam"),  UNEXPLAINED),
     // 5xx: the mail may have been accepted.
     (500, Error("application_error", ""),                        Ambiguous(Code::ApplicationError)),
     (500, Error("internal_server_error", ""),                    Ambiguous(Code::InternalServerError)),
@@ -226,7 +226,7 @@ fn shape(response: &ProviderResponse) -> Want {
 }
 
 #[test]
-fn the_table_holds() {
+fn each_response_is_classified_as_expected() {
     let wrong: Vec<String> = TABLE
         .iter()
         .filter(|(status, body, want)| shape(&response_of(*status, *body, None)) != *want)
@@ -280,7 +280,7 @@ fn every_code_is_used() {
 }
 
 #[test]
-fn no_response_at_all_is_a_doubt() {
+fn a_missing_response_is_ambiguous() {
     assert_eq!(
         shape(&classify(&CallResult::TimedOut, late())),
         Ambiguous(Code::TimedOut)
@@ -310,7 +310,7 @@ fn the_message_id_is_the_providers() {
 }
 
 #[test]
-fn messages_are_matched_in_any_case_and_within_reach() {
+fn messages_are_matched_ignoring_case_up_to_the_length_limit() {
     let upper = response_of(
         403,
         Error("validation_error", "ONLY SEND TESTING EMAILS TO YOUR OWN EMAIL ADDRESS"),

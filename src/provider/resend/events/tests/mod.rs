@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::*;
 use crate::mail::delivery::Named;
 
-mod named;
+mod recipients;
 
 const OURS: &str = "inv_0123456789";
 const MAIL: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
@@ -81,7 +81,7 @@ fn every_type_about_a_mail_is_read() {
 }
 
 #[test]
-fn words_and_ranks_agree_with_the_schema() {
+fn event_names_and_ranks_agree_with_the_schema() {
     let words: Vec<_> = EventKind::ALL
         .iter()
         .map(|event_type| {
@@ -89,7 +89,7 @@ fn words_and_ranks_agree_with_the_schema() {
                 event_type.as_str(),
                 event_type.delivery(),
                 event_type.rank(),
-                event_type.is_worse(),
+                event_type.is_failure(),
             )
         })
         .collect();
@@ -123,7 +123,7 @@ fn words_and_ranks_agree_with_the_schema() {
 }
 
 #[test]
-fn what_is_no_mail_of_ours_is_passed_over() {
+fn events_that_are_not_about_sent_mail_are_ignored() {
     for kind in [
         "email.received",
         "contact.created",
@@ -157,7 +157,7 @@ fn a_type_that_nobody_knows_is_not_guessed() {
 }
 
 #[test]
-fn what_is_no_event_is_unreadable() {
+fn an_invalid_body_is_unreadable() {
     let deep = format!("{}{}", r#"{"type":"#, "[".repeat(100_000));
     let long = format!("{}{}", event("email.sent", &json!({})), " ".repeat(BODY_BYTES_MAX));
     for body in [
@@ -271,7 +271,7 @@ fn a_bounce_is_of_the_kind_that_it_says() {
 }
 
 #[test]
-fn the_mail_of_another_environment_is_left_to_it() {
+fn events_of_another_environment_are_recognised() {
     let read = |kind: &str, tags: Value| read_value(&event(kind, &json!({ "tags": tags })));
     for tags in [
         json!({ "sealpost_env": "staging", "sealpost_id": OURS }),
@@ -356,7 +356,7 @@ fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
 }
 
 #[test]
-fn a_new_kind_of_news_about_mails_of_others_is_passed_over() {
+fn unknown_event_types_about_other_programs_mails_are_ignored() {
     let others = json!({ "tags": null, "headers": null });
     assert_eq!(read_value(&event("email.teleported", &others)), Reading::NotAboutAMail);
     let tagged = json!({ "tags": { "plan": "pro" } });

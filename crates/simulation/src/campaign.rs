@@ -1,0 +1,33 @@
+//! Turns some simulated runs into a campaign, to exercise batched provider calls. All of the run's *facts* (the
+//! business events for which apps request mails) get a batching family, and are submitted together.
+
+use std::rc::Rc;
+
+use super::choices::{Choices, Subject};
+use super::setting::{BATCH_FAMILY, Setting, fact_of};
+use super::sim::Sim;
+
+/// How many of a thousand runs are a campaign.
+const CAMPAIGNS_PERMILLE: u32 = 200;
+
+impl Setting {
+    /// Randomly replaces the run's facts with as many campaign mails.
+    pub fn perhaps_campaign(mut self, choices: &Choices) -> Self {
+        if choices.chance(Subject::Setting, CAMPAIGNS_PERMILLE) {
+            let count = u32::try_from(self.facts.len()).expect("few");
+            self.facts = (0..count)
+                // Each mail has no send window, and complete data.
+                .map(|number| fact_of(number, BATCH_FAMILY, (None, None), true))
+                .collect();
+        }
+        self
+    }
+}
+
+/// In a campaign run, submits all facts in one request, in addition to the callers' individual requests.
+pub fn start(sim: &Rc<Sim>) {
+    let facts = &sim.setting.facts;
+    if facts.len() > 1 && facts.iter().all(|fact| fact.family == BATCH_FAMILY) {
+        super::callers::submit(sim, facts.clone());
+    }
+}

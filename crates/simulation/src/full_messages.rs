@@ -1,0 +1,289 @@
+//! Gives some simulated runs full-featured ("whole") messages: several recipients, large attachments, the
+//! Resend-compatible API, an allow list, and requests to erase a person's data.
+//!
+//! A *fact* is a business event that must lead to at most one mail. All mails here go to the same few people, so each
+//! fact capitalises their addresses differently. That lets the oracle, the invariant checker, match a sent mail to its
+//! fact. The invariants checked here are I1 (nothing is lost) and I8 (no stray personal data).
+
+use std::rc::Rc;
+
+use sealpost::config::Config;
+use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
+use serde_json::{Value as Json, json};
+
+use super::choices::{Choices, Subject};
+use super::endpoints::{SimRequest, send_request};
+use super::oracle::{ExpectedMail, Recipient, Role};
+use super::people::post_operation;
+use super::report::Invariant;
+use super::run::run_until;
+use super::schedule::{self, TICK_MS};
+use super::setting::{Fact, MARKER, Program, Setting, fact_of, hash_of};
+use super::sim::Sim;
+
+/// The family with the option `requested`, whose mails are sent despite a complaint about another family.
+pub const REQUESTED_FAMILY: &str = "notice";
+/// `ALLOWED_RECIPIENTS`, where it is set.
+pub const ALLOWED: &str = "@example.org";
+/// The domain of each person.
+const PEOPLE: [&str; 4] = [ALLOWED, ALLOWED, "@example.net", ALLOWED];
+
+const SUBJECT: Subject = Subject::Whole;
+/// How many of a thousand runs have whole messages.
+const RUNS_PERMILLE: u32 = 200;
+/// The number of the first of their facts.
+const FACTS_FROM: u32 = 500;
+/// The delay of some `requested` mails, in ms, so that a complaint about another mail can arrive first.
+const LATER_MS: i64 = 300_000;
+/// The most attempts that an app makes for one request.
+const ATTEMPTS_MAX: u32 = 5;
+/// The hour after which the relay deletes an unused file, plus a minute, in ms.
+const GRACE_MS: i64 = 3_660_000;
+
+/// One run's options for these features.
+#[derive(Clone, Debug, Default)]
+pub struct Whole {
+    pub is_on: bool,
+    pub has_store: bool,
+    /// How many requests in 1,000 to the file store fail.
+    pub store_permille: u32,
+    /// The mails of one request to Resend's API.
+    pub emails: Vec<Fact>,
+    /// Whether `ALLOWED_RECIPIENTS` is set in the first Worker version, and whether in the others.
+    pub is_restricted: [bool; 2],
+}
+
+impl Whole {
+    pub fn restricts(&self, program: Program) -> bool {
+        self.is_restricted[usize::from(program != Program::First)]
+    }
+}
+
+impl Setting {
+    /// Randomly enables these features, and replaces all facts but the first with ones that use them.
+    pub fn perhaps_whole(mut self, choices: &Choices) -> Self {
+        if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
+            return self;
+        }
+        self.facts.truncate(1);
+        for number in 0..2 + choices.below(SUBJECT, 2) {
+            let family = ["report", REQUESTED_FAMILY][number as usize % 2];
+            let waits = family == REQUESTED_FAMILY && choices.chance(SUBJECT, 700);
+            let not_before = waits.then_some(self.start_ms + LATER_MS);
+            self.facts.push(fact(choices, number, family, not_before));
+        }
+        let emails = 3..3 + choices.below(SUBJECT, 4);
+        let is_restricted = choices.chance(SUBJECT, 250);
+        self.whole = Whole {
+            is_on: true,
+            has_store: choices.chance(SUBJECT, 800),
+            store_permille: choices.one(SUBJECT, &[0, 100, 400]),
+            emails: emails.map(|number| email(choices, number)).collect(),
+            is_restricted: [is_restricted && choices.chance(SUBJECT, 500), is_restricted],
+        };
+        self
+    }
+}
+
+/// The address of a person as this fact spells it.
+fn address(person: usize, fact: u32) -> String {
+    let mut word = "person".to_owned();
+    word[fact as usize..=fact as usize].make_ascii_uppercase();
+    format!("{MARKER}.{word}.{person}{}", PEOPLE[person])
+}
+
+fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option<i64>) -> Fact {
+    let mut fact = fact_of(FACTS_FROM + number, family, (not_before, None), true);
+    let (first, intent) = (number as usize / 2, &mut fact.intent);
+    fact.to = address(first, number);
+    intent["to"] = json!([fact.to]);
+    if choices.chance(SUBJECT, 600) {
+        for person in (0..PEOPLE.len()).filter(|person| *person != first) {
+            if let Some(field) = choices.one(SUBJECT, &[None, Some("to"), Some("cc"), Some("bcc")]) {
+                let mut list = intent[field].as_array().cloned().unwrap_or_default();
+                list.push(json!(address(person, number)));
+                intent[field] = list.into();
+            }
+        }
+    }
+    for position in 0..intent["attachments"].as_array().map_or(0, Vec::len) {
+        if choices.chance(SUBJECT, [600, 150][position]) {
+            let bytes = [number as u8, position as u8].repeat(SMALL_FILE_BYTES_MAX / 2 + 1);
+            intent["attachments"][position]["content"] =
+                Bytes::from(&bytes[..]).base64_pieces().collect::<String>().into();
+        }
+    }
+    fact.other = fact.intent.clone();
+    fact.other["content"]["text"] = json!("Other news.");
+    fact
+}
+
+/// A fact whose intent is a mail in Resend's form.
+fn email(choices: &Choices, number: u32) -> Fact {
+    let like = if choices.chance(SUBJECT, 250) {
+        "report"
+    } else {
+        "notice"
+    };
+    let mut fact = fact(choices, number, like, None);
+    let of = |name: &str| &fact.intent[name];
+    fact.intent = json!({ "from": "App <app@example.com>", "to": of("to"), "cc": of("cc"), "bcc": of("bcc"),
+        "subject": of("content")["subject"], "text": "Good news.", "attachments": of("attachments") });
+    fact.family = "emails";
+    fact
+}
+
+/// Starts the app that uses Resend's API, and the operators who suppress and forget people.
+pub fn start(sim: &Rc<Sim>) {
+    let whole = &sim.setting.whole;
+    if !whole.is_on {
+        return;
+    }
+    super::ports::take_memory(sim);
+    let active = u32::try_from(sim.setting.active_ms).expect("hours");
+    let some_time = || i64::from(sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[20_000, active])));
+    for _ in 0..(1 + sim.choices.below(SUBJECT, 2)) * u32::from(!whole.emails.is_empty()) {
+        let (world, at) = (Rc::clone(sim), some_time());
+        sim.kernel.spawn(0, async move {
+            world.kernel.sleep(at).await;
+            send_emails(&world).await;
+        });
+    }
+    for forgets in [false, true] {
+        if !sim.choices.chance(SUBJECT, 400) {
+            continue;
+        }
+        let (world, at, to) = (Rc::clone(sim), some_time(), somebody(sim));
+        sim.kernel.spawn(0, async move {
+            world.kernel.sleep(at).await;
+            if !forgets {
+                world.suppress(&to);
+            } else if world.letterbox_rows.borrow().is_empty() {
+                // Skipped in runs with a letterbox: forgetting would delete quarantine entries that are checked later.
+                forget(&world, &to).await;
+            }
+        });
+    }
+}
+
+fn somebody(sim: &Sim) -> String {
+    address(sim.choices.below(SUBJECT, PEOPLE.len() as u32) as usize, 0)
+}
+
+/// Posts one mail or a batch to the Resend-compatible API, always with the same idempotency key.
+async fn send_emails(sim: &Rc<Sim>) {
+    let facts = &sim.setting.whole.emails;
+    let (path, body, event) = match &facts[..] {
+        [one] => ("/emails", one.intent.clone(), "emails: a mail was accepted"),
+        _ => {
+            let mails: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
+            ("/emails/batch", mails, "emails: a batch was accepted")
+        }
+    };
+    let what = SimRequest {
+        method: "POST",
+        path: path.to_owned(),
+        body: body.to_string(),
+        authorization: Some("Bearer producer"),
+        idempotency_key: Some("the key"),
+        ..SimRequest::default()
+    };
+    for attempt in 0..ATTEMPTS_MAX {
+        let asked_at = sim.now();
+        match send_request(sim, Role::Intake, &what).await {
+            Some((200, response)) => {
+                sim.oracle.report().event(event);
+                for (position, fact) in facts.iter().enumerate() {
+                    let id = &response["data"].get(position).unwrap_or(&response)["id"];
+                    let id = id.as_str().unwrap_or_default();
+                    sim.oracle.told(&fact.name, id, asked_at, sim.now());
+                }
+                return;
+            }
+            Some((status @ ..500, response)) => {
+                let what = format!(
+                    "a right request to {path} was refused with {status} {}",
+                    response["code"]
+                );
+                return sim.oracle.violation(Invariant::I1, what);
+            }
+            _ => sim.kernel.sleep(1_000 << attempt).await,
+        }
+    }
+}
+
+/// Erases a person's data, and checks that the content of sent mails does not contain the address afterwards.
+async fn forget(sim: &Rc<Sim>, to: &str) {
+    const CONTENT: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
+    let rows = sim.oracle.rows();
+    let (path, order) = ("/v1/recipients/forget".to_owned(), json!({ "address": to }));
+    if post_operation(sim, "operator: forgets", path, &order, &[])
+        .await
+        .is_none()
+    {
+        return;
+    }
+    for row in rows
+        .values()
+        .filter(|row| row.status == "sent" && row.cause != "verdict_sent")
+    {
+        sim.oracle.report().checked(Invariant::I8);
+        let content = sim.store.one_text(CONTENT, &row.id).unwrap_or_default();
+        if content.contains(&to.to_lowercase()) {
+            let what = format!("the letter of {} names somebody who was forgotten", row.id);
+            sim.oracle.violation(Invariant::I8, what);
+        }
+    }
+}
+
+/// At the end of a run, may erase a person's data. Then checks that an hour later only files of mails with content are
+/// left.
+pub fn end(sim: &Rc<Sim>) {
+    const NEEDED: &str = "SELECT count(*) FROM attachments JOIN letters USING (outbox_id) WHERE object = ?1";
+    if sim.setting.whole.is_on && sim.choices.chance(SUBJECT, 500) {
+        let (world, to) = (Rc::clone(sim), somebody(sim));
+        sim.kernel.spawn(0, async move { forget(&world, &to).await });
+        run_until(sim, sim.now() + TICK_MS);
+    }
+    if sim.objects.borrow().is_empty() {
+        return;
+    }
+    run_until(sim, sim.now() + GRACE_MS);
+    // A late request may have stored another file meanwhile, so wait for that file's hour too.
+    let newest = sim.objects.borrow().values().map(|(_, at)| at.get()).max();
+    run_until(sim, newest.unwrap_or_default() + GRACE_MS);
+    schedule::fire(sim);
+    run_until(sim, sim.now() + TICK_MS);
+    for key in sim.objects.borrow().keys() {
+        sim.oracle.report().checked(Invariant::I8);
+        if sim.store.one_number(NEEDED, key) == 0 {
+            let what = format!("the file {key} is left, and no mail needs it");
+            sim.oracle.violation(Invariant::I8, what);
+        }
+    }
+}
+
+impl Fact {
+    /// The expected recipients, times and files of the fact's mail, with which the oracle compares provider calls.
+    pub fn truth(&self, config: &Config) -> ExpectedMail {
+        let list = |name: &str| self.intent[name].as_array().into_iter().flatten();
+        let text = |value: &Json| value.as_str().expect("a text").to_owned();
+        let others = ["to", "cc", "bcc"]
+            .into_iter()
+            .flat_map(|field| list(field).map(move |one| (field, text(one))))
+            .skip(1);
+        let recipients = [("to", self.to.clone())].into_iter().chain(others);
+        let recipients = recipients.map(|(field, address)| Recipient {
+            field,
+            hash: hash_of(config, &address),
+            address,
+        });
+        ExpectedMail {
+            recipients: recipients.collect(),
+            family: self.family,
+            times: self.times.clone(),
+            name: self.intent["id"].as_str().map(|id| format!("{} {id}", self.family)),
+            files: list("attachments").map(|file| text(&file["content"])).collect(),
+        }
+    }
+}

@@ -1,0 +1,274 @@
+//! Simulates group commit, where concurrent invocations of one Worker instance share a database transaction. Only some
+//! runs enable it.
+//!
+//! A *rush* is about a dozen simultaneous requests to one instance, followed by their mails' provider events. Each
+//! request submits a *fact*, a business event that must lead to at most one mail. One rush happens during the fault
+//! phase. A second one follows without faults, except that some of its own requests crash or conflict. That must not
+//! harm the other requests (invariant G1; see `report.rs`). Violations go to the oracle, the invariant checker.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::future::poll_fn;
+use std::rc::Rc;
+use std::task::Poll;
+
+use sealpost::mail::time::Millis;
+use sealpost::ports::groups::{Call, Groups, Member, Signal};
+use serde_json::{Value as Json, json};
+
+use super::choices::{Choices, Subject};
+use super::endpoints::{Responded, SimRequest, request_instance};
+use super::kernel::Kernel;
+use super::oracle::Role;
+use super::report::Invariant::{G1, I2, I3};
+use super::run::settle;
+use super::setting::{Fact, PLAIN_FAMILY, Program, fact_of};
+use super::sim::{Instance, Sim};
+use super::{provider_events, recovery, scenes};
+
+const SUBJECT: Subject = Subject::Rush;
+/// How many runs in 1,000 share transactions: in general, and among those with `per_day` or `max_per_recipient`.
+const RUNS_PERMILLE: u32 = 200;
+const LIMITED_RUNS_PERMILLE: u32 = 500;
+/// The number of facts in a rush, and for each rush the idempotency keys of the two that use Resend's API.
+const FACTS: u32 = 7;
+const KEYS: [[&str; 2]; 2] = [["rush 1", "rush 2"], ["rush 3", "rush 4"]];
+/// The number of the first fact.
+const FACTS_FROM: u32 = 3_000;
+/// The requests of a rush come within this time, in ms.
+const WITHIN_MS: u32 = 40;
+/// An injected crash happens within this many awaits: the arrival, two waits, and a round trip.
+const AWAITS: u32 = 5;
+/// The time allowed for a response without faults, in ms. It covers two crashed group leaders and a separate
+/// transaction.
+const RESPONSE_MS: i64 = 3_000;
+/// When the events come, in ms after the requests: while the calls run, or after them.
+const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];
+
+/// The group commit state of each isolate, by the isolate's id. `None` if the run shares no transactions.
+pub struct Sharing(Option<RefCell<BTreeMap<u64, Groups>>>);
+
+impl Sharing {
+    pub fn draw(choices: &Choices, has_limits: bool) -> Self {
+        let permille = if has_limits {
+            LIMITED_RUNS_PERMILLE
+        } else {
+            RUNS_PERMILLE
+        };
+        Self(choices.chance(SUBJECT, permille).then(RefCell::default))
+    }
+}
+
+/// Adds a call to a group of its isolate, and counts the case for the report. `None` means that it runs alone.
+pub fn join(sim: &Sim, isolate: u64, mut call: Call, now: Millis) -> Option<Member> {
+    let (mut all, kernel) = (sim.sharing.0.as_ref()?.borrow_mut(), Rc::clone(&sim.kernel));
+    (sim.planted.call)(&mut call);
+    let groups = all
+        .entry(isolate)
+        .or_insert_with(|| Groups::new(move || signal(&kernel)));
+    let (lane, member) = (call.lane.clone(), groups.join(call, now));
+    match &member {
+        None => sim.oracle.report().event("group: a call ran alone"),
+        Some(member) if member.place() > 0 => sim.oracle.report().event(match lane.as_str() {
+            "publications" => "group: of publications",
+            "ordinary events" => "group: of ordinary events",
+            "events" => "group: of other events",
+            _ => "group: of intakes",
+        }),
+        Some(_) => {}
+    }
+    member
+}
+
+/// Creates a signal with which another member of the group can wake the current task.
+fn signal(kernel: &Rc<Kernel>) -> Signal {
+    let (kernel, task, is_raised) = (Rc::clone(kernel), kernel.current(), Rc::new(Cell::new(false)));
+    let seen = Rc::clone(&is_raised);
+    Signal {
+        raise: Box::new(move || {
+            is_raised.set(true);
+            kernel.wake_at(kernel.now(), task);
+        }),
+        raised: Box::pin(poll_fn(
+            move |_| if seen.get() { Poll::Ready(()) } else { Poll::Pending },
+        )),
+    }
+}
+
+/// Runs with deployments get no rushes, because their tokens and families differ.
+fn has_rushes(sim: &Sim) -> bool {
+    sim.sharing.0.is_some() && !sim.setting.deploys.any(|_| true)
+}
+
+/// Schedules the rush of the fault phase.
+pub fn start(sim: &Rc<Sim>) {
+    if has_rushes(sim) {
+        let (world, at) = (Rc::clone(sim), sim.choices.below(SUBJECT, 20_000));
+        sim.kernel.spawn(0, async move {
+            world.kernel.sleep(at.into()).await;
+            rush(world, false).await;
+        });
+    }
+}
+
+/// Runs the rush that follows the fault phase.
+pub fn play(sim: &Rc<Sim>) {
+    if has_rushes(sim) && !recovery::has_other_delays(sim) {
+        sim.recovery.is_timed.set(true);
+        sim.kernel.spawn(0, rush(Rc::clone(sim), true));
+        scenes::wait(sim, 2 * EVENTS_AFTER_MS[0]);
+        sim.recovery.is_timed.set(false);
+        settle(sim);
+    }
+}
+
+/// One request of a rush.
+struct Caller {
+    fact: Fact,
+    /// The idempotency key, if the request uses Resend's API.
+    key: Option<&'static str>,
+    /// Whether the request has the fact's key with conflicting data.
+    contradicts: bool,
+    /// Whether no other request has its fact.
+    is_only: bool,
+    crashes_in: Option<u32>,
+    is_quiet: bool,
+}
+
+async fn rush(sim: Rc<Sim>, is_quiet: bool) {
+    sim.note(|| "a rush".to_owned());
+    let (choices, instance, mut facts) = (&sim.choices, sim.instances.borrow()[0], Vec::new());
+    let crash_permille = choices.one(SUBJECT, &[0, 200, 500]);
+    for number in 0..FACTS {
+        let key = KEYS[usize::from(is_quiet)].get(number as usize).copied();
+        let mut fact = fact_of(
+            FACTS_FROM + u32::from(is_quiet) * FACTS + number,
+            PLAIN_FAMILY,
+            (None, None),
+            true,
+        );
+        fact.family = key.map_or(fact.family, |_| "emails");
+        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
+        // One entry for each request of this fact; true makes the request a conflicting one.
+        let fingerprints: &[bool] = choices.one(SUBJECT, &[&[false][..], &[false], &[false, false], &[false, true]]);
+        for contradicts in fingerprints {
+            sim.oracle.stated(&fact.name, *contradicts);
+            let caller = Caller {
+                fact: fact.clone(),
+                key,
+                contradicts: *contradicts,
+                is_only: fingerprints.len() == 1,
+                crashes_in: choices
+                    .chance(SUBJECT, crash_permille)
+                    .then(|| 1 + choices.below(SUBJECT, AWAITS)),
+                is_quiet,
+            };
+            sim.kernel.spawn(0, caller.call(Rc::clone(&sim), instance));
+        }
+        facts.push(fact);
+    }
+    sim.kernel.sleep(choices.one(SUBJECT, &EVENTS_AFTER_MS)).await;
+    let event_type = || {
+        [
+            "delivered",
+            choices.one(SUBJECT, &["delivery_delayed", "bounced", "complained"]),
+        ]
+    };
+    facts
+        .iter()
+        .for_each(|fact| send_provider_events(&sim, fact, event_type));
+}
+
+/// Whether the mail went only to providers that send events in the simulation.
+pub fn gets_provider_events(sim: &Sim, fact: &Fact) -> bool {
+    let calls = sim.oracle.calls_for(&fact.name);
+    calls
+        .iter()
+        .all(|call| ["resend", "cloudflare"].contains(&call.provider))
+}
+
+/// Makes the provider send these events about the fact's mail, if it accepted the mail and sends events at all.
+pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, event_type: impl Fn() -> [&'static str; N]) {
+    let row = sim
+        .oracle
+        .row_of(&fact.name)
+        .filter(|_| gets_provider_events(sim, fact));
+    let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
+    for id in row.iter().flat_map(|row| sim.oracle.mails_of(&row.id)) {
+        for scope in scopes
+            .iter()
+            .filter(|scope| sim.with_provider(scope, |model| model.ledger().find(&id).is_some()))
+        {
+            for event_type in event_type() {
+                provider_events::tell(sim, scope, &id, &fact.to, event_type, true);
+            }
+        }
+    }
+}
+
+impl Caller {
+    async fn call(self, sim: Rc<Sim>, instance: Instance) {
+        sim.kernel.sleep(sim.choices.below(SUBJECT, WITHIN_MS).into()).await;
+        let intent = if self.contradicts {
+            &self.fact.other
+        } else {
+            &self.fact.intent
+        };
+        let (path, body) = match self.key {
+            None => ("/v1/intents", json!({ "intents": [intent] })),
+            Some(_) => (
+                "/emails",
+                json!({ "from": "App <app@example.com>", "to": self.fact.to,
+                "subject": intent["content"]["subject"], "text": intent["to"]["name"] }),
+            ),
+        };
+        let what = SimRequest {
+            method: "POST",
+            path: path.to_owned(),
+            body: body.to_string(),
+            authorization: Some("Bearer producer"),
+            idempotency_key: self.key,
+            ..SimRequest::default()
+        };
+        let asked_at = sim.now();
+        let responded = request_instance(&sim, Role::Intake, &what, instance, self.crashes_in).await;
+        self.check_response(&sim, responded, asked_at);
+    }
+
+    fn check_response(&self, sim: &Sim, responded: Responded, asked_at: i64) {
+        let (oracle, name) = (&sim.oracle, &self.fact.name);
+        let ((status, body), row) = (responded.unwrap_or((0, Json::Null)), oracle.row_of(name));
+        let is_contested = oracle.stated_both([name.as_str()].into_iter());
+        match status {
+            200 | 202 => {
+                let id = body["intents"].get(0).unwrap_or(&body)["id"]
+                    .as_str()
+                    .unwrap_or_default();
+                oracle.told(name, id, asked_at, sim.now());
+                if row.is_none_or(|row| row.id != id) {
+                    oracle.violation(G1, format!("{name} was accepted as {id}, which is not its mail"));
+                }
+            }
+            409 if !is_contested => oracle.violation(I2, format!("{name} was refused for another's conflict")),
+            _ if self.is_only
+                && row.is_some()
+                && (body["code"] == "database_busy" || body["code"] == "database_refused") =>
+            {
+                oracle.violation(
+                    I3,
+                    format!("{name} is recorded, and its caller was told that it is not"),
+                );
+            }
+            _ => {}
+        }
+        if self.is_quiet && self.crashes_in.is_none() && !is_contested {
+            oracle.report().checked(G1);
+            let ms = sim.now() - asked_at;
+            if !(200..300).contains(&status) || ms > RESPONSE_MS {
+                oracle.violation(G1, format!("{name} did nothing wrong, and got {status} after {ms} ms"));
+            } else if ms > 1_000 {
+                oracle.report().event("group: a caller outlived its leader");
+            }
+        }
+    }
+}

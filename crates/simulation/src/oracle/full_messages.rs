@@ -1,0 +1,160 @@
+//! The part of the simulation's oracle (its checker of invariants) that checks the recipients and attachments in each
+//! request to a provider. A fact is a business event that should cause one mail, and its `ExpectedMail` describes that mail.
+//!
+//! - I1: The request has every attachment, and every recipient in the right field, unless there is a reason to omit
+//!   them.
+//! - I7: Mail is withheld from exactly the addresses that are suppressed, not allowed or over their limit.
+//! - I8: No `bcc` address is visible to the other recipients.
+//!
+//! The "requested family" is mail that its recipient asked for. A complaint about another family does not stop it.
+
+use serde_json::Value as Json;
+
+use super::{ExpectedMail, Oracle, State};
+use crate::full_messages::{ALLOWED, REQUESTED_FAMILY};
+use crate::report::Invariant;
+use crate::store::{OutboxRow, Store};
+
+/// The start of the placeholder for a stored file in a frozen request. The placeholder ends at the next quotation mark.
+const REFERENCE: &str = r"\u0000file ";
+/// A file that is longer than this in base64 goes to the file store.
+const SMALL_BYTES_MAX: usize = 64 * 1024;
+
+/// One recipient of a fact.
+#[derive(Clone, Debug)]
+pub struct Recipient {
+    /// `to`, `cc` or `bcc`.
+    pub field: &'static str,
+    pub address: String,
+    pub hash: String,
+}
+
+impl ExpectedMail {
+    /// Whether `text` contains the address of any recipient of this fact.
+    pub(super) fn is_in(&self, text: &str) -> bool {
+        self.recipients.iter().any(|one| text.contains(&one.address))
+    }
+}
+
+impl Oracle {
+    /// Checks that a request by a version with `ALLOWED_RECIPIENTS` contains only allowed addresses.
+    pub fn check_allowed_recipients(&self, body: &str) {
+        let mut state = self.inner.borrow_mut();
+        state.report.checked(Invariant::I7);
+        let mut all = state.facts.values().flat_map(|truth| &truth.recipients);
+        if all.any(|one| !one.address.ends_with(ALLOWED) && body.contains(&one.address)) {
+            state.broken(Invariant::I7, "a call names somebody who is not allowed".to_owned());
+        }
+    }
+
+    /// Records that an operator or the recipient is about to request this recipient's suppression.
+    pub fn suppressed_by_hand(&self, hash: &str) {
+        self.inner.borrow_mut().by_hand.insert(hash.to_owned());
+    }
+}
+
+/// Returns the (hash, scope) entries that would suppress a mail of this family.
+///
+/// The scope `*` is omitted for the requested family, because [`Store::suppressed`] lists that family separately
+/// whenever a general suppression covers it.
+fn suppression_keys(hash: &str, family: &str) -> impl Iterator<Item = (String, String)> {
+    let scopes = [family].into_iter().chain((family != REQUESTED_FAMILY).then_some("*"));
+    scopes.map(move |scope| (hash.to_owned(), scope.to_owned()))
+}
+
+impl State {
+    pub(super) fn truth_of(&self, row: &OutboxRow) -> Option<&ExpectedMail> {
+        self.facts.get(self.fact_of.get(&row.id)?)
+    }
+
+    /// Returns the earliest transaction since which one of this row's recipients in `body` has been suppressed.
+    pub(super) fn stopped_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
+        let named = self.truth_of(row)?.recipients.iter();
+        let named = named.filter(|one| body.contains(&one.address));
+        let stops = named.flat_map(|one| suppression_keys(&one.hash, &row.family));
+        stops.filter_map(|of| self.suppressed.get(&of).copied()).min()
+    }
+
+    pub(super) fn may_be_left_out(&self, one: &Recipient, family: &str) -> bool {
+        (self.is_restricted && !one.address.ends_with(ALLOWED))
+            || self.limits.stopped.contains(&one.address)
+            || suppression_keys(&one.hash, family).any(|of| self.ever_suppressed.contains(&of))
+    }
+
+    /// Checks that a request body has this fact's attachments and recipients.
+    pub(super) fn check_recipients_and_files(&mut self, fact: &str, body: &str) {
+        let truth = self.facts[fact].clone();
+        if truth.recipients.len() == 1 && truth.files.is_empty() {
+            return;
+        }
+        let request: Json = serde_json::from_str(body).unwrap_or_default();
+        let mails = request.as_array().cloned().unwrap_or_else(|| vec![request]);
+        let is_its_own = |mail: &Json| truth.is_in(&mail["to"].to_string());
+        let mut mail = mails.into_iter().find(is_its_own).unwrap_or_default();
+        self.report.checked(Invariant::I1);
+        let files = mail["attachments"].take();
+        let files = files.as_array().into_iter().flatten().map(|file| &file["content"]);
+        let parts = mail["parts"].as_array().into_iter().flatten();
+        if !files.chain(parts.filter_map(|part| part.get("file"))).eq(&truth.files) {
+            self.broken(Invariant::I1, format!("{fact} goes out without its own attachments"));
+        }
+        for one in &truth.recipients {
+            let is_named = mail[one.field].to_string().contains(&one.address);
+            if one.field == "bcc" && body.matches(&one.address).count() > usize::from(is_named) {
+                self.broken(Invariant::I8, format!("{fact} shows a bcc recipient to the others"));
+            }
+            if !is_named && self.may_be_left_out(one, truth.family) {
+                self.report.event("recipients: one was left out");
+            } else if !is_named {
+                self.broken(
+                    Invariant::I1,
+                    format!("{fact} goes out without somebody in {}", one.field),
+                );
+            }
+        }
+    }
+
+    /// Checks that a `suppressed` mail has no recipient in `to` who may get it.
+    pub(super) fn check_suppression_justified(&mut self, row: &OutboxRow) {
+        let mut recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
+        if recipients.any(|one| one.field == "to" && !self.may_be_left_out(one, &row.family)) {
+            let what = format!("{} is suppressed, and somebody in to may get it", row.id);
+            self.broken(Invariant::I7, what);
+        }
+    }
+
+    /// Checks that a suppression of the requested family has a stronger reason than a complaint about another family.
+    pub(super) fn check_requested_suppression(&mut self, hash: &str) {
+        let mut suppressing_events = self
+            .occurred_events
+            .iter()
+            .filter(|event| event.suppresses.as_deref() == Some(hash));
+        if !self.by_hand.contains(hash) && !suppressing_events.any(|event| self.suppresses_requested_mail(event)) {
+            let what = "requested mail is stopped, and nobody said anything against it".to_owned();
+            self.broken(Invariant::I7, what);
+        }
+    }
+
+    /// Whether a suppressing event also stops the requested family.
+    pub(super) fn suppresses_requested_mail(&self, event: &super::ReportedEvent) -> bool {
+        let row = self.mail_of.get(&event.message_id).and_then(|id| self.rows.get(id));
+        event.event_type == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
+    }
+
+    /// Computes the body that calls must send for a newly frozen request, by replacing its placeholders with the files.
+    pub(super) fn frozen(&mut self, row: &OutboxRow, store: &Store) {
+        const BODY: &str =
+            "SELECT r.body FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.id = ?1";
+        let (Some(truth), Some(request_hash)) = (self.truth_of(row).cloned(), &row.sha256) else {
+            return;
+        };
+        let large = truth.files.iter().filter(|file| file.len() > SMALL_BYTES_MAX);
+        let mut body = store.one_text(BODY, &row.id).unwrap_or_default();
+        for file in large {
+            let Some(from) = body.find(REFERENCE) else { return };
+            let length = body[from..].find('"').unwrap_or_default();
+            body.replace_range(from..from + length, file);
+            self.assembled.insert(request_hash.clone(), body.clone());
+        }
+    }
+}

@@ -1,0 +1,107 @@
+//! Planted bugs in mails with several recipients or stored files, in suppressions, and in the idempotency keys of the
+//! Resend-compatible API.
+//!
+//! The "sweep" deletes stored files that no mail refers to. "Requested" mail is mail that its recipient asked for,
+//! which a complaint about another family must not stop.
+//!
+//! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
+//! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
+//!
+//! - I1: No accepted mail or attachment is lost.
+//! - I2: One business event causes at most one mail.
+//! - I7: Mail is withheld from exactly the addresses that should be blocked.
+//! - I8: Personal data is neither exposed nor kept after it should be deleted.
+
+use super::{BASE, Planted};
+use crate::report::Invariant::{self, I1, I2, I7, I8};
+use crate::store::Rewrites;
+
+/// Builds a bug that only replaces text in SQL statements.
+pub const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Planted {
+    Planted {
+        name,
+        breaks,
+        sql,
+        ..BASE
+    }
+}
+
+/// The sweep's condition that no attachment refers to a stored file.
+const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.object = j.value)";
+/// The expression that exempts requested mail from a suppression that only complaints caused.
+const EXEMPTS_REQUESTED: &str = "iif(min(news.complained), 0, NULL)";
+
+pub static ALL: [Planted; 13] = [
+    in_sql(
+        "the sweep deletes files that rows name",
+        I1,
+        &[(IS_UNREFERENCED, "true")],
+    ),
+    in_sql("the sweep deletes no file", I8, &[(IS_UNREFERENCED, "false")]),
+    in_sql(
+        "retention leaves the files",
+        I8,
+        &[(
+            "DELETE FROM attachments WHERE outbox_id IN (",
+            "DELETE FROM attachments WHERE false AND outbox_id IN (",
+        )],
+    ),
+    in_sql(
+        "forget finds only the first recipient",
+        I8,
+        &[("AND position > 0", "AND false")],
+    ),
+    in_sql(
+        "only the first recipient's suppression counts",
+        I7,
+        &[("= coalesce(r.recipient_hash, o.recipient_hash)", "= o.recipient_hash")],
+    ),
+    in_sql(
+        "an event about one of several suppresses the first",
+        I7,
+        &[("(r.is_exact OR ", "(true OR ")],
+    ),
+    in_sql(
+        "an event that names its recipient suppresses nobody",
+        I7,
+        &[("(r.is_exact OR ", "(")],
+    ),
+    in_sql(
+        "every complaint stops requested mail",
+        I7,
+        &[(EXEMPTS_REQUESTED, "NULL")],
+    ),
+    in_sql(
+        "a bounce spares requested mail",
+        I7,
+        &[
+            (EXEMPTS_REQUESTED, "0"),
+            (
+                "group_concat(DISTINCT news.family), NULL)",
+                "group_concat(DISTINCT news.family), '')",
+            ),
+        ],
+    ),
+    in_sql(
+        "a complaint spares its own family",
+        I7,
+        &[("group_concat(DISTINCT news.family)", "''")],
+    ),
+    in_sql(
+        "a key of Resend's API is forgotten at once",
+        I2,
+        &[("o.created_at <= :recorded_until", ":recorded_until")],
+    ),
+    Planted {
+        name: "bcc goes out as cc",
+        breaks: I8,
+        request: |key, body, _| (key.to_owned(), body.replace("\"bcc\":", "\"cc\":")),
+        ..BASE
+    },
+    Planted {
+        name: "the allow list is not read",
+        breaks: I7,
+        config: |config| config.allowed = None,
+        ..BASE
+    },
+];

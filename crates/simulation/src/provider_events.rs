@@ -1,0 +1,350 @@
+//! Simulates provider events, such as deliveries and bounces, for the mails that a provider has accepted.
+//!
+//! Events reach the Worker in any order, twice, immediately, days late or never. The oracle, the simulation's invariant
+//! checker, records each event when it is created and when the Worker accepts it. A valid event that is refused
+//! violates I1 (nothing is lost).
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use sealpost::mail::time::Millis;
+use sealpost_provider_model::binding::event_of;
+use sealpost_provider_model::webhook::sign;
+use serde_json::{Map, Value as Json, json};
+
+use super::choices::{Choices, Subject};
+use super::endpoints::{EVENTS_QUEUE, SimRequest, send_request};
+use super::faults::WEBHOOKS;
+use super::oracle::{ReportedEvent, Role};
+use super::report::Invariant;
+use super::setting::{Program, hash_of};
+use super::sim::Sim;
+
+/// The webhook signing secret in the test settings.
+const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
+/// The provider's wait before each delivery attempt of an event, in ms.
+const RETRY_WAITS_MS: [i64; 8] = [
+    0, 5_000, 300_000, 1_800_000, 7_200_000, 18_000_000, 36_000_000, 36_000_000,
+];
+/// The maximum age of a signature, minus a margin for clock skew, in ms.
+const TOLERANCE_MS: i64 = 295_000;
+const HOUR_MS: i64 = 3_600_000;
+/// Identifies Cloudflare's events, which arrive through a queue and not by HTTP.
+const BINDINGS_EVENT: &str = "cf.email.sending.message.";
+
+/// How the provider's events behave in one run.
+pub struct Webhooks {
+    active: Cell<bool>,
+    faults: [bool; WEBHOOKS.len()],
+    ids: Cell<u64>,
+}
+
+/// An event to send: its type, additional payload fields, and whether it should suppress the recipient.
+#[derive(Clone)]
+struct Item {
+    event_type: &'static str,
+    extra: Json,
+    suppresses: bool,
+}
+
+impl Webhooks {
+    pub fn draw(choices: &Choices) -> Self {
+        let active = choices.chance(Subject::EventsAndPeople, 600);
+        Self {
+            active: Cell::new(active),
+            faults: std::array::from_fn(|_| active && choices.chance(Subject::EventsAndPeople, 400)),
+            ids: Cell::new(0),
+        }
+    }
+
+    /// Stops random events for new mails, so that a scripted scenario controls all their events.
+    pub fn stop_random_events(&self) {
+        self.active.set(false);
+    }
+
+    fn fresh_id(&self) -> String {
+        self.ids.set(self.ids.get() + 1);
+        format!("msg_{}", self.ids.get())
+    }
+}
+
+/// Draws whether to inject a fault, if the run has it enabled. `fault` is an index into `WEBHOOKS`.
+fn draws_fault(sim: &Sim, fault: usize, permille: u32) -> bool {
+    let met = !sim.quiet.get() && sim.webhooks.faults[fault] && sim.choices.chance(Subject::EventsAndPeople, permille);
+    if met {
+        sim.count_fault(WEBHOOKS[fault]);
+    }
+    met
+}
+
+fn item(event_type: &'static str) -> Item {
+    let suppresses = event_type == "complained";
+    Item {
+        event_type,
+        extra: json!({}),
+        suppresses,
+    }
+}
+
+fn bounce(kind: &str) -> Item {
+    Item {
+        event_type: "bounced",
+        extra: json!({ "bounce": { "type": kind, "subType": "General", "message": "no", "diagnosticCode": [] } }),
+        suppresses: kind == "Permanent",
+    }
+}
+
+fn full_mailbox() -> Item {
+    let mut item = bounce("Transient");
+    item.extra["bounce"]["subType"] = json!("MailboxFull");
+    item
+}
+
+/// Draws the sequence of events for one mail.
+fn draw_events(sim: &Sim) -> Vec<Item> {
+    match sim.choices.below(Subject::EventsAndPeople, 11) {
+        0 => vec![item("sent"), item("delivered")],
+        1 => vec![item("delivered"), full_mailbox()],
+        // An out-of-office reply is reported as a transient bounce.
+        2 => vec![item("delivered"), bounce("Transient"), item("opened"), item("clicked")],
+        3 => vec![item("sent"), item("delivery_delayed"), item("delivered")],
+        4 => vec![item("sent"), bounce("Permanent")],
+        5 => vec![item("sent"), bounce("Transient"), item("delivered")],
+        6 => vec![item("sent"), bounce("Undetermined"), item("delivered")],
+        7 => vec![item("sent"), item("delivered"), item("complained")],
+        8 => vec![item("sent"), item("suppressed")],
+        9 => vec![item("scheduled"), item("sent"), item("failed")],
+        _ => vec![item("delivered"), bounce("Permanent"), item("complained")],
+    }
+}
+
+/// Schedules random events for a mail that the provider account `scope` has just accepted.
+pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
+    if !sim.webhooks.active.get() {
+        return;
+    }
+    // All the events concern one of the recipients.
+    let to = &to[sim.choices.below(Subject::Whole, u32::try_from(to.len()).expect("few")) as usize];
+    let mut after = 0;
+    for item in draw_events(sim) {
+        after += match sim.choices.below(Subject::EventsAndPeople, 4) {
+            // Two events with the same timestamp.
+            0 => 0,
+            1 => i64::from(sim.choices.below(Subject::EventsAndPeople, 1_000)),
+            _ => i64::from(sim.choices.below(Subject::EventsAndPeople, 120_000)),
+        };
+        let (world, scope, id, to) = (Rc::clone(sim), scope.to_owned(), message_id.to_owned(), to.clone());
+        sim.kernel.spawn(0, async move {
+            world.kernel.sleep(after).await;
+            deliver_with_faults(&world, &scope, &id, item, &to).await;
+        });
+    }
+}
+
+/// Sends one event immediately. `tagged` includes the tags and headers that name the mail's id.
+pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, tagged: bool) {
+    let item = if event_type == "bounced" {
+        bounce("Permanent")
+    } else {
+        item(event_type)
+    };
+    let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
+        panic!("the provider knows {message_id}");
+    };
+    let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
+    sim.kernel.spawn(0, async move {
+        send(&world, &event_id, &body, Some(told)).await;
+    });
+}
+
+/// Builds an event's body and the oracle's record of it. Returns `None` if the provider has no such mail or event.
+fn event(
+    sim: &Sim,
+    scope: &str,
+    message_id: &str,
+    item: &Item,
+    to: &str,
+    tagged: bool,
+) -> Option<(String, ReportedEvent)> {
+    let mut extra: Map<String, Json> = item.extra.as_object().cloned().unwrap_or_default();
+    if !tagged {
+        extra.insert("tags".to_owned(), Json::Null);
+        extra.insert("headers".to_owned(), Json::Null);
+    }
+    let at = sim.now();
+    let kind = format!("email.{}", item.event_type);
+    let (body, is_binding, is_named) = sim.with_provider(scope, |model| {
+        let sent = model.ledger().find(message_id);
+        let is_binding = sent.is_some_and(|sent| sent.is_binding);
+        // Resend's event about a cc or bcc recipient lists `to` instead. If `to` has a single address, the Worker
+        // therefore cannot be sure which recipient is meant.
+        let is_named = sent.map(|sent| &sent.mail).is_some_and(|mail| {
+            mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
+        });
+        (
+            model.event_about(Millis::new(at), message_id, &kind, to, extra).ok(),
+            is_binding,
+            is_named,
+        )
+    });
+    let (body, tagged) = if is_binding {
+        (
+            event_of(&body?, &format!("{message_id}-{}-{at}", item.event_type))?,
+            false,
+        )
+    } else {
+        (body?, tagged)
+    };
+    let suppresses = item.suppresses && (is_binding || is_named);
+    let told = ReportedEvent {
+        message_id: message_id.to_owned(),
+        event_type: item.event_type,
+        at,
+        tagged,
+        suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
+        acknowledged_at: 0,
+        is_soft: item.event_type == "bounced" && item.extra["bounce"]["type"] != "Permanent",
+        may_be_out_of_office: !is_binding
+            && item.extra["bounce"]["type"] == "Transient"
+            && item.extra["bounce"]["subType"] == "General",
+    };
+    sim.oracle.said(&told);
+    Some((body, told))
+}
+
+/// Creates an event and delivers it with random faults: without tags (5), never (1) or twice (0).
+async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &str) {
+    let tagged = !draws_fault(sim, 5, 200);
+    let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
+        return;
+    };
+    sim.oracle.report().event(match item.event_type {
+        "complained" => "news: complained",
+        "bounced" => "news: bounced",
+        "delivered" => "news: delivered",
+        _ => "news: other",
+    });
+    send_foreign_events(sim);
+    if draws_fault(sim, 1, 150) {
+        return;
+    }
+    let event_id = sim.webhooks.fresh_id();
+    let wait = wait_ms(sim);
+    if draws_fault(sim, 0, 250) {
+        // If two webhooks point at the Worker, the same event arrives under two ids.
+        let second = if sim.choices.chance(Subject::EventsAndPeople, 300) {
+            sim.webhooks.fresh_id()
+        } else {
+            event_id.clone()
+        };
+        let (world, event_id, body, told) = (Rc::clone(sim), second, body.clone(), told.clone());
+        let again = wait + wait_ms(sim);
+        sim.kernel.spawn(0, async move {
+            world.kernel.sleep(again).await;
+            send(&world, &event_id, &body, Some(told)).await;
+        });
+    }
+    sim.kernel.sleep(wait).await;
+    send(sim, &event_id, &body, Some(told)).await;
+}
+
+/// Draws an event's delivery delay.
+fn wait_ms(sim: &Sim) -> i64 {
+    if draws_fault(sim, 4, 400) {
+        0
+    } else if draws_fault(sim, 2, 100) {
+        HOUR_MS + i64::from(sim.choices.below(Subject::EventsAndPeople, 20_000_000))
+    } else if draws_fault(sim, 3, 60) {
+        24 * HOUR_MS + i64::from(sim.choices.below(Subject::EventsAndPeople, 400_000_000))
+    } else {
+        i64::from(sim.choices.below(Subject::EventsAndPeople, 3_000))
+    }
+}
+
+/// Sometimes sends foreign or malformed events. The Worker must accept them without changing any mail.
+fn send_foreign_events(sim: &Rc<Sim>) {
+    let time = Millis::new(sim.now()).to_string();
+    let mut bodies = Vec::new();
+    if draws_fault(sim, 6, 100) {
+        let rows = sim.oracle.rows();
+        let id = rows.keys().next().cloned().unwrap_or_default();
+        bodies.push(json!({ "type": "email.complained", "created_at": time, "data": {
+            "email_id": "of-staging", "to": ["a@example.org"],
+            "tags": { "sealpost_env": "staging", "sealpost_id": id } } }));
+    }
+    if draws_fault(sim, 7, 100) {
+        bodies.push(json!({ "type": "email.bounced", "created_at": time, "data": {
+            "email_id": format!("unknown-{}", sim.now()), "to": ["b@example.org"], "bounce": { "type": "Permanent" } } }));
+    }
+    if draws_fault(sim, 8, 100) {
+        bodies.push(json!({ "type": "email.teleported", "created_at": time, "data": null }));
+        bodies.push(json!(["what?"]));
+    }
+    for body in bodies {
+        let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
+        sim.kernel.spawn(0, async move {
+            send(&world, &event_id, &body.to_string(), None).await;
+        });
+    }
+}
+
+/// Sends an event until the Worker accepts it or the retries are used up.
+async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<ReportedEvent>) {
+    for wait in RETRY_WAITS_MS {
+        sim.kernel.sleep(wait).await;
+        let (quiet, signed_at) = (sim.quiet.get(), sim.now());
+        match post(sim, event_id, body).await {
+            Some(200..=299) => {
+                if let Some(told) = told {
+                    let acknowledged_at = sim.now();
+                    sim.oracle.heard(
+                        ReportedEvent {
+                            acknowledged_at,
+                            ..told
+                        },
+                        &sim.store,
+                    );
+                }
+                return;
+            }
+            // The signature expired on the way. The retry is signed again.
+            Some(401) if sim.now() - signed_at > TOLERANCE_MS => {}
+            Some(425) => {}
+            Some(status @ 400..=499) => {
+                let what = format!("a right event was refused with {status}");
+                sim.oracle.violation(Invariant::I1, what);
+                return;
+            }
+            // The request began during the fault phase, so a 5xx is legitimate.
+            Some(_) if !quiet => {}
+            Some(status) => {
+                let what = format!("an event was answered {status} although nothing is wrong");
+                sim.oracle.violation(Invariant::I1, what);
+            }
+            None => {}
+        }
+    }
+    sim.oracle.report().event("news: the provider gave up");
+}
+
+/// Makes one delivery attempt. Returns the status, or `None` if no response came.
+async fn post(sim: &Rc<Sim>, event_id: &str, body: &str) -> Option<u16> {
+    if body.contains(BINDINGS_EVENT) {
+        let what = SimRequest {
+            path: EVENTS_QUEUE.to_owned(),
+            body: body.to_owned(),
+            ..SimRequest::default()
+        };
+        return send_request(sim, Role::Receipts, &what).await.map(|(status, _)| status);
+    }
+    let now_s = sim.now().div_euclid(1_000);
+    let signature = sign(SECRET, event_id, now_s, body).expect("the secret signs");
+    let what = SimRequest {
+        method: "POST",
+        path: "/v1/receipts/resend".to_owned(),
+        body: body.to_owned(),
+        signature: Some([event_id.to_owned(), now_s.to_string(), signature]),
+        ..SimRequest::default()
+    };
+    send_request(sim, Role::Receipts, &what).await.map(|(status, _)| status)
+}

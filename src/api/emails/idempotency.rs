@@ -1,0 +1,125 @@
+//! Implements `Idempotency-Key` for `/emails`: a repeated request records nothing, and gets the same ids as the first.
+//!
+//! Resend has one key for a whole batch, whereas Sealpost needs one for each mail. So the recorded mails get the keys
+//! `0 KEY`, `1 KEY` and so on. Each is stored with a *fingerprint*, a hash of the whole request. A different request
+//! with the same key therefore always conflicts at number 0.
+//!
+//! A *permissive* batch is recorded without its invalid mails. If the second of three mails is invalid, the numbers 0
+//! and 1 stand for the positions 0 and 2. The fingerprints then include the positions, so that the first response can
+//! be rebuilt. A repetition does not record the missing mail, even if changed settings would accept it.
+
+use std::sync::Arc;
+
+use super::send::EmailId;
+use crate::config::{Config, Owners};
+use crate::db::intake::known::{KeyedEmail, keyed_emails};
+use crate::mail::intent::Intent;
+use crate::mail::proof::identity::Identity;
+use crate::mail::proof::keys::{emails_fingerprint, recipient_hash};
+use crate::pipeline::intake::Hashes;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, World};
+
+/// A request's idempotency key, and the hashes that identify its body.
+pub(super) struct KeyedRequest {
+    /// The caller's key, or a random one.
+    pub(super) key: String,
+    /// The hash of the whole request; empty if the key is random.
+    pub(super) hash: String,
+    /// The hash as releases up to 1770e08 computed it. They refused files sent as plain text, and did not hash them.
+    pub(super) former_hash: String,
+    /// The number of mails in the request.
+    pub(super) mails: usize,
+}
+
+/// A well-formed mail of a request. The current settings may still refuse it.
+pub(super) struct IndexedMail {
+    /// The mail's position in the request.
+    pub(super) index: usize,
+    pub(super) intent: Intent,
+}
+
+impl KeyedRequest {
+    /// Gives the mails that are to be recorded their keys and fingerprints.
+    pub(super) fn identify(&self, mails: &mut [IndexedMail]) {
+        let recorded = mails.len();
+        for (number, IndexedMail { index, intent }) in mails.iter_mut().enumerate() {
+            intent.identity = self.identity(number);
+            intent.emails_request = Some(self.fingerprint_input(*index, recorded));
+        }
+    }
+
+    fn identity(&self, number: usize) -> Identity {
+        Identity::Caller(format!("{number} {}", self.key))
+    }
+
+    /// Returns the text from which the fingerprint of the mail at `index` is computed. If only some mails are recorded,
+    /// it includes the position and the number of recorded mails.
+    fn fingerprint_input(&self, index: usize, recorded: usize) -> String {
+        if recorded == self.mails || self.hash.is_empty() {
+            return self.hash.clone();
+        }
+        format!("{} {index} of {recorded}", self.hash)
+    }
+
+    /// Returns the position and id of each mail that an identical earlier request recorded, or nothing if there was
+    /// none.
+    ///
+    /// `recipients` has the position and hashed recipient of each well-formed mail. The mails that the current settings
+    /// accept come first.
+    pub(super) async fn recorded<W: World>(
+        &self,
+        world: &W,
+        config: &Config,
+        recipients: &[(usize, String)],
+    ) -> Result<Vec<(usize, EmailId)>, DatabaseError> {
+        if self.hash.is_empty() {
+            return Ok(Vec::new());
+        }
+        let owners = Arc::new(Owners::of_caller(config));
+        let spaces = owners.emails_key_spaces();
+        let keys_of =
+            |number| Hashes::of_key(config, &owners, &spaces, &self.identity(number), 0, &|_| String::new()).keys;
+        let keys: Vec<_> = (0..self.mails).map(keys_of).collect();
+        let rows = keyed_emails(world.database(), &keys, world.clock().now()).await?;
+        let has_fingerprint = |row: &KeyedEmail, fingerprint_input: &str| {
+            let fingerprint_inputs = [
+                fingerprint_input,
+                &fingerprint_input.replacen(&self.hash, &self.former_hash, 1),
+            ];
+            let matches_with_secret = |secret| {
+                fingerprint_inputs
+                    .iter()
+                    .any(|one| emails_fingerprint(secret, one) == row.fingerprint)
+            };
+            config.keys.accepted().any(matches_with_secret)
+        };
+        let (mut found, mut next) = (Vec::new(), 0);
+        for row in &rows {
+            // The rows are in the order of the request. So this row's position follows that of the previous row, and
+            // must leave one position for each remaining row.
+            let mut places = next..=self.mails.saturating_sub(rows.len()).saturating_add(found.len());
+            let place = if has_fingerprint(row, &self.hash) {
+                // This fingerprint has no position: either the whole request was recorded, or a release up to 1770e08
+                // recorded a part of it. Find the position by the recipient.
+                let same = recipients
+                    .iter()
+                    .find(|(index, to)| places.contains(index) && *to == row.recipient_hash);
+                Some(same.map_or(next, |(index, _)| *index))
+            } else {
+                places.find(|index| has_fingerprint(row, &self.fingerprint_input(*index, rows.len())))
+            };
+            let Some(place) = place else { return Ok(Vec::new()) };
+            let (id, cause) = (row.id.clone(), row.cause.clone());
+            found.push((place, EmailId { id, cause }));
+            next = place.saturating_add(1);
+        }
+        Ok(found)
+    }
+}
+
+/// Builds the argument `recipients` of [`KeyedRequest::recorded`].
+pub(super) fn recipients<'a>(config: &Config, mails: impl Iterator<Item = &'a IndexedMail>) -> Vec<(usize, String)> {
+    let hash = |intent: &Intent| recipient_hash(&config.recipient_secret, intent.content.recipients.first());
+    mails.map(|mail| (mail.index, hash(&mail.intent))).collect()
+}

@@ -1,0 +1,124 @@
+//! Protects the public forms against abuse, with a rate limit for each IP address and with Turnstile, Cloudflare's
+//! CAPTCHA.
+
+use core::net::Ipv6Addr;
+
+use sha2::{Digest as _, Sha256};
+
+use crate::config::Config;
+use crate::db::flows::forms::is_recorded;
+use crate::http::message::Response;
+use crate::mail::codes::{LogCode, RefusalCode};
+use crate::ports::{Gate as _, Level, Log as _, Proof, World};
+
+/// The longest Turnstile token in bytes, according to its documentation.
+const TOKEN_BYTES_MAX: usize = 2048;
+/// `Retry-After` for a sender over the rate limit, in seconds: the longest period of the platform's counter.
+const RETRY_AFTER_SECONDS: &str = "60";
+
+/// Returns a refusal, or `None` if the sender may submit the form. `visitor` is the sender's IP address, `form` the id
+/// of this submission, and `token` the Turnstile token.
+pub(crate) async fn check_sender<W: World>(
+    world: &W,
+    config: &Config,
+    visitor: Option<&str>,
+    form: &str,
+    token: Option<String>,
+) -> Option<Response> {
+    if let Some(visitor) = visitor
+        && !world.gate().has_room(&rate_limit_key(visitor)).await
+    {
+        let refusal = Response::problem(RefusalCode::TooManyForms, "Wait a minute, then send the form again.");
+        return Some(refusal.with_header("retry-after", RETRY_AFTER_SECONDS));
+    }
+    let secret = config.forms.turnstile_secret.as_deref()?;
+    // `passed` is `None` if the check itself failed, for example because Turnstile did not respond.
+    let passed = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
+        None => Some(false),
+        Some(token) => {
+            // A token is single-use, except under the idempotency key of its first check. Deriving the key from the
+            // form and the token lets the visitor retry this submission, but not use the token for another.
+            let key = uuid_of(&format!("{form} {token}"));
+            let proof = Proof {
+                url: &config.forms.turnstile_url,
+                secret,
+                token: &token,
+                visitor,
+                key: &key,
+            };
+            world.gate().is_person(proof).await
+        }
+    };
+    let passed = match passed {
+        // A token expires after five minutes. If the form is already recorded, the visitor is repeating it after a lost
+        // response. That records nothing, so it needs no valid token.
+        Some(false) => is_recorded(world.database(), form).await.ok(),
+        Some(true) | None => passed,
+    };
+    match passed {
+        Some(true) => None,
+        Some(false) => Some(Response::problem(
+            RefusalCode::TurnstileFailed,
+            "Let the person pass the check again, then send the form.",
+        )),
+        None => {
+            world.log().write(Level::Warn, LogCode::VisitorCheckFailed, &[]);
+            let refusal = Response::problem(
+                RefusalCode::CheckUnavailable,
+                "Nothing was written. Send the form again.",
+            );
+            Some(refusal.with_header("retry-after", "5"))
+        }
+    }
+}
+
+/// Returns the key of the rate limit. An IPv6 address counts by its first 48 bits, because one customer may own all the rest.
+fn rate_limit_key(visitor: &str) -> String {
+    match visitor.parse::<Ipv6Addr>() {
+        Ok(address) => {
+            let [a, b, c, ..] = address.segments();
+            format!("{a:x}:{b:x}:{c:x}")
+        }
+        Err(_) => visitor.to_owned(),
+    }
+}
+
+/// Derives a UUID from a text (RFC 9562, section 5.8).
+fn uuid_of(text: &str) -> String {
+    let hash = Sha256::digest(text.as_bytes());
+    let mut uuid = String::with_capacity(36);
+    for (position, byte) in hash.iter().take(16).enumerate() {
+        // Bytes 6 and 8 carry the UUID's version and variant.
+        let byte = match position {
+            6 => byte & 0x0f | 0x80,
+            8 => byte & 0x3f | 0x80,
+            _ => *byte,
+        };
+        if matches!(position, 4 | 6 | 8 | 10) {
+            uuid.push('-');
+        }
+        uuid.push_str(&format!("{byte:02x}"));
+    }
+    uuid
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn addresses_with_one_ipv6_prefix_share_a_rate_limit() {
+        assert_eq!(rate_limit_key("192.0.2.7"), "192.0.2.7");
+        assert_eq!(rate_limit_key("2001:db8::1"), rate_limit_key("2001:db8:0:ff:ffff::2"));
+        assert_ne!(rate_limit_key("2001:db8::1"), rate_limit_key("2001:db8:1::1"));
+    }
+
+    #[test]
+    fn a_uuid_is_made_of_any_text() {
+        let uuid = uuid_of("x");
+        assert_eq!(uuid.len(), 36);
+        assert_eq!((uuid.get(14..15), uuid.get(19..20)), (Some("8"), Some("8")));
+        assert_eq!(uuid, uuid_of("x"));
+        assert_ne!(uuid, uuid_of("y"));
+    }
+}

@@ -1,0 +1,226 @@
+//! Formats numbers, times and codes as readable English for the dashboard.
+
+use az::SaturatingCast;
+use maud::{Markup, html};
+
+use crate::http::message::Response;
+use crate::http::responses::Time;
+use crate::mail::codes::RefusalCode;
+use crate::mail::time::{Millis, whole_ms};
+use crate::mail::wait::Wait;
+
+const DAY_MS: i64 = 86_400_000;
+const MONTHS: [&str; 12] = [
+    "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
+];
+/// Digits of a hash that are shown: enough to tell the entries of a page apart.
+const HASH_DIGITS: usize = 8;
+
+/// Formats a number with commas between its thousands.
+pub(super) fn grouped(number: impl SaturatingCast<i64>) -> String {
+    let number = number.saturating_cast();
+    match number {
+        ..1_000 => number.to_string(),
+        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
+    }
+}
+
+/// Formats a number of things: `1 mail`, `2 mails`.
+pub(super) fn counted(number: impl SaturatingCast<i64>, thing: &str) -> String {
+    let number = number.saturating_cast();
+    format!("{} {thing}{}", grouped(number), if number == 1 { "" } else { "s" })
+}
+
+/// Formats a percentage with at most two decimals.
+pub(super) fn percent(value: f64) -> String {
+    if value > 0.0 && value < 0.01 {
+        return "<0.01%".to_owned();
+    }
+    format!("{}%", (value * 100.0).round() / 100.0)
+}
+
+/// Formats a duration in the unit that suits its length.
+pub(super) fn duration(ms: i64) -> String {
+    match ms {
+        1..1_000 => format!("{ms} ms"),
+        1_000..10_000 if ms % 1_000 >= 100 => format!("{}.{} s", ms / 1_000, ms / 100 % 10),
+        ..120_000 => format!("{} s", ms / 1_000),
+        120_000..7_200_000 => format!("{} min", ms / 60_000),
+        7_200_000..172_800_000 => format!("{} h", ms / 3_600_000),
+        _ => format!("{} days", ms / DAY_MS),
+    }
+}
+
+pub(super) fn size(bytes: i64) -> String {
+    match bytes {
+        ..1_000 => counted(bytes, "byte"),
+        1_000..1_000_000 => format!("{} kB", bytes / 1_000),
+        _ => format!("{}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
+    }
+}
+
+/// Formats the day with which a date or an RFC 3339 time begins: `31 Jan`.
+pub(super) fn day(text: &str) -> String {
+    let number = |from: usize| text.get(from..from.saturating_add(2))?.parse::<usize>().ok();
+    let month = number(5).and_then(|month| MONTHS.get(month.checked_sub(1)?));
+    number(8)
+        .zip(month)
+        .map_or_else(String::new, |(day, month)| format!("{day} {month}"))
+}
+
+/// Formats the day with its year.
+pub(super) fn date(text: &str) -> String {
+    format!("{} {}", day(text), text.get(..4).unwrap_or_default())
+}
+
+/// Formats an RFC 3339 time in UTC: `31 Jan 2026, 09:00:00 UTC`.
+pub(super) fn moment(text: &str) -> String {
+    format!("{}, {} UTC", date(text), text.get(11..19).unwrap_or_default())
+}
+
+/// Renders a time, if there is one: relative to now if it is within a day ("5 min ago"), and otherwise as a date.
+pub(super) fn when(time: impl Into<Option<Time>>, now: Millis) -> Markup {
+    time.into().map(|Time(at)| relative_time(at, now)).unwrap_or_default()
+}
+
+fn relative_time(at: Millis, now: Millis) -> Markup {
+    let text = &at.to_string();
+    let (ago, ahead) = (whole_ms(now.since(at)), whole_ms(at.since(now)));
+    let shown = match ago.max(ahead) {
+        DAY_MS.. => format!("{}, {}", date(text), text.get(11..16).unwrap_or_default()),
+        _ if ahead >= 1_000 => format!("in {}", duration(ahead / 1_000 * 1_000)),
+        ..10_000 => "just now".to_owned(),
+        60_000..120_000 => "1 min ago".to_owned(),
+        _ => format!("{} ago", duration(ago)),
+    };
+    html! { time datetime=(text) title=(moment(text)) { (shown) } }
+}
+
+pub(super) fn or_empty(text: &Option<String>) -> &str {
+    text.as_deref().unwrap_or_default()
+}
+
+/// The first digits of a hash.
+pub(super) fn short(hash: &str) -> &str {
+    hash.get(..HASH_DIGITS).unwrap_or(hash)
+}
+
+/// Names what a pause or a suppression covers.
+pub(super) fn scope(family: &str) -> &str {
+    if family == "*" { "All families" } else { family }
+}
+
+/// Returns the label of a cause or another code. By default it is the code as words: `wrong_content` becomes "Wrong
+/// content".
+pub(super) fn phrase(code: &str) -> String {
+    if let Some(entry) = Wait::entry_of(code) {
+        return entry.label.to_owned();
+    }
+    let known = match code {
+        "recorded" => "Just recorded",
+        "published" => "In the queue",
+        "claimed" => "Being sent",
+        "bounces_high" => "Too many bounces in the family",
+        "complaints_high" => "Too many complaints in the family",
+        "fallback_refused" => "The fallback refused it",
+        "refusal_unexplained" => "Refused, and it is not clear why",
+        "second_copy" => "Its family prefers a second copy to none",
+        "tls_failed" => "No secure connection to the mail server",
+        "unreachable" => "The mail server could not be reached",
+        "provider_braked" => "Waits for the rate limit",
+        "frozen_anew" | "batch_stopped" => "Needs a new call to the provider",
+        "lease_too_short" | "invocation_full" => "Its Worker ran out of time",
+        "queue_exhausted" => "The queue gave up its message",
+        "copies_left_out" => "The provider suppresses a recipient, so cc and bcc are left out",
+        "suppressed_recipient_unclear" => "The provider suppresses one of its recipients",
+        "window_missed" => "Its time to be sent ran out",
+        "recipient_suppressed" => "The recipient is suppressed",
+        "recipient_not_allowed" => "The recipient is not in ALLOWED_RECIPIENTS",
+        "recipient_limit" => "The recipient had reached the limit for this kind of mail",
+        "recipient_left_out" => "This recipient was left out",
+        "testing_recipient" => "The provider account may not write to this recipient",
+        "canceled_by_producer" => "Canceled by the app",
+        "purged" => "Canceled by an operator, with other mails",
+        "provider_window_closed" => "The provider's response was lost",
+        "restored" => "The database was restored from a backup",
+        "claims_exhausted" => "It crashed its Worker several times",
+        "outbox_id_unclaimed" => "This version does not know its family",
+        "verdict_not_sent" => "An operator found that it was not sent",
+        "letter_missing" | "seal_missing" => "Its stored content is missing",
+        "letter_unreadable" | "seal_corrupt" => "Its stored content is damaged",
+        "letter_empty" => "It has no text",
+        "letter_too_large" => "It is too large",
+        "not_carried" => "Its provider cannot send such a mail",
+        "payload_conflict" => "The provider knows its key with other content",
+        "provider_day_quota" => "The provider's daily quota is used up",
+        "provider_month_quota" => "The provider's monthly quota is used up",
+        "complained" => "Marked as spam",
+        "webhook_fails" => "The endpoint fails",
+        "receipt_unreadable" => "Not an event that this version knows",
+        "manual" => "Set by an operator",
+        _ => "",
+    };
+    if !known.is_empty() {
+        return known.to_owned();
+    }
+    let mut words = code.replace('_', " ");
+    if let Some(first) = words.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    words
+}
+
+/// Returns the message for a refused operation. The API's own text is replaced where it mentions JSON fields or
+/// formats.
+pub(super) fn refusal(refused: &Response) -> &str {
+    match refused.code() {
+        Some(RefusalCode::AddressInvalid | RefusalCode::RecipientRequired) => {
+            "Enter one email address, such as name@example.com."
+        }
+        Some(RefusalCode::UntilInvalid) => "Choose an end that is still to come, at most 90 days from now for a pause.",
+        Some(RefusalCode::MessageIdInvalid) => "Enter the id that the provider's dashboard shows for this mail.",
+        Some(RefusalCode::NoteRequired) => "Enter a reason for the operator log.",
+        Some(RefusalCode::NoteNamesSomebody) => {
+            "Leave email addresses out of the reason: the operator log is kept for ever."
+        }
+        Some(RefusalCode::FamilyUnknown) => "There is no family of this name. Choose one from the list.",
+        Some(RefusalCode::QueryInvalid | RefusalCode::SelectionInvalid | RefusalCode::OperationInvalid) => {
+            "This selection is not valid. Choose again."
+        }
+        Some(RefusalCode::NotFinished) => {
+            "This mail is still on its way, or its outcome is unknown. Its page says what can be done."
+        }
+        Some(RefusalCode::NoSuchIntent) => "There is no mail with this id.",
+        Some(RefusalCode::NoSuchDay) => "This day has not been checked.",
+        Some(RefusalCode::NotUnknown) => "The outcome of this mail is known by now, so there is nothing to decide.",
+        Some(RefusalCode::TooLate) => {
+            "It is too late: the mail has ended, or is part of a call to the provider with other mails."
+        }
+        Some(RefusalCode::OperationKnown) => {
+            "This was done before, and nothing was changed now. The operator log has the details."
+        }
+        Some(code) if code.as_str().starts_with("database_") && code != RefusalCode::DatabaseAmbiguous => {
+            "The database does not respond. What is recorded is safe. Try again in a moment."
+        }
+        _ => refused.problem.as_ref().map_or("", |problem| &problem.detail),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn figures_are_rounded_to_what_a_person_reads() {
+        assert_eq!([999, 1_000, 1_002_030].map(grouped), ["999", "1,000", "1,002,030"]);
+        assert_eq!(
+            [0.0, 0.004, 0.08, 2.346, 100.0].map(percent),
+            ["0%", "<0.01%", "0.08%", "2.35%", "100%"]
+        );
+        assert_eq!(
+            [0, 250, 1_250, 119_999, 120_000, 7_200_000, 172_800_000].map(duration),
+            ["0 s", "250 ms", "1.2 s", "119 s", "2 min", "2 h", "2 days"]
+        );
+        assert_eq!(moment("2026-01-03T09:00:05.123Z"), "3 Jan 2026, 09:00:05 UTC");
+    }
+}

@@ -1,0 +1,34 @@
+-- The columns from which Rust (`Reach`) works out what happened to the mail `o` for each of its recipients.
+--
+-- - `receipts` holds the provider events.
+-- - `news` is the event type.
+-- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- - `left_out` lists the positions of the recipients who are excluded from the mail.
+o.left_out,
+-- SMTP reports no later events, so the mail server's refusals of single recipients are all that is known.
+o.provider IS 'smtp' AND o.left_out IS NOT NULL AND o.first_copy_provider IS NULL AS has_only_refusals,
+{limited_people} AS limited,
+-- All recipients in order. A mail with one recipient has no row in `outbox_recipients`.
+(
+  SELECT iif(count(*) = 0, json_array(o.recipient_hash), json_group_array(recipient_hash))
+  FROM (SELECT recipient_hash FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position)
+) AS hashes,
+(
+  SELECT json_group_array(
+    json_object('hash', hash, 'news', news, 'detail', detail, 'is_refusal', is_refusal, 'at', at)
+  )
+  FROM (
+    -- The latest event of each type for each recipient.
+    SELECT r.recipient_hash AS hash, r.news, r.detail, r.is_refusal, max(r.at) AS at
+    FROM outbox_recipients one
+    CROSS JOIN receipts r ON r.outbox_id = o.id AND r.recipient_hash = one.recipient_hash AND {counts_for_delivery}
+    WHERE one.outbox_id = o.id AND {event_is_about_one}
+    GROUP BY 1, 2, 3, 4
+    UNION ALL
+    -- A bounce or complaint that suppressed somebody stays in the history after its provider event is pruned.
+    SELECT h.recipient_hash, h.reason, NULL, 0, h.at
+    FROM outbox_recipients one
+    CROSS JOIN suppression_history h ON h.recipient_hash = one.recipient_hash
+    WHERE one.outbox_id = o.id AND h.outbox_id = o.id AND h.change = 'suppressed' AND h.reason = o.delivery
+  )
+) AS provider_events

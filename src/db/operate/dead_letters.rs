@@ -1,0 +1,226 @@
+//! Lists and retries dead letters: mails that could not be sent, and wait for an operator to fix the cause. The same
+//! retry also restores mails that failed or were purged (canceled in bulk).
+
+use serde::{Deserialize, Serialize};
+
+use super::operator_log::Attribution;
+use crate::db::monitoring::figures::COUNT_MAX;
+use crate::db::query::json;
+use crate::db::row::{derive_with, row, words};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::mail::codes::Cause;
+use crate::mail::explain::INVALID_DATA_CAUSES;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+
+/// The kind of fault that made a mail a dead letter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum DeadClass {
+    /// The fault is in the pipeline, and the operator has to fix it.
+    Pipeline,
+    /// The provider declined this mail until its attempts were used up.
+    Recipient,
+}
+
+impl DeadClass {
+    /// The class of this name.
+    pub fn of(text: &str) -> Option<Self> {
+        match text {
+            "pipeline" => Some(Self::Pipeline),
+            "recipient" => Some(Self::Recipient),
+            _ => None,
+        }
+    }
+
+    /// The word in the database.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Pipeline => "pipeline",
+            Self::Recipient => "recipient",
+        }
+    }
+}
+
+words!(DeadClass);
+
+/// Optional filters for dead letters.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Filter<'a> {
+    /// Only this class.
+    pub class: Option<DeadClass>,
+    /// Only this family (kind of mail).
+    pub family: Option<&'a str>,
+}
+
+/// A dead letter.
+#[derive(Clone, Debug)]
+#[allow(
+    missing_docs,
+    reason = "the fields are the columns of the outbox, documented in the migration"
+)]
+#[derive_with(row)]
+pub struct DeadLetter {
+    pub id: String,
+    pub seq: i64,
+    pub family: String,
+    pub dead_class: DeadClass,
+    pub cause: String,
+    pub last_error: Option<String>,
+    pub attempt_count: u32,
+    pub updated_at: i64,
+}
+
+/// Lists dead letters after this sequence number, the oldest first.
+pub async fn dead_letters(
+    database: &impl Database,
+    filter: Filter<'_>,
+    after_seq: i64,
+    rows_max: i64,
+) -> Result<Vec<DeadLetter>, DatabaseError> {
+    read_all(
+        database,
+        query!(
+            "operate/dead_letters",
+            after_seq = after_seq,
+            class = filter.class.map(DeadClass::as_str),
+            family = filter.family,
+            rows_max = rows_max
+        ),
+    )
+    .await
+}
+
+/// A dead letter selected for a retry by a filter.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
+pub struct Chosen {
+    /// The mail.
+    pub id: String,
+    /// Its number.
+    pub seq: i64,
+    /// Whether a retry is pointless, because the cause of the failure is unchanged.
+    pub is_unsendable: bool,
+}
+
+/// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`.
+pub async fn next_dead(
+    database: &impl Database,
+    filter: Filter<'_>,
+    after_seq: i64,
+    rows_max: i64,
+    known_templates: &str,
+) -> Result<Vec<Chosen>, DatabaseError> {
+    let lasting_causes = [INVALID_DATA_CAUSES.as_slice(), &[Cause::TemplateFailed.as_str()]].concat();
+    let next = query!(
+        "operate/next_dead",
+        after_seq = after_seq,
+        class = filter.class.map(DeadClass::as_str),
+        family = filter.family,
+        looked_at_max = COUNT_MAX,
+        known_templates = known_templates,
+        lasting_causes = json(&lasting_causes),
+        rows_max = rows_max
+    );
+    read_all(database, next).await
+}
+
+/// Selects purged or failed mails to retry.
+#[derive(Clone, Copy, Debug)]
+pub struct Ended<'a> {
+    /// `Canceled` for the purged ones, or `Failed`.
+    pub status: Status,
+    /// Only this family.
+    pub family: Option<&'a str>,
+    /// Only mails of one app, given by all the names under which its mails are stored.
+    pub app: Option<&'a [String]>,
+    /// Recorded from and until these times.
+    pub recorded: (Option<Millis>, Option<Millis>),
+    /// Ended from and until these times.
+    pub ended: (Option<Millis>, Option<Millis>),
+}
+
+/// A purged or failed mail that matches the selection.
+#[derive(Clone, Debug)]
+#[derive_with(row)]
+pub struct EndedMail {
+    /// Its id.
+    pub id: String,
+    /// Its number.
+    pub seq: i64,
+    /// The reason code, if the mail must not be retried.
+    pub stays: Option<String>,
+}
+
+/// Chooses the next purged or failed mails after `after_seq`.
+pub async fn next_ended(
+    database: &impl Database,
+    chosen: &Ended<'_>,
+    after_seq: i64,
+    rows_max: i64,
+) -> Result<Vec<EndedMail>, DatabaseError> {
+    let next = query!(
+        "operate/next_ended",
+        status = chosen.status.as_str(),
+        family = chosen.family,
+        app = chosen.app.map_or(libsql::Value::Null, |names| json(&names)),
+        recorded_from = chosen.recorded.0.map_or(i64::MIN, Millis::get),
+        recorded_until = chosen.recorded.1.map_or(i64::MAX, Millis::get),
+        ended_from = chosen.ended.0.map_or(i64::MIN, Millis::get),
+        ended_until = chosen.ended.1.map_or(i64::MAX, Millis::get),
+        after_seq = after_seq,
+        rows_max = rows_max
+    );
+    read_all(database, next).await
+}
+
+/// The id of the mail with this sequence number.
+pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>, DatabaseError> {
+    read_first(database, query!("operate/id_of", seq = seq)).await
+}
+
+/// The decision about one mail that an operator wants to retry.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Retried {
+    /// The mail.
+    pub id: String,
+    /// Its number.
+    pub seq: i64,
+    /// One of `retried`, `suppressed`, `expired`, `canceled`, `still_unreadable`, `stays` (left unchanged) or
+    /// `not_dead`.
+    pub result: &'static str,
+    /// The reason code, or the mail's current state if the result is `not_dead`.
+    pub why: &'static str,
+    /// The expected state. The decision is written only if the mail is still in it.
+    pub was: Status,
+    /// Its next state; `None` if it stays as it is.
+    pub status: Option<Status>,
+}
+
+/// Writes what was decided for these mails. Returns the ids of the changed ones; one that had changed meanwhile
+/// is not among them.
+pub async fn retry_dead(
+    database: &impl Database,
+    decisions: &[Retried],
+    by: &Attribution<'_>,
+) -> Result<Vec<String>, DatabaseError> {
+    let list = json(&decisions);
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/retry_dead_lines",
+        decisions = &list,
+        now = by.now,
+        operator = by.operator,
+        note = by.note,
+        selection = by.selection
+    ));
+    let moved = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));
+    transaction.add(query!(
+        "operate/detach_deleted_requests",
+        decisions = &list,
+        now = by.now
+    ));
+    transaction.run(database).await?.all(&moved)
+}

@@ -1,0 +1,247 @@
+//! The quarantine (table `parking`): it stores input that Sealpost could not read, such as a malformed queue message or
+//! provider event. An entry is *open* until an operator replays it (has it processed again) or discards it.
+
+use libsql::Value;
+use serde::Serialize;
+
+use super::operator_log::Attribution;
+use crate::db::row::{FromRow, Row, derive_with, row, words};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Statement};
+
+/// Input that the program could not read.
+#[derive(Clone, Debug, Serialize)]
+pub struct UnreadableInput {
+    /// SHA-256 of source, reason and whole body, in hex: the same input twice is one entry.
+    pub hash: String,
+    /// The kind of input, such as `queue`.
+    pub source: &'static str,
+    /// The code of the reason why it could not be read.
+    pub reason: &'static str,
+    /// The id of the row or event that it came from, if known.
+    pub origin: Option<String>,
+    /// The raw body, cut to a limit. May hold personal data.
+    pub body: String,
+    /// The length of the whole body in bytes.
+    pub body_bytes: usize,
+}
+
+/// Quarantines these inputs in one statement. An entry that was closed is reopened.
+///
+/// Safe to retry: an occurrence may then be counted twice, but nothing depends on that count.
+///
+/// # Errors
+/// [`DatabaseError`]; the input must not be acknowledged then. `SchemaMismatch` if program and schema do not fit: a
+/// program that does fit may be able to read the input.
+pub async fn quarantine(
+    database: &impl Database,
+    quarantined: &[UnreadableInput],
+    now: Millis,
+) -> Result<(), DatabaseError> {
+    let list = Value::Text(serde_json::json!(quarantined).to_string());
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!("operate/quarantine", quarantined = list, now = now));
+    transaction.run(database).await?;
+    Ok(())
+}
+
+/// The state of a quarantined input.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "ParkingState"))]
+#[serde(rename_all = "snake_case")]
+pub enum State {
+    /// It waits for an operator.
+    #[serde(rename = "parked")]
+    Quarantined,
+    /// It was processed again, successfully.
+    Replayed,
+    /// A person has decided that it is not needed.
+    Discarded,
+}
+
+impl State {
+    /// The state of this name.
+    pub fn of(text: &str) -> Option<Self> {
+        match text {
+            "parked" => Some(Self::Quarantined),
+            "replayed" => Some(Self::Replayed),
+            "discarded" => Some(Self::Discarded),
+            _ => None,
+        }
+    }
+
+    /// The word in the database.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Quarantined => "parked",
+            Self::Replayed => "replayed",
+            Self::Discarded => "discarded",
+        }
+    }
+}
+
+words!(State);
+
+/// An entry without its body.
+#[derive(Clone, Debug)]
+#[allow(
+    missing_docs,
+    reason = "the fields are the columns of parking, documented in the migrations"
+)]
+#[derive_with(row)]
+pub struct Entry {
+    pub hash: String,
+    pub source: String,
+    pub reason: String,
+    pub origin: Option<String>,
+    pub body_bytes: usize,
+    /// True if there was a body that is no longer kept.
+    pub body_gone: bool,
+    pub times: i64,
+    pub first_seen_at: i64,
+    pub last_seen_at: i64,
+    pub state: State,
+    pub closed_at: Option<i64>,
+}
+
+/// An entry with its body. No `Debug`: the body may hold personal data.
+#[derive(Clone)]
+pub struct EntryWithBody {
+    /// The entry.
+    pub entry: Entry,
+    /// The stored input, which may be truncated.
+    pub body: String,
+}
+
+impl FromRow for EntryWithBody {
+    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+        Ok(Self {
+            entry: Entry::from_row(row)?,
+            body: String::from_utf8_lossy(&row.get::<Vec<u8>>("body")?).into_owned(),
+        })
+    }
+}
+
+/// Lists entries after the cursor, a (time, hash) pair. Open entries are sorted by their first occurrence, and closed
+/// ones by when they were closed.
+pub async fn list(
+    database: &impl Database,
+    state: State,
+    after: Option<(i64, &str)>,
+    rows_max: i64,
+) -> Result<Vec<Entry>, DatabaseError> {
+    let (at, hash) = after.unwrap_or((i64::MIN, ""));
+    let statement = match state {
+        State::Quarantined => query!("operate/quarantined", after = at, hash = hash, rows_max = rows_max),
+        State::Replayed | State::Discarded => {
+            query!(
+                "operate/closed_quarantine",
+                after = at,
+                hash = hash,
+                rows_max = rows_max,
+                state = state.as_str()
+            )
+        }
+    };
+    read_all(database, statement).await
+}
+
+/// Reads an entry with its body for display, and records the access in the operator log. Only this and a replay read a
+/// body.
+pub async fn show(
+    database: &impl Database,
+    hash: &str,
+    by: &Attribution<'_>,
+) -> Result<Option<EntryWithBody>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/quarantine_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_shown",
+        result = "shown",
+        note = by.note
+    ));
+    let whole = transaction.fetch(entry_with_body(hash));
+    transaction.run(database).await?.first(&whole)
+}
+
+/// Reads an entry with its body, in order to replay it.
+pub async fn whole(database: &impl Database, hash: &str) -> Result<Option<EntryWithBody>, DatabaseError> {
+    read_first(database, entry_with_body(hash)).await
+}
+
+pub(in crate::db) fn entry_with_body(hash: &str) -> Statement {
+    query!("operate/quarantine_entry", hash = hash)
+}
+
+/// Logs a replay before it runs. It is used for letterbox rows (mail requests that an app inserted by SQL), whose
+/// normal processing closes the entry.
+pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
+    let line = query!(
+        "operate/quarantine_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_replayed",
+        result = "read_again",
+        note = by.note
+    );
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(line);
+    transaction.run(database).await?;
+    Ok(())
+}
+
+/// Replays an entry that has turned out to be a valid queue message for the mail `outbox_id`.
+///
+/// A waiting mail is queued again as soon as its schedule allows. A mail that is being sent or has finished is not
+/// changed. Returns the entry if the mail exists and the entry was still open.
+pub async fn replay_envelope(
+    database: &impl Database,
+    hash: &str,
+    outbox_id: &str,
+    by: &Attribution<'_>,
+) -> Result<Option<Entry>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/replayed_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_replayed",
+        result = State::Replayed.as_str(),
+        note = by.note,
+        id = outbox_id
+    ));
+    transaction.add(query!(
+        "operate/requeue_replayed",
+        id = outbox_id,
+        now = by.now,
+        hash = hash
+    ));
+    let entry = transaction.fetch(query!("operate/replayed", hash = hash, now = by.now, id = outbox_id));
+    transaction.run(database).await?.first(&entry)
+}
+
+/// Marks an entry as replayed once its provider event has been recorded. Returns the entry if it was still open.
+pub async fn understood(
+    database: &impl Database,
+    hash: &str,
+    by: &Attribution<'_>,
+) -> Result<Option<Entry>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/close_replayed_event_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_replayed",
+        result = State::Replayed.as_str(),
+        note = by.note
+    ));
+    let entry = transaction.fetch(query!("operate/close_replayed_event", hash = hash, now = by.now));
+    transaction.run(database).await?.first(&entry)
+}

@@ -1,6 +1,0 @@
--- Advances the webhook's cursor past the :window rows of `events` that take.sql has just turned into deliveries.
--- Returns whether more rows follow.
-UPDATE outbox_feed
-SET webhook_after = min(webhook_after + :window, (SELECT max(seq) FROM events))
-WHERE id = 1 AND webhook_after < (SELECT max(seq) FROM events)
-RETURNING webhook_after < (SELECT max(seq) FROM events) AS has_more

@@ -1,0 +1,158 @@
+//! Derives the result for each recipient of a mail that has several.
+//!
+//! A mail's row stores one status and one delivery result, the worst among its recipients. If Ada's copy bounced and
+//! Bob's arrived, the row says `bounced`. This module uses the provider's events to report `bounced` for Ada and
+//! `delivered` for Bob.
+
+use serde::Deserialize;
+
+use super::codes::Cause;
+use super::delivery::{BounceKind, EventKind};
+use super::status::Status;
+
+/// The stored data from which the recipients' results are derived.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reach {
+    /// The mail's status.
+    pub status: Status,
+    /// The worst delivery result among the recipients.
+    pub delivery: Option<EventKind>,
+    /// The hashes of the recipients' addresses, in order.
+    pub hashes: Vec<String>,
+    /// The positions of the recipients that were omitted from the provider request, or that the mail server refused.
+    pub left_out: Vec<usize>,
+    /// The hashes of the recipients that were omitted because of `max_per_recipient`.
+    pub limited: Vec<String>,
+    /// Whether the mail went by SMTP, which has no events, so that a bounce can only concern a recipient in `left_out`.
+    /// It is `None` in lists of mails, which do not load it.
+    pub has_only_refusals: Option<bool>,
+    /// The newest event of each kind for each recipient. A mail with one recipient needs none.
+    pub provider_events: Vec<RecipientEvent>,
+}
+
+/// A provider event that is attributed to exactly one recipient.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub struct RecipientEvent {
+    hash: String,
+    #[serde(rename = "news")]
+    event_type: String,
+    detail: Option<String>,
+    /// For a bounce: 1 if the mail was refused, and 0 if the bounce may be an out-of-office reply.
+    is_refusal: u8,
+    at: i64,
+}
+
+/// The result for one recipient.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Reached<'a> {
+    /// The recipient.
+    pub hash: &'a str,
+    /// Whether the mail went without them.
+    pub is_left_out: bool,
+    /// Whether that is because of `max_per_recipient`.
+    pub is_limited: bool,
+    /// The mail's status, or `suppressed` for somebody who was left out without a bounce.
+    pub status: Status,
+    /// The mail's delivery to them, as far as it is known.
+    pub delivery: Option<EventKind>,
+    /// Whether the provider reported a failure for some recipient, who may be this one.
+    pub is_unclear: bool,
+}
+
+impl Reach {
+    /// Returns each recipient's result, in order.
+    pub fn each(&self) -> impl Iterator<Item = Reached<'_>> {
+        let is_left_out = |position: &usize| self.left_out.contains(position);
+        let sent_to = (0..self.hashes.len()).filter(|position| !is_left_out(position)).count();
+        // The mail's overall result is the default for all recipients, unless it can be traced to a particular one.
+        let common = self.delivery.filter(|delivery| {
+            let mut own = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
+            self.has_only_refusals != Some(true) && !own.any(|own| own.rank() == delivery.rank())
+        });
+        // `failed` concerns the whole mail. Any other failure, such as a bounce, concerns one unidentified recipient,
+        // so it is reported as unclear instead of being applied to all.
+        let is_personal = |delivery: &EventKind| sent_to > 1 && delivery.is_failure() && *delivery != EventKind::Failed;
+        let (is_unclear, common) = (common.iter().any(is_personal), common.filter(|one| !is_personal(one)));
+        self.hashes.iter().enumerate().map(move |(position, hash)| {
+            let (is_left_out, own) = (is_left_out(&position), self.delivery_to(hash));
+            let is_kept_back = is_left_out && own != Some(EventKind::Bounced);
+            Reached {
+                hash,
+                is_left_out,
+                is_limited: self.limited.contains(hash),
+                status: if is_kept_back { Status::Suppressed } else { self.status },
+                delivery: own.or(common).filter(|_| !is_kept_back),
+                is_unclear: is_unclear && own.is_none() && !is_left_out,
+            }
+        })
+    }
+
+    /// Returns the result for this recipient, or the whole mail's result if `hash` is not a recipient.
+    pub fn of(&self, hash: Option<&str>) -> Reached<'_> {
+        self.each().find(|one| Some(one.hash) == hash).unwrap_or(Reached {
+            hash: "",
+            is_left_out: false,
+            is_limited: false,
+            status: self.status,
+            delivery: self.delivery,
+            is_unclear: false,
+        })
+    }
+
+    /// Whether a recipient's result can differ from the mail's.
+    pub fn differs_by_recipient(&self) -> bool {
+        self.hashes.len() > 1 || !self.left_out.is_empty()
+    }
+
+    /// Reduces one recipient's events to a result, by the rules of `provider_events/delivery.sql`: the worst failure
+    /// wins, and otherwise the latest event.
+    fn delivery_to(&self, hash: &str) -> Option<EventKind> {
+        let own = self.provider_events.iter().filter(|one| one.hash == hash);
+        let own = own.filter_map(|one| Some((EventKind::of(&one.event_type)?, one)));
+        let has = |kind| own.clone().any(|(other, _)| other == kind);
+        let was_read = has(EventKind::Opened) || has(EventKind::Clicked);
+        // A non-permanent bounce is ignored if other events show that the mail arrived. If the mail's overall result is
+        // not a failure, SQL has already found that, perhaps from events that name no single recipient.
+        let mail_has_no_failure = self.delivery.is_some_and(|delivery| !delivery.is_failure());
+        let is_superseded = |one: &RecipientEvent| match one.detail.as_deref().and_then(BounceKind::of) {
+            Some(BounceKind::Transient | BounceKind::Undetermined) if mail_has_no_failure => true,
+            Some(BounceKind::Transient) if one.is_refusal == 0 => was_read || has(EventKind::Delivered),
+            Some(BounceKind::Transient | BounceKind::Undetermined) => was_read,
+            Some(BounceKind::Permanent) | None => false,
+        };
+        let counted = own.clone().filter(|(_, one)| !is_superseded(one));
+        let (kind, _) =
+            counted.max_by_key(|(kind, one)| (kind.is_failure().then_some(kind.rank()), one.at, kind.rank()))?;
+        // `scheduled` and `sent` add nothing to the mail's status.
+        EventKind::of(kind.delivery()).filter(|kind| ![EventKind::Scheduled, EventKind::Sent].contains(kind))
+    }
+}
+
+impl Reached<'_> {
+    /// The mail's state for this recipient: one of `STATES`.
+    pub fn state(&self) -> &'static str {
+        state_of(self.status.as_str(), self.delivery.map_or("", EventKind::as_str))
+    }
+
+    /// Returns the cause to show for this recipient. `max_per_recipient` is the only stored reason for omitting
+    /// somebody, so all other reasons get a general cause.
+    pub fn cause<'a>(&self, of_mail: &'a str) -> &'a str {
+        if self.is_limited {
+            Cause::RecipientLimit.as_str()
+        } else if self.is_left_out {
+            Cause::RecipientLeftOut.as_str()
+        } else {
+            of_mail
+        }
+    }
+}
+
+/// Combines a mail's status and delivery result into the single state that operators see.
+pub fn state_of<'a>(status: &'a str, delivery: &'a str) -> &'a str {
+    match (status, delivery) {
+        ("pending" | "enqueued" | "processing" | "retry", _) => "waiting",
+        ("sent", "" | "scheduled") => "sent",
+        ("sent", delivery) => delivery,
+        (status, _) => status,
+    }
+}

@@ -1,0 +1,355 @@
+//! The operators' endpoints for the quarantine (`/v1/parking`), which holds input that Sealpost could not read. An
+//! operator can *replay* an entry (process it again, for example after a fix is deployed) or discard it.
+//!
+//! An entry is a queue message, a provider event, a stored mail, or a row of the letterbox, the table where apps insert
+//! mail requests. Its body may hold personal data, so lists omit it and it is shown only on request.
+
+use az::SaturatingAs;
+use serde::Deserialize;
+use serde_json::json;
+
+use super::dead_letters::retry;
+use super::handler::{Context, Done, Failure};
+use super::quarantined_body::without_secrets;
+use super::retry_dead;
+use super::story::time;
+use crate::config::Config;
+use crate::db::operate::discard::{self, EntryFilter};
+use crate::db::operate::operator_log::Attribution;
+use crate::db::operate::quarantine::{self, Entry, EntryWithBody, State};
+use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, required_note, selection};
+use crate::http::message::Response;
+use crate::http::responses::{Paged, Time, responses};
+use crate::mail::codes::RefusalCode;
+use crate::mail::envelope::Envelope;
+use crate::mail::id::is_outbox_id;
+use crate::mail::status::Status;
+use crate::pipeline::letterbox::{RowSelection, adopt_letterbox_rows};
+use crate::pipeline::provider_events::{EventOutcome, record_event};
+use crate::ports::{Clock as _, World};
+use crate::provider::author_of;
+
+/// The most entries that one operation discards.
+const DISCARDS_MAX: usize = 100;
+/// An entry for a stored mail is named by this prefix and the mail's id, instead of a hash.
+const ROW_PREFIX: &str = "row-";
+/// The corresponding prefix for a letterbox row.
+const LETTERBOX_PREFIX: &str = "box-";
+
+/// Checks that a text from a request has the format of an entry's name.
+///
+/// # Errors
+/// The "not found" response if it does not.
+fn entry_hash(text: &str) -> Result<&str, Response> {
+    let row = text.strip_prefix(ROW_PREFIX);
+    let is_name = match row.or_else(|| text.strip_prefix(LETTERBOX_PREFIX)) {
+        Some(id) => is_outbox_id(id),
+        None => is_sha256(text),
+    };
+    if is_name { Ok(text) } else { Err(no_such_entry()) }
+}
+
+pub(crate) async fn list<W: World>(
+    Context { world, request, .. }: Context<'_, W>,
+) -> Result<Paged<Quarantined>, Failure> {
+    let page = Page::of(request)?;
+    let state = match request.parameter("state").as_deref() {
+        None => Some(State::Quarantined),
+        Some(text) => State::of(text),
+    };
+    let after = match page.after.as_deref() {
+        None => Some(None),
+        Some(cursor) => cursor
+            .split_once('.')
+            .and_then(|(at, hash)| at.parse::<i64>().ok().map(|at| Some((at, hash)))),
+    };
+    let (Some(state), Some(after)) = (state, after) else {
+        return Err(query_invalid().into());
+    };
+    let entries = quarantine::list(world.database(), state, after, page.rows_max()).await?;
+    Ok(page.respond(
+        &entries,
+        |entry| {
+            let at = entry.closed_at.unwrap_or(entry.first_seen_at);
+            format!("{at}.{}", entry.hash)
+        },
+        shown,
+    ))
+}
+
+pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<QuarantinedWithBody, Failure> {
+    let Context {
+        world, config, value, ..
+    } = context;
+    let hash = entry_hash(value)?;
+    let attribution = context.operator.attribution(None, world.clock().now());
+    let EntryWithBody { entry, body } = quarantine::show(world.database(), hash, &attribution)
+        .await?
+        .ok_or_else(no_such_entry)?;
+    Ok(QuarantinedWithBody {
+        entry: shown(&entry),
+        body: without_secrets(world.database(), config, &entry.source, &body).await?,
+    })
+}
+
+pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarantined, Failure> {
+    let Context { world, value, .. } = context;
+    let hash = entry_hash(value)?;
+    let note = required_note(context.only_note()?)?;
+    let attribution = context.operator.attribution(Some(&note), world.clock().now());
+    match discard::discard(world.database(), hash, &attribution).await? {
+        None => Err(no_such_entry().into()),
+        Some(discard::Closed::Earlier) => Err(entry_closed().into()),
+        Some(discard::Closed::Now(entry)) => Ok(shown(&entry)),
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+struct DiscardManyArguments {
+    source: Option<String>,
+    reason: Option<String>,
+    limit: Option<usize>,
+    note: Option<String>,
+}
+
+pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Discarded, Failure> {
+    let world = context.world;
+    let arguments: DiscardManyArguments = context.request.json_body()?;
+    let note = required_note(arguments.note)?;
+    let limit = arguments.limit.unwrap_or(DISCARDS_MAX);
+    // An empty request is refused, so that nobody discards everything by accident.
+    if (arguments.source.is_none() && arguments.reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
+        return Err(Failure::refused(
+            RefusalCode::SelectionInvalid,
+            "Send at least one of source and reason; limit is 1 to 100.",
+        ));
+    }
+    let kind = EntryFilter {
+        source: arguments.source.as_deref(),
+        reason: arguments.reason.as_deref(),
+    };
+    let rows_max = limit.saturating_as::<i64>();
+    let selection = selection(json!({ "source": arguments.source, "reason": arguments.reason, "limit": limit }));
+    let attribution = Attribution {
+        selection: Some(&selection),
+        ..context.operator.attribution(Some(&note), world.clock().now())
+    };
+    let discarded = discard::discard_many(world.database(), kind, rows_max, &attribution).await?;
+    Ok(Discarded {
+        discarded: discarded.hashes.len(),
+        more: discarded.more,
+        mark: mark(discarded.hashes),
+    })
+}
+
+pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<ReplayedInput>, Failure> {
+    let Context { world, config, .. } = context;
+    let hash = entry_hash(context.value)?;
+    let note = note(context.only_note()?)?;
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let whole = quarantine::whole(world.database(), hash)
+        .await?
+        .ok_or_else(no_such_entry)?;
+    if whole.entry.state != State::Quarantined {
+        return Err(entry_closed().into());
+    }
+    if whole.entry.body_gone {
+        return Err(Failure::refused(
+            RefusalCode::BodyGone,
+            "The body was removed after the retention, so it cannot be read again. Let its sender send it again, or discard it.",
+        ));
+    }
+    if whole.entry.body_bytes > whole.body.len() {
+        return Err(Failure::refused(
+            RefusalCode::BodyWasCut,
+            "The input was too long to be kept whole, so it cannot be read again. Discard it.",
+        ));
+    }
+    Ok(match whole.entry.source.as_str() {
+        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &attribution).await?.into(),
+        "outbox" => replay_row(world, config, &whole.entry, &attribution).await?.into(),
+        "receipts" => replay_event(world, config, &whole, &attribution).await?.into(),
+        "letterbox" => replay_letterbox_row(world, config, &whole.entry, &attribution).await?,
+        _ => return Err(still_unreadable().into()),
+    })
+}
+
+/// Replays a queue message with this version of the program.
+async fn replay_envelope<W: World>(
+    world: &W,
+    hash: &str,
+    body: &str,
+    attribution: &Attribution<'_>,
+) -> Result<ReplayedInput, Failure> {
+    let envelope = Envelope::read(Some(body)).map_err(|_| still_unreadable())?;
+    let closed = quarantine::replay_envelope(world.database(), hash, &envelope.outbox_id, attribution).await?;
+    Ok(replayed(&closed.ok_or_else(still_unreadable)?))
+}
+
+/// Replays a provider's event, whose signature was checked when it arrived. The event is recorded before the entry is closed, so
+/// a crash in between leaves an entry that can be replayed again and an event that is then a duplicate.
+async fn replay_event<W: World>(
+    world: &W,
+    config: &Config,
+    whole: &EntryWithBody,
+    attribution: &Attribution<'_>,
+) -> Result<ReplayedInput, Failure> {
+    let event_id = whole.entry.origin.as_deref().unwrap_or(&whole.entry.hash);
+    let body = whole.body.as_bytes();
+    let provider = author_of(body, &config.sender.environment);
+    let reception = record_event(world, config, provider, event_id, body).await?;
+    match reception {
+        EventOutcome::Unreadable(_) => return Err(still_unreadable().into()),
+        EventOutcome::TooEarly => return Err(being_sent().into()),
+        EventOutcome::Recorded
+        | EventOutcome::Known
+        | EventOutcome::Unmatched
+        | EventOutcome::StillUnmatched
+        | EventOutcome::Skipped => {}
+    }
+    let entry = quarantine::understood(world.database(), &whole.entry.hash, attribution)
+        .await?
+        .ok_or_else(entry_closed)?;
+    Ok(ReplayedInput {
+        event: Some(reception.code()),
+        ..replayed(&entry)
+    })
+}
+
+/// Replays an unreadable outbox row by retrying it. The row's change of state closes the entry.
+async fn replay_row<W: World>(
+    world: &W,
+    config: &Config,
+    entry: &Entry,
+    attribution: &Attribution<'_>,
+) -> Result<ReplayedInput, Failure> {
+    let id = entry.origin.as_deref().unwrap_or_default();
+    let retried = retry(world, config, (&[id], Status::DeadLetter), &[], attribution).await?;
+    let row = retried.first().filter(|row| row.result != "still_unreadable");
+    let row = row.ok_or_else(still_unreadable)?;
+    let whole = quarantine::whole(world.database(), &entry.hash)
+        .await?
+        .ok_or_else(no_such_entry)?;
+    Ok(ReplayedInput {
+        row: Some(retry_dead::item(row)),
+        ..replayed(&whole.entry)
+    })
+}
+
+/// Replays an invalid letterbox row by *adopting* it: recording its current content as a mail. That also closes the
+/// entry.
+async fn replay_letterbox_row<W: World>(
+    world: &W,
+    config: &Config,
+    entry: &Entry,
+    attribution: &Attribution<'_>,
+) -> Result<Done<ReplayedInput>, Failure> {
+    let id = entry.origin.as_deref().unwrap_or_default();
+    // The operator log is written first, so that nothing is recorded without its line.
+    quarantine::log_replay(world.database(), &entry.hash, attribution).await?;
+    let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&[id])).await?;
+    // A dry run leaves the entry open, so the adoption's result shows whether the row was valid.
+    let understood = adopted.adopted.iter().any(|letterbox_row| letterbox_row == id);
+    let whole = quarantine::whole(world.database(), &entry.hash).await?;
+    let whole = whole.filter(|whole| understood || whole.entry.state == State::Replayed);
+    Ok(Done {
+        to_publish: adopted.to_publish,
+        ..replayed(&whole.ok_or_else(still_unreadable)?.entry).into()
+    })
+}
+
+fn no_such_entry() -> Response {
+    Response::problem(RefusalCode::NoSuchEntry, "No unreadable input has this hash.")
+}
+
+fn being_sent() -> Response {
+    Response::problem(
+        RefusalCode::BeingSent,
+        "The mail that it may be about is being sent at this moment. Replay it again in a few minutes.",
+    )
+}
+
+fn entry_closed() -> Response {
+    Response::problem(
+        RefusalCode::EntryClosed,
+        "It was replayed or discarded before. If the same input arrives again, it is kept again.",
+    )
+}
+
+fn still_unreadable() -> Response {
+    Response::problem(
+        RefusalCode::StillNotUnderstood,
+        "This version does not understand it either, or the row that it names is not there. It stays.",
+    )
+}
+
+fn shown(entry: &Entry) -> Quarantined {
+    Quarantined {
+        hash: entry.hash.clone(),
+        source: entry.source.clone(),
+        reason: entry.reason.clone(),
+        origin: entry.origin.clone(),
+        body_bytes: entry.body_bytes,
+        body_gone: entry.body_gone,
+        times: entry.times,
+        first_seen_at: time(entry.first_seen_at),
+        last_seen_at: time(entry.last_seen_at),
+        state: entry.state,
+        closed_at: entry.closed_at.map(time),
+    }
+}
+
+fn replayed(entry: &Entry) -> ReplayedInput {
+    ReplayedInput {
+        entry: shown(entry),
+        event: None,
+        row: None,
+    }
+}
+
+responses! {
+    /// An input that Sealpost could not read.
+    #[serde(rename = "Parked")]
+    struct Quarantined {
+        hash: String,
+        source: String,
+        reason: String,
+        origin: Option<String>,
+        body_bytes: usize,
+        body_gone: bool,
+        times: i64,
+        first_seen_at: Time,
+        last_seen_at: Time,
+        state: State,
+        closed_at: Option<Time>,
+    }
+
+    /// An unreadable input with its body, which may hold personal data.
+    #[serde(rename = "ParkedWithBody")]
+    struct QuarantinedWithBody {
+        #[serde(flatten)]
+        entry: Quarantined,
+        body: String,
+    }
+
+    /// An input that was read once more.
+    struct ReplayedInput {
+        #[serde(flatten)]
+        entry: Quarantined,
+        /// For a provider's event: what became of it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        event: Option<&'static str>,
+        /// For a mail: what became of it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        row: Option<retry_dead::RetriedMail>,
+    }
+
+    /// How many unreadable inputs were discarded.
+    struct Discarded {
+        discarded: usize,
+        more: bool,
+        /// A short hash of exactly these inputs.
+        mark: String,
+    }
+}

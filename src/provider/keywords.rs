@@ -1,0 +1,103 @@
+//! Searches a provider's error text for keywords, to decide whether the mail is at fault ("message too large") or our
+//! account is ("sending quota exceeded").
+//!
+//! A text makes a mail fail only through a phrase listed here or in the provider's module. A gap in the lists therefore
+//! keeps a mail waiting, and never loses one.
+
+use core::net::Ipv4Addr;
+
+/// Keywords for a rate limit or quota.
+pub(super) const LIMIT: &str = "limit|quota|exceed|too many|rate |hour|daily|day |month|credit";
+/// Keywords for a problem on our side: the account, sender or IP address.
+const ACCOUNT: &str =
+    "account|sender|sending|ip |client|auth|api key|plan |suspend|verif|reputation|listed|blacklist|blocklist";
+const SIZE: &str = "too large|too big|message size|mail size|message length|message too long|message is too long";
+const CONTENT: &str = "virus|malware|infected|phishing|content |attachment|field|header|tag |tags |line too long|\
+    illegal address|illegal char|missing final|invalid email address|invalid domain name|address contains|domain contains";
+
+/// Misleading stock phrases, and their replacements. For example, Postfix writes "recipient address rejected" whatever
+/// the reason is.
+const IDIOMS: [(&str, &str); 7] = [
+    (" your account ", " client "),
+    (" mailbox size limit exceeded ", " mailbox full "),
+    (" account you tried to reach ", " mailbox "),
+    (" recipient address rejected ", " "),
+    (" relay recipient table ", " "),
+    (" account that you tried to reach ", " mailbox "),
+    (" your message ", " message "),
+];
+
+/// A text in lower case, with one space around each word. It has no `Debug`, because it may be personal data.
+pub(super) struct Words(String);
+
+impl Words {
+    /// Normalises a text. Addresses, host names and links are dropped, because they may contain keywords by chance. An
+    /// IP address becomes the word "ip".
+    pub(super) fn of(text: &str) -> Self {
+        let mut words = String::from(" ");
+        for token in text.split_whitespace() {
+            let mut token = token.trim_matches(|found: char| !found.is_alphanumeric());
+            if token.parse::<Ipv4Addr>().is_ok() {
+                token = "ip";
+            }
+            let is_host = token.contains('.') && !token.contains(char::is_uppercase);
+            if !is_host && !token.contains('@') && !token.contains("://") {
+                let parts = token.split(|found: char| !found.is_alphanumeric());
+                words.extend(parts.filter(|word| !word.is_empty()).flat_map(|word| [word, " "]));
+            }
+        }
+        let plain = |words: String, (idiom, replacement): (&str, &str)| words.replace(idiom, replacement);
+        Self(IDIOMS.into_iter().fold(words.to_ascii_lowercase(), plain))
+    }
+
+    /// Whether the text contains one of the `|`-separated phrases at the start of a word. A phrase with a trailing
+    /// space must also end at the end of a word.
+    pub(super) fn contains_any(&self, phrases: &str) -> bool {
+        phrases.split('|').any(|phrase| self.0.contains(&format!(" {phrase}")))
+    }
+
+    /// Removes the words that start with one of the `|`-separated prefixes.
+    pub(super) fn without(&self, beginnings: &str) -> Self {
+        let stays = |word: &&str| !beginnings.split('|').any(|beginning| word.starts_with(beginning));
+        Self(self.0.split_inclusive(' ').filter(stays).collect())
+    }
+
+    /// Whether the text mentions our account, sender, IP address or limits. If so, it is no evidence against the mail.
+    pub(super) fn may_blame_our_account(&self) -> bool {
+        self.contains_any(ACCOUNT) || self.contains_any(LIMIT)
+    }
+
+    /// Whether the text shows that the mail is too large.
+    pub(super) fn blame_the_size(&self) -> bool {
+        self.contains_any(SIZE) && !self.without("limit|exceed").may_blame_our_account()
+    }
+
+    /// Whether the text shows a fault in the mail's size, content or fields.
+    pub(super) fn blame_the_mail(&self) -> bool {
+        // "Spam" also appears when an account is suspended, in any language. So it counts only alone, or beside a word
+        // about the message.
+        let is_spam = self.0 == " spam "
+            || (self.contains_any("spam ") && self.contains_any("message|mail |email |score|reject|like"));
+        self.blame_the_size() || ((is_spam || self.contains_any(CONTENT)) && !self.may_blame_our_account())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    proptest! {
+        #[test]
+        fn a_text_that_mentions_our_account_never_blames_the_mail(before in ".{0,40}", after in ".{0,40}", fault in "virus|spam|too large", us in "Account|sender's|IP|quota") {
+            let text = format!("{before} {fault} ({us}) {after}");
+            prop_assert!(Words::of(&fault).blame_the_mail() && !Words::of(&text).blame_the_mail());
+        }
+
+        #[test]
+        fn addresses_links_and_hosts_are_ignored(name in "(<(spam|quota)@[a-zA-Z]{1,9}>:|https://[a-zA-Z]{1,9}/virus|spam\\.[a-z]{2,9}\\.?)") {
+            prop_assert_eq!(Words::of(&format!("No, {name} thanks")).0, " no thanks ");
+        }
+    }
+}

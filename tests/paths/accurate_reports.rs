@@ -1,0 +1,144 @@
+//! Tests that the dashboard and the API report three things accurately: which recipients get a mail that is sent again,
+//! which data remains after a person is erased (`forget`), and whether a mail may already have gone out.
+
+use sealpost_testkit::{
+    HOUR, TestWorld, config_with, notice_with_key, operator_get, operator_post, policy_with, refusal,
+};
+use serde_json::{Value as Json, json};
+
+use crate::browser::Browser;
+use crate::message::{message, send};
+use crate::recipients::{to_four, went_to};
+use crate::send_again::{again, sent_again};
+
+#[tokio::test]
+async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
+    let mut world = TestWorld::with(config_with(&[("PERSONAL_DATA", "shown")])).await;
+    let id = send(&world, to_four("k")).await;
+    world.suppress("a@one.example.com").await;
+    let (mut browser, url) = (Browser::sign_in(&world).await, format!("/dashboard/send_again?id={id}"));
+    let page = browser.open(&url).await;
+    assert!(page.contains("3 of its 4 recipients") && page.contains("is suppressed, and left out"));
+    browser.submit("Send the mail again", &[]).await;
+    world.deliver().await;
+    browser.open(&url).await;
+    browser.click("Lift the suppression").await;
+    browser.submit("Lift the suppression", &[("note", "mended")]).await;
+    browser.open(&url).await;
+    assert_eq!(
+        browser
+            .click("Send to them alone")
+            .await
+            .matches("does not get it")
+            .count(),
+        3
+    );
+    browser.submit("Send the mail again", &[]).await;
+    world.deliver().await;
+    // Each entry has the initials of one mail's recipients, as `to/cc/bcc`.
+    assert_eq!(went_to(&world), ["ab/c/d", "b/c/d", "a//"]);
+
+    let log = operator_get(&world, "/v1/audit?which=changes&limit=3").await.body;
+    let actions = [0, 1, 2].map(|at| log["items"][at]["action"].as_str().unwrap());
+    assert_eq!(actions, ["mail_sent_again", "suppression_lifted", "mail_sent_again"]);
+
+    let stranger = again(&world, &id, json!({ "recipientHash": "0" })).await;
+    assert_eq!(refusal(&stranger).1, "order_invalid");
+    for (allowed, left_out) in [
+        ("b@one.example.com", [true, false, true, true]),
+        ("c@two.example.com", [true; 4]),
+    ] {
+        world.config = config_with(&[("ALLOWED_RECIPIENTS", allowed)]);
+        let copy = again(&world, &id, json!({ "dryRun": true })).await.body;
+        assert_eq!(
+            [0, 1, 2, 3].map(|at| copy["recipients"][at]["leftOut"] == true),
+            left_out
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_sensitive_mail_goes_only_to_an_address_as_its_app_wrote_it() {
+    let mut world = TestWorld::new().await;
+    let id = send(&world, to_four("k")).await;
+    world.config.policy = policy_with(|family| family.sensitive = true);
+    assert_eq!(message(&world, &id).await["sendAgain"]["toAnotherAddress"], false);
+    for to in ["eve@example.com", "a+x@one.example.com"] {
+        let refused = again(&world, &id, json!({ "to": to })).await;
+        assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
+    }
+    sent_again(&world, &id, json!({ "to": "Eve <A@one.example.com>" })).await;
+    assert_eq!(went_to(&world), ["ab/c/d", "a//"]);
+}
+
+#[tokio::test]
+async fn a_mail_to_somebody_else_that_names_the_person_is_erased_or_counted() {
+    let world = TestWorld::new().await;
+    let mail = |key: &str, reply_to: &str, text: &str| {
+        let mut intent = notice_with_key(key);
+        (intent["replyTo"], intent["content"]["text"]) = (json!(reply_to), json!(text));
+        intent
+    };
+    send(&world, mail("form", "Ann <Ann@bücher.example>", "Help")).await;
+    send(&world, mail("other", "joann@bücher.example", "Help")).await;
+    // These twelve mails have more text than one database round trip searches.
+    let long = format!("ANN@bücher.example has joined. {}", "word ".repeat(40_000));
+    for number in 0..12 {
+        send(&world, mail(&format!("n{number}"), "bo@example.com", &long)).await;
+    }
+    world.record(&[mail("waits", "ann@bücher.example", "Help")]).await;
+    // Returns the contents erased, the waiting mails that could not be erased, the mentions left alone, and whether
+    // there is a warning.
+    let forget = async |erases: bool| -> Json {
+        let asked = json!({ "address": "ann@bücher.example", "eraseElsewhere": erases });
+        let done = operator_post(&world, "/v1/recipients/forget", &asked).await.body;
+        json!([
+            done["removed"]["letters"],
+            done["mentions"],
+            done["elsewhere"],
+            done["warning"].is_string()
+        ])
+    };
+    assert_eq!(forget(false).await, json!([0, 0, 14, true]));
+    assert_eq!(forget(true).await, json!([13, 1, 0, true]));
+    world.deliver().await;
+    assert_eq!(forget(true).await, json!([1, 0, 0, false]));
+}
+
+#[tokio::test]
+async fn forgetting_confirms_no_guess_at_a_sensitive_text() {
+    let mut world = TestWorld::new().await;
+    let guess = "//app.example/in?code=481516&email=bo@example.com";
+    let mut intent = notice_with_key("k");
+    (intent["replyTo"], intent["content"]["text"]) = (json!("ann@example.com"), json!(format!("https:{guess}")));
+    send(&world, intent).await;
+    for (is_sensitive, address, count) in [(false, guess, 1), (true, guess, 0), (true, "ann@example.com", 1)] {
+        world.config.policy = policy_with(|family| family.sensitive = is_sensitive);
+        let done = operator_post(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
+        assert_eq!(done.body["elsewhere"], count, "{is_sensitive} {address}");
+    }
+}
+
+#[tokio::test]
+async fn a_mail_in_doubt_is_explained_as_possibly_sent_whatever_it_waits_for() {
+    let world = TestWorld::new().await;
+    let id = world.notices(1).await.remove(0);
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    let says_so = async |why: &str| {
+        let explained = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
+        let text = explained["text"].as_str().unwrap();
+        assert!(
+            explained["why"] == why && text.starts_with("It may have gone out"),
+            "{explained}"
+        );
+        let mut browser = Browser::sign_in(&world).await;
+        assert!(browser.open(&format!("/dashboard/mail/{id}")).await.contains(text));
+    };
+    says_so("waits_for_try").await;
+    world.pause("notice", HOUR).await;
+    says_so("paused").await;
+    world.clock.advance(2 * HOUR);
+    world.suppress("n0@example.com").await;
+    says_so("stopped").await;
+}

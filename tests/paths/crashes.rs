@@ -1,0 +1,138 @@
+//! Tests of consumers that crash while they hold a claim (a lease) on mails.
+//!
+//! One of the mails may have caused the crash, so each is afterwards processed alone. A mail that keeps crashing its
+//! consumer ends as a dead letter or as `unknown`, and raises an alarm.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use serde_json::json;
+
+use sealpost_testkit::{MINUTE, TestWorld, config_with, crash_when, notice_with_key, operator_get, operator_post};
+
+/// Longer than a claim lasts.
+const CLAIM_OVER: Duration = Duration::from_secs(302);
+
+/// Delivers these mails, and crashes the consumer after `requests` database requests.
+///
+/// The first request claims the mails, and the second opens their attempts. A mail that is processed alone needs one
+/// more request before those.
+async fn crash_after(world: &TestWorld, ids: &[&str], requests: usize) {
+    let before = world.transport.executed();
+    let died = || world.transport.executed() >= before + requests;
+    assert!(crash_when(died, world.deliver_ids(ids)).await.is_none());
+}
+
+#[tokio::test]
+async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
+    // `first` and `alone` are the database requests before the first crash and before each later one.
+    for (case, first, alone, end, alarm) in [
+        ("before its attempt", 1, 2, "dead_letter", "dead_lettered"),
+        ("after its attempt was opened", 2, 3, "unknown", "outcome_unknown"),
+    ] {
+        let world = TestWorld::new().await;
+        let id = world.notices(1).await.remove(0);
+        crash_after(&world, &[&id], first).await;
+        for _ in 0..5 {
+            world.clock.advance(CLAIM_OVER);
+            crash_after(&world, &[&id], alone).await;
+            assert_eq!(world.status(&id).await, "processing", "{case}");
+        }
+        world.run_for(60 * MINUTE, 5 * MINUTE).await;
+        let ended = (end.to_owned(), "claims_exhausted".to_owned());
+        assert_eq!(world.state(&id).await, ended, "{case}");
+        assert_eq!((world.mailer.calls(), world.logs.count(alarm)), (0, 1), "{case}");
+    }
+}
+
+#[tokio::test]
+async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
+    let world = TestWorld::new().await;
+    let ids = world.notices(11).await;
+    let together = Cell::new(true);
+    // The consumer crashes once with the whole batch, and then whenever it stores the provider request of `ids[4]`.
+    let kills = || {
+        let requests = world.transport.bodies();
+        let is_written = |request: &&String| request.contains(&ids[4]) && request.contains("sha256\\\":");
+        let alone = requests.iter().skip(1).any(|request| is_written(&request));
+        alone || (!requests.is_empty() && together.take())
+    };
+    for _ in 0..15 {
+        world.clock.advance(CLAIM_OVER);
+        world.tick().await;
+        world.transport.take_requests();
+        world.crash_in_batch_when(kills, MINUTE).await;
+    }
+    assert_eq!(world.state(&ids[4]).await.1, "claims_exhausted");
+    assert_eq!((world.count("sent").await, world.mailer.calls()), (10, 10));
+}
+
+#[tokio::test]
+async fn neither_full_batches_nor_a_small_budget_nor_a_pause_keep_back_a_mail_that_runs_alone() {
+    for (budget, others, pause) in [("9", 0, false), ("50", 99, false), ("1000", 0, true)] {
+        let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", budget)])).await;
+        let id = world.notices(1).await.remove(0);
+        crash_after(&world, &[&id], 1).await;
+        world.clock.advance(CLAIM_OVER);
+        if pause {
+            let until = world.clock.now().plus(10 * MINUTE).to_string();
+            let body = json!({ "scope": "*", "until": until, "reason": "maintenance" });
+            assert_eq!(operator_post(&world, "/v1/pauses", &body).await.status, 200);
+            world.deliver_ids(&[&id]).await;
+            assert_eq!(world.state(&id).await.1, "paused");
+            world.run_for(15 * MINUTE, 5 * MINUTE).await;
+            assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
+        }
+        for round in 0..3 {
+            let healthy: Vec<_> = (0..others).map(|n| notice_with_key(&format!("r{round}-{n}"))).collect();
+            let mut batch = vec![id.clone()];
+            if !healthy.is_empty() {
+                batch.extend(world.record(&healthy).await);
+            }
+            world.broker.take();
+            world
+                .deliver_ids(&batch.iter().map(String::as_str).collect::<Vec<_>>())
+                .await;
+        }
+        assert_eq!(
+            world.status(&id).await,
+            "sent",
+            "with {budget} requests and {others} others"
+        );
+    }
+}
+
+/// Without idempotency keys, calls are made in rounds of `CALLS_AT_ONCE`, and each round costs a transaction.
+#[tokio::test]
+async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left() {
+    let settings = [
+        ("SUBREQUEST_BUDGET", "50"),
+        ("PROVIDER_WINDOW_MS", "0"),
+        ("CALLS_AT_ONCE", "1"),
+    ];
+    let world = TestWorld::with(config_with(&settings)).await;
+    let ids = world.notices(23).await;
+    let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
+    crash_after(&world, &ids[..4], 1).await;
+    world.clock.advance(CLAIM_OVER);
+    world.transport.take_requests();
+    world.deliver_ids(&ids).await;
+    let used = world.transport.take_requests() + world.mailer.calls();
+    assert!(used <= 50 && world.mailer.calls() > 19, "{used} requests");
+}
+
+/// The provider has no idempotency keys here, so the calls in flight during the crash cannot be retried.
+#[tokio::test]
+async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown() {
+    let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;
+    world.notices(12).await;
+    let died = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
+    assert!(died.is_none());
+    world.run_for(60 * MINUTE, 10 * MINUTE).await;
+    let (sent, unknown) = (world.count("sent").await, world.count("unknown").await);
+    assert!(
+        (1..=5).contains(&unknown) && sent + unknown == 12,
+        "{sent} sent, {unknown} unknown"
+    );
+    assert!(world.mailer.accepted() <= 12, "nothing is sent twice");
+}

@@ -1,0 +1,250 @@
+//! Tests of the less common ways in which a second mail, or a contradicting one, is prevented:
+//!
+//! - a revised mail reuses the one-time link of the first;
+//! - an intent's `id` blocks other mails with that `id` while it waits;
+//! - replays skip known keys, and backfills record what another system has sent;
+//! - families in shadow or hold mode send nothing.
+
+use serde_json::{Value as Json, json};
+
+use sealpost_testkit::{
+    APP, DatabaseFault, HOUR, MINUTE, Mode, TestWorld, config_with, config_without_family, notice_with_key,
+    operator_get, operator_post, policy_with, state, unknown_mail,
+};
+
+fn link(number: u32) -> String {
+    format!("https://shop.example.com/cancel?t={number}")
+}
+
+/// A renewal notice with a link that works without signing in.
+fn renewal(revision: u32, to: &str) -> Json {
+    json!({
+        "family": "renewal_notice",
+        "key": { "subscriptionId": "s1", "periodStart": "2026-01-03", "kind": "t72" },
+        "revision": revision,
+        "businessAt": "2026-01-03T12:00:00Z",
+        "to": to,
+        "data": { "company": "Northwind", "customerName": "Ada", "plan": "Tea", "renewsOn": "soon",
+            "amount": "EUR 19.00", "manageUrl": "https://shop.example.com" },
+        "secret": { "cancelUrl": link(revision) },
+    })
+}
+
+/// Records one mail and returns its entry in the response.
+async fn send(world: &TestWorld, intent: &Json) -> Json {
+    let response = world.submit(APP, std::slice::from_ref(intent)).await;
+    assert_eq!(response.status, 202, "{}", response.body);
+    response.body["intents"][0].clone()
+}
+
+async fn replay(world: &TestWorld, body: &Json) -> Json {
+    let response = world.post("/v1/replays", APP, body).await;
+    assert!(response.status < 300, "{}", response.body);
+    response.body
+}
+
+/// Switches the family `notice` to `mode`.
+fn in_mode(world: &mut TestWorld, mode: Mode) {
+    world.config.policy = policy_with(|family| {
+        if family.name == "notice" {
+            family.mode = mode;
+        }
+    });
+}
+
+#[tokio::test]
+async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
+    // Columns: the state of the first mail, and the revision whose link the second mail must contain.
+    for (first_mail, code) in [
+        ("sent", 0),
+        ("retry", 0),
+        ("dead_letter", 0),
+        ("failed", 1),
+        ("canceled", 1),
+        ("suppressed", 1),
+    ] {
+        let mut world = TestWorld::new().await;
+        let usual = world.config.clone();
+        let first = send(&world, &renewal(0, "ada@example.com")).await;
+        let id = first["id"].as_str().expect("an id");
+        match first_mail {
+            "retry" => world.mailer.fault("accept_then_drop", 1),
+            "failed" => world.mailer.fault("refuse", 1),
+            "canceled" => assert_eq!(world.cancel(id).await.status, 200),
+            "suppressed" => world.suppress("ada@example.com").await,
+            "dead_letter" => world.config = config_without_family("renewal_notice", &usual),
+            _ => {}
+        }
+        world.deliver_ids(&[id]).await;
+        assert_eq!(world.status(id).await, first_mail);
+        world.config = usual;
+        operator_post(
+            &world,
+            "/v1/suppressions/lift",
+            &json!({ "address": "ada@example.com" }),
+        )
+        .await;
+        world.transport.next(DatabaseFault::LoseResponse);
+        let second = send(&world, &renewal(1, "ada@example.com")).await;
+        let other = send(&world, &renewal(2, "bob@example.com")).await;
+        for mail in [&second, &other] {
+            world.deliver_ids(&[mail["id"].as_str().expect("an id")]).await;
+        }
+        let said = if code == 0 { "reused" } else { "stored" };
+        assert_eq!(
+            (&second["secret"], &other["secret"]),
+            (&json!(said), &json!("stored")),
+            "{first_mail}"
+        );
+        let mails = world.mailer.mails();
+        let [.., to_ada, to_bob] = mails.as_slice() else {
+            panic!("{mails:?}")
+        };
+        assert!(to_ada.contains(&link(code)), "{first_mail}: {to_ada}");
+        assert!(to_bob.contains(&link(2)), "nobody is told another person's code");
+    }
+}
+
+/// Two intents have different keys but the same `id`. The second is a duplicate only while the first is waiting.
+#[tokio::test]
+async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate() {
+    let world = TestWorld::new().await;
+    let intents = ["n0", "n1"].map(|key| {
+        let mut intent = notice_with_key(key);
+        intent["id"] = json!("welcome");
+        intent
+    });
+    let ask = async || {
+        let response = world.submit(APP, &intents).await;
+        [0, 1].map(|at| {
+            response.body["intents"][at]["duplicateOf"]
+                .as_str()
+                .unwrap_or("new")
+                .to_owned()
+        })
+    };
+    world.transport.next(DatabaseFault::LoseResponse);
+    assert_eq!(ask().await, ["new", "id"]);
+    assert_eq!(ask().await, ["key", "id"]);
+    world.deliver().await;
+    assert_eq!(
+        ask().await,
+        ["key", "new"],
+        "the first one is sent, and the second fact is owed"
+    );
+    world.deliver().await;
+    assert_eq!(
+        (ask().await, world.mailer.accepted()),
+        (["key".to_owned(), "key".to_owned()], 2)
+    );
+}
+
+#[tokio::test]
+async fn a_replay_matches_the_forecast_of_its_dry_run() {
+    let world = TestWorld::new().await;
+    world.notices(2).await;
+    world.suppress("gone@example.com").await;
+    let mut changed = notice_with_key("n1");
+    changed["content"]["text"] = json!("Other words.");
+    let mut gone = notice_with_key("gone");
+    gone["notAfter"] = json!("2025-01-01T00:00:00Z");
+    let intents = [
+        notice_with_key("n0"),
+        changed,
+        gone,
+        notice_with_key("new"),
+        notice_with_key("new"),
+    ];
+    let mut body = json!({ "batch": "outage", "intents": intents, "dryRun": true });
+    let before = world.dump_database().await;
+    let foretold = replay(&world, &body).await["forecast"].clone();
+    assert!(world.dump_database().await == before, "nothing is written");
+    body["dryRun"] = json!(false);
+    world.transport.next(DatabaseFault::LoseResponse);
+    let done = replay(&world, &body).await;
+    let kept = operator_get(&world, "/v1/replays/outage").await.body["modes"][0].clone();
+    for (name, count) in [("new", 2), ("known", 2), ("changed", 1)] {
+        let counts = [&foretold[name]["count"], &done[name], &kept[name]];
+        assert_eq!(counts, [&json!(count); 3], "{name}: foretold, done and written down");
+    }
+    world.run_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted(), 3);
+}
+
+#[tokio::test]
+async fn what_another_system_sent_is_not_sent_from_here() {
+    let world = TestWorld::new().await;
+    let unknown = unknown_mail(&world).await;
+    let verdict = json!({ "verdict": "send_again", "note": "nobody knows" });
+    let again = operator_post(&world, &format!("/v1/unknown/{unknown}/resolve"), &verdict).await;
+    let again = again.body["id"].as_str().expect("a new mail").to_owned();
+    let [waits, may_have_gone, never_seen] = ["waits", "may_have_gone", "never-seen"].map(notice_with_key);
+    let ids = world.record(&[waits.clone(), may_have_gone.clone()]).await;
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver_ids(&[&ids[1]]).await;
+    let intents = json!([notice_with_key("n0"), waits, may_have_gone, never_seen]);
+    let done = replay(
+        &world,
+        &json!({ "batch": "legacy", "mode": "backfill", "intents": intents }),
+    )
+    .await;
+    assert_eq!((&done["known"], &done["new"]), (&json!(3), &json!(1)));
+    for (id, status) in [
+        (&unknown, "unknown"),
+        (&again, "external"),
+        (&ids[0], "external"),
+        (&ids[1], "retry"),
+    ] {
+        assert_eq!(world.status(id).await, status);
+    }
+    let later = send(&world, &never_seen).await;
+    assert_eq!(
+        (&later["duplicate"], &later["status"]),
+        (&json!(true), &json!("external"))
+    );
+    world.run_for(HOUR, 20 * MINUTE).await;
+    assert_eq!(
+        (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
+        ("sent", 2),
+        "nothing went out anew"
+    );
+}
+
+#[tokio::test]
+async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
+    for (mode, recorded_meanwhile) in [(Mode::Shadow, "shadowed"), (Mode::Hold, "sent")] {
+        let mut world = TestWorld::new().await;
+        let ids = world.notices(2).await;
+        world.mailer.fault("service_unavailable", 1);
+        world.deliver_ids(&[&ids[0]]).await;
+        in_mode(&mut world, mode);
+        let meanwhile = world.record(&[notice_with_key("meanwhile")]).await.remove(0);
+        world.run_for(24 * HOUR, 2 * HOUR).await;
+        assert_eq!(world.mailer.calls(), 1, "{mode:?}");
+        assert_eq!(
+            world.status(&ids[0]).await,
+            "unknown",
+            "it may have gone out, and its window has closed"
+        );
+        in_mode(&mut world, Mode::Live);
+        world.run_for(5 * MINUTE, MINUTE).await;
+        assert_eq!(world.status(&ids[1]).await, "sent", "{mode:?}");
+        assert_eq!(world.status(&meanwhile).await, recorded_meanwhile);
+    }
+}
+
+#[tokio::test]
+async fn a_mail_in_doubt_is_retried_only_with_the_same_provider_account() {
+    let mut world = TestWorld::new().await;
+    let usual = world.config.clone();
+    let id = world.notices(1).await.remove(0);
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    world.config = config_with(&[("PROVIDER_SCOPE", "other")]);
+    world.run_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(world.state(&id).await, state("retry", "provider_scope_changed"));
+    assert_eq!(world.mailer.calls(), 1);
+    world.config = usual;
+    world.run_for(5 * MINUTE, MINUTE).await;
+    assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
+}

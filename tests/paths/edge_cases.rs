@@ -1,0 +1,72 @@
+//! Tests of three edge cases: a mail whose outcome the database refuses to store, content that doubles in size when
+//! escaped as JSON, and a `Retry-After` of a whole day.
+
+use serde_json::json;
+
+use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, TestWorld, notice_with_key};
+
+/// The database's limit on the size of a request, less a margin.
+const REQUEST_BYTES: usize = 20_000_000;
+
+#[tokio::test]
+async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
+    let world = TestWorld::new().await;
+    let ids = world.notices(40).await;
+    world.refuse_sent_update(&ids[16], true).await;
+    let decisions = world.deliver().await;
+    for (number, decision) in decisions.iter().enumerate() {
+        assert_eq!(
+            *decision == AckOrRetry::Acknowledge,
+            number != 16,
+            "{number}: {decision:?}"
+        );
+    }
+    assert_eq!(
+        (world.count("sent").await, world.status(&ids[16]).await.as_str()),
+        (39, "processing")
+    );
+    world.refuse_sent_update(&ids[16], false).await;
+    world.run_for(15 * MINUTE, 5 * MINUTE).await;
+    assert_eq!(
+        (world.status(&ids[16]).await.as_str(), world.mailer.accepted()),
+        ("sent", 40)
+    );
+}
+
+#[tokio::test]
+async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the_database_takes() {
+    let world = TestWorld::new().await;
+    // Each quote is escaped, so the request has 40 times 100 kB.
+    let intents: Vec<_> = (0..40)
+        .map(|number| {
+            let mut intent = notice_with_key(&format!("q{number}"));
+            intent["content"]["text"] = json!("\"".repeat(50_000));
+            intent
+        })
+        .collect();
+    world.transport.take_largest();
+    let ids = world.record(&intents).await;
+    let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
+    for _ in 0..4 {
+        world.deliver_ids(&batch).await;
+        world.clock.advance(MINUTE);
+    }
+    assert_eq!(world.count("sent").await, 40);
+    let largest = world.transport.take_largest();
+    assert!(largest < REQUEST_BYTES, "{largest} bytes");
+}
+
+/// After a 503 the provider may have accepted the mail. It forgets the idempotency key after a day, so the retry must
+/// come sooner.
+#[tokio::test]
+async fn a_mail_in_doubt_is_retried_early_despite_a_retry_after_of_a_day() {
+    let world = TestWorld::new().await;
+    let id = world.notices(1).await.remove(0);
+    world
+        .mailer
+        .rule(&json!({ "kind": "service_unavailable", "retryAfter": 86_400 }));
+    world.deliver().await;
+    assert_eq!(world.status(&id).await, "retry");
+    world.run_for(2 * HOUR, 30 * MINUTE).await;
+    assert_eq!(world.status(&id).await, "sent");
+}

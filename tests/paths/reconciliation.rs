@@ -1,0 +1,36 @@
+//! Tests the daily reconciliation report. It lists rows that have vanished, overdue mails (`owed`), sent mails without
+//! a provider event (`notHeardOf`), and provider events that match no mail (`newsWithoutMail`).
+
+use std::time::Duration;
+
+use serde_json::{Value as Json, json};
+
+use sealpost_testkit::{TestWorld, event, message_ids, notice_with_key, operator_get, post_event, unknown_mail};
+
+#[tokio::test]
+async fn the_reconciliation_lists_each_discrepancy() {
+    let world = TestWorld::new().await;
+    let unknown = unknown_mail(&world).await;
+    let silent = world.record(&[notice_with_key("silent")]).await.remove(0);
+    world.deliver_ids(&[&silent]).await;
+    let known = message_ids(&world).remove(1);
+    let unmatched_event = event(&world, &known, "email.delivered", &json!({}))
+        .replace(&known, "somebody-else")
+        .replace(&silent, "ntc_00000000000000000000000000");
+    assert_eq!(post_event(&world, "evt_1", &unmatched_event).await.status, 200);
+    for id in world.record(&["gone", "gone-too"].map(notice_with_key)).await {
+        world.lose_row(&id).await;
+    }
+    let waits = world.record(&[notice_with_key("waits")]).await.remove(0);
+    world.clock.advance(Duration::from_secs(27 * 3_600));
+    world.tick().await;
+    let found = operator_get(&world, "/v1/reconciliation/2026-01-02").await.body;
+    assert_eq!(found["missing"], json!([{ "firstSeq": 3, "lastSeq": 4 }]), "{found}");
+    let ids = |list: &str| -> Vec<Json> {
+        let items = found[list].as_array().expect("a list");
+        items.iter().map(|item| item["id"].clone()).collect()
+    };
+    assert_eq!(ids("owed"), [unknown, waits]);
+    assert_eq!(ids("notHeardOf"), [silent]);
+    assert_eq!(found["newsWithoutMail"][0]["messageId"], "somebody-else");
+}

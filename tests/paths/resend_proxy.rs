@@ -1,0 +1,197 @@
+//! Tests of the proxy for the parts of Resend's API that Sealpost does not implement, such as contacts and domains. A
+//! request is passed on to Resend only if the app's `resend=` rule allows it. Refusals are counted in `/v1/causes`.
+
+use futures_util::future::{join, join_all};
+use sealpost::config::Config;
+use sealpost::ports::proxy::Returned;
+use sealpost_testkit::{
+    DAY, Response, SECOND, TestWorld, config_with, items, most_within, notice_with_key, refusal, tokens_of,
+};
+use serde_json::{Value as Json, json};
+
+use crate::emails::email;
+
+const SHOP: &str = "Bearer shop";
+
+pub fn config(more: &[(&str, &str)]) -> Config {
+    let tokens = tokens_of(&["shop", "blog"]);
+    let usual = [
+        ("PRODUCER_TOKENS", tokens.as_str()),
+        ("PRODUCER_RULES", "shop: resend=contacts,broadcasts"),
+        ("RESEND_ACCOUNT_KEY", "re_account"),
+    ];
+    config_with(&[more, &usual].concat())
+}
+
+/// Sends a request such as `GET /contacts`. Its method override header must not reach Resend.
+async fn call(world: &TestWorld, token: &str, line: &str) -> Response {
+    let (method, path) = line.split_once(' ').unwrap();
+    let headers = [("content-type", "application/json"), ("x-http-method-override", "PUT")];
+    world.call(method, path, token, &headers, &json!({ "a": 1 })).await
+}
+
+/// Returns the refusals in `/v1/causes` as sorted rows of app, code, number of mails and number of requests.
+async fn causes(world: &TestWorld) -> Json {
+    let all = items(world, "/v1/causes").await.into_iter();
+    let refused = all.filter(|cause| cause["class"] == "refused");
+    let mut lines =
+        Vec::from_iter(refused.map(|cause| json!(["app", "cause", "mails", "requests"].map(|name| &cause[name]))));
+    lines.sort_by_key(Json::to_string);
+    lines.into()
+}
+
+#[tokio::test]
+async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() {
+    let world = TestWorld::with(config(&[])).await;
+    let headers = [
+        ("content-type", "text/html"),
+        ("retry-after", "2"),
+        ("set-cookie", "a=b"),
+    ];
+    *world.account.response.borrow_mut() = Some(Returned {
+        status: 404,
+        headers: headers
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .to_vec(),
+        body: b"<p>No such contact for re_account".to_vec(),
+    });
+    let response = call(&world, SHOP, "DELETE //contacts/ada+1@example.org").await;
+    assert_eq!(
+        (response.status, response.bytes()),
+        (404, b"<p>No such contact for ******".to_vec())
+    );
+    let passed_back = [
+        ("retry-after", "2".to_owned()),
+        ("cache-control", "no-store".to_owned()),
+    ];
+    assert_eq!(
+        (response.content_type, &*response.headers),
+        ("text/plain; charset=utf-8", &passed_back[..])
+    );
+    world.account.response.take();
+    assert_eq!(
+        refusal(&world.get("/contacts?limit=2", SHOP).await),
+        (503, "resend_unreachable")
+    );
+
+    let calls = world.account.calls.take();
+    let lines = [
+        r#"DELETE http://127.0.0.1:2/contacts/ada+1@example.org {"a":1}"#,
+        "GET http://127.0.0.1:2/contacts?limit=2 ",
+    ];
+    assert_eq!(Vec::from_iter(calls.iter().map(|call| &call.line)), lines);
+    let headers = [
+        ("content-type", "application/json"),
+        ("authorization", "Bearer re_account"),
+    ];
+    assert_eq!(calls[0].headers, headers.map(|(name, value)| (name, value.to_owned())));
+    assert_eq!(world.transport.take_requests(), 0, "without a pace, nothing is stored");
+}
+
+#[tokio::test]
+async fn a_refused_request_gets_a_reason_and_is_listed_in_the_causes() {
+    let mut world = TestWorld::with(config(&[("ALLOWED_RECIPIENTS", "@example.com")])).await;
+    for (token, line, wanted) in [
+        ("Bearer blog", "GET /contacts", (401, "resend_rule_missing")),
+        (SHOP, "GET /domains", (401, "resend_rule_missing")),
+        (SHOP, "POST /api-keys", (401, "resend_closed")),
+        (SHOP, "GET /contacts/%2e%2e/webhooks", (401, "resend_closed")),
+        (SHOP, "POST /broadcasts/1/send", (401, "resend_would_send")),
+        ("Bearer re_account", "GET /contacts", (403, "token_required")),
+    ] {
+        assert_eq!(refusal(&call(&world, token, line).await), wanted, "{line}");
+    }
+    let error_body = call(&world, SHOP, "GET /domains").await.body;
+    assert_eq!(error_body["name"], "restricted_api_key");
+    assert!(
+        error_body["message"]
+            .as_str()
+            .unwrap()
+            .contains("`shop: resend=domains`"),
+        "{error_body}"
+    );
+    world.config = config(&[("RESEND_ACCOUNT_KEY", "")]);
+    assert_eq!(
+        refusal(&call(&world, SHOP, "GET /contacts").await),
+        (401, "resend_key_missing")
+    );
+    assert!(world.account.calls.take().is_empty());
+    let wanted = json!([
+        ["blog", "resend_rule_missing", 0, 1],
+        ["shop", "resend_closed", 0, 2],
+        ["shop", "resend_key_missing", 0, 1],
+        ["shop", "resend_rule_missing", 0, 2],
+        ["shop", "resend_would_send", 0, 1],
+    ]);
+    assert_eq!(causes(&world).await, wanted);
+}
+
+#[tokio::test]
+async fn proxied_requests_share_the_rate_limit_with_mails_and_cannot_starve_them() {
+    let rate_limit = [("PACE_PER_SECOND", "4")];
+    let world = TestWorld::with(config(&rate_limit)).await;
+    world.clock.wake_in_order();
+    let began = world.clock.now();
+    let notices = Vec::from_iter((0..40).map(|number| notice_with_key(&number.to_string())));
+    world.submit(SHOP, &notices).await;
+    let flood = join_all((0..30).map(|_| call(&world, SHOP, "GET /contacts")));
+    let (responses, _) = join(flood, world.deliver()).await;
+    let passed = responses.iter().filter(|response| response.status == 200).count();
+    let last = responses.last().unwrap();
+    assert_eq!(
+        (passed, last.status, &last.body["name"]),
+        (24, 429, &json!("rate_limit_exceeded"))
+    );
+    assert_eq!(world.count("sent").await, 40);
+    let mut times = Vec::from_iter(world.account.calls.take().iter().map(|call| call.at.get()));
+    times.extend(world.mailer.sends().iter().map(|call| call.at.get()));
+    assert_eq!(most_within(&mut times, 1_000), 4, "{times:?}");
+    assert!(world.clock.now().since(began) < 18 * SECOND);
+    assert_eq!(causes(&world).await, json!([["shop", "resend_pace_full", 0, 6]]));
+    for _ in 0..60 {
+        assert_eq!(
+            call(&world, SHOP, "GET /contacts").await.status,
+            200,
+            "one after the other"
+        );
+    }
+    world.clock.advance(5 * SECOND);
+
+    // Behind a backlog, a request waits and is not refused.
+    world.exhaust_rate_limit_for(30 * SECOND).await;
+    let asked = world.clock.now();
+    assert_eq!(call(&world, SHOP, "GET /contacts").await.status, 200);
+    assert_eq!(world.clock.now().since(asked), 30 * SECOND);
+}
+
+#[tokio::test]
+async fn refused_mails_are_counted_by_app_and_code_for_three_days() {
+    let world = TestWorld::with(config(&[])).await;
+    let wrong = json!({ "to": "nobody", "subject": "Very secret", "text": "t" });
+    let batch = json!([email("ada"), wrong, email("eve")]);
+    let permissive = [("x-batch-validation", "permissive")];
+    world.post("/emails", "Bearer blog", &wrong).await;
+    world.post("/emails/batch", SHOP, &batch).await;
+    world.call("POST", "/emails/batch", SHOP, &permissive, &batch).await;
+    for to in ["ada", "ada", "eve"] {
+        world
+            .call("POST", "/emails", SHOP, &[("idempotency-key", "k")], &email(to))
+            .await;
+    }
+    world.post("/emails", "Bearer stranger", &wrong).await;
+    let wanted = json!([
+        ["blog", "address_at_missing", 1, null],
+        ["shop", "address_at_missing", 4, null],
+        ["shop", "key_known_with_other_meaning", 1, null],
+    ]);
+    assert_eq!(causes(&world).await, wanted);
+    let written = format!("{:?}{}", world.dump_database().await, world.logs.text());
+    assert!(!written.contains("nobody") && !written.contains("Very secret"));
+
+    world.clock.advance(3 * DAY);
+    assert_eq!(causes(&world).await, json!([]));
+    let php = [("user-agent", "resend-php/1.0")];
+    let error_body = world.call("POST", "/emails", SHOP, &php, &wrong).await.body;
+    assert_eq!((&error_body["statusCode"], error_body.get("code")), (&json!(422), None));
+    assert_eq!(causes(&world).await, json!([["shop", "address_at_missing", 1, null]]));
+}
