@@ -17,6 +17,11 @@ const FULL = [503, 'database_full'];
 const refusal = ({ status, body }) => [status, body.code];
 const BULK = { family: 'announcement' };
 
+/** Makes all waiting mails due now. */
+const skipWaits = (stack) =>
+  stack.sql(`UPDATE outbox SET relay_at = 1, next_attempt_at = min(next_attempt_at, 1)
+    WHERE status IN ('pending', 'enqueued', 'retry')`);
+
 /** Records mails until even a single one is refused, and returns their ids. */
 async function fill(stack, name, more) {
   const ids = [];
@@ -137,7 +142,7 @@ describe('a full object', async () => {
   });
 });
 
-test('an object that is full to the last page, with nothing to compress, is backed up and takes mail again', async (context) => {
+test('an object that is full to the last page, with nothing to compress, is backed up and sends again once it has space', async (context) => {
   const { stack } = await start({ TEST_PAGES });
   context.after(() => stack.stop());
   const ids = [];
@@ -154,25 +159,41 @@ test('an object that is full to the last page, with nothing to compress, is back
     )),
   );
   await takeLastPages(stack);
+  // The relay prunes the finished mails early, which frees the space.
+  await stack.tick();
   await sealpost(stack, 'backup --file last.db');
-  assert.deepEqual(new BackupFile(join(stack.home, 'last.db')).column('SELECT count(*) FROM letters'), [ids.length]);
+  await stack.sql('DROP TABLE weight');
+  await until(async () => !(await states(stack, ids)).processing);
+  await skipWaits(stack);
   await settled(stack, ids, { ticks: true });
   await assertSentOnce(stack, ids);
-  assert.doesNotMatch(stack.workerLog(), /open_failed|settle_failed/);
+  assert.doesNotMatch(stack.workerLog(), /settle_failed/);
   await until(() => stack.tick().then(() => record(stack, notices('next', 1))));
 });
 
-for (const [freeBytes, failure] of [
+test('an object that 0.4.0 has filled with tiny mails is backed up with all their contents', async (context) => {
+  const { stack } = await start({ TEST_PAGES });
+  context.after(() => stack.stop());
+  const ids = await fill(stack, 'waiting', BULK);
+  // That release stored a row for each of a mail's first steps.
+  await stack.sql(`INSERT INTO events (outbox_id, at, to_status, cause)
+    SELECT o.id, created_at, key, value FROM outbox o, json_each('{"pending":"recorded","enqueued":"published"}')`);
+  await takeLastPages(stack);
+  await sealpost(stack, 'backup --close --file tiny.db');
+  assert.deepEqual(new BackupFile(join(stack.home, 'tiny.db')).column('SELECT count(*) FROM letters'), [ids.length]);
+});
+
+for (const [left, failure] of [
   [200_000, 'claim_failed'],
   [550_000, 'open_failed'],
 ]) {
-  test(`with ${freeBytes} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
+  test(`with ${left} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
     const { stack, operator } = await start({ TEST_PAGES });
     context.after(() => stack.stop());
     // Each frozen request needs 200 kB, although the compressed content is small.
     const content = { subject: 'News', text: 'Good news.'.repeat(20_000) };
     const ids = await record(stack, notices('waiting', 3, { ...BULK, content }));
-    await takeLastPages(stack, freeBytes);
+    await takeLastPages(stack, left);
     await stack.tick();
     await until(() => new RegExp(`${failure}.*database_full`).test(stack.workerLog()));
     // A claim that is left to expire counts as a crash, and several crashes make a dead letter.
@@ -180,7 +201,7 @@ for (const [freeBytes, failure] of [
     assert.deepEqual(await stack.requests(), []);
     assert.ok((await operator('/v1/alarms')).body.items.some(({ alarm }) => alarm === 'database_full'));
 
-    await stack.sql('UPDATE outbox SET relay_at = 1, next_attempt_at = min(next_attempt_at, 1)'); // Skips their wait.
+    await skipWaits(stack);
     await sealpost(stack, 'backup --close --file stopped.db');
     const there = { DATABASE_JURISDICTION: 'eu' };
     await stack.configure({ ...there, AWAITED_BACKUP: new BackupFile(join(stack.home, 'stopped.db')).info().id });

@@ -28,6 +28,8 @@ export class SealpostDatabase extends Current {
   run(...all) { return super.run(...all.slice(0, 5)); }
 }`;
 
+const CURRENT_OBJECT = "export { SealpostDatabase } from './worker.js';";
+
 /** Restarts the stack on the same data, with the object that `source` exports. */
 async function deploy(stack, source) {
   const build = join(stack.home, 'build');
@@ -85,27 +87,32 @@ test("the object of 0.5.0 still recognises today's claims, and shrinks them when
   assert.deepEqual(await stack.sql('SELECT count(*) FROM attempts GROUP BY claim_token HAVING count(*) > 26'), []);
 });
 
-test('attachments that a full object of 0.5.0 has deflated are backed up, sent whole and erased', async (context) => {
-  const { stack, operator } = await start({ TEST_PAGES });
-  context.after(() => stack.stop());
-  const pause = { scope: 'report', until: new Date(Date.now() + HOUR_MS).toISOString(), reason: 'manual' };
-  await operator('/v1/pauses', { ...pause, note: 'Until it is full.' });
-  const file = randomBytes(30_000);
-  const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
-  const ids = await record(stack, notices('file', 24, { family: 'report', to: 'ada@example.org', attachments }));
-  await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
-  await deploy(stack, RELEASED_OBJECT);
-  await takeLastPages(stack);
-  assert.notDeepEqual(await stack.sql("SELECT id FROM object_pieces WHERE typeof(text) = 'blob'"), []);
+for (const [name, source] of [
+  ['0.5.0', RELEASED_OBJECT],
+  ['this version', CURRENT_OBJECT],
+]) {
+  test(`attachments that ${name} deflated in a full object are backed up, sent whole and erased`, async (context) => {
+    const { stack, operator } = await start({ TEST_PAGES });
+    context.after(() => stack.stop());
+    const pause = { scope: 'report', until: new Date(Date.now() + HOUR_MS).toISOString(), reason: 'manual' };
+    await operator('/v1/pauses', { ...pause, note: 'Until it is full.' });
+    const file = randomBytes(30_000);
+    const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
+    const ids = await record(stack, notices('file', 24, { family: 'report', to: 'ada@example.org', attachments }));
+    await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
+    await deploy(stack, source);
+    await takeLastPages(stack);
+    assert.notDeepEqual(await stack.sql("SELECT id FROM object_pieces WHERE typeof(text) = 'blob'"), []);
 
-  await deploy(stack, "export { SealpostDatabase } from './worker.js';");
-  await sealpost(stack, 'backup --file deflated.db');
-  await stack.sql('DROP TABLE weight');
-  await operator('/v1/pauses/report/lift', {});
-  await settled(stack, ids, { ticks: true, timeoutMs: 60_000 });
-  await assertSentOnce(stack, ids);
-  const hashes = new Set((await stack.accepted()).map((mail) => mail.attachments[0].sha256));
-  assert.deepEqual([...hashes], [createHash('sha256').update(file).digest('hex')]);
-  await operator('/v1/recipients/forget', { address: 'ada@example.org' });
-  assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
-});
+    await deploy(stack, CURRENT_OBJECT);
+    await sealpost(stack, 'backup --file deflated.db');
+    await stack.sql('DROP TABLE weight');
+    await operator('/v1/pauses/report/lift', {});
+    await settled(stack, ids, { ticks: true, timeoutMs: 60_000 });
+    await assertSentOnce(stack, ids);
+    const hashes = new Set((await stack.accepted()).map((mail) => mail.attachments[0].sha256));
+    assert.deepEqual([...hashes], [createHash('sha256').update(file).digest('hex')]);
+    await operator('/v1/recipients/forget', { address: 'ada@example.org' });
+    assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
+  });
+}

@@ -7,7 +7,7 @@
 // - It leaves less free space than the Worker demands for it. That stops sending when outcomes could not be stored.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
-import { deleteRoutineEvents, freeBytes } from './free-space.ts';
+import { deleteRoutineEvents, freeBytes, isFull as isFullError } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
 import type { SpaceReport } from './protocol.ts';
 import { countClaimed, countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
@@ -40,7 +40,7 @@ const SAVE_BYTES_MIN = 16_000;
 /** The free space to recover in a completely full database, so that it can be migrated and backed up. */
 const FREE_BYTES_MIN = 200_000;
 /** How many batches of compression or deletion one request runs to recover that space. */
-const PORTIONS_MAX = 8;
+const PORTIONS_MAX = 32;
 
 /** The key of `State` in the object's key-value storage. Released objects use it, so it cannot change. */
 const KEY = 'room';
@@ -124,6 +124,7 @@ export class Capacity {
     if (!isLimit && ahead < AHEAD_BYTES.min) this.#measure(2 * AHEAD_BYTES.min);
     if (this.#used < this.#limit * COMPRESS_SHARE) return;
     this.#freeUp(FREE_BYTES_MIN + requestBytes, () => this.#engine.contents.compressOld());
+    this.#freeUp(FREE_BYTES_MIN, () => this.#storage.transactionSync(() => this.#engine.longTexts.deflateAttachment()));
     this.#freeUp(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
     if (!this.#isCompressing) this.#compress();
   }
@@ -271,7 +272,11 @@ export class Capacity {
 
   /** Repeats `next` until `bytes` are free, or until it returns false because it has nothing left to do. */
   #freeUp(bytes: number, next: () => boolean): void {
-    for (let portion = 0; portion < PORTIONS_MAX && this.#free < bytes; portion += 1) if (!next()) return;
+    try {
+      for (let portion = 0; portion < PORTIONS_MAX && this.#free < bytes; portion += 1) if (!next()) return;
+    } catch (error) {
+      if (!isFullError(error)) throw error;
+    }
   }
 
   /** Compresses old contents in the background, one batch at a time. */

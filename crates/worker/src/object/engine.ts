@@ -54,15 +54,15 @@ const DRY_RUN = new Error('dry run');
 
 export class Engine {
   readonly #storage: Storage;
-  readonly #longTexts: LongTexts;
+  readonly longTexts: LongTexts;
   readonly contents: StoredContents;
   readonly #prepared = new Map<string, Prepared>();
   #version = 0;
 
   constructor(storage: Storage) {
     this.#storage = storage;
-    this.#longTexts = new LongTexts(storage.sql);
-    this.contents = new StoredContents(storage, this.#longTexts.mark);
+    this.longTexts = new LongTexts(storage.sql);
+    this.contents = new StoredContents(storage, this.longTexts.mark);
   }
 
   /** Whether the schema has this version or a later one. */
@@ -72,7 +72,7 @@ export class Engine {
     if (sql.exec("SELECT 1 FROM sqlite_schema WHERE name = 'schema_migrations'").toArray().length === 0) return false;
     const found = Number(sql.exec('SELECT max(version) AS version FROM schema_migrations').one().version);
     if (found < version) return false;
-    this.#longTexts.createTriggers();
+    this.longTexts.createTriggers();
     this.#version = found;
     return true;
   }
@@ -102,7 +102,7 @@ export class Engine {
         const hasParts = statements.map((statement) => this.#shortenArguments(statement)).includes(true);
         for (const statement of statements) results.push(this.#statement(statement));
         if (isDryRun) throw DRY_RUN;
-        if (hasParts) this.#longTexts.deleteUnused();
+        if (hasParts) this.longTexts.deleteUnused();
       });
     } catch (thrown) {
       if (thrown !== DRY_RUN) error = toSqlError(thrown);
@@ -136,7 +136,7 @@ export class Engine {
     if (long && list?.type === 'text') list.value = this.contents.compressedList(list.value);
     if (long?.type !== 'text') return false;
     const text = list ? this.contents.compressed(long.value) : long.value;
-    long.value = this.#longTexts.shortened(text);
+    long.value = this.longTexts.shortened(text);
     return long.value !== text;
   }
 
@@ -156,7 +156,7 @@ export class Engine {
     const names = cursor.columnNames;
     const whole = (value: Value, column: number): Value =>
       typeof value === 'string' && names[column] !== BODY_START
-        ? this.contents.expanded(this.#longTexts.whole(value))
+        ? this.contents.expanded(this.longTexts.whole(value))
         : value;
     return {
       cols: names.map((name) => ({ name })),

@@ -5,7 +5,7 @@
 // JSON, so SQL can read and change it as on Turso, and the parts are put back into every result. Triggers count each
 // part's references in `object_parts`, and delete it with the last one.
 import type { SqlStorage } from 'cloudflare:workers';
-import { inflateSync } from 'fflate';
+import { deflateSync, inflateSync } from 'fflate';
 import { closingQuote } from './compression.ts';
 
 /** Cloudflare's documented limit for one value. */
@@ -65,6 +65,28 @@ export class LongTexts {
     return short + body.slice(done);
   }
 
+  /**
+   * Stores one attachment's base64 as deflated bytes, which frees at least a quarter of its space even in a full
+   * database. Returns false if there is none left. The caller must provide a transaction.
+   */
+  deflateAttachment(): boolean {
+    // The margin ensures that the file itself is long enough to be a part, and not only the row with its name.
+    const large = 'SELECT body, outbox_id, position FROM attachments WHERE octet_length(body) > ? + 2000 LIMIT 1';
+    const [value, ...key] = this.#sql.exec(large, STRING_UNITS_MIN).raw().toArray()[0] ?? [];
+    const body = String(value ?? '');
+    const [span] = partsOf(body);
+    if (!span) return false;
+    const id = crypto.randomUUID();
+    const bytes = deflateSync(new TextEncoder().encode(body.slice(...span))).slice().buffer;
+    const short = `${body.slice(0, span[0])}{"${this.mark}":"${id}"}${body.slice(span[1])}`;
+    // The row shrinks first, to free pages, so its trigger cannot count the part yet. Without the SELECTs,
+    // `SQLITE_FULL` would reset the object instead of failing the statement.
+    this.#sql.exec('UPDATE attachments SET body = ? WHERE outbox_id IN (SELECT ?) AND position = ?', short, ...key);
+    this.#sql.exec('INSERT INTO object_parts (id, uses) SELECT ?, 1 FROM json_each(0)', id);
+    this.#sql.exec('INSERT INTO object_pieces (id, start, text) SELECT ?, 0, ? FROM json_each(0)', id, bytes);
+    return true;
+  }
+
   /** Deletes parts whose body was never inserted, for example because the mail was a duplicate. */
   deleteUnused(): void {
     this.#sql.exec('DELETE FROM object_parts WHERE uses = 0');
@@ -75,7 +97,7 @@ export class LongTexts {
     if (!text.includes(this.mark)) return text;
     return text.replace(this.#references, (_, id: string) => {
       const pieces = this.#sql.exec('SELECT text FROM object_pieces WHERE id = ? ORDER BY start', id);
-      // A piece is a blob if release 0.5.0 deflated it to free space.
+      // A piece is a blob if it was deflated to free space.
       return pieces
         .raw()
         .toArray()
