@@ -234,7 +234,7 @@ describe('a compressed content in the object', () => {
     'operate/texts_to_search',
     'operate/reveal_mails',
   ].map(sqlOf);
-  const idOf = (at) => `mail-${at}`;
+  const idOf = (at) => `content-${at}`;
   const mails = (count) => [
     `INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash, idempotency_key, status, cause,
       letter_bytes, created_at, updated_at, relay_at) SELECT value, 'f', 'f', 1, 'k', 'team', value, 'pending', 'recorded', 1, 1, 1, 1 FROM json_each(:ids)`,
