@@ -105,6 +105,7 @@ export type Cause =
   | 'claims_exhausted'
   | 'conflict_unknown'
   | 'copies_left_out'
+  | 'database_full'
   | 'deferred_by_server'
   | 'discarded'
   | 'disconnected'

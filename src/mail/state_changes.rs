@@ -109,12 +109,8 @@ pub const ALL: &[StateChange] = &[
         "It has to wait, or is to be retried",
         &[Processing],
         Retry,
+        // The causes of waiting, which `wait.rs` lists, are allowed too.
         Causes::Attempt(&[
-            Cause::Paused,
-            Cause::Held,
-            Cause::ProviderScopeChanged,
-            Cause::OutsideHours,
-            Cause::RateLimited,
             Cause::FrozenAnew,
             Cause::SenderChanged,
             Cause::BatchStopped,

@@ -116,6 +116,11 @@ waits! {
         cause: Cause::FilesUnavailable, why: Why::WaitsForTry, ends: Ends::TryNow, is_late: true, backs_off: true,
         label: "Files unavailable", history: "It waited, because its files could not be read.",
     }
+    /// The database has too little free space to store the outcome of an attempt.
+    DatabaseFull {
+        cause: Cause::DatabaseFull, why: Why::WaitsForTry, ends: Ends::TryNow, is_late: true, backs_off: false,
+        label: "The database is full", history: "It waited, because the database was full.",
+    }
 }
 
 impl Wait {

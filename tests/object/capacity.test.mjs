@@ -199,6 +199,8 @@ for (const [left, failure] of [
     // A claim that is left to expire counts as a crash, and several crashes make a dead letter.
     await until(async () => !(await states(stack, ids)).processing);
     assert.deepEqual(await stack.requests(), []);
+    const released = await stack.sql("SELECT id FROM outbox WHERE cause = 'database_full'");
+    assert.equal(released.length > 0, failure === 'open_failed');
     assert.ok((await operator('/v1/alarms')).body.items.some(({ alarm }) => alarm === 'database_full'));
 
     await skipWaits(stack);

@@ -95,10 +95,12 @@ pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
             open(step, &state, &id, "reopened").await
         }
         Phase::Empty | Phase::InUse => Ok(json!({ "isOpen": true })),
-        _ => Err(Failure::refused(
-            RefusalCode::RestoreIncomplete,
-            "The database lacks mails, or another may have sent them since it was closed. Run sealpost restore with the newest backup.",
-        )),
+        Phase::Restoring | Phase::AwaitsMove | Phase::NeedsBackup | Phase::Conflict | Phase::Moved => {
+            Err(Failure::refused(
+                RefusalCode::RestoreIncomplete,
+                "The database lacks mails, or another may have sent them since it was closed. Run sealpost restore with the newest backup.",
+            ))
+        }
     }
 }
 

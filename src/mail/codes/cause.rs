@@ -69,6 +69,8 @@ codes! {
         CauseGroup::General => FilesUnavailable = "files_unavailable";
         /// Other large attachments hold the Worker's memory. It waits a second, keeps its turn, and uses up no retry.
         CauseGroup::General => WorkerBusy = "worker_busy";
+        /// The database is [too full](runbook.md#a-full-database) to store an outcome. It waits, and uses up no retry.
+        CauseGroup::General => DatabaseFull = "database_full";
         /// The app canceled it, or an operator canceled, purged or discarded it.
         CauseGroup::General =>
             CanceledByProducer = "canceled_by_producer",

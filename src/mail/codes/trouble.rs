@@ -39,7 +39,7 @@ codes! {
         SchemaMismatch = "schema_mismatch";
         /// The database is closed for a [move or a restore](backups.md), and takes no mail. `sealpost check` says what to do.
         DatabaseClosed = "database_closed";
-        /// The Durable Object is [nearly full](runbook.md#a-full-database), and refuses new mails, bulk mails first. Accepted mails still go out.
+        /// The Durable Object is [nearly full](runbook.md#a-full-database), and refuses new mails, bulk mails first. Accepted mails go out while their outcomes fit.
         DatabaseFull = "database_full";
         /// The database is busy or did not respond, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
         DatabaseBusy = "database_busy", DatabaseAmbiguous = "database_ambiguous";

@@ -34,6 +34,9 @@ use crate::ports::memory::holding;
 use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Log as _, World};
 
+/// How long mails wait when the database is too full to send them. The relay prunes old mails once in that time.
+const FULL_DATABASE_WAIT: Duration = Duration::from_secs(60);
+
 impl<W: World> Run<'_, W> {
     /// Sends the claimed mails in at most `calls_max` calls, and stores each result. Returns an upper bound on the
     /// calls made.
@@ -130,9 +133,9 @@ impl<W: World> Dispatch<'_, '_, W> {
         let opened = self.open_attempts(&planned, &probed, now).await;
         if matches!(opened, Err(DatabaseError::Full)) {
             // No attempt was opened. Release the mails for a minute, because an expired claim counts as a crash.
-            let retry_at = now.plus(Duration::from_secs(60));
+            let retry_at = now.plus(FULL_DATABASE_WAIT);
             for call in &planned {
-                self.release(call.request, NotCalled::Waits(Wait::WorkerBusy, retry_at));
+                self.release(call.request, NotCalled::Waits(Wait::DatabaseFull, retry_at));
             }
         }
         let opened = opened?;

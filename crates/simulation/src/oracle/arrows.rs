@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use sealpost::mail::codes::Cause;
 use sealpost::mail::state_changes::{ALL, Causes, StateChange};
 use sealpost::mail::status::Status;
+use sealpost::mail::wait::Entry;
 
 /// Legal transitions, as (from, to), that are so rare that a short simulation may miss them.
 const RARE: [(&str, &str); 27] = [
@@ -64,6 +65,9 @@ pub fn expected() -> BTreeSet<String> {
 
 /// Whether the table allows this transition with this cause.
 pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
+    if (from, to) == ("processing", "retry") && Entry::of(cause).is_some() {
+        return true;
+    }
     let has_cause = |named: &[Cause]| named.iter().any(|named| *named == cause);
     let is_named = |change: &StateChange| matches!(change.causes, Causes::Of(named) if has_cause(named));
     // A cause that no `Causes::Of` lists is treated as an error code, which the other variants allow.
