@@ -1,7 +1,8 @@
 //! Enforces `per_day`, an app's daily sending quota. Mails over the quota are held until there is quota again.
 //!
-//! The functions here run no transaction of their own. They add statements to the transactions that record, claim, send
-//! and queue mails.
+//! The functions here run no transaction of their own. They add statements to those of the intake (which records
+//! mails), the consumer (which claims, that is leases, mails and sends them) and the relay (the job that queues due
+//! mails every minute).
 
 use serde::Serialize;
 
@@ -28,7 +29,7 @@ pub struct Allowance {
     pub app: usize,
     /// The day of the claim.
     pub day: i64,
-    /// The count at which the limit holds this mail.
+    /// This mail is held once the app's count has reached this number.
     pub ceiling: i64,
     /// The app's count for that day.
     pub counted: i64,
@@ -38,8 +39,10 @@ pub struct Allowance {
     pub place: Option<i64>,
 }
 
-/// Holds new mails if their app's quota is used up. All `intents` belong to one app. Safe to repeat, because held mails
-/// are no longer `pending`.
+/// Holds the mails that were just requested (`intents`, all from one app) if their app's quota is used up. They are
+/// scheduled for `NEVER`, so that only `release` can make them due.
+///
+/// Safe to repeat, because the SQL changes only `pending` mails, and held mails have left that state.
 pub(super) fn hold_new(transaction: &mut TransactionBuilder, intents: &[NewIntent], now: Millis) {
     if let Some(limit) = intents.first().and_then(|intent| intent.daily_limit.as_ref()) {
         let ids = json(&Vec::from_iter(intents.iter().map(|intent| &intent.id)));
@@ -54,7 +57,7 @@ pub(super) fn hold_new(transaction: &mut TransactionBuilder, intents: &[NewInten
     }
 }
 
-/// Reads the allowances of a claim's mails.
+/// Reads the quota use for each mail that a consumer has claimed with `token`. Returns `None` if no app has a quota.
 pub(super) fn allowances(
     transaction: &mut TransactionBuilder,
     limits: &[DailyLimit],
@@ -65,7 +68,10 @@ pub(super) fn allowances(
     (!limits.is_empty()).then(|| transaction.fetch(statement()))
 }
 
-/// Counts those of a claim's mails whose attempts have just been opened. Repeatable: each is counted once a day.
+/// Counts the mails that are about to be sent towards their apps' quotas. A mail without a `place` (its position in the
+/// day's quota) is skipped.
+///
+/// Safe to repeat: the SQL counts each mail once a day.
 pub(super) fn count<'a>(
     transaction: &mut TransactionBuilder,
     limits: &[DailyLimit],
@@ -104,7 +110,7 @@ pub struct Release<'a> {
     pub limits: &'a [DailyLimit],
     /// The names and ids of all apps' tokens.
     pub tokens: Vec<String>,
-    /// JSON object of the known families, 1 for one that is not live.
+    /// A JSON object with the names of the families (kinds of mail) as keys. The value is 1 if a family is not live.
     pub held_families: &'a str,
 }
 
@@ -112,6 +118,8 @@ pub struct Release<'a> {
 pub(super) fn release(transaction: &mut TransactionBuilder, by: &Release<'_>, now: Millis) {
     let (has_limits, limits, day) = (!by.limits.is_empty(), json(&by.limits), day_of(now));
     if has_limits {
+        // First clean up the quotas' bookkeeping. `kept_back` lists the reason codes of intentional waits, which do not
+        // make a mail late.
         transaction.add(query!(
             "daily/prune",
             kept_back = json(&Wait::causes(|entry| !entry.is_late)),
@@ -129,6 +137,7 @@ pub(super) fn release(transaction: &mut TransactionBuilder, by: &Release<'_>, no
         rows_max = WAKE_ROWS_MAX
     ));
     if has_limits {
+        // Remember the released mails, so that the next run does not give their share of the quota to others.
         transaction.add(query!("daily/note_released", limits = limits, now = now));
     }
 }

@@ -11,7 +11,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
-/// Refuses to reschedule a mail to a time at which its recipient is over `max_per_recipient`.
+/// Names the statement that aborts a rescheduling if the recipient would be over `max_per_recipient` at the new time.
 pub const WITHIN_RECIPIENT_LIMIT: Guard = Guard("has_room");
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
@@ -34,7 +34,8 @@ pub struct Email {
     pub mail: StoredMail,
 }
 
-/// Reads a mail of the app with these `names`. Returns `None` if there is none, or if its content has been deleted.
+/// Reads one of an app's mails. `names` are all the names under which the app's mails are stored. Returns `None` if
+/// there is no such mail, or if its content has been deleted.
 pub async fn one(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
     read_first(database, query!("emails/one", names = json(&names), id = id)).await
 }
@@ -67,8 +68,10 @@ pub async fn newer(
     .await
 }
 
-/// Reschedules a mail to `at`, and returns false if it is no longer waiting for its scheduled time. `deadlines` and
-/// `limits` give the new expiry and `max_per_recipient` for each family.
+/// Reschedules a mail to `at`, and returns false if it is no longer waiting for its scheduled time.
+///
+/// `deadlines` and `limits` give the new expiry and `max_per_recipient` for each family (kind of mail). The SQL picks
+/// the entries for this mail's family.
 pub async fn reschedule(
     database: &impl Database,
     names: &[String],
@@ -87,6 +90,7 @@ pub async fn reschedule(
         deadlines = json(deadlines),
         now = now
     ));
+    // Count the mail for its recipient at the new time, and roll everything back if that exceeds the limit.
     if !limits.is_empty() {
         transaction.add(query!(
             "emails/limit_moved",

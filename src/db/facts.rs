@@ -1,5 +1,6 @@
-//! Reads mails together with the pauses and suppressions that may apply to them. From these facts,
-//! [`next_step`](crate::mail::next_step::next_step) decides whether each is sent, waits or is stopped.
+//! Reads mails together with the pauses (temporary stops of sending) and suppressions (blocked recipients) that may
+//! apply to them. From these facts, [`next_step`](crate::mail::next_step::next_step) decides whether each is sent,
+//! waits or is stopped.
 
 use crate::db::query::json;
 use crate::db::row::{json_lists, row};
@@ -8,6 +9,8 @@ use crate::mail::attempt::Refusals;
 use crate::mail::facts::{Conditions, Mail, Pause, Program, Recipient, Suppression};
 use crate::ports::database::{Database, DatabaseError};
 
+// `row!` generates the code that reads a struct from a database row. Each field comes from the column of the same name,
+// or from the one after `=`. The fields are documented in `mail/facts.rs`.
 row!(Mail {
     id,
     seq,
@@ -65,6 +68,7 @@ row!(Suppression {
     complained_about
 });
 
+// Lists of these types are read from columns that contain JSON.
 json_lists!(Recipient, Refusals, usize);
 
 /// The pauses and suppressions that may hold some mails back.
@@ -75,12 +79,13 @@ pub struct Holds {
 }
 
 impl Holds {
-    /// Adds the Worker's settings, which completes the input for the decision.
+    /// Adds the Worker's settings (`program`), which completes the input for the decision.
     pub fn with(self, program: Program<'_>) -> Conditions<'_> {
         Conditions {
             pauses: self.pauses,
             suppressions: self.suppressions,
             program,
+            // Only the queue consumer sets this, for mails that it has received from the queue.
             is_dequeued: false,
         }
     }
@@ -113,7 +118,7 @@ pub(in crate::db) struct Facts {
 }
 
 impl Facts {
-    /// Adds the statements that read these mails, and the mails that the claim with this token holds.
+    /// Adds the statements that read the mails in `ids`, and those that a consumer has claimed (leased) with `token`.
     pub(in crate::db) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
         Self {
             mails: transaction.fetch(query!("mails", ids = json(&ids), token = token)),

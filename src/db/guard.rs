@@ -1,5 +1,5 @@
 //! The schema guard, which is the first statement of a write. It aborts the transaction if this Worker's version does
-//! not work with the database's schema, or if the database is closed for a move or a restore.
+//! not work with the database's schema, or if the database is closed (locked against writes) for a move or a restore.
 
 use super::backup::CLOSED;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement, Transaction};
@@ -21,6 +21,8 @@ pub(super) fn schema_guard() -> Statement {
 /// second query.
 pub(super) async fn guarded(database: &impl Database, error: DatabaseError) -> DatabaseError {
     let guard = Some(SCHEMA);
+    // The guard aborts by violating a constraint (`Constraint`). `Failed` means that it could not run at all, because
+    // the tables are missing. Any other error is unrelated to the schema.
     if error == (DatabaseError::Constraint { guard }) {
         let question = Transaction::read(vec![query!("backup/is_closed", closed = CLOSED)]);
         let response = database.run(question).await.unwrap_or_default();

@@ -31,15 +31,15 @@ pub struct LetterboxRow {
     pub created_at: i64,
 }
 
-/// Reopens rows that were refused for an unknown family, if this deployment has that family. `known` lists its families
-/// and templates as JSON.
+/// Returns the statement that retries rows which were refused for an unknown family (kind of mail), if this deployment
+/// has that family. `templates_json` lists its families and templates as JSON.
 pub(in crate::db) fn reopened(known: &str, now: Millis) -> Statement {
     let since = now.get().saturating_sub(REOPENED_AFTER_MS);
     query!("letterbox/reopen_rows", known_templates = known, refused_until = since)
 }
 
 /// How long a refused row waits before it is reopened, because an older deployment may still be running and refuse it
-/// again. Dead letters of unknown families wait just as long.
+/// again. Mails that were given up for an unknown family wait just as long.
 const REOPENED_AFTER_MS: i64 = 600_000;
 
 /// A statement that returns a row if any letterbox row is waiting.
@@ -80,7 +80,7 @@ pub struct Understood<'a> {
     /// The row's id.
     #[serde(rename = "letter")]
     pub letterbox_row: &'a str,
-    /// The position of its intent in the list.
+    /// The index of its intent in the `intents` that are passed to `adopt`.
     pub position: usize,
 }
 
@@ -94,8 +94,8 @@ pub struct Refused<'a> {
     pub code: &'static str,
 }
 
-/// Records the valid rows as mails, and quarantines the refused ones. A key that is reused for a different mail refuses
-/// only its own row.
+/// Records the valid rows as mails, and quarantines the refused ones for an operator. A deduplication key that is
+/// reused for a different mail refuses only its own row.
 ///
 /// Returns the mails in the order of the intents, and the ids of the adopted rows. Returns `None` and writes nothing if
 /// a row has changed since it was `seen`: the app rewrote or removed it, or an operator discarded it.
@@ -117,6 +117,7 @@ pub async fn adopt(
         .collect();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.guard(NOT_AS_SEEN, query!("letterbox/rows_not_as_seen", seen = json(&seen)));
+    // `Recording` adds the statements that insert the mails. Its `commit` below runs the whole transaction.
     let recording = Recording::new(intents, now, Options::default());
     recording.insert(&mut transaction);
     transaction.add(query!(

@@ -70,6 +70,7 @@ pub(super) fn lists<'a, T: Serialize>(items: impl IntoIterator<Item = (T, &'a st
     lists
 }
 
+/// Ends the JSON array in `list` and returns it, leaving `list` empty for the next one.
 fn closed(list: &mut String, long_text: Option<&str>) -> List {
     list.push(']');
     List {
@@ -90,6 +91,7 @@ mod tests {
             let Value::Text(items) = list.items else {
                 panic!("no text")
             };
+            // The limit does not count the last comma and the closing bracket.
             assert!(items.len() <= LIST_BYTES_MAX + 2);
             let items: Vec<serde_json::Value> = serde_json::from_str(&items).unwrap();
             let text =
@@ -110,9 +112,11 @@ mod tests {
 
     #[test]
     fn no_list_is_too_long_and_no_text_is_lost() {
+        // A quotation mark doubles in length when it is escaped, so two `listed` texts do not fit into one list.
         let (listed, long) = ("\"".repeat(LISTED_TEXT_BYTES_MAX), "\"".repeat(4_500_000));
         let texts = ["a", &listed, &listed, &long, &long, "b"];
         let lists = read(&texts);
+        // A `long` text ends its list, so the lists are: a + listed, listed + long, long, b.
         assert_eq!(lists.iter().map(Vec::len).collect::<Vec<_>>(), [2, 2, 1, 1]);
         assert!(lists.concat() == texts);
     }

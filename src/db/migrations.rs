@@ -28,7 +28,7 @@ pub struct Migration {
     pub name: &'static str,
     /// The script.
     pub script: &'static str,
-    /// The oldest program (by the version it was made for) that can still work on this schema.
+    /// The lowest `SCHEMA_VERSION` that a Worker may have and still work with this schema.
     pub serves_from: u32,
 }
 
@@ -210,7 +210,7 @@ pub enum MigrateError {
         /// The database's error.
         error: DatabaseError,
     },
-    /// The server runs Turso's new engine, which does not take the schema.
+    /// The server runs Turso's new engine, which does not support this schema.
     #[error(
         "this database runs on Turso's new engine (--tursodb), and Sealpost needs libSQL: make one with `turso db create NAME`, without that flag"
     )]
@@ -272,7 +272,8 @@ pub async fn migrate<T: Transport, C: Clock>(
     let known = migrations.last().map_or(0, |migration| migration.version);
     let found = applied(database).await?.last().map_or(0, |applied| applied.version);
     if found > known {
-        // The shared migrations must match. Otherwise the database belongs to another program, not to a newer one.
+        // `is_applied` is called only for its error: if a recorded script differs from ours, the database belongs to
+        // another program, not to a newer one.
         for migration in migrations {
             is_applied(
                 database,
@@ -365,6 +366,7 @@ fn script(migration: &Migration, sha256: &str, now: Millis) -> String {
     )
 }
 
+/// Whether the migration is recorded. Fails with `OtherHistory` if it is recorded with a different script hash.
 async fn is_applied<D: Database>(database: &D, migration: &Migration, sha256: &str) -> Result<bool, MigrateError> {
     let question = Statement::new(
         "SELECT sha256 FROM schema_migrations WHERE version = ?1",

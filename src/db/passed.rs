@@ -4,8 +4,10 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Reserves the next slot of the rate limit `bucket`, which delays the following slot by `ms`. Returns the slot's time,
-/// or `None` if that would be after `latest`.
+/// Reserves the next slot (the time at which one request may be sent) of the rate limit named `bucket`, and sets the
+/// following slot `ms` later.
+///
+/// Returns the slot's time, or `None` if that would be after `latest`.
 ///
 /// Not repeatable: after a lost response, the slot may be wasted.
 pub async fn take_slot(

@@ -27,9 +27,9 @@ pub struct Reservation {
     pub id: String,
     /// How often it has been published. This includes the current time, unless `admitted` is set.
     pub publish_count: i64,
-    /// How often a consumer has claimed it.
+    /// How often a queue consumer has claimed (leased) it for sending.
     pub claim_count: i64,
-    /// Not to be delivered before (Unix ms); 0 where it is due.
+    /// The queue must not deliver the message before this time (Unix ms); 0 if the mail is due.
     pub due_at: i64,
     /// Whether it is a bulk mail that is being admitted. Nothing is written for it until the queue has accepted it.
     pub admitted: bool,
@@ -43,7 +43,8 @@ pub struct Reservation {
 pub enum InlineSend {
     /// No: it waits for its queue message.
     None,
-    /// No, but only because the settings leave no time or no subrequest for a call after the response.
+    /// No, but only because the settings leave no time or no subrequest to call the provider after responding to the
+    /// app.
     OverLimits,
     /// Only if the rate limit has a free slot now. Otherwise it goes through the queue, where it may join a batch.
     IfSlotFree,
@@ -51,6 +52,8 @@ pub enum InlineSend {
     Urgent,
 }
 
+// Lets `share` (group commit) write the reservations of concurrent callers in one transaction. Two that touch the same
+// mail are kept apart, and they have no long texts that would count towards its size.
 impl Item for Reservation {
     const IS_IN_BACKGROUND: bool = true;
 
@@ -88,16 +91,21 @@ pub async fn mark_published(
         transaction.add(query!("publish/clear_queue_error"));
         transaction.run(world.database()).await.map(drop)
     };
+    // Callers with the same lane name are grouped. Without a lane, `mark` runs for this caller alone.
     let lane = may_share.then(|| "publications".to_owned());
     share(world, lane, reservations, world.clock().now(), mark)
         .await
         .map(drop)
 }
 
-/// How long an unreadable dead letter waits before another version retries it. Otherwise two versions that run side by
-/// side would pass it back and forth every minute, with an alarm each time.
+/// How long a dead letter (a mail that was given up) that one version could not render waits before another version
+/// retries it.
+///
+/// Without the wait, two versions that run side by side would pass it back and forth every minute, with an alarm each
+/// time.
 const DRIVE_AGAIN_AFTER_MS: i64 = 600_000;
-/// The most domains whose first bulk mails are read, in addition to the first mails of each family.
+/// The most recipient domains whose first bulk mails are read, in addition to the first mails of each family (kind of
+/// mail).
 const DOMAINS_MAX: i64 = 40;
 
 /// The limits and settings for reserving one page of mails.
@@ -167,7 +175,7 @@ pub struct Page {
     pub reserved: Vec<Reservation>,
     /// How many dead letters this page has put back to `retry`.
     pub moved: usize,
-    /// Whether any row waits in the letterbox table.
+    /// Whether any row waits in the letterbox, the table into which apps insert mail requests.
     pub letterbox_rows: bool,
     /// Bulk mails that may be admitted, the most urgent first.
     pub waiting: Vec<Waiting>,
@@ -182,8 +190,8 @@ pub struct Page {
 /// Reserves the next page of mails for publication. It also retries dead letters that this version can read, and reads
 /// what the admission of bulk mails depends on. The consumer decides whether a mail may still be sent.
 ///
-/// Not repeated after a lost response: the reserved mails would be skipped until their reservation ends, which is the
-/// same as losing this page; the next tick finds them.
+/// Not retried if the database's response is lost. The relay finds the reserved mails again once their reservation has
+/// expired.
 pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -> Result<Page, DatabaseError> {
     #[derive_with(row)]
     struct Reserved {
@@ -195,7 +203,8 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         due_at: i64,
     }
     let now = request.now;
-    // Start at another prefix of the domain hashes each minute, so that no domain starves. Steps of 37 visit all 256.
+    // The search for domains starts at this two-digit hex prefix of their hashes. It changes each minute, so that no
+    // domain starves. 37 is odd, so steps of 37 visit all 256 prefixes.
     let first_domain = format!(
         "{:02x}",
         now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
@@ -231,6 +240,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
     let pauses = transaction.fetch(query!("pauses"));
     let results = transaction.run(database).await?;
     let mut reserved = results.all(&reserved)?;
+    // With `max`, all overdue mails count as due now, so that priority decides among them.
     reserved.order_by_key(|mail| (mail.due_at.max(now.get()), mail.priority, mail.seq));
     let reserved = reserved.into_iter().map(|mail| Reservation {
         id: mail.id,

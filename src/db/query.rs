@@ -139,6 +139,7 @@ const fn expand(file: &[u8], out: &mut [u8], start: usize) -> usize {
         if matches!(line, [] | [b'-', b'-', ..]) {
             continue;
         }
+        // Lines are joined with a space, except after `(` and before `)`.
         if needs_space && !matches!(line, [b')', ..]) {
             end = expand_line(b" ", out, end);
         }
@@ -154,6 +155,7 @@ const fn expand_line(line: &[u8], out: &mut [u8], start: usize) -> usize {
     loop {
         let (text, after_text) = split_once(rest, b'{');
         if !out.is_empty() {
+            // This is `out[end..][..text.len()]`, which a `const fn` cannot write.
             out.split_at_mut(end).1.split_at_mut(text.len()).0.copy_from_slice(text);
         }
         end = end.saturating_add(text.len());
@@ -186,6 +188,7 @@ const fn fragment(name: &[u8]) -> &'static [u8] {
             "a statement names a fragment that is not in FRAGMENTS"
         );
         if let [(known, file), others @ ..] = rest {
+            // `==` on slices is not available in a `const fn`.
             if known.as_bytes().eq_ignore_ascii_case(name) {
                 return file.as_bytes();
             }
@@ -219,6 +222,7 @@ mod tests {
             statement_text("-- {none}\nSELECT {suppression_in_force} AS a"),
             "SELECT (lifted_at IS NULL AND (until IS NULL OR until > :now)) AS a"
         );
+        // This fragment includes another one, which must be expanded too.
         let nested = statement_text("{fingerprint_conflict}");
         assert!(nested.contains("before.fingerprint_version") && !nested.contains(['{', '}']));
     }

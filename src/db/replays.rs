@@ -1,7 +1,8 @@
 //! Records replays, predicts their result, and reads their totals.
 //!
-//! In a replay, an app submits a backlog of past facts, such as all of last week's orders, and only those without a
-//! mail get one. In the mode `backfill`, they are instead recorded as already sent by another system.
+//! In a replay, an app submits a backlog of past business events (facts), such as all of last week's orders, each with
+//! a request for a mail (an intent). Only facts without a mail get one, which their deduplication keys reveal. In the
+//! mode `backfill`, they are instead recorded as already sent by another system.
 
 use crate::db::intake::former::{owners, sought};
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
@@ -38,10 +39,12 @@ pub async fn record_replay(
         skips_counters: is_backfill,
         ..Options::default()
     };
+    // `Recording` supplies the ordinary statements that insert mails. Its `identities` are the intents' ids and keys.
     let recording = Recording::new(intents, now, options);
     let mut transaction = recording.begin();
     recording.insert(&mut transaction);
     if is_backfill {
+        // Keep operators from retrying our own failed mails about these facts, then mark the facts as sent elsewhere.
         transaction.add(query!(
             "replays/call_off_backfilled",
             intents = recording.identities(),
@@ -54,6 +57,7 @@ pub async fn record_replay(
             now = now
         ));
     }
+    // Store this request's counts, from which the totals are computed.
     transaction.add(query!(
         "replays/replay_line",
         intents = recording.identities(),
@@ -77,7 +81,7 @@ pub struct Foreseen {
     pub status: Option<Status>,
     /// Whether the key is known, but for a different recipient or content.
     pub changed: bool,
-    /// True if a suppression of its recipient is in force, or they are over `max_per_recipient`.
+    /// True if its recipient is on the suppression list, or is over `max_per_recipient`.
     pub suppressed: bool,
 }
 
@@ -96,7 +100,8 @@ pub async fn foresee(
     if intents.iter().all(|intent| intent.limit.is_none()) {
         return read_all(database, statement).await;
     }
-    // A trigger applies `max_per_recipient`, so record the mails and roll that back.
+    // Some intents are subject to `max_per_recipient`. A database trigger applies that limit, so the only way to
+    // predict its effect is to record the mails and roll back.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin().rolled_back();
     let foreseen = transaction.fetch::<Foreseen>(statement);

@@ -15,7 +15,7 @@ pub struct Subscriber<'a> {
 }
 
 impl<'a> Subscriber<'a> {
-    /// The arguments of the fragment `subscriber`: the mail's id, the recipient's hash and the family.
+    /// The SQL arguments that identify the subscriber: the mail's id, the recipient's hash and the family.
     pub(super) fn arguments(self) -> [Option<&'a str>; 3] {
         let (hash, family) = self.subject.map(|named| (named.recipient_hash, named.family)).unzip();
         [self.outbox_id, hash, family]

@@ -93,6 +93,7 @@ macro_rules! row {
     ($name:ident { $($member:ident $(= $column:literal)?),* $(,)? }) => {
         impl $crate::db::row::FromRow for $name {
             fn from_row(row: $crate::db::row::Row<'_>) -> Result<Self, $crate::ports::database::DatabaseError> {
+                // `[..][0]` picks the explicit column name if there is one, and otherwise the member's name.
                 Ok(Self { $($member: $crate::db::row::Member::of_row(row, [$($column,)? stringify!($member)][0])?),* })
             }
         }
@@ -281,6 +282,8 @@ mod tests {
     #[test]
     fn a_row_of_another_shape_is_refused() {
         let text = || Value::Text("a".into());
+        // Each row has one bad value: an `id` that is not text, a `times` that is no `u8`, or an `at` that is no
+        // integer.
         for (id, times, at) in [
             (Value::Null, Value::Integer(1), Value::Null),
             (Value::Integer(1), Value::Integer(1), Value::Null),

@@ -14,10 +14,10 @@ use crate::ports::groups::{Call, ITEM_BYTES_MIN, Turn};
 
 /// An item of a list that callers can share.
 pub(in crate::db) trait Item: Clone + 'static {
-    /// See [`Call::is_in_background`].
+    /// Whether the caller has already sent its HTTP response, so that no client is waiting.
     const IS_IN_BACKGROUND: bool = false;
 
-    /// See [`Call::touches`].
+    /// The keys and ids that the item reads or writes. Callers that have one in common are never grouped.
     fn touches(&self) -> Vec<String>;
 
     /// The size of its long texts.
@@ -26,7 +26,7 @@ pub(in crate::db) trait Item: Clone + 'static {
 
 /// The result of a shared transaction, as one of its callers receives it.
 pub(in crate::db) struct Shared<R> {
-    /// For the whole list.
+    /// The result for the whole list, from which the caller picks its own part.
     pub(in crate::db) result: Rc<R>,
     /// The position of this caller's first item.
     pub(in crate::db) first: usize,
@@ -34,6 +34,7 @@ pub(in crate::db) struct Shared<R> {
     pub(in crate::db) callers: usize,
 }
 
+/// One caller's items. Groups pass `Part` and `Outcome` around as `dyn Any`, because they serve every type of item.
 struct Part<T> {
     items: Vec<T>,
     now: Millis,
@@ -45,8 +46,10 @@ struct Outcome<R> {
     firsts: Vec<usize>,
 }
 
-/// Writes `items` together with those of concurrent callers in the same `lane`, or alone if there is no lane. Only the
-/// leader's `run` is called, with the joined list and the latest `now` of all callers.
+/// Writes `items` together with those of concurrent callers who give the same `lane` name, or alone if there is no
+/// lane.
+///
+/// Only the leader's `run` is called, with the joined list and the latest `now` of all callers.
 pub(in crate::db) async fn share<T: Item, R: 'static>(
     world: &impl World,
     lane: Option<String>,
@@ -66,13 +69,15 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
     });
     let mut may_be_written = false;
     if let Some(member) = call.and_then(|call| world.join_group(call)) {
+        // Wait until this caller becomes the leader, receives the leader's outcome, or finds that the leader is gone.
         let outcome = match member.turn(world.clock()).await {
             Turn::Leads(parts) => Some(member.lead(world.clock(), Box::pin(run_all(parts, now, &run))).await),
             Turn::Served(outcome) => Some(outcome),
             Turn::Deserted => None,
         };
         match outcome.as_deref().and_then(<dyn Any>::downcast_ref::<Outcome<R>>) {
-            // One member may have caused the error, so each retries alone below. `Shape` arises after the commit.
+            // One member may have caused the error, so each retries alone below. `Shape` means that the result could
+            // not be decoded, which happens after the commit.
             Some(Outcome {
                 result: Err(error),
                 firsts,
@@ -90,6 +95,7 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
             None => may_be_written = true,
         }
     }
+    // Write alone. If the group may have committed, a failure here must not claim that nothing was written.
     match run(items, now).await {
         Ok(result) => Ok(Shared {
             result: Rc::new(result),

@@ -7,6 +7,8 @@ use crate::mail::recipient_results::{Reach, RecipientEvent};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
 
+// These macros generate the code that decodes database rows. `row!` reads each field from the column of the same name,
+// and `parts!` lets a struct be nested in another row's struct. `Reach` is a mail's outcome for each recipient.
 parts!(Reach, StoredMail);
 row!(Reach {
     status,
@@ -18,6 +20,7 @@ row!(Reach {
     provider_events
 });
 
+// Lists of these types are read from columns that contain JSON.
 json_lists!(String, RecipientEvent);
 
 /// A mail with its content. It has no `Debug`, because it is personal data.
@@ -26,9 +29,11 @@ json_lists!(String, RecipientEvent);
 #[derive_with(row)]
 pub struct StoredMail {
     pub id: String,
+    /// The kind of mail, as named in the project's settings.
     pub family: String,
     pub template: Option<String>,
     pub template_version: Option<String>,
+    /// The number that an app raises to send a corrected version of the mail.
     pub revision: u32,
     /// The positions of the recipients who were left out when it was sent.
     pub left_out: Vec<usize>,
@@ -36,7 +41,7 @@ pub struct StoredMail {
     pub content: Option<String>,
 }
 
-/// Reads a mail that has one of these texts as its id, or as its id at a provider.
+/// Finds a mail whose Sealpost id, or whose message id at any provider, is one of `texts`.
 pub async fn named_by(database: &impl Database, texts: &[String]) -> Result<Option<StoredMail>, DatabaseError> {
     let providers = provider::ALL.map(|provider| provider.name());
     let statement = query!("operate/named_mail", texts = json(&texts), providers = json(&providers));

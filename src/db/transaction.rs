@@ -12,7 +12,8 @@ use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat,
 /// A transaction that has not been sent yet.
 pub(in crate::db) struct TransactionBuilder {
     transaction: Transaction,
-    /// Whether a failure of the first statement means that the schema is missing or does not fit.
+    /// Set until a read gets its first statement. `add` names that statement `SCHEMA`, so that its failure is reported
+    /// as a schema mismatch.
     checks_schema: bool,
 }
 

@@ -1,4 +1,5 @@
-//! Records that a recipient has unsubscribed from a family (a kind of mail), and stops their waiting mails of it.
+//! Records that a recipient has unsubscribed from a family (a kind of mail), and stops that family's waiting mails to
+//! them.
 
 use super::resubscribe::Subscriber;
 use crate::db::row::{derive_with, row};
@@ -20,10 +21,10 @@ pub struct Unsubscribed {
     pub unknown: Vec<String>,
 }
 
-/// Unsubscribes a recipient from a family, and ends their waiting mails of that family. `None` if there is
-/// no such mail.
+/// Unsubscribes a recipient from a family, and stops their waiting mails of that family. Returns `None` if `subscriber`
+/// comes from a link whose mail cannot be found.
 ///
-/// Repeatable: a second run writes the same suppression, and finds the waiting mails ended.
+/// Safe to repeat: a second run writes the same entry in the suppression list, and finds the mails already stopped.
 ///
 /// # Errors
 /// [`DatabaseError`]; the recipient is told to try again.
@@ -69,7 +70,7 @@ pub async fn unsubscribe(
     }))
 }
 
-/// The family that a link is for. `None` if there is no such mail.
+/// Returns the family that an unsubscribe link is for, or `None` if the link's mail cannot be found.
 pub async fn family_of(database: &impl Database, subscriber: Subscriber<'_>) -> Result<Option<String>, DatabaseError> {
     read_first(database, find(subscriber)).await
 }

@@ -35,8 +35,8 @@ pub struct LeaseRequest<'a> {
     pub now: Millis,
     /// When the lease ends.
     pub until: Millis,
-    /// Another run's lease that ends before this time has been held longer than a fast endpoint needs. Its endpoint
-    /// then counts as behind.
+    /// Detects slow endpoints. If another run's lease expires before this time, that run has been posting for longer
+    /// than a fast endpoint needs, and `Delivery::is_behind` is set.
     pub fresh_from: Millis,
     /// Used only on the webhook's very first run: events before this time are not posted.
     pub first_since: Millis,
@@ -97,6 +97,8 @@ struct Taken {
 pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Result<Leased, DatabaseError> {
     let LeaseRequest { token, now, until, .. } = *request;
     let mut transaction = TransactionBuilder::write();
+    // The first two steps act only on first use: they initialise the event log (feed) and the webhook's cursor in it.
+    // The next two create deliveries for the `WINDOW_ROWS` events after the cursor, and advance the cursor.
     start_feed(&mut transaction, request.kept_since);
     transaction.add(query!(
         "app_events/start_webhook",
@@ -194,6 +196,7 @@ pub async fn settle(
 pub struct Undelivered {
     pub seq: i64,
     pub outbox_id: String,
+    /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
     pub is_provider_event: bool,
     pub at: i64,
@@ -231,6 +234,7 @@ pub async fn retry(
         outbox_id = outbox_id,
         rows_max = RETRY_ROWS_MAX
     ));
+    // Record the operation in the operator log.
     transaction.add(query!(
         "app_events/retry_line",
         now = by.now,

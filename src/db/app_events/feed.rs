@@ -53,7 +53,9 @@ pub enum Feed {
 
 #[derive_with(row)]
 struct Bounds {
+    /// The oldest valid cursor. Events up to this sequence number may have been deleted.
     kept_after: i64,
+    /// The newest sequence number.
     last: i64,
 }
 
@@ -79,6 +81,7 @@ pub async fn read(database: &impl Database, request: &FeedRequest<'_>) -> Result
         .ok_or(DatabaseError::Shape)
 }
 
+/// Adds the reads to `transaction` and runs it. Returns `None` if the feed is not initialised.
 async fn read_in(
     mut transaction: TransactionBuilder,
     database: &impl Database,
@@ -113,6 +116,7 @@ fn page(after: Option<i64>, bounds: &Bounds, matches: Vec<Match>) -> Feed {
         return Feed::UnknownCursor;
     }
     let next = match matches.last() {
+        // The window has more events than fit on this page, so the next page starts after the last one returned.
         Some(Match(event, count)) if usize::try_from(*count) != Ok(matches.len()) => event.seq,
         // The page has all of the caller's events in this window, so the cursor skips to the window's end.
         _ => after.saturating_add(WINDOW_ROWS).min(bounds.last),

@@ -11,8 +11,10 @@ use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 
-/// How many existing rows of `events` a newly started feed includes at most. That is about 7,000 mails, whose provider
-/// events one transaction can still copy.
+/// How many existing rows of `events` a newly started feed includes at most.
+///
+/// Starting the feed copies those mails' provider events (delivered, bounced and so on) into `events`. This limit,
+/// about 7,000 mails, lets that fit into one transaction.
 const EARLIER_ROWS_MAX: i64 = 50_000;
 /// How many rows of `events` one transaction scans. A mail has about seven rows, of which two are reported to the app.
 const WINDOW_ROWS: i64 = 2_000;
@@ -30,6 +32,7 @@ pub struct EventRow {
     pub cause: String,
     pub at: i64,
     pub recipient_hash: Option<String>,
+    /// True if the mail has several recipients, and the provider did not specify which one the event is about.
     pub recipient_unclear: bool,
     pub details: Option<String>,
     pub created_at: i64,

@@ -1,5 +1,11 @@
-//! The transactions of a restore. The database is closed to other writes from the first step to the last, so a restore
-//! that crashes is simply run again.
+//! The transactions of a restore: `begin`, `clear` and `insert` for each table, `complete`, and finally `open`. After
+//! an outdated backup, mails are also marked as `unknown` and sending is paused.
+//!
+//! The database is closed to other writes from the first step to the last, so a restore that crashes is simply run
+//! again. Closing raises `serves_from`, the lowest Worker version that may write, above every release.
+//!
+//! `while_running(backup, true)` begins a transaction that aborts unless this backup is still being restored.
+//! `while_unchanged` begins one that aborts if another backup, restore or move has intervened.
 
 use core::time::Duration;
 
@@ -19,14 +25,14 @@ use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// Refuses to replace what an open database holds.
+/// Aborts a transaction that would replace the data of an open database.
 pub const IN_USE: Guard = Guard("database_in_use");
-/// Refuses to end a restore whose tables have other numbers of rows than the backup's.
+/// Aborts the end of a restore if a table's row count does not match the backup's.
 pub const INCOMPLETE: Guard = Guard("restore_incomplete");
 
 /// The most rows that one transaction deletes or changes.
 const ROWS_MAX: u32 = 2_000;
-/// The lower limit for tables with long bodies.
+/// The same limit for tables with long bodies.
 const BODIES_MAX: u32 = 200;
 /// The `serves_from` of an open database, as the first migration sets it.
 const OPEN: i64 = 1;
@@ -66,7 +72,8 @@ pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Res
     transaction.run(database).await?.affected(&deleted)
 }
 
-/// Inserts rows. `columns` must be plain names. Repeatable: an existing row stays, unless it is an older suppression.
+/// Inserts rows. `columns` go into the SQL unescaped, so the caller must have validated them. Safe to repeat: an
+/// existing row stays, unless it is an older suppression (blocked recipient).
 ///
 /// `deletes` is set if the Worker deletes old mails. The index for that is then created before the rows, because one
 /// transaction could not build it on a large table.
@@ -82,6 +89,8 @@ pub async fn insert(
     struct Item<'a> {
         row: &'a [Json],
     }
+    // Rows are passed to SQL as JSON arrays. A long `body` is taken out of its row first, so that `lists` can pass it
+    // as the item's `text` or, if it is very long, as the separate argument `:long_text`.
     let body_at = columns
         .iter()
         .position(|column| column == "body" && table.has_long_bodies());
@@ -107,11 +116,13 @@ pub async fn insert(
     } else {
         "NOTHING".to_owned()
     };
+    // The table `letters` holds the mails' contents. Their special parameter names make a Durable Object compress them.
     let parameters: &[&str] = match body_at {
         Some(_) if table.name == "letters" => CONTENT_PARAMETERS,
         Some(_) => &["items", "long_text"],
         None => &["items"],
     };
+    // SQLite needs `WHERE true` to parse `ON CONFLICT` after a `SELECT`.
     let sql = format!(
         "WITH item AS MATERIALIZED (SELECT value FROM json_each(:{})) \
          INSERT INTO {} ({names}) SELECT {} FROM item WHERE true ON CONFLICT DO {on_conflict}",
@@ -140,11 +151,14 @@ pub async fn complete(
     counts: &Json,
     sequences: &Json,
 ) -> Result<(), DatabaseError> {
+    // `begin` saved the dropped triggers here. If none are left, this step has already run.
     if state.triggers.is_empty() {
         return Ok(());
     }
     let mut transaction = while_running(backup, true);
     for table @ Table { name, .. } in TABLES {
+        // Any insert into `guards` aborts the transaction. A table that keeps its own rows through a restore may have
+        // more than the backup. A missing count becomes -1, which no table can equal.
         let differs = if table.outlasts_restore() { "<" } else { "<>" };
         let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE (SELECT count(*) FROM {name}) {differs} ?");
         let count = counts.get(name).and_then(Json::as_i64).unwrap_or(-1);
@@ -164,7 +178,8 @@ pub async fn complete(
 }
 
 /// Marks a batch of mails as `unknown` because they may have been sent since the backup, and returns how many.
-/// Repeatable: a second run marks the next batch.
+///
+/// Mails due within `skew` are included, because clocks differ. Safe to repeat: a second run marks the next batch.
 pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
     let mut transaction = while_running(backup, true);
     transaction.add(query!("backup/quarantine_letterbox", now = now));
@@ -178,7 +193,8 @@ pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Du
     transaction.run(database).await?.affected(&mails)
 }
 
-/// Pauses these families, and those with a mail that [`doubt`] has left waiting. Repeatable: a second run renews them.
+/// Pauses these families (kinds of mail), and any others that still have waiting mails. Safe to repeat: a second run
+/// renews the pauses.
 pub async fn pause(
     database: &impl Database,
     backup: &str,
@@ -186,6 +202,8 @@ pub async fn pause(
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_running(backup, true);
+    // Drop the backup's automatic pause, whose cause is probably over. Copy its operators' pauses so that they resume
+    // after the new ones, and finally drop the copies of pauses that were not overwritten.
     transaction.add(query!("backup/forget_fault"));
     transaction.add(query!("backup/keep_pauses", now = now));
     transaction.add(query!(

@@ -31,7 +31,7 @@ pub struct State {
     pub created_at: i64,
     /// Whether it holds anything that a restore would destroy.
     pub holds_data: bool,
-    /// Whether a mail has a file in the store.
+    /// Whether any mail has an attachment in the file store (R2).
     pub holds_files: bool,
     /// Whether it refuses every write but those of a restore.
     pub is_closed: bool,
@@ -41,7 +41,8 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub loading: Option<String>,
-    /// The backups and `AWAITED_BACKUP` values that are used up, because the database has been open since.
+    /// The ids of backups that are outdated because the database has been open since. It includes former values of
+    /// `AWAITED_BACKUP`, the setting that makes a deployment wait for a restore.
     pub restored: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
@@ -55,8 +56,10 @@ pub async fn state(database: &impl Database) -> Result<State, DatabaseError> {
     state.ok_or(DatabaseError::Shape)
 }
 
-/// Whether a mail has an attachment with this key. Fails unless `backup` is being taken or, with `loads`, restored.
-/// Repeatable: it writes only the time.
+/// Whether a mail has an attachment with this key. Fails unless `backup` is being taken or, with `is_restore`,
+/// restored.
+///
+/// Safe to repeat: it writes only a timestamp, which shows that the backup is not abandoned.
 pub async fn has_file(
     database: &impl Database,
     backup: &str,
@@ -70,14 +73,14 @@ pub async fn has_file(
     transaction.run(database).await?.one(&found)
 }
 
-/// Begins a repeatable transaction that runs only while this backup is being taken, or with `loads` restored.
+/// Begins a repeatable transaction that aborts unless this backup is being taken or, with `is_restore`, restored.
 fn while_running(backup: &str, loads: bool) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.guard(REPLACED, query!("backup/is_running", backup = backup, loads = loads));
     transaction
 }
 
-/// Begins a transaction that runs only while the database is in this state.
+/// Begins a transaction that aborts if another backup, restore or move has changed `state` since it was read.
 fn while_unchanged(state: &State) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Never);
     let (closed_by, loading) = (state.closed_by.as_ref(), state.loading.as_ref());
@@ -94,7 +97,10 @@ fn while_unchanged(state: &State) -> TransactionBuilder {
     transaction
 }
 
-/// Records that the database is open under the marker of `deploy --leave-mails`, so that it may reopen after closing.
+/// `deploy --leave-mails` switches databases without a backup, and sets a marker (`left_behind`) instead of a backup's
+/// id.
+///
+/// If the database is open, this adds the marker to `restored`, so that it may reopen after it has been closed.
 fn record_open_since(transaction: &mut TransactionBuilder, state: &State, left_behind: Option<&String>) {
     if let Some(mark) = left_behind.filter(|_| !state.is_closed) {
         let restored = Vec::from_iter(state.restored.iter().chain([mark]));

@@ -1,5 +1,6 @@
-//! Records in a database that its deployment has moved to another one. The record keeps earlier versions of the Worker
-//! from reopening it after a rollback, and lets any machine finish an interrupted `sealpost deploy`.
+//! Records in a database that its deployment has moved to another one, and closes it (locks it against writes). The
+//! record keeps earlier versions of the Worker from reopening it after a rollback, and lets any machine finish an
+//! interrupted `sealpost deploy`.
 
 use serde::{Deserialize, Serialize};
 
@@ -24,10 +25,14 @@ pub struct Move {
     pub awaited: Option<String>,
 }
 
+// Lets a list of moves be read from a JSON column.
 json_lists!(Move);
 
-/// Closes the database and records the move. With `needs_empty`, it fails if the database is open and has data.
-/// `left_behind` is the marker of an earlier `deploy --leave-mails`, if that is not yet recorded.
+/// Closes the database and records the move. It fails if `state` is outdated or, with `needs_empty`, if the database is
+/// open and has data.
+///
+/// `left_behind` is set if an earlier `deploy --leave-mails` switched to this database without a backup, and that is
+/// not yet recorded. Recording it lets the database be reopened later.
 pub async fn retire(
     database: &impl Database,
     state: &State,
@@ -42,6 +47,7 @@ pub async fn retire(
     }
     record_open_since(&mut transaction, state, left_behind);
     if !state.is_closed {
+        // Raise the lowest Worker version that may write above every release, and note that in the operator log.
         transaction.add(query!("backup/serve_from", serves_from = CLOSED));
         transaction.add(query!("backup/closed_by", backup = NO_BACKUP));
         transaction.add(line(by, "backed_up", NO_BACKUP, "closed"));

@@ -2,7 +2,11 @@
 //! triggers record which rows change. It then reads those rows again. Once a transaction has returned the last of them,
 //! the copy equals the database at that moment.
 //!
-//! If the command crashes, the triggers stay until the next backup, or until the relay finds the backup abandoned.
+//! If the command crashes, the triggers stay until the next backup, or until the relay (the job that runs every minute)
+//! finds the backup abandoned.
+//!
+//! `while_running(backup, false)` begins a transaction that aborts unless this backup is still being taken.
+//! `while_unchanged` begins one that aborts if another backup, restore or move has intervened.
 
 use core::time::Duration;
 
@@ -28,7 +32,10 @@ const EVENTS: [(&str, &[&str]); 3] = [
     ("DELETE", &["OLD."]),
 ];
 
-/// Begins a backup, which supersedes any that is running, and logs it.
+/// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
+///
+/// `left_behind` is the marker of an earlier `deploy --leave-mails`. Recording it lets the database reopen if this
+/// backup closes it.
 pub async fn begin(
     database: &impl Database,
     state: &State,
@@ -47,8 +54,10 @@ pub async fn begin(
     transaction.run(database).await.map(drop)
 }
 
+/// Builds the trigger that records the key and size of each changed row in `outbox_changes`.
 fn trigger(table: &Table, event: &str, rows: &[&str]) -> Statement {
     let name = table.name;
+    // `table.bytes` is an SQL expression for the size of a row `t`. In a trigger, that row is called `NEW` or `OLD`.
     let bytes = table.bytes.replace("t.", rows.first().unwrap_or(&""));
     let key = |row: &&str| {
         format!(
@@ -109,6 +118,7 @@ pub async fn page(
         "FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {}",
         reading.rows_max
     );
+    // A size of "0" marks a table without long texts. For other tables, a running sum of the sizes cuts the page off.
     let sql = match *bytes {
         "0" => format!("SELECT * {next}"),
         _ => format!(
@@ -138,7 +148,7 @@ pub async fn canceled(database: &impl Database, ids: &[String]) -> Result<Rows, 
     rows_of(database, query!("backup/canceled", ids = json(&ids))).await
 }
 
-/// Reads the erasures after this line of the operator log.
+/// Reads which people's data was erased (`sealpost forget`) after this line of the operator log.
 pub async fn erasures(database: &impl Database, after: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
     rows_of(database, query!("backup/erasures", after = after, rows_max = rows_max)).await
 }
@@ -154,15 +164,15 @@ pub async fn last_saved_at(database: &impl Database) -> Result<Option<i64>, Data
     read_first(database, query!("backup/last_saved")).await
 }
 
-/// How far a reader has come with the changes.
+/// The command's progress through the list of changed rows.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Progress {
     /// The `after` of the next read.
     pub next: i64,
-    /// The changes after that. With none, the reader has the database of this moment.
+    /// The number of changes left to read. At 0, the copy equals the database.
     pub remaining: i64,
-    /// The mails whose consumer may still call the provider. A closed database lets it finish.
+    /// The number of mails that a Worker is still sending. It may record their outcomes even in a closed database.
     pub claimed: i64,
     /// Whether this backup has closed the database.
     pub has_closed: bool,
@@ -181,7 +191,8 @@ pub struct Changes {
     pub rows: Vec<Rows>,
 }
 
-/// Reads the current values of the next changed rows. Repeatable: it writes only the time and its position.
+/// Reads the current values of the next changed rows. `skew` is the allowed difference between clocks. Safe to repeat:
+/// it writes only the time and its position.
 pub async fn changes(
     database: &impl Database,
     reading: Reading<'_>,
@@ -245,6 +256,7 @@ pub async fn end(
         saved_by.map(|by| line(by, "backed_up", backup, "saved")),
     ));
     drop_change_triggers(&mut transaction);
+    // NULL records that no backup is running. The guard `REPLACED` fails if this one had already ended, which is fine.
     transaction.add(query!("backup/begin_reading", backup = Value::Null, now = Value::Null));
     match transaction.run(database).await {
         Err(error) if error.refused_by() != Some(REPLACED) => Err(error),

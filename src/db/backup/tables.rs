@@ -1,4 +1,6 @@
 //! The tables that a backup copies and a restore loads, with the key and row size by which each is read in pages.
+//!
+//! Below, a *family* is a kind of mail, and the *relay* is the job that runs every minute.
 
 /// One table.
 #[derive(Clone, Copy, Debug)]
@@ -19,7 +21,7 @@ const OF_REQUEST: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_i
 
 /// Every table with data, each after those that it refers to.
 pub const TABLES: &[Table] = &[
-    // One row for each mail, with its state and claim.
+    // One row for each mail, with its state and the lease of the Worker that is sending it.
     table("outbox", "seq").with_bytes("length(t.search_text)"),
     // The hashed keys that identify a repeated request.
     table("intent_keys", "key"),
@@ -27,7 +29,7 @@ pub const TABLES: &[Table] = &[
     table("letters", "outbox_id").with_bytes(OF_MAIL),
     // An attachment's bytes, or its key in R2 and its SHA-256.
     table("attachments", "outbox_id,position").with_bytes(OF_MAIL),
-    // A frozen request: the exact bytes of a call to the provider, for 1 to 100 mails.
+    // The exact bytes of a call to the provider, for 1 to 100 mails, stored so that a retry is identical.
     table("provider_requests", "id").with_bytes(OF_REQUEST),
     // One mail's part in one call, written before the call.
     table("attempts", "id").with_bytes("length(t.reply)"),
@@ -37,7 +39,7 @@ pub const TABLES: &[Table] = &[
     table("receipts", "event_id").with_bytes("length(t.details)"),
     // The hashed recipients of a mail that has several.
     table("outbox_recipients", "outbox_id,position"),
-    // The mail whose one-time codes later revisions repeat.
+    // Links to the mails whose one-time codes a corrected version must repeat.
     table("letter_secrets", "fact,outbox_id"),
     // Recipients who must not get one family, or any (`*`). A lifted suppression keeps its row.
     table("suppressions", "recipient_hash,family"),
@@ -49,7 +51,7 @@ pub const TABLES: &[Table] = &[
     table("pauses_behind", "scope,reason"),
     // The next free slot of each rate limit.
     table("pace", "name"),
-    // The quarantine: unreadable input, refused letterbox rows and dead letters.
+    // The quarantine: unreadable input, invalid rows of `letterbox`, and stored mails that could not be read.
     table("parking", "hash").with_bytes("length(t.body)"),
     // The last run of the relay.
     table("relay_health", "id"),
@@ -57,17 +59,17 @@ pub const TABLES: &[Table] = &[
     table("operator_log", "seq"),
     // The ids of finished operations and of ended dashboard sessions.
     table("operator_orders", "id"),
-    // The counts of each replay request.
+    // The counts of each request with which an app submitted a backlog.
     table("replays", "seq"),
     // Each family's counters.
     table("tallies", "name,family"),
-    // These five tables hold the records of the ready-made flows.
+    // These five tables hold the records of the built-in web forms and invitations.
     table("leads", "email"),
     table("form_submissions", "id").with_bytes("length(t.fields)"),
     table("applications", "seq").with_bytes("length(t.message)"),
     table("invitations", "seq"),
     table("pledges", "id"),
-    // Apps write this table directly, so `intent` may be invalid UTF-8 and is read as bytes.
+    // Apps insert mail requests here directly, so the request (`intent`) may be invalid UTF-8 and is read as bytes.
     Table {
         columns: "t.seq, t.id, CAST(t.intent AS BLOB) AS intent, t.created_at, t.closed_at, t.outbox_id, t.secret, t.refused, t.edits",
         ..table("letterbox", "seq").with_bytes("length(t.intent)")

@@ -38,14 +38,14 @@ pub struct Change {
     /// Sealpost's error code, if something failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<&'static str>,
-    /// For `dead_letter`: whose fault it is.
+    /// For `dead_letter` (given up until an operator acts): whose fault it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dead_class: Option<&'static str>,
     /// For `retry`: when the mail is due again (Unix ms).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next_attempt_at: Option<i64>,
-    /// For `retry`: when the relay queues the mail again (Unix ms). This is later than `next_attempt_at` if the queue
-    /// still holds a message for it.
+    /// For `retry`: when the relay, the job that runs every minute, queues the mail again (Unix ms). This is later than
+    /// `next_attempt_at` if the queue still holds a message for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
     /// Whether the attempt counts towards the family's `retry_limit`.
@@ -59,8 +59,10 @@ pub struct Change {
     /// The mail's updated list of refusals, if this attempt added one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<Vec<Refusals>>,
-    /// Positions of recipients. With `gives_up`, the next request omits them. Otherwise they are all who did not get
-    /// the mail, if the provider refused any.
+    /// The positions of the recipients who do not get the mail.
+    ///
+    /// If `gives_up` is set, the rebuilt request omits them. Otherwise the list is filled only if the provider refused
+    /// some recipients, and then names everyone who was left out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub leaves_out: Vec<usize>,
     /// The recipients whom the provider has refused one by one.
@@ -107,12 +109,13 @@ impl core::fmt::Debug for Reply {
     }
 }
 
-/// Adds the statements that write these changes, and returns the handle of the mails' new states; `None` without
-/// changes. They come first in their transaction. Each statement gets only the changes that concern it, and is left out
-/// if there are none.
+/// Adds the statements that write these changes, which must come first in their transaction. Returns a handle for
+/// reading the mails' new states, or `None` if `changes` is empty.
 ///
-/// Safe to repeat: an attempt is closed only once, a message id is written only if there is none, every other change
-/// requires the claim's token, and the states are read afresh.
+/// Each statement gets only the changes that concern it, and is left out if there are none.
+///
+/// The SQL is safe to repeat: an attempt is closed only once, a message id is written only if there is none, every
+/// other change requires the claim's token, and the states are read afresh.
 pub(in crate::db) fn add(
     transaction: &mut TransactionBuilder,
     token: &str,
@@ -140,6 +143,7 @@ pub(in crate::db) fn add(
     }
     transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {
+        // Handle two anomalies: the message id belongs to another mail, or this mail already has a different one.
         transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
         transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
@@ -147,6 +151,7 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/rule_out", changes = refused, token = token, now = now));
     }
     if let Some(others) = matching(|change| change.outcome != Some(Outcome::Accepted)) {
+        // `without_backoff` lists the reasons for waiting that do not lengthen the mail's next backoff.
         transaction.add(query!(
             "consume/change",
             changes = others,
@@ -159,11 +164,13 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/discard_requests", changes = given_up, now = now));
     }
     if let Some(ended) = matching(|change| matches!(change.status, Status::Unknown | Status::Failed)) {
+        // A stored batch request stays while one of its mails is unresolved, so erase its finished mails' text from it.
         transaction.add(query!("consume/erase_finished", changes = ended));
     }
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
     let states = transaction.fetch(mail_states::of(&ids, token, now));
     if let Some(accepted) = &accepted {
+        // The provider may have reported a delivery or bounce before the message id was stored.
         transaction.add_all(crate::db::provider_events::events::match_early_events(accepted, now));
     }
     Some(states)

@@ -1,5 +1,8 @@
-//! The consumer's first transaction. It claims the mails that are due, which is a lease that keeps other consumers
-//! away, and reads everything needed to decide whether to send them.
+//! The first transaction of the queue consumer, which sends mails. It claims the mails that are due, which is a lease
+//! that keeps other consumers away, and reads everything needed to decide whether to send them.
+//!
+//! A mail that was attempted before has a *frozen request*: the stored bytes of its provider call, which a retry sends
+//! unchanged. One such request can carry a batch of mails.
 
 use std::collections::BTreeMap;
 
@@ -17,12 +20,12 @@ use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError, Kind};
 
-/// The most mails that one claim takes, unless its first request alone has more. They are all settled in one
-/// transaction.
+/// The most mails in one claim, because their outcomes are written in one transaction. The first provider request is
+/// claimed whole even if it has more.
 const MAILS_MAX: i64 = 500;
 
-/// For `slot_by`: once this many mails are claimed, the rate limit counts as used up, because they will take its next
-/// slots.
+/// Applies if `ClaimRequest::slot_by` is set. Once this many mails are claimed, the rate limit counts as used up,
+/// because they will take its next slots (turns to call the provider).
 const CLAIMED_MAILS_MAX: i64 = 4;
 
 /// The mails to claim, and the limits of the claim.
@@ -36,10 +39,11 @@ pub struct ClaimRequest<'a> {
     pub now: Millis,
     /// When the claim ends by itself.
     pub expires_at: Millis,
-    /// When the relay looks at mails that were claimed and not settled. It is after the claim's end, because clocks
-    /// differ.
+    /// When the relay (the job that runs every minute) requeues the mails if no outcome has been written. It is after
+    /// the claim's end, because clocks differ.
     pub relay_at: Millis,
-    /// The most calls that the claim may need. A hundred mails of a family with batch calls count as one.
+    /// The most provider calls that the claim may need. A hundred mails of a family (kind of mail) that is sent in
+    /// batches count as one.
     pub calls_max: usize,
     /// Replaces `calls_max` if one of the mails may have crashed an earlier consumer. That mail runs in isolation and
     /// must fit into the invocation too, or a steady stream of other mails would starve it.
@@ -52,7 +56,7 @@ pub struct ClaimRequest<'a> {
     pub batch_families: &'a str,
     /// If set, nothing is claimed unless the rate limit has a free slot by then and few other mails are claimed.
     pub slot_by: Option<Millis>,
-    /// The apps that have `per_day`.
+    /// The apps that have a daily quota (`per_day`).
     pub daily_limits: &'a [DailyLimit],
 }
 
@@ -93,6 +97,7 @@ pub struct FrozenRequest {
     pub has_ended_mails: bool,
 }
 
+// Generates the code that reads these fields from a database row.
 row!(Streak {
     provider,
     since,
@@ -107,7 +112,7 @@ pub struct Claimed<'a> {
     pub mails: Vec<Mail>,
     /// The pauses, suppressions and settings that decide whether the mails may go out.
     pub conditions: Conditions<'a>,
-    /// The unexplained refusals of each provider.
+    /// Each provider's run of unexplained refusals since it last accepted a mail.
     pub streaks: Vec<Streak>,
     /// The contents of the claimed mails.
     pub contents: Vec<StoredContent>,
@@ -135,6 +140,7 @@ pub async fn claim<'a>(
         next_free_at: i64,
     }
     let token = request.token;
+    // Each configured provider has two rate limits (lanes), one for ordinary and one for urgent mail.
     let of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
     let lanes: Vec<String> = program.providers.open().flat_map(of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
@@ -175,9 +181,11 @@ pub async fn claim<'a>(
     let states = transaction.fetch(mail_states::of(request.ids, token, request.now));
     let streaks = transaction.fetch(query!("consume/streaks"));
     let allowances = daily::allowances(&mut transaction, request.daily_limits, token, request.now);
+    // Read the claimed mails with their pauses and suppressions. The token selects them, so the list of ids is empty.
     let facts = Facts::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;
     let (mails, mut conditions) = facts.read(&results, program)?;
+    // For a bulk mail, arriving from the queue proves that its turn under the rate limit has come.
     conditions.is_dequeued = true;
     let buckets = results.all(&buckets)?;
     Ok(Claimed {
@@ -204,6 +212,7 @@ fn with_attachments(mut contents: Vec<StoredContent>, mut files: Vec<StoredAttac
     files.order_by_key(|file| file.position);
     for content in &mut contents {
         let own = files.iter().filter(|file| file.outbox_id == content.id);
+        // Put a comma before each attachment, then turn the first comma into the opening bracket.
         let mut parts = Vec::from_iter(own.flat_map(|file| [",", file.body.as_str()]));
         if let Some(first) = parts.first_mut() {
             *first = "[";

@@ -5,10 +5,10 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Kind};
 
-/// Puts waiting mails back to `retry`, because a failed queue message must not end a mail. A claimed mail keeps its
-/// claim until it expires, and a finished mail is left alone.
+/// Puts waiting mails back to `retry`, because a failed queue message must not end a mail. The SQL leaves finished
+/// mails alone, and a mail that a Worker is sending keeps its lease.
 ///
-/// Returns the ids that have a row. Repeatable: a second run only moves the time.
+/// Returns the ids of the mails that exist. Safe to repeat: a second run only updates the time.
 pub async fn return_to_retry(
     database: &impl Database,
     ids: &[&str],

@@ -1,5 +1,5 @@
-//! Reads the current states of mails at the end of a consumer's transaction, including mails that another consumer has
-//! claimed.
+//! Reads the current states of mails at the end of a queue consumer's transaction, including mails that another
+//! consumer has claimed (leased for sending).
 
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -21,7 +21,8 @@ pub struct MailState {
     pub updated_at: i64,
     /// The provider's id, where it has one.
     pub provider_message_id: Option<String>,
-    /// True if it is sent, and may have a second message id on purpose.
+    /// True if the mail is sent and may have gone out twice on purpose (`at_least_once`), so that a second message id
+    /// is no error.
     pub is_sent_twice: bool,
     /// The id of its stored provider request.
     pub request_id: Option<String>,
@@ -35,7 +36,7 @@ pub struct MailState {
     pub is_poison: bool,
 }
 
-/// The statement that reads the states of these mails.
+/// The statement that reads the states of these mails. `token` identifies the caller's claim.
 pub(in crate::db) fn of(ids: &[&str], token: &str, now: Millis) -> Statement {
     query!("consume/mail_states", ids = json(&ids), token = token, now = now)
 }

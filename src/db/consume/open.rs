@@ -1,8 +1,9 @@
-//! The transaction that a consumer runs before each round of provider calls.
+//! The transaction that a queue consumer runs before each round of provider calls, for mails that it has claimed
+//! (leased).
 //!
-//! It stores (freezes) the exact bytes of new requests, reserves slots of the rate limits, and opens an attempt for
-//! each mail. After a crash, an open attempt shows that the provider may have the mail. To save a round trip, the
-//! transaction also writes the previous round's outcomes.
+//! It stores (freezes) the exact bytes of new requests, reserves a slot (a time to call) in each rate limit, and opens
+//! an attempt for each mail. After a crash, an open attempt shows that the provider may have the mail. To save a round
+//! trip, the transaction also writes (settles) the previous round's outcomes.
 
 use libsql::Value;
 use serde::Serialize;
@@ -53,7 +54,7 @@ pub struct OpeningMail<'a> {
     pub attempt: &'a str,
     /// The bytes of this mail in the request; 0 where they are frozen already.
     pub bytes: usize,
-    /// The template's version; `None` for ready content.
+    /// The template's version; `None` if the app supplied the finished content.
     pub template_version: Option<&'a str>,
     /// Whether a new request may contain an unsubscribe link with only the mail's id, which needs a database row to
     /// work.
@@ -62,7 +63,7 @@ pub struct OpeningMail<'a> {
     /// The positions of the recipients that a new request leaves out.
     #[serde(skip_serializing_if = "<[usize]>::is_empty")]
     pub left_out: &'a [usize],
-    /// Its place in its app's `per_day`, if it needs one.
+    /// Its position in its app's daily quota (`per_day`), if it has to be counted.
     #[serde(skip)]
     pub place: Option<Place>,
     /// How many recipients it counts as towards `per_day`.
@@ -94,13 +95,13 @@ pub struct OpenRequest<'a> {
     pub provider_scope: &'a str,
     /// The changes of other mails, including the outcomes of earlier calls.
     pub changes: &'a [Change],
-    /// What those calls have shown about the providers.
+    /// The changes to pauses and to counts of refusals that those calls have led to.
     pub findings: &'a Findings,
     /// Requests to open attempts for.
     pub openings: &'a [Opening<'a>],
     /// The apps that have `per_day`.
     pub daily_limits: &'a [DailyLimit],
-    /// The scopes of the expired pauses that these requests probe.
+    /// The expired pauses that these requests probe, each named by its scope: `*`, a kind of mail, or a provider.
     pub probed_pauses: &'a [String],
     /// No call is planned later than this.
     pub latest: Millis,
@@ -207,6 +208,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         mails: usize,
     }
     let (token, now) = (request.token, request.now);
+    // `lists` packs the new requests' bodies into as few SQL arguments as the database's size limit allows.
     let bodies = lists(request.openings.iter().filter_map(|opening| {
         let members = Body {
             id: opening.id,
@@ -263,6 +265,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     );
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
     let states = transaction.fetch(mail_states::of(&opened, token, now));
+    // Make mails due whose pause has ended. This comes last, so that it sees the probes started above.
     written.wake(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {
@@ -272,9 +275,10 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     })
 }
 
-/// Marks SMTP attempts as possibly accepted, just before the final dot is sent. Returns the attempts that may go on.
+/// Marks SMTP attempts as possibly accepted, just before the final dot, which ends the message, is sent. Returns the
+/// attempts that may go on.
 ///
-/// It also closes the attempts that have `finished`, so that a crash does not leave them in doubt. Settling later
+/// It also closes the attempts that have `finished`, so that a crash does not lose their known outcomes. Settling later
 /// writes those changes again, in full.
 ///
 /// Repeatable: only open attempts of the claim are changed.

@@ -1,7 +1,11 @@
 //! Settles mails: writes the outcomes of provider calls, and starts or ends the pauses that follow from them.
 //!
-//! This is the consumer's last transaction. The same statements also begin the transaction in `open.rs`, between two
-//! rounds of calls.
+//! This is the queue consumer's last transaction. The same statements also begin the transaction in `open.rs`, between
+//! two rounds of calls.
+//!
+//! A *pause* stops sending for a *scope*: all mail, one kind of mail, or one provider. When it expires, one trial call
+//! (the *probe*) tests whether sending works again. To *wake* a mail is to make it due at once. `token` identifies the
+//! caller's lease on its mails and probes.
 
 use super::change::{self, Change};
 use super::mail_states::MailState;
@@ -36,7 +40,7 @@ pub struct Settled {
 /// Safe to repeat. A pause that another Worker started at the same moment is not lengthened again.
 ///
 /// # Errors
-/// [`DatabaseError`]; the caller halves the list and tries again, or leaves the mails to their lease.
+/// [`DatabaseError`]; the caller halves the list and tries again, or lets the mails' lease expire.
 pub async fn settle(
     database: &impl Database,
     token: &str,
@@ -56,11 +60,13 @@ pub(super) struct Written {
     ended: Option<Handle<String>>,
     begun: Vec<Handle<bool>>,
     alarm: Option<PauseAlarm>,
+    /// Whether a pause was probed or a mail was paused. Only then does `wake` add its statement.
     concerns_pauses: bool,
     woken: Vec<Handle<String>>,
 }
 
 impl Written {
+    /// Adds the statements that write the changes and findings.
     pub(super) fn add(
         transaction: &mut TransactionBuilder,
         token: &str,
@@ -75,6 +81,7 @@ impl Written {
             streaks,
         } = findings;
         let states = change::add(transaction, token, now, changes);
+        // A streak counts a provider's unexplained refusals in a row. `None` ends it.
         for (provider, streak) in streaks {
             transaction.add(match streak {
                 Some(streak) => query!(
@@ -94,6 +101,8 @@ impl Written {
         );
         let ended = (!ended.is_empty())
             .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token = token)));
+        // Each renewal doubles a pause's length (`waits`). `passing` lists the reasons that are transient faults. A
+        // pause that is not full stops only bulk mails and retries.
         let add_pause = |pause: &NewPause| {
             transaction.add(query!(
                 "consume/pause",
@@ -111,6 +120,7 @@ impl Written {
         };
         let begun = pauses.iter().map(add_pause).collect();
         if !probed.is_empty() {
+            // A probe that has neither ended nor renewed its pause is released, so that the next mail may probe.
             transaction.add(query!(
                 "consume/release_probes",
                 scopes = json(probed),
@@ -180,6 +190,7 @@ pub async fn start_health_checks(
     let checks = transaction.fetch(query!(
         "consume/start_health_checks",
         scopes = json(&providers.pause_scopes()),
+        // The standby is a provider that is used only as the fallback.
         standby = providers.standby().map(pause_scope).as_deref(),
         token = token,
         now = now,

@@ -49,6 +49,7 @@ impl Decision {
         }
     }
 }
+// Lets a database column be read as a `Decision`, through `of`.
 words!(Decision);
 
 /// An application. It has no `Debug`, because it is personal data.
@@ -67,6 +68,7 @@ pub struct Application {
     pub message: Option<String>,
     pub received_at: i64,
     pub decision: Option<Decision>,
+    /// The number of decisions so far, which reveals a concurrent change.
     pub round: u32,
     pub decided_at: Option<i64>,
     pub outbox_id: Option<String>,
@@ -143,6 +145,7 @@ pub async fn decide(
         NOT_AS_SEEN,
         query!("flows/application_not_as_seen", id = &seen.id, round = seen.round),
     );
+    // `Recording` adds the statements that insert the mail. Its `commit` below runs the whole transaction.
     let recording = Recording::new(intents, now, Options::default());
     recording.insert(&mut transaction);
     if let Some(before) = &seen.outbox_id {

@@ -77,9 +77,9 @@ pub enum Submitted {
 
 /// Records a form with its business record and its mails (`intents`). A repeated form changes nothing.
 ///
-/// The first intent is the mail to the address in the form. Mails are deduplicated by keys that can depend on the
-/// submitting app. `other_submitters_keys` therefore lists, for each intent, the keys that it would have if another app or page
-/// had submitted the same form.
+/// The first intent (request for a mail) is the mail to the address in the form. Mails are deduplicated by keys that
+/// can depend on the submitting app. `other_submitters_keys` therefore lists, for each intent, the keys that it would
+/// have if another app or page had submitted the same form.
 ///
 /// Safe to retry: the business record is written only if the submission is new, and a mail only if its key is new.
 pub async fn submit(
@@ -100,6 +100,7 @@ pub async fn submit(
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
     // Variants of one address, such as `Ada+news@example.com` and `ada@example.com`, share one limit.
     let person = submission.email.counted_as();
+    // `Recording` begins the transaction, adds the statements that insert the mails, and commits.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
     transaction.guard(
@@ -121,6 +122,7 @@ pub async fn submit(
             most = forms_max
         ),
     );
+    // If another app or page has submitted this form, point our keys at its mails, so that they are not sent twice.
     let mails = intents.iter().zip(other_submitters_keys).map(|(intent, anybodys)| {
         serde_json::json!({
             "key": intent.key(),
@@ -176,7 +178,8 @@ const HOUR_MS: i64 = 3_600_000;
 /// needs, and too few to flood somebody.
 const HOURLY_MAX: i64 = 5;
 
-/// Only demo requests make leads; for the others this writes nothing.
+/// The statement that stores a sales lead. Only demo requests create one; for other forms it writes nothing.
+/// `hash_input` is the address in lower case.
 fn lead(submission: &Submission<'_>, fact: &Fact<'_>, now: Millis) -> Statement {
     let (is_lead, organisation, phone) = match fact {
         Fact::Lead { organisation, phone } => (true, *organisation, *phone),

@@ -55,10 +55,11 @@ pub struct Programme<'a> {
     pub inviter: &'a str,
 }
 
-/// Stores invitations with their mails, and returns the mails in the order of `intents`.
+/// Stores invitations with the requests for their mails (`intents`), and returns the mails in the same order.
 ///
-/// A person who is already invited keeps that invitation and gets no second mail, unless the intent has a higher
-/// revision. Returns `None` and writes nothing if somebody is invited under another id (see [`ids_in_use`]).
+/// A person who is already invited keeps that invitation and gets no second mail, unless the app asks for one by
+/// raising the intent's `revision`. Returns `None` and writes nothing if somebody is invited under another id (see
+/// [`ids_in_use`]).
 ///
 /// Safe to retry: only missing rows are inserted.
 pub async fn invite(
@@ -68,7 +69,8 @@ pub async fn invite(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Option<Vec<RecordedIntent>>, DatabaseError> {
-    // Person and programme alone identify an invitation, so a repetition with other content is not a conflict.
+    // `Recording` supplies the statements that insert the mails. No check for changed content is added, because person
+    // and programme alone identify an invitation.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
     transaction.guard(
@@ -152,7 +154,8 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// Reads one invitation, for the page behind its link. With an `owner`, only one that this app made.
+/// Reads one invitation, for the page behind its link. If `owner` lists an app's names, other apps' invitations are not
+/// found.
 pub async fn invitation(
     database: &impl Database,
     id: &str,

@@ -12,7 +12,8 @@ use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Rows, 
 /// How often a transaction is retried after it failed to get the write lock. The server itself already waits for
 /// seconds.
 const BUSY_RETRIES_MAX: u32 = 4;
-/// The pause before the first retry, which then doubles. It is long enough for another write to finish.
+/// The pause before the first retry, which then doubles, at most six times. It is long enough for another write to
+/// finish.
 const BUSY_PAUSE_MS: u64 = 50;
 /// How often a repeatable transaction is sent again after a lost response. A gateway often fails once, and rarely twice.
 const LOST_RETRIES_MAX: u32 = 2;
@@ -53,7 +54,8 @@ pub trait Transport {
     /// [`TransportError`] where no whole response arrived.
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError>;
 
-    /// Posts a transaction. The protocol has no place for its kind, so only the Durable Object's transport uses that.
+    /// Posts a transaction. `kind` marks the steps of sending. Hrana has no field for it, so only the Durable Object's
+    /// transport uses it.
     ///
     /// # Errors
     /// As [`Transport::post`].
@@ -177,6 +179,8 @@ impl<T: Transport> Exchange for Pipeline<T> {
 
 impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
+        // The request adds its own BEGIN and COMMIT. A statement that ended the transaction early would break
+        // atomicity.
         if transaction.statements.iter().any(Statement::ends_a_transaction) {
             return Err(DatabaseError::Failed { guard: None });
         }
@@ -191,15 +195,17 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                 Err(error) => error,
             };
             let again = match error {
+                // BEGIN did not get the lock. Nothing ran, so any transaction can be retried.
                 WireError::BeginBusy => {
                     busy = busy.saturating_add(1);
                     busy <= BUSY_RETRIES_MAX
                 }
-                // Statements had run and were rolled back. Only a repeatable one starts over by itself.
+                // Statements ran and were rolled back. Only a repeatable transaction is retried.
                 WireError::Aborted => {
                     busy = busy.saturating_add(1);
                     repeatable && busy <= BUSY_RETRIES_MAX
                 }
+                // The response was lost, so the transaction may have been committed.
                 WireError::Database(DatabaseError::Ambiguous) => {
                     lost = lost.saturating_add(1);
                     repeatable && lost <= LOST_RETRIES_MAX

@@ -74,6 +74,7 @@ pub fn transaction_request(transaction: &Transaction) -> String {
         Mode::DryRun => ("BEGIN IMMEDIATE", "ROLLBACK"),
     };
     let count = transaction.statements.len();
+    // Step 0 is BEGIN, so the statement at `index` follows step `index`. COMMIT and ROLLBACK are the last two steps.
     let mut steps = Vec::with_capacity(count.saturating_add(3));
     steps.push(bare_step(Json::Null, begin));
     let statements = transaction.statements.iter().enumerate();
@@ -112,7 +113,7 @@ fn estimated_bytes(transaction: &Transaction) -> usize {
         args.fold(statement.sql.len().saturating_add(STEP_BYTES), usize::saturating_add)
     });
     let bytes = texts.fold(0, usize::saturating_add);
-    // Quotation marks and line breaks are escaped as two characters.
+    // Add an eighth, because quotation marks and line breaks are escaped as two characters.
     bytes.saturating_add(bytes / 8)
 }
 
@@ -149,7 +150,7 @@ pub fn sequence_request(script: &str) -> String {
     json!({ "requests": [ { "type": "sequence", "sql": script }, { "type": "close" } ] }).to_string()
 }
 
-/// The request body that closes a stream the server kept open.
+/// The request body that closes a stream (session) which the server kept open. `baton` is the server's handle for it.
 pub(super) fn close_request(baton: &str) -> String {
     json!({ "baton": baton, "requests": [ { "type": "close" } ] }).to_string()
 }

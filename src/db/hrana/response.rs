@@ -1,5 +1,8 @@
 //! Parses a response in Hrana, Turso's HTTP protocol, into rows or an error. The error distinguishes a transaction that
-//! was certainly rolled back from one that may have been committed. This module does no IO.
+//! was certainly rolled back from one that may have been committed (`Ambiguous`). This module does no IO.
+//!
+//! A transaction of `count` statements is sent as `count + 3` steps: BEGIN is step 0, the statements follow, COMMIT is
+//! step `count + 1`, and step `count + 2` is a ROLLBACK that runs only if the transaction is still open.
 
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::{Engine as _, alphabet};
@@ -113,7 +116,8 @@ struct Column {
     name: Option<String>,
 }
 
-/// Servers differ here: the code may be missing, and may itself be the extended one. The message is never kept.
+/// An error of one step. Depending on the server, the code is missing, basic (`SQLITE_BUSY`) or extended
+/// (`SQLITE_BUSY_SNAPSHOT`), so codes are compared by prefix. The message is never kept.
 #[derive(Deserialize)]
 struct StepError {
     #[serde(default)]
@@ -124,6 +128,7 @@ struct StepError {
 
 /// The code of an error that a replica passes on from its primary. The cause is only in the message.
 const PASSED_ON: &str = "PROXY_ERROR";
+/// Phrases in such a message, each with the code that it stands for.
 const CAUSES_PASSED_ON: [(&str, &str); 4] = [
     ("constraint", "SQLITE_CONSTRAINT"),
     ("database is locked", "SQLITE_BUSY"),
@@ -132,6 +137,7 @@ const CAUSES_PASSED_ON: [(&str, &str); 4] = [
 ];
 
 impl StepError {
+    /// Whether the error's code starts with `prefix`.
     fn starts_with(&self, prefix: &str) -> bool {
         let Some(code) = self.code.as_deref() else {
             return false;
@@ -144,7 +150,7 @@ impl StepError {
         cause.is_some_and(|(_, code)| code.starts_with(prefix))
     }
 
-    /// The lock could not be had, or the server took it back: nothing was or will be committed.
+    /// Whether the lock was unavailable or the server revoked it. Nothing was or will be committed then.
     fn is_lost_lock(&self) -> bool {
         [
             "SQLITE_BUSY",
@@ -164,7 +170,7 @@ impl StepError {
             .any(|code| self.starts_with(code))
     }
 
-    /// The error for such a refusal.
+    /// The error for such a refusal. Its status is 200 because it arrived inside a successful HTTP response.
     fn refusal(&self) -> WireError {
         WireError::Database(if self.starts_with("SQLITE_FULL") {
             DatabaseError::Full
@@ -271,6 +277,7 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
         // No result and no error: a statement ended the transaction by itself, or the response is not whole.
         return ambiguous();
     };
+    // `None` means that BEGIN failed, and `Some` has the index of the failed statement.
     match step.checked_sub(1) {
         None if error.is_lost_lock() => WireError::BeginBusy,
         None if error.is_refusal() => error.refusal(),

@@ -1,8 +1,10 @@
 //! Recognises repeated requests of an app that was renamed, or that has started or stopped sharing keys with other
 //! apps.
 //!
-//! Idempotency keys are hashed within a key space that depends on those settings, so the app's earlier mails have other
-//! hashes. The intake first links such mails to the current hashes, and its other statements can ignore the change.
+//! Idempotency keys are hashed within a key space (namespace) that depends on those settings. For example, after the
+//! app `shop` with private keys is renamed to `store`, the key `order-7` has another hash, and a repeated request for
+//! that mail (an *intent*) would look new. The transaction that records mails therefore first links the earlier mails
+//! to the current hashes, and its other statements can ignore the change.
 
 use std::sync::Arc;
 
@@ -23,13 +25,14 @@ pub struct Former {
     pub owners: Arc<Owners>,
     /// For an app with private keys: the keys that the intent would have in the shared space.
     pub shared_keys: Vec<String>,
-    /// See [`NewIntent::facts`].
+    /// The earlier values of [`NewIntent::facts`]: the hashes by which a corrected mail finds the one-time codes to
+    /// repeat.
     pub former_facts: Vec<String>,
-    /// See [`NewIntent::send_id`].
+    /// The earlier values of [`NewIntent::send_id`], the hash of the `id` that the app gave the intent.
     pub former_send_ids: Vec<String>,
 }
 
-/// The members of an intent by which its earlier mails are found.
+/// The members of `NewIntent` by which its earlier mails are found. They are documented there.
 #[derive(Serialize)]
 struct Sought<'a> {
     keys: &'a [NewKey],
@@ -64,7 +67,8 @@ pub(in crate::db) fn sought(intents: &[NewIntent]) -> Value {
     json(&list.collect::<Vec<_>>())
 }
 
-/// The argument `:owners`, which is the same for all intents of a request.
+/// The argument `:owners`, by which SQL recognises the calling app's mails. It is the same for all intents of a
+/// request.
 pub(in crate::db) fn owners(intents: &[NewIntent]) -> Value {
     json(&intents.first().map(|intent| &*intent.former.owners))
 }

@@ -16,8 +16,11 @@ struct Identity<'a> {
     family: &'a str,
     app: Option<&'a str>,
     status: Status,
+    /// The version of the encoding with which recipient and content were hashed.
     fingerprint_version: u32,
+    /// How many exact copies of this intent follow in the request.
     copies: u32,
+    /// Whether an earlier intent of the request has the same key, but another recipient or content.
     contradicts: bool,
     #[serde(flatten)]
     send: Option<Named<'a>>,
@@ -31,6 +34,7 @@ struct Identity<'a> {
 #[derive(Serialize)]
 struct Shadowed<'a> {
     to_hashes: &'a [String],
+    /// Whether recipients request this kind of mail themselves, as with a password reset.
     requested: bool,
 }
 
@@ -38,12 +42,14 @@ struct Shadowed<'a> {
 #[derive(Serialize)]
 struct Named<'a> {
     send_id: &'a str,
+    /// When the mail is queued if it is still waiting (Unix ms).
     relay_at: Option<i64>,
 }
 
 /// Present if the mail can contain a one-time code or link.
 #[derive(Serialize)]
 struct WithSecret<'a> {
+    /// The hashes by which a corrected version of the mail finds this code or link, in order to repeat it.
     facts: &'a [String],
     recipient_hash: &'a str,
     secret: Option<&'a str>,

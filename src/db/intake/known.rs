@@ -1,5 +1,6 @@
-//! Looks up whether the mails of a request are already recorded, when the request is about to be refused. A repeated
-//! request must get its original response even if the settings have changed since.
+//! Looks up whether the mails that a request asks for (its *intents*) are already recorded under their deduplication
+//! keys. This is done when the request is about to be refused, because a repeated request must get its original
+//! response even if the settings have changed since.
 
 use serde::Serialize;
 
@@ -35,7 +36,7 @@ pub struct Known {
     pub is_own: bool,
 }
 
-/// The intents that are recorded already. It is called only if today's settings refuse some.
+/// Returns the intents that are recorded already. It is called only if the current settings refuse some.
 pub async fn known(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<Known>, DatabaseError> {
     let statement = query!("intake/known", intents = sought(intents), owners = owners(intents));
     read_all(database, statement).await
@@ -66,6 +67,7 @@ pub async fn keyed_emails(
         keys: &'a [NewKey],
     }
     let list: Vec<_> = keys.iter().map(|keys| Keys { keys }).collect();
+    // Keys of Resend's API expire after a day, so mails recorded up to this time are ignored.
     let recorded_until = now.minus(EMAILS_KEY_TIME);
     let statement = query!(
         "intake/keyed_emails",

@@ -1,6 +1,6 @@
-//! Enforces `max_per_recipient`, a family's limit on mails to one address. It runs in the transaction that records the
-//! mails, so no other request or crash comes between counting and recording. The rule is in the trigger
-//! `outbox_limit_checked`.
+//! Enforces `max_per_recipient`, the limit on how many mails of one family (kind of mail) an address gets in a period.
+//! It runs in the transaction that records the mails, so no other request or crash comes between counting and
+//! recording. The rule is in the database trigger `outbox_limit_checked`.
 
 use serde::Serialize;
 
@@ -38,7 +38,10 @@ struct Limited<'a> {
     limit: Limit,
 }
 
-/// The statement that runs once the new mails have their keys and recipients; none if no mail has a limit.
+/// Returns the statement that applies the limits to the requested mails (`intents`), or `None` if no mail has a limit.
+///
+/// It must run after the mails' keys and recipients are inserted. `revisions` has the keys by which a corrected mail
+/// finds its earlier versions.
 pub(super) fn statement(intents: &[NewIntent], revisions: &[RevisionKey], now: Millis) -> Option<Statement> {
     let limited = intents
         .iter()

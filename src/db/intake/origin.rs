@@ -7,9 +7,9 @@ use crate::ports::database::{Database, DatabaseError};
 /// The API through which a mail was recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// As an intent, a replay or a flow.
+    /// Through Sealpost's own API: a request to send, a replayed backlog, or a built-in flow such as a web form.
     Intents,
-    /// Through Resend's API.
+    /// Through the Resend-compatible API, `/emails`.
     Emails,
 }
 

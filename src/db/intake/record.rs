@@ -26,14 +26,14 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// A mail to insert, with its key under each accepted secret.
+/// A mail to insert. Its key is hashed with each secret in `KEY_SECRETS`, so that the secrets can be rotated.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewIntent {
     /// The id it gets if it is new.
     pub id: String,
-    /// Its family.
+    /// Its family: the kind of mail, as named in the project's settings.
     pub family: String,
-    /// Its template, unless its content is ready.
+    /// Its template, unless the app supplied the finished content.
     pub template: Option<&'static str>,
     /// The number that an app raises to send another mail with the same key.
     pub revision: u32,
@@ -75,17 +75,18 @@ pub struct NewIntent {
     pub former: Former,
     /// The family's priority, 0 to 9; 0 goes first.
     pub priority: u8,
-    /// Whether it is bulk mail, which the relay queues gradually.
+    /// Whether it is bulk mail, which the relay (the job that runs every minute) queues gradually.
     pub bulk: bool,
     /// The idempotency key that is sent to the provider.
     pub idempotency_key: String,
-    /// `pending`, `shadowed` for a family in shadow mode, or `expired` if it can never go out within its window.
+    /// `pending`, `shadowed` if its family only records mails without sending them, or `expired` if it can never go out
+    /// within its window.
     pub status: Status,
     /// Why it is in that state.
     pub cause: &'static str,
     /// When the relay queues the mail if it is still waiting (Unix ms). `None` if it is recorded in a final state.
     pub relay_at: Option<i64>,
-    /// 1 if the intake itself publishes it, otherwise 0.
+    /// How often it has been queued: 1 if the request that records it also queues it, otherwise 0.
     pub publish_count: u8,
     /// The earliest time to send it (Unix ms).
     pub not_before: Option<i64>,
@@ -102,9 +103,11 @@ pub struct NewIntent {
     /// The attachments, in order. They are bound as separate arguments.
     #[serde(skip)]
     pub attachments: Arc<[NewAttachment]>,
-    /// One for each accepted secret and key space. The first that is known finds its mail.
+    /// The key's hashes: one for each secret and each namespace that the app has used. The first that is already stored
+    /// identifies the existing mail.
     pub keys: Vec<NewKey>,
-    /// The hash of the `id` that the app gave the intent, which merges it with a waiting mail that has the same one.
+    /// The hash of the `id` that the app gave the intent. If a waiting mail has the same one, no second mail is
+    /// created.
     pub send_id: Option<String>,
     /// Hashes of the key without the revision, by which later revisions reuse this mail's one-time codes and links.
     /// Empty if the mail can have none.
@@ -132,14 +135,14 @@ pub struct NewAttachment {
 /// An intent's key and fingerprint under one secret.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct NewKey {
-    /// The business key.
+    /// The hash of the intent's key.
     pub key: String,
     /// The secret that made it.
     pub secret_id: String,
-    /// The fingerprint by the same secret. Only the keys of the current key space have it.
+    /// The fingerprint, hashed with the same secret. Only the keys of the app's current namespace have it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fingerprint: Option<String>,
-    /// True if it is only looked for, and a new mail does not get it.
+    /// True if the key is only used to look up earlier mails, and is not stored for a new one.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub is_sought: bool,
 }
@@ -181,7 +184,7 @@ pub struct RecordedIntent {
 /// How long a key of Resend's API is remembered, as at Resend.
 pub(super) const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
 
-/// Options for corrections, replays and other special callers.
+/// Options for corrections, replays (backlogs that an app submits) and other special callers.
 #[derive(Default)]
 pub(in crate::db) struct Options<'a> {
     /// The keys of facts whose lower revisions are to be canceled.
@@ -194,8 +197,9 @@ pub(in crate::db) struct Options<'a> {
 
 /// Builds the part of a transaction that records mails.
 ///
-/// The caller adds its guards, calls [`insert`](Self::insert), adds its own statements, and calls
-/// [`commit`](Self::commit). An intent with a known key is a duplicate whatever its content, unless a guard refuses it.
+/// The caller adds its guards (statements that may abort the transaction), calls [`insert`](Self::insert), adds its own
+/// statements, and calls [`commit`](Self::commit). An intent with a known key is a duplicate whatever its content,
+/// unless a guard refuses it.
 pub(in crate::db) struct Recording<'a> {
     intents: &'a [NewIntent],
     identities: Value,
@@ -279,6 +283,7 @@ impl<'a> Recording<'a> {
         if !recipients.is_empty() {
             transaction.add(query!("intake/record_recipients", recipients = json(&recipients)));
         }
+        // `lists` packs the long texts into as few SQL arguments as the database's size limit allows.
         for contents in lists(contents) {
             transaction.add(contents.bind(query!("intake/record_contents"), CONTENT_PARAMETERS));
         }
@@ -293,7 +298,8 @@ impl<'a> Recording<'a> {
             transaction.add(statement);
         }
         daily::hold_new(transaction, intents, now);
-        // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
+        // Cancel replaced revisions before reusing one-time codes and links: a correction need not repeat the link of a
+        // mail that never goes out.
         transaction.add_all(revisions::statements(self.options.revisions, intents, now));
         transaction.add_all(send_secrets::statements(intents, &self.identities));
         if !self.options.skips_counters {

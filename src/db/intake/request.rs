@@ -11,7 +11,8 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::{DatabaseError, Guard};
 
-/// Refuses a request that reuses a key for a different mail.
+/// Aborts a request that reuses a deduplication key for a mail with another fingerprint (hash of recipient and
+/// content).
 const OTHER_FINGERPRINT: Guard = Guard("other_meaning");
 
 /// A request to record.
@@ -35,8 +36,8 @@ pub enum Recorded {
         rows: Vec<RecordedIntent>,
         /// How many requests shared the transaction.
         requests: usize,
-        /// The pauses and other holds that may delay the new mails. Not read for `/emails`, whose response cannot show
-        /// them.
+        /// The pauses and suppressions that may hold the new mails back. They are not read for the Resend-compatible
+        /// API (`via_emails`), whose response cannot show them.
         holds: Holds,
     },
     /// A key was reused for a different mail. Nothing was written.
@@ -44,6 +45,7 @@ pub enum Recorded {
 }
 
 impl Item for NewIntent {
+    /// Every hash by which this intent can match another mail. Requests with one in common never share a transaction.
     fn touches(&self) -> Vec<String> {
         let keys = self.keys.iter().map(|key| &key.key);
         let former = &self.former;
@@ -71,6 +73,7 @@ impl Item for NewIntent {
 pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Result<Recorded, DatabaseError> {
     let Intake { intents, revisions, .. } = intake;
     let is_batch = intents.len() > 1 && intents.iter().any(|intent| intent.via_emails);
+    // `share` calls this with `intents` alone, or with the joined intents of several requests.
     let record_list = async |list: &[NewIntent], now| {
         let options = Options {
             revisions,
@@ -83,6 +86,8 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
             query!("intake/refuse_fingerprint_conflict", intents = recording.identities()),
         );
         if is_batch {
+            // A batch of the Resend-compatible API has one key. If only some of its mails exist, that key was used
+            // before for a shorter batch.
             transaction.guard(
                 OTHER_FINGERPRINT,
                 query!("intake/refuse_partly_known", intents = recording.identities()),
@@ -104,6 +109,8 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
     match share(world, lane, intents, now, record_list).await {
         Ok(shared) => {
             let (rows, holds) = &*shared.result;
+            // The rows cover all requests. Pick this request's, which start at `shared.first`, and renumber them from
+            // 0.
             let own = rows.iter().filter_map(|row| {
                 let position = row.position.checked_sub(shared.first)?;
                 (position < intents.len()).then(|| RecordedIntent {

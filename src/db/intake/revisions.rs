@@ -44,6 +44,8 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
             now = now,
             cause = BY_APP
         ),
+        // A mail that cannot be canceled at once is marked for later cancellation. `also_claimed` includes mails that a
+        // Worker is sending.
         query!(
             "intake/call_off_replaced",
             also_claimed = true,

@@ -1,22 +1,26 @@
-//! Keeps one-time codes and links stable across revisions of a mail.
+//! Keeps one-time codes and links (*secrets*) stable across the revisions (corrected versions) of a mail.
 //!
-//! If a recipient may already have received a code, later mails to them with the same key repeat that code, for as long
-//! as content with it is stored. No other recipient ever gets it.
+//! For example, if an app corrects an invitation that the recipient may already have, the correction repeats the first
+//! link, even if the app supplies a new one. This holds for mails with the same deduplication key and recipient, for as
+//! long as content with the secret is stored. No other recipient ever gets it.
 
 use libsql::Value;
 
 use super::record::NewIntent;
 use crate::ports::database::Statement;
 
-/// Returns the statements to run after the contents are stored, or none if no mail can have a code or link.
+/// Returns the statements to run after the contents are stored. `intents` are the requested mails, and `identities` is
+/// their JSON form.
 ///
 /// Safe to repeat: a second run finds the rows of the first, and the same earliest content.
 pub(in crate::db) fn statements(intents: &[NewIntent], list: &Value) -> Vec<Statement> {
+    // `facts` has the hashes that all revisions of a mail share. It is empty if the mail cannot contain a secret.
     if intents.iter().all(|intent| intent.facts.is_empty()) {
         return Vec::new();
     }
     let keep = query!("intake/link_secrets", intents = &list);
-    // It runs twice. The second run sees the rows of the first, so a revision without its own secret is linked too if
-    // the same request brings the first revision.
+    // `link_secrets` links a new mail to those hashes if it has a secret, or if an earlier revision is linked. It runs
+    // twice because one request may bring both revisions, and only the second run sees the first's link.
+    // `reuse_secrets` then copies the earlier secret into the new content.
     vec![keep.clone(), keep, query!("intake/reuse_secrets", intents = &list)]
 }

@@ -7,7 +7,7 @@ use crate::db::transaction::read_all;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The state of one intent.
+/// The state of one requested mail.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct KnownStatus {
@@ -15,7 +15,7 @@ pub struct KnownStatus {
     pub asked: String,
     /// The mail's id. `None` for a letterbox row that has not become a mail.
     pub id: Option<String>,
-    /// Its family.
+    /// Its family (kind of mail).
     pub family: Option<String>,
     /// Its state.
     pub status: Option<Status>,

@@ -16,6 +16,7 @@ use crate::mail::time::{Millis, whole_ms};
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
+// Lets a database column be read as an `Alarm`.
 words!(Alarm);
 
 /// An unchanged alarm is reported again after this time, in ms. Once a day is often enough to be remembered, and too
@@ -46,7 +47,7 @@ pub struct Raised {
     pub unheard: i64,
     /// For `sending_paused` and `provider_down`: the reason code of the oldest pause.
     pub reason: Option<String>,
-    /// The mail whose response caused that pause.
+    /// The mail for which the provider gave the response that caused the pause.
     pub outbox_id: Option<String>,
     /// For `sending_paused`: the mail families paused by `pause_on_bounces`, each with its reason. The field `reason`
     /// ignores these pauses.
@@ -134,7 +135,7 @@ pub(in crate::db) struct AlarmCheck {
 impl AlarmCheck {
     /// Adds the statements that raise alarms, end those that are over, and list the rest.
     ///
-    /// The rules:
+    /// The rules, which `raise_alarms.sql` implements:
     ///
     /// - Queue errors, and pauses for transient faults, are reported only after they have lasted a long time.
     /// - A missing queue binding, and any other automatic pause, is reported at once.
@@ -170,6 +171,7 @@ impl AlarmCheck {
             provider_errors = json(&OUTAGE_CODES)
         ));
         if !limits.is_empty() {
+            // Add the names of the apps that have nearly used up their daily quota to their alarm.
             transaction.add(query!("daily/name_near", limits = json(&limits), day = day_of(now)));
         }
         Self {
@@ -210,7 +212,8 @@ pub async fn raised(database: &impl Database) -> Result<Vec<Raised>, DatabaseErr
     read_all(database, all(None)).await
 }
 
-/// The statement that lists the alarms. It sets `is_new` on alarms whose report time equals `now`.
+/// The statement that lists the alarms. It sets `is_new` on alarms whose report time equals `now`, that is, those which
+/// the calling transaction has raised.
 fn all(now: Option<Millis>) -> Statement {
     query!("monitoring/alarms", now = now)
 }

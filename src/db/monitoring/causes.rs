@@ -32,7 +32,7 @@ pub struct HeldGroup {
     pub until: Option<i64>,
     /// Whether that time has passed.
     pub has_run_out: bool,
-    /// The mail whose response caused the pause.
+    /// The mail for which the provider gave the response that caused the pause.
     pub caused_by: Option<String>,
     /// The number of mails; at most [`CAUSE_ROWS_MAX`].
     pub mails: i64,

@@ -44,7 +44,7 @@ pub struct Stats {
     pub suppressed: i64,
 }
 
-/// One family's mails that are due and not claimed.
+/// The mails of one family (kind of mail) that are due, and that no Worker is sending yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct Waiting {
@@ -72,6 +72,7 @@ pub async fn stats(
     counted: Counted,
     now: Millis,
 ) -> Result<(Stats, Vec<Waiting>), DatabaseError> {
+    // One extra row shows whether there are more than `COUNT_MAX`.
     let looked_at = COUNT_MAX.saturating_add(1);
     let mut transaction = TransactionBuilder::read();
     let others_max = if counted == Counted::Everything { looked_at } else { 0 };

@@ -79,7 +79,7 @@ pub async fn metrics(
     ))
 }
 
-/// Counts a large request that was refused with this code.
+/// Counts a large request that was refused, under the error code of the refusal.
 ///
 /// # Errors
 /// [`DatabaseError`]; the request may have been counted.

@@ -35,10 +35,13 @@ pub struct RateRow {
     pub counts: Counts,
 }
 
+// Lets the JSON column `within` be read as a list.
 json_lists!(i64);
 
 impl FromRow for RateRow {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+        // `timed`, `waited_ms` and `within` are the count, sum and buckets of a histogram of the time until the
+        // provider accepted a mail.
         let within: Vec<i64> = row.get("within")?;
         Ok(Self {
             day: row.get("day")?,
@@ -82,6 +85,7 @@ pub(in crate::db) fn pause_bouncing(transaction: &mut TransactionBuilder, famili
         now = now,
         mails_max = JUDGED_MAILS_MAX
     ));
+    // Have the alarm reported again if a family was paused, and drop the copies of pauses that were not overwritten.
     transaction.add(query!("monitoring/renew_pause_alarm"));
     transaction.add(query!("monitoring/drop_pause_copies"));
 }

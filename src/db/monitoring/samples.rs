@@ -29,6 +29,7 @@ pub struct Sample {
 pub(in crate::db) fn take(transaction: &mut TransactionBuilder, now: Millis) {
     transaction.add(query!(
         "monitoring/take_sample",
+        // Round down to the start of the current interval.
         at = now.get().div_euclid(SAMPLE_MS).saturating_mul(SAMPLE_MS),
         now = now,
         since = now.get().saturating_sub(SAMPLE_MS)

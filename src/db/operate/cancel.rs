@@ -41,7 +41,8 @@ pub struct Canceled {
 
 /// Cancels a mail and its copies, and returns them all. The list is empty if there is no such mail.
 ///
-/// The most relevant mail comes last: one that is still unfinished, or else one canceled this way, or else the newest.
+/// The SQL sorts the most relevant mail last: one that is still unfinished, or else one canceled this way, or else the
+/// newest.
 ///
 /// `by` is set for an operator. That transaction writes the operator log, so it is not retried if the database's
 /// response is lost. An app's cancellation is safe to retry, because a second run changes nothing.
@@ -60,6 +61,7 @@ pub async fn cancel(
     } else {
         TransactionBuilder::repeatable_write()
     };
+    // `false`: a mail that a Worker is sending is not marked, because the caller can repeat its request.
     transaction.add_all(statements(id, now, cause, false));
     let canceled = transaction.fetch(query!("operate/canceled", id = id, now = now, cause = cause));
     if let Some(by) = by {

@@ -44,6 +44,7 @@ impl DeadClass {
     }
 }
 
+// Lets a database column be read as a `DeadClass`, through `of`.
 words!(DeadClass);
 
 /// Optional filters for dead letters.
@@ -99,13 +100,14 @@ pub async fn dead_letters(
 pub struct Chosen {
     /// The mail.
     pub id: String,
-    /// Its number.
+    /// Its sequence number.
     pub seq: i64,
     /// Whether a retry is pointless, because the cause of the failure is unchanged.
     pub is_unsendable: bool,
 }
 
-/// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`.
+/// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`. `known_templates` lists
+/// this deployment's templates and their versions as JSON.
 pub async fn next_dead(
     database: &impl Database,
     filter: Filter<'_>,
@@ -113,6 +115,7 @@ pub async fn next_dead(
     rows_max: i64,
     known_templates: &str,
 ) -> Result<Vec<Chosen>, DatabaseError> {
+    // These failures recur until the template changes. The SQL derives `is_unsendable` from them.
     let lasting_causes = [INVALID_DATA_CAUSES.as_slice(), &[Cause::TemplateFailed.as_str()]].concat();
     let next = query!(
         "operate/next_dead",
@@ -148,7 +151,7 @@ pub struct Ended<'a> {
 pub struct EndedMail {
     /// Its id.
     pub id: String,
-    /// Its number.
+    /// Its sequence number.
     pub seq: i64,
     /// The reason code, if the mail must not be retried.
     pub stays: Option<String>,
@@ -186,7 +189,7 @@ pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>,
 pub struct Retried {
     /// The mail.
     pub id: String,
-    /// Its number.
+    /// Its sequence number.
     pub seq: i64,
     /// One of `retried`, `suppressed`, `expired`, `canceled`, `still_unreadable`, `stays` (left unchanged) or
     /// `not_dead`.
@@ -199,8 +202,8 @@ pub struct Retried {
     pub status: Option<Status>,
 }
 
-/// Writes what was decided for these mails. Returns the ids of the changed ones; one that had changed meanwhile
-/// is not among them.
+/// Applies the decisions and records them in the operator log. Returns the ids of the mails that it changed; a mail
+/// that has left its expected state is skipped.
 pub async fn retry_dead(
     database: &impl Database,
     decisions: &[Retried],
@@ -217,6 +220,7 @@ pub async fn retry_dead(
         selection = by.selection
     ));
     let moved = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));
+    // A mail whose stored provider request was deleted when it ended has to be rendered again.
     transaction.add(query!(
         "operate/detach_deleted_requests",
         decisions = &list,

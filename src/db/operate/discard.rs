@@ -24,6 +24,7 @@ pub async fn discard(
     by: &Attribution<'_>,
 ) -> Result<Option<Closed>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
+    // Write the operator log first, while the entry is still open. `parking` is the stored name of the quarantine.
     transaction.add(query!(
         "operate/discard_line",
         hash = hash,
@@ -67,8 +68,8 @@ pub struct Discarded {
     pub more: bool,
 }
 
-/// Discards the oldest open entries of this kind, and logs each one. If the operation is repeated after a lost response,
-/// it discards the next ones.
+/// Discards the oldest open entries that match the filter, and logs each one. If the operation is repeated after a lost
+/// response, it discards the next ones.
 pub async fn discard_many(
     database: &impl Database,
     kind: EntryFilter<'_>,

@@ -26,13 +26,15 @@ pub struct ExplanationData<'a> {
     pub last_wait: Option<String>,
 }
 
-/// Reads all of that data in one transaction. Returns `None` if there is no such mail.
+/// Reads all of that data in one transaction. `program` holds the Worker's settings. Returns `None` if there is no such
+/// mail.
 pub async fn known<'a>(
     database: &impl Database,
     id: &str,
     program: Program<'a>,
 ) -> Result<Option<ExplanationData<'a>>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
+    // `Facts` reads the mail, pauses and suppressions as a sending Worker does. `None`: no mails are selected by lease.
     let facts = Facts::fetch(&mut transaction, &[id], None);
     let attempts = transaction.fetch(attempts_of(id));
     let row = transaction.fetch(intent_of(id));
@@ -40,6 +42,7 @@ pub async fn known<'a>(
     let last_wait = transaction.fetch(query!(
         "operate/last_wait",
         id = id,
+        // Every reason code that stands for a wait.
         causes = json(&Wait::causes(|_| true))
     ));
     let results = transaction.run(database).await?;

@@ -45,6 +45,7 @@ pub async fn candidates(
     filter: Filter<'_>,
     lowest_seq: i64,
 ) -> Result<Vec<Candidate>, DatabaseError> {
+    // SQL tests the longest word separately, in both spellings (`longest`, `respelled`), as it is the most selective.
     let longest = words.iter().max_by_key(|[word, _]| word.len());
     let words = Map::from_iter(words.iter().map(|[word, other]| (word.clone(), other.as_str().into())));
     let statement = query!(
@@ -53,6 +54,7 @@ pub async fn candidates(
         longest = longest.map(|[word, _]| word.as_str()),
         respelled = longest.map(|[_, other]| other.as_str()),
         readable = readable,
+        // These two patterns detect search texts that release 0.4.0 normalised less thoroughly.
         unfolded_letters = UNFOLDED_LETTERS,
         unfolded_marks = UNFOLDED_MARKS,
         lowest_seq = lowest_seq,

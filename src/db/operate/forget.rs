@@ -50,8 +50,9 @@ pub struct Person<'a> {
 impl Person<'_> {
     /// Whether a mail's content contains the person's address.
     ///
-    /// In a mail with secrets, only the sender and reply addresses are checked. A secret link that ends in an address
-    /// is itself a valid address, so an operator could otherwise use this search to test guesses of the link's code.
+    /// In a mail with secrets, only the sender and reply addresses are checked. A secret link that ends in an address,
+    /// such as `/reset/CODE/ada@example.com`, is itself a valid address. An operator could otherwise search for such
+    /// addresses to test guesses of the code.
     fn is_named_in(&self, family: &str, body: &str) -> bool {
         match MailContent::from_json(body) {
             Ok(content) if self.policy.has_secrets(family, &content) => {
@@ -111,7 +112,7 @@ struct Found {
     waiting: usize,
     /// The ids of the mails to others that are to be erased.
     naming_mails: Vec<String>,
-    /// How many further mails have the address.
+    /// How many other mails contain the address, but are not to be erased.
     elsewhere: usize,
 }
 
@@ -154,6 +155,7 @@ pub async fn forget(
     let mut found = search(database, person).await?;
     let has_searched_all = search_contents(database, person, &mut found).await?;
     let (recipient_hash, naming_mails) = (person.recipient_hash, json(&found.naming_mails));
+    // `email` is the address in lower case. `counted_as` also drops dots and a `+tag`; forms are stored under it.
     let (email, counted_as) = (person.address.hash_input(), person.address.counted_as());
     let (email, counted_as) = (email.as_str(), counted_as.as_str());
     let mut transaction = TransactionBuilder::write();
@@ -261,6 +263,7 @@ pub async fn forget(
         },
         elsewhere: found.elsewhere,
         has_searched_all,
+        // An attachment that was stored in the database has an empty key.
         objects: attachments.into_iter().filter(|key| !key.is_empty()).collect(),
     })
 }
@@ -292,6 +295,7 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
         bytes: usize,
         text: String,
     }
+    // The fragments are a word of the local part and a label of the domain. `after` is the cursor: (kind, id).
     let [word, label] = person.address.literal_parts();
     let (mut found, mut after) = (Found::default(), (String::new(), String::new()));
     loop {
@@ -315,6 +319,7 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
                 "parked" => found.quarantined.push(id.clone()),
                 "refused" => found.refused.push((id.clone(), one.edits)),
                 "waiting" => found.waiting = found.waiting.saturating_add(1),
+                // The remaining kind is a form notification.
                 _ => found.naming_mails.push(id.clone()),
             }
             after = (kind, id);
@@ -334,6 +339,7 @@ async fn search_contents(
 ) -> Result<bool, DatabaseError> {
     #[derive_with(row)]
     struct Hit {
+        /// The content's rowid, which serves as the cursor.
         place: i64,
         bytes: usize,
         id: String,
@@ -364,6 +370,7 @@ async fn search_contents(
         for hit in results.all::<Hit>(&hits)? {
             bytes = bytes.saturating_add(hit.bytes);
             if bytes >= PAGE_BYTES_MAX {
+                // The size limit has cut this page short, so the next one starts just below this hit.
                 next = Some(hit.place.saturating_sub(1));
             }
             if !person.is_named_in(&hit.family, &hit.body) || found.naming_mails.contains(&hit.id) {

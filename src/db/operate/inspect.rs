@@ -1,5 +1,5 @@
-//! Two read-only queries: the history of one mail (attempts, state changes and provider events), and the data for `GET
-//! /health`.
+//! Two read-only queries: the history of one mail (attempts, state changes and provider events), and the data for the
+//! endpoint `/health`.
 
 use super::pauses::Pause;
 use crate::db::query::json;
@@ -70,7 +70,7 @@ pub struct IntentRow {
     pub second_copy_provider: Option<String>,
     /// If the mail was sent again as a new row whose state is reported for this id too: that row's id.
     pub state_of: Option<String>,
-    /// Status and delivery result combined into one word of `STATES`.
+    /// Status and delivery result combined into the one word that operators see, such as `delivered`.
     pub state: String,
     /// When its recipient used its link to unsubscribe.
     pub unsubscribed_at: Option<i64>,
@@ -122,7 +122,9 @@ pub struct ProviderEventRow {
     pub detail: Option<String>,
     pub at: i64,
     pub received_at: i64,
+    /// For a bounce: true if it is certainly a rejection, and not an out-of-office reply.
     pub is_refusal: bool,
+    /// The index of the recipient whom the event is about.
     pub position: Option<usize>,
     pub recipient_unclear: bool,
 }
@@ -205,7 +207,7 @@ pub struct Health {
     pub schema_version: Option<i64>,
     /// The lowest schema version that a Worker may be built for and still use this database.
     pub schema_serves_from: Option<i64>,
-    /// When the relay last ran (Unix ms).
+    /// When the relay, the job that queues due mails every minute, last ran (Unix ms).
     pub last_tick_at: Option<i64>,
     /// The code of the queue's last error, if a due mail is still waiting to be queued.
     pub broker_error: Option<String>,
@@ -239,6 +241,7 @@ pub async fn health(
     now: Millis,
 ) -> Result<(Health, Vec<Pause>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
+    // The reasons for waiting that count for `holds_urgent_mail`: all except quiet hours.
     let causes = Wait::causes(|entry| entry.cause != Cause::OutsideHours);
     let health = transaction.fetch(query!(
         "operate/health",

@@ -50,7 +50,8 @@ pub struct Latest {
     pub reach: Reach,
 }
 
-/// The cursor before the first mail of this list.
+/// The cursor before the first mail of this list, as (`place`, `seq`). Waiting mails are sorted in ascending order, and
+/// the others in descending order.
 pub const fn beginning(which: MailList) -> (i64, i64) {
     match which {
         MailList::Waiting => (i64::MIN, 0),

@@ -20,6 +20,7 @@ pub struct Original {
     pub template: Option<String>,
     pub template_version: Option<String>,
     pub revision: u32,
+    /// The positions of the recipients who were left out when it was sent.
     pub left_out: Vec<usize>,
     pub status: Status,
     pub cause: String,
@@ -70,6 +71,7 @@ pub struct FileRow {
     pub name: String,
     pub content_type: Option<String>,
     bytes: Option<i64>,
+    /// The file as a quoted base64 string, if SQL could not measure it.
     long_content: Option<String>,
     pub inline: bool,
 }
@@ -78,6 +80,7 @@ impl FileRow {
     /// The size in bytes; `None` if the provider fetches the file from a URL. Where SQL could not measure it, it is
     /// computed from the base64 text.
     pub fn bytes(&self) -> Option<i64> {
+        // Without quotes and padding, four base64 characters encode three bytes.
         let base64 = self.long_content.as_deref().map(|json| json.trim_matches(['"', '=']));
         let bytes = base64.map(|text| az::saturating_cast(text.len().saturating_mul(3) / 4));
         self.bytes.or(bytes)
@@ -104,6 +107,7 @@ const REPORTS_MAX: i64 = 50;
 #[allow(missing_docs, reason = "the fields are the columns of operate/app_events")]
 #[derive_with(row)]
 pub struct AppEventRow {
+    /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
     pub is_provider_event: bool,
     pub at: i64,
@@ -126,6 +130,7 @@ pub struct TimelineData {
     pub reach: Reach,
 }
 
+/// Handles to the results that make up `TimelineData`, in the order of its fields.
 struct TimelineRead(HistoryRead, Handle<AppEventRow>, Handle<CopyRow>, Handle<Reach>);
 
 impl TimelineRead {

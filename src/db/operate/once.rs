@@ -24,7 +24,8 @@ pub async fn run_once(
     now: Millis,
 ) -> Result<Vec<Rows>, DatabaseError> {
     let statements = &mut transaction.statements;
-    // The schema guard stays first: an older schema may not have the table of ids.
+    // The statement that checks the schema's version stays first, because an older schema may not have the table of
+    // ids.
     let after_schema_guard = statements.iter().take_while(|one| one.guard == Some(SCHEMA)).count();
     statements.insert(
         after_schema_guard,
@@ -34,6 +35,7 @@ pub async fn run_once(
     // An automatic retry would be refused because of the id that its own first attempt wrote.
     transaction.repeat = Repeat::Never;
     let mut results = database.run(transaction).await?;
+    // Remove the results of the two added statements.
     results.pop();
     if after_schema_guard < results.len() {
         results.remove(after_schema_guard);

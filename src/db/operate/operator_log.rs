@@ -12,6 +12,7 @@ use crate::mail::proof::chain::{BEGINNING, Line, link};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
+// Generates the code that reads a `Line` from a database row. `was` is the subject's state before the action.
 row!(Line {
     seq,
     at,
@@ -27,7 +28,7 @@ row!(Line {
 /// Who runs an operation, and why.
 #[derive(Clone, Copy, Debug)]
 pub struct Attribution<'a> {
-    /// The beginning of the token's hash.
+    /// Identifies the operator by a prefix of the hash of their API token.
     pub operator: &'a str,
     /// The operator's note; at most [`NOTE_CHARS_MAX`] characters.
     pub note: Option<&'a str>,
@@ -85,6 +86,7 @@ pub(in crate::db) fn unlinked() -> Statement {
 /// # Errors
 /// [`DatabaseError`]; the next tick links them.
 pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<(), DatabaseError> {
+    // `lines` starts with the last linked line, if there is one. Otherwise the chain starts from a fixed value.
     let mut before = BEGINNING.to_owned();
     let mut links = serde_json::Map::new();
     for Linked { line, chain } in lines {

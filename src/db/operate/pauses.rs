@@ -32,7 +32,7 @@ pub const WAKE_ROWS_MAX: i64 = 1_000;
 /// canceled or suppressed.
 const PROBE_ROWS_MAX: i64 = 3;
 
-/// The length of a pause that only an operator ends.
+/// The length of a pause that only an operator ends: ten years.
 pub(in crate::db) const UNTIL_LIFTED: Duration = Duration::from_secs(3_650 * 86_400);
 
 /// A pause.
@@ -53,7 +53,7 @@ pub struct Pause {
     pub probing: bool,
     /// When it began (Unix ms).
     pub created_at: i64,
-    /// The mail whose response caused it.
+    /// The mail for which the provider gave the response that caused the pause.
     pub caused_by: Option<String>,
     /// True if a longer pause of the same scope is in force. This one takes over when that one is lifted.
     pub behind: bool,
@@ -68,6 +68,7 @@ pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError>
 /// The argument `:passing`: the reasons of pauses for transient faults, which end without an operator.
 pub(in crate::db) fn passing() -> Value {
     let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
+    // Two reasons are added to the providers' error codes. A reason that raises an alarm at once needs an operator.
     let reasons = codes.chain(["provider_rate_limited", "provider_refuses"]);
     json(&reasons.filter(|reason| !alarms_at_once(reason)).collect::<Vec<_>>())
 }
@@ -89,6 +90,7 @@ pub async fn set(
     by: &Attribution<'_>,
 ) -> Result<(Pause, i64), DatabaseError> {
     let mut transaction = TransactionBuilder::write();
+    // Statements whose names end in `_line` write the operator log.
     transaction.add(query!(
         "operate/pause_line",
         now = by.now,
@@ -100,6 +102,7 @@ pub async fn set(
         selection = by.selection
     ));
     // First remove a partial pause (one that stops only bulk mails and retries), because it would let other mails pass.
+    // With an empty token, this statement removes no other kind of pause.
     transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
     transaction.add(query!(
         "operate/keep_shorter_pause",
@@ -150,6 +153,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     let now = by.now;
     let mut transaction = TransactionBuilder::write();
     if scope == "*" {
+        // Restoring a backup pauses each family separately. Merge those pauses, so that lifting `*` ends them all.
         transaction.add_all(gather_pauses(now));
     }
     transaction.add(query!("operate/end_pause", scope = scope, now = now));
@@ -166,6 +170,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     transaction.add(delete_obsolete_behind(scope, by.now));
     let for_provider = transaction.fetch(wake_for_provider(scope, now));
     let woken = transaction.fetch(wake(Some(scope), now));
+    // If there was no pause to end, `lift_line` logged nothing. This logs the lift if it has woken mails anyway.
     transaction.add(query!(
         "operate/wake_line",
         now = by.now,
@@ -209,6 +214,7 @@ pub(in crate::db) fn wake_for_provider(scope: &str, now: Millis) -> Statement {
     query!(
         "operate/wake_for_provider",
         causes = json(&Wait::causes(|entry| entry.ends == Ends::Provider)),
+        // A scope that is neither `*` nor `provider:NAME` is a family, and only its mails are woken.
         family = (scope != "*" && !scope.starts_with(PAUSE_PREFIX)).then_some(scope),
         now = now,
         rows_max = WAKE_ROWS_MAX

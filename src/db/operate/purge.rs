@@ -25,7 +25,7 @@ pub enum Scope {
     All,
 }
 
-/// Selects the mails to cancel. A mail that may be in flight, or may have gone out, is never selected.
+/// Selects the mails to cancel. `purge_chosen.sql` never selects a mail that may be in flight, or may have gone out.
 #[derive(Clone, Copy, Debug)]
 pub struct Purge<'a> {
     /// In these states.
@@ -80,6 +80,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     #[derive_with(row)]
     struct Found {
         id: String,
+        /// This and `scheduled` are totals over all matching mails, repeated in every row.
         matching: i64,
         scheduled: i64,
     }
@@ -119,6 +120,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let ids: Vec<&str> = found.iter().map(|found| found.id.as_str()).collect();
     let ids = json(&ids);
     let mut transaction = TransactionBuilder::write();
+    // Count the mails and write the operator log first, while the mails still have their previous states.
     let kinds = transaction.fetch(query!(
         "operate/purge_kinds",
         ids = &ids,

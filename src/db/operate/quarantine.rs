@@ -32,8 +32,8 @@ pub struct UnreadableInput {
 /// Safe to retry: an occurrence may then be counted twice, but nothing depends on that count.
 ///
 /// # Errors
-/// [`DatabaseError`]; the input must not be acknowledged then. `SchemaMismatch` if program and schema do not fit: a
-/// program that does fit may be able to read the input.
+/// [`DatabaseError`]; the input must not be acknowledged then. That includes `SchemaMismatch`, because a Worker that
+/// matches the database's schema may be able to read the input.
 pub async fn quarantine(
     database: &impl Database,
     quarantined: &[UnreadableInput],
@@ -81,6 +81,7 @@ impl State {
     }
 }
 
+// Lets a database column be read as a `State`, through `of`.
 words!(State);
 
 /// An entry without its body.
@@ -98,6 +99,7 @@ pub struct Entry {
     pub body_bytes: usize,
     /// True if there was a body that is no longer kept.
     pub body_gone: bool,
+    /// How often this input has arrived.
     pub times: i64,
     pub first_seen_at: i64,
     pub last_seen_at: i64,
@@ -118,6 +120,7 @@ impl FromRow for EntryWithBody {
     fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
         Ok(Self {
             entry: Entry::from_row(row)?,
+            // The body is read as bytes, because it may be invalid UTF-8.
             body: String::from_utf8_lossy(&row.get::<Vec<u8>>("body")?).into_owned(),
         })
     }

@@ -35,7 +35,7 @@ pub struct Filter<'a> {
     pub family: Option<&'a str>,
     /// Only mails of one app, given by all the names under which its mails are stored.
     pub apps: Option<&'a [String]>,
-    /// Only mails in this state, which is one of `STATES`.
+    /// Only mails in this state, such as `delivered` or `bounced`.
     pub state: Option<&'a str>,
     /// Recorded at or after this time.
     pub from: Millis,
@@ -114,5 +114,6 @@ pub async fn newest(
         window = WINDOW_ROWS
     ));
     let results = transaction.run(database).await?;
+    // Sequence numbers start at 1, so a range that reaches 1 has covered the oldest mail.
     Ok((results.all(&mails)?, results.first(&end)?.filter(|seq| *seq > 1)))
 }

@@ -60,12 +60,14 @@ pub async fn record_copy(
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
     );
     recording.insert(&mut transaction);
+    // Give the copy its `recorded` event, and point it to the original.
     transaction.add(query!("operate/store_first_event", new_id = new.id.as_str()));
     transaction.add(query!("operate/link_copy", id = id, new_id = new.id.as_str()));
     if status == Status::DeadLetter {
         transaction.add(query!("operate/replace_dead", id = id, now = by.now));
     }
-    // Link the copy to the original's one-time codes, so that a later revision of the mail repeats the same codes.
+    // Link the copy to the original's one-time codes, so that a later corrected version of the mail repeats the same
+    // codes.
     transaction.add(query!(
         "provider_events/copy_secrets",
         id = id,

@@ -185,6 +185,7 @@ enum Lifts {
 }
 
 impl List<'_> {
+    /// Returns the statements that suppress these recipients. `ground` identifies the import, if there is one.
     fn statements(&self, until: Option<Millis>, lifts: Lifts, ground: Option<&str>, now: Millis) -> Vec<Statement> {
         let (hashes, families) = (json(&self.hashes), json(&self.families));
         vec![
@@ -199,6 +200,8 @@ impl List<'_> {
                 undoes_lift = lifts == Lifts::Undone,
                 now = now
             ),
+            // A longer existing suppression is kept above, but may exempt requested mail. Unless the new suppression
+            // has the same exemption, suspend it for as long as the new one lasts.
             query!(
                 "operate/stop_requested",
                 hashes = &hashes,
@@ -217,6 +220,7 @@ impl List<'_> {
 pub struct ImportCounts {
     pub suppressed: i64,
     pub unchanged: i64,
+    /// The hashes of the recipients whose suppression stays lifted, separated by commas.
     pub lifted: String,
 }
 
@@ -247,7 +251,8 @@ pub async fn import(
         operator = by.operator,
         note = by.note
     ));
-    // A ground maps "ID REASON" to the columns that this import alone would set: `reason`, `until` and `spares_from`.
+    // A ground maps "ID REASON" to the columns that this import alone would set: `reason`, `until` (none, so permanent)
+    // and `spares_from` (the time from which requested mail is exempt; 0 means always).
     let stops = (list.reason, None::<i64>, list.spares_requested.then_some(0));
     let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): stops }).to_string());
     if let Some(ground) = ground.as_deref() {
@@ -287,6 +292,7 @@ pub async fn undo_import(
         import = id,
         now = by.now
     ));
+    // Delete the suppressions that have no other ground, and recompute the others from their remaining grounds.
     transaction.add(query!("operate/undo_import_alone", hashes = &hashes, import = id));
     transaction.add(query!("operate/undo_import_shared", hashes = &hashes, import = id));
     let kept = transaction.fetch(query!("operate/count_suppressed", hashes = &hashes, now = by.now));
@@ -343,6 +349,7 @@ pub async fn lift(
     if let Some(lifted) = results.first(&lifted)? {
         return Ok(Lifted::Done(lifted));
     }
+    // Nothing was lifted by this transaction. The stored row shows why.
     let in_force = results.first(&in_force)?;
     Ok(match (in_force, created_at) {
         (Some(entry), Some(at)) if entry.created_at != at.get() => Lifted::Changed,

@@ -35,8 +35,10 @@ pub async fn try_now(
         rows_max = WAKE_ROWS_MAX,
         family = family,
         ids = ids.as_ref(),
+        // The reasons for waiting that are skipped, because an immediate attempt would only have to wait again.
         kept_back = json(&Wait::causes(Entry::ignores_try_now))
     ));
+    // Record the operation in the operator log.
     transaction.add(query!(
         "operate/try_now_line",
         now = by.now,

@@ -56,6 +56,7 @@ pub async fn differences(
     let owed = transaction.fetch(query!("provider_events/overdue_mails", end = end, rows_max = rows_max));
     let silent = transaction.fetch(query!(
         "provider_events/mails_without_events",
+        // Providers that never send events are exempt.
         without_reports = json(&without_reports()),
         day = day,
         end = end,

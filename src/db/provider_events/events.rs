@@ -104,6 +104,7 @@ struct EventJson {
     message_id: String,
     tagged_id: Option<String>,
     recipient_hash: Option<String>,
+    /// Whether the event names nobody, and so is about the mail's only recipient.
     of_the_row: bool,
     is_exact: bool,
     is_refusal: bool,
@@ -115,8 +116,10 @@ struct EventJson {
 }
 
 impl Item for EventJson {
-    /// Events that share one of these keys are not batched together. An ordinary event conflicts only with its own
-    /// duplicate, because delivery results do not depend on the order of events.
+    /// Returns the ids that the event reads or writes. Events that share one are never batched into one transaction.
+    ///
+    /// A fast-path (ordinary) event returns only its own id, because delivery results do not depend on the order of
+    /// events.
     fn touches(&self) -> Vec<String> {
         let about = [&self.message_id]
             .into_iter()
@@ -173,6 +176,8 @@ pub async fn store_event(
         details: provider_event.details.clone(),
         is_ordinary: !provider_event.event_type.is_failure(),
     };
+    // At most two rounds: the fast path, then the full one. `share` batches concurrent events that have the same lane
+    // name, and `shared.first` is this event's position in its batch.
     loop {
         let lane = if event.is_ordinary { "ordinary events" } else { "events" };
         let store = async |list: &[EventJson], now| store_list(world.database(), list, now).await;
@@ -260,11 +265,15 @@ pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
 /// Corrects the mails' states by what the events prove about acceptance, and then updates deliveries and suppressions.
 fn effects(now: Millis) -> Vec<Statement> {
     let mut statements = vec![
+        // Undo an operator's "sent" if the message id that they entered turns out to be another mail's.
         query!("provider_events/disprove", now = now),
+        // Mark mails as sent, or as `unknown` if their message id belongs to another mail. Then record duplicates.
         query!("provider_events/prove", now = now),
         query!("provider_events/prove_conflict", now = now),
         query!("provider_events/second_mail", now = now),
+        // Match earlier events to the message ids that have just been learned.
         query!("provider_events/join_proved"),
+        // A mail that was sent twice has not failed just because one copy was dropped.
         query!("provider_events/ignore_dropped_copy"),
     ];
     statements.extend(consequences(now));

@@ -72,6 +72,7 @@ pub async fn ambiguous_mails(
         status: mail.status,
         first_call_at: mail.first_call_at,
         subject: mail
+            // `summarize` parses the start of the stored request into a list of mails; the last one is used.
             .body_start
             .and_then(|body| provider.summarize(&body).pop()?.subject)
             .or_else(|| subject_of(&mail.stored)),
@@ -98,8 +99,8 @@ pub async fn due(
     read_all(database, statement).await
 }
 
-/// How many finished mails are examined to find a `cursor`. On an account busy enough to need one, at least one in a
-/// hundred was sent.
+/// How many finished mails are examined to find a sent one for `UnknownMail::cursor`. On an account busy enough to need
+/// a cursor, at least one in a hundred was sent.
 const CURSOR_ROWS_MAX: i64 = 100;
 
 /// The parameters of `begin`.
@@ -131,13 +132,14 @@ pub struct BeginRequest<'a> {
 pub struct UnknownMail {
     /// The mail's id.
     pub id: String,
-    /// The mail. Its content is loaded only if the stored request of its first copy was discarded.
+    /// The mail. Its content is loaded only if the provider request with which it was first sent is no longer stored.
     pub stored: StoredMail,
     /// The provider to query; `None` if no request was ever stored for the mail.
     pub provider: Option<String>,
     /// How often it was looked up.
     pub look_ups: u32,
-    /// When the first attempt was opened that may have been accepted (Unix ms); `None` without one.
+    /// The start of the first attempt that the provider may have accepted (Unix ms); `None` if there is no such
+    /// attempt.
     pub first_at: Option<i64>,
     /// When the last such attempt was over, at the latest (Unix ms).
     pub last_at: Option<i64>,
@@ -197,6 +199,7 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
     ));
     let results = transaction.run(database).await?;
     let first_slot_at = results.one(&first_slot)?;
+    // `take_look_up_slots.sql` reserves nothing if the wait is too long. `has_slots` repeats its condition.
     let wait = first_slot_at.saturating_sub(request.now.get());
     Ok(LookUpPlan {
         mails: results.all(&mails)?,
@@ -263,7 +266,9 @@ pub async fn finish(
         used_until = unused.used_until
     ));
     let looked_up = transaction.fetch(query!("provider_events/looked_up", findings = &list));
+    // Process the provider events that arrived while these mails' message ids were not known.
     transaction.add_all(match_early_events(&list, now));
+    // An operator looks up one mail at a time, so the first finding is the only one.
     if let (Some((by, result)), Some(finding)) = (by, findings.first()) {
         // The log statement finds the mail's previous state by the time of the change, so both must use the same `now`.
         let by = Attribution { now, ..*by };

@@ -19,8 +19,11 @@ const GRACE_MS: i64 = 7_200_000;
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct Reconciliation {
+    /// The start of the UTC day (Unix ms).
     pub day: i64,
+    /// When the counts were taken (Unix ms).
     pub at: i64,
+    /// The number of mails ever recorded.
     pub recorded: i64,
     /// How many of the recorded mails still exist, or were deleted on purpose.
     pub counted: i64,
@@ -60,6 +63,7 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
     let [day, end] = last_day(now);
     let counted = query!(
         "provider_events/count_day",
+        // The providers that never send events.
         without_reports = json(&without_reports()),
         day = day,
         end = end,
@@ -86,7 +90,7 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
 /// Records that an operator has accounted for a day's missing mails, which ends the alarm. `name` is the date for the
 /// operator log.
 ///
-/// Returns their number; `None` if all were accepted before, or the day is not reconciled.
+/// Returns the number of missing mails; `None` if they were all accounted for before, or the day is not reconciled.
 pub async fn accept(
     database: &impl Database,
     (day, name): (Millis, &str),

@@ -29,7 +29,9 @@ pub struct UnknownRow {
     pub updated_at: i64,
     pub attempt_count: u32,
     pub doubts: u32,
+    /// When the provider may first have seen the mail.
     pub window_anchor_at: Option<i64>,
+    /// How often Sealpost has searched for it in the provider's list of sent mails.
     pub look_ups: u32,
     pub look_up_at: Option<i64>,
     pub resend_of: Option<String>,
@@ -109,7 +111,7 @@ pub async fn record_sent(
     // Events about this mail may have arrived while its message id was not known.
     let named = serde_json::json!([{ "id": id, "message_id": message_id }]);
     transaction.add_all(match_early_events(&json(&named), by.now));
-    // A mail server may have refused some of its recipients.
+    // Recompute the mail's delivery result, because a mail server may have refused some of its recipients.
     transaction.add(delivery(by.now, None, Some(id)));
     transaction
         .run(database)
@@ -117,8 +119,8 @@ pub async fn record_sent(
         .map_or_else(refusal, |_| Ok(VerdictResult::Done))
 }
 
-/// The verdict that nothing went out: unknown -> failed. The ambiguous attempts are ruled out. Later proof still
-/// changes the mail to `sent`.
+/// Applies the verdict `not_sent`: the mail becomes `failed`, and its ambiguous attempts count as not accepted. Later
+/// proof from the provider still changes the mail to `sent`.
 pub async fn record_not_sent(
     database: &impl Database,
     id: &str,

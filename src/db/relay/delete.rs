@@ -45,7 +45,7 @@ pub(in crate::db) fn index_of(table: &str) -> Option<Statement> {
     INDEXED.contains(&table).then(|| Statement::new(sql, Vec::new()))
 }
 
-/// The statement that returns a row if this tick is to begin or continue a pass.
+/// The statement that returns a row if this tick is to begin or continue a pass. It keeps other ticks from starting too.
 pub(super) fn lease(now: Millis) -> Statement {
     query!(
         "relay/lease_deletion",
@@ -68,6 +68,7 @@ pub async fn delete_page(
     let ended_until = now.minus(age);
     let mut transaction = TransactionBuilder::write();
     transaction.add_all(Vec::from_iter(INDEXED.into_iter().filter_map(index_of)));
+    // Store the ids of this page's mails in `outbox_deletion.chosen`, where the following statements read them.
     transaction.add(query!(
         "relay/choose_deleted",
         now = now,
@@ -81,6 +82,7 @@ pub async fn delete_page(
         let sql = format!("DELETE FROM {table} WHERE {column} IN ({chosen})");
         transaction.add(Statement::new(sql, Vec::new()));
     }
+    // Also delete the old statistics of replays (backlogs that apps submitted).
     transaction.add(query!(
         "relay/delete_replays",
         ended_until = ended_until,

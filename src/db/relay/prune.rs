@@ -86,6 +86,7 @@ impl Pruned {
     pub(super) fn next(&self, results: &Results) -> Result<Option<i64>, DatabaseError> {
         let Due { mails, bytes } = results.one(&self.due)?;
         let has_more = mails > 0 || results.affected(&self.provider_events)? >= PROVIDER_EVENTS_MAX.unsigned_abs();
+        // This is `BYTES_MAX` divided by the average size.
         let fitting = mails.saturating_mul(BYTES_MAX).checked_div(bytes).unwrap_or(0);
         Ok(has_more.then_some(fitting.clamp(FEW_MAILS, MAILS_MAX)))
     }
@@ -98,6 +99,8 @@ impl Pruned {
 ///
 /// Safe to retry: a second run prunes the next rows.
 pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, mails_max: i64) -> Pruned {
+    // Advance the start of the event feed that apps read, and delete the events and webhook deliveries before it.
+    // Deliveries that began within `FAILING_FOR` stay, because an alarm still counts them.
     transaction.add(query!(
         "relay/move_feed",
         settled_until = settled_until,
@@ -116,6 +119,7 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         rows_max = PROVIDER_EVENTS_MAX,
         grave_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
     ));
+    // The next four statements prune mails that stay `unknown` although an operator has resolved them.
     transaction.add(query!(
         "relay/prune_resolved_contents",
         settled_until = settled_until,

@@ -1,8 +1,8 @@
 //! Releases mails that were held back by the configuration, as soon as a deployment changes it.
 //!
-//! A mail is postponed for an hour if its family (kind of mail) is not live, or if it is tied to a provider account
-//! that is not configured (`PROVIDER_SCOPE`). The job that runs every minute checks both conditions, so that such a
-//! mail need not wait out the hour.
+//! A mail is postponed for an hour if its family (kind of mail) is not live, meaning that its sending is switched off,
+//! or if it is tied to a provider account that is not configured (`PROVIDER_SCOPE`). The job that runs every minute
+//! checks both conditions, so that such a mail need not wait out the hour.
 
 use crate::db::operate::pauses::WAKE_ROWS_MAX;
 use crate::mail::time::Millis;

@@ -33,11 +33,11 @@ pub struct TickRecord<'a> {
     pub sender: Sender<'a>,
     /// The pause scopes (`provider:NAME`) that are currently valid. Pauses of other providers are deleted.
     pub pause_scopes: &'a [String],
-    /// The families with `pause_on_bounces`.
+    /// The families (kinds of mail) that are paused if too many of their mails bounce: `pause_on_bounces`.
     pub guarded_families: &'a [&'a str],
     /// The inputs of the alarm check.
     pub alarm_settings: AlarmSettings,
-    /// The apps that have `per_day`.
+    /// The apps that have a daily quota (`per_day`).
     pub daily_limits: &'a [DailyLimit],
     /// Whether the app has an endpoint for events.
     pub has_webhook: bool,
@@ -105,12 +105,14 @@ pub async fn record_tick(
         transaction.add(query!("app_events/stop_webhook"));
     }
     let pruned = prune::add(&mut transaction, now, tick.prune_settled_until, prune::FEW_MAILS);
+    // This statement returns a row if a round of deletion is due, and reserves that round for this tick.
     let deletion = tick.deletes.then(|| transaction.fetch(delete::lease(now)));
     transaction.add(query!(
         "relay/forget_provider_pauses",
         scopes = json(&tick.pause_scopes),
         now = now
     ));
+    // Make mails due that are no longer held back by a pause (`None`: of any scope) or by the configuration.
     transaction.add(pauses::wake(None, now));
     transaction.add(release::released(&tick.sender, now));
     let day_due = transaction.fetch(reconciliations::due(now));
