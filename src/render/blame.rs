@@ -20,10 +20,10 @@ type Place = Vec<String>;
 /// The name that the template compiler uses for any item of a list.
 pub(super) const ITEM: &str = "[]";
 
-/// Determines the error code and the path of the faulty value. `error` comes from the first rendering, and `again` from
-/// the traced one.
+/// Determines the error code and the path of the faulty value. `error` comes from the first, untraced rendering.
 pub(super) fn blame(trace: &Trace, error: &Error, again: Option<&Error>) -> InvalidData {
     let error = innermost(error);
+    // Sealpost's checks and filters attach a `Refusal` with the rejected value. The engine's own errors have none.
     let refusal = again.map_or(error, innermost).source();
     let refusal = refusal.and_then(|source| source.downcast_ref::<Refusal>());
     // The engine writes "`offer.name` is undefined".
@@ -34,11 +34,15 @@ pub(super) fn blame(trace: &Trace, error: &Error, again: Option<&Error>) -> Inva
     let expression = expression_of(error).unwrap_or_default();
     let place = match refusal.map(|refusal| &refusal.value) {
         _ if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) => None,
+        // A value was rejected. Find it in the data, or else the values that it was computed from.
         Some(value) if !value.is_undefined() => origin(trace, value, if site.is_empty() { expression } else { site })
             .or_else(|| among_operands(trace, expression, code))
             .or_else(|| made_from(trace, value.as_str()?)),
+        // `{% for a, b in list %}` failed on the item that was read last.
         None if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::place),
+        // The engine failed on an operation, such as `"a" - 1`.
         None if missing.is_none() => among_operands(trace, expression, code),
+        // A value is missing. Use its name from the site, unless the engine names a different value.
         _ => {
             let written = site.split(' ').next().unwrap_or_default();
             let written = missing.filter(|missing| !written.contains(missing)).unwrap_or(written);
@@ -70,6 +74,7 @@ fn expression_of(error: &Error) -> Option<&str> {
     if let Some(tag) = source.get(range.clone()).filter(|text| text.starts_with('{')) {
         return Some(tag);
     }
+    // Walk left over names, dots, filters and bracketed groups, and stop at anything else, such as an operator.
     let (mut start, mut depth) = (range.start, 0_usize);
     for (at, character) in source.get(..range.start)?.char_indices().rev() {
         let is_beside_bar = || {
@@ -145,9 +150,11 @@ fn among_operands(trace: &Trace, expression: &str, code: RenderError) -> Option<
         operands.push(operand);
     }
     let Some(last) = operands.first().copied() else {
+        // The expression has no checked operand. Use the last look-up, if the expression mentions its key.
         let last = trace.look_ups.last().filter(|look_up| is_named(look_up, expression));
         return last.map(LookUp::place);
     };
+    // For an invalid subject, the faulty operand is the one with a line break.
     let fits = |operand: &Operand| match code == RenderError::SubjectInvalid {
         true => Some(!operand.value.as_str().is_some_and(|text| text.contains(breaks_line))),
         false => fits(operand),
@@ -179,6 +186,7 @@ fn fits(operand: &Operand) -> Option<bool> {
 fn made_from(trace: &Trace, made: &str) -> Option<Place> {
     let is_source = |operand: &&Operand| {
         operand.value.as_str().is_some_and(|text| match fits(operand) {
+            // A string was used as a number: `"a" * 2` contains it, and `"a" * 0` is empty.
             Some(false) => made.contains(text) || made.is_empty(),
             Some(true) | None => made.trim().eq_ignore_ascii_case(text.trim()),
         })

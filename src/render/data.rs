@@ -22,6 +22,8 @@ use crate::render::filters::CHECKS;
 use crate::render::marks::without_marks;
 
 /// Converts the JSON value at `path`. With a tracer, lists and maps record every look-up in them.
+///
+/// `without_marks` replaces the characters that rendering reserves as internal markers.
 pub(super) fn value_of(json: &Json, tracer: Option<&Tracer>, path: &[String]) -> Value {
     let below = |step: &dyn ToString, json| match tracer {
         Some(_) => value_of(json, tracer, &[path, &[step.to_string()]].concat()),
@@ -47,6 +49,7 @@ pub(super) fn value_of(json: &Json, tracer: Option<&Tracer>, path: &[String]) ->
             let members = members
                 .iter()
                 .map(|(name, member)| (without_marks(name).into_owned(), below(name, member)));
+            // `gather` is this project's `collect` for maps.
             Value::from_object(members.gather::<BTreeMap<_, _>>())
         }
     };
@@ -107,6 +110,7 @@ pub(super) struct Trace {
     pub(super) operands: Vec<Operand>,
 }
 
+/// One read of `key` in the list or map at the path `parent`. `found` is undefined if there is no such entry.
 #[derive(Debug)]
 pub(super) struct LookUp {
     parent: Arc<[String]>,
@@ -155,6 +159,7 @@ impl Object for Traced {
 
     fn get_value(self: &Arc<Self>, key: &Value) -> Option<Value> {
         let found = self.value.as_object()?.get_value(key);
+        // This variable holds the filters' options, and is not part of the mail's data.
         if key.as_str() != Some(FILTER_CONTEXT) {
             self.tracer.0.lock().ok()?.look_ups.push(LookUp {
                 parent: self.path.clone(),

@@ -59,6 +59,7 @@ impl FilterContext {
         let setting = state
             .lookup(FILTER_CONTEXT)
             .and_then(|setting| setting.downcast_object());
+        // `refuse` builds an error from a code, the faulty value and its name. No value is at fault here.
         setting.ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))
     }
 }
@@ -76,6 +77,7 @@ pub(super) fn language() -> Environment<'static> {
     );
     // Missing values are tolerated here, because the template compiler has inserted a check after each required one.
     engine.set_undefined_behavior(UndefinedBehavior::Chainable);
+    // Debug mode attaches the template's source to errors, which is needed to find the faulty value.
     engine.set_debug(true);
     engine.set_fuel(Some(FUEL_MAX));
     engine.set_recursion_limit(DEPTH_MAX);
@@ -108,7 +110,8 @@ pub(super) fn for_part(
     engine
 }
 
-/// Prints texts, numbers and booleans. Null would leave a gap, and a list would print as code.
+/// Prints strings, numbers and booleans, and rejects other values: null would leave a gap, and a list would print as
+/// code.
 fn print(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value, part: Part) -> Result<(), Error> {
     let Some(text) = value.as_str() else {
         return match value.kind() {
@@ -149,6 +152,7 @@ pub(super) fn render(
         capacity,
     };
     engine.get_template(file)?.render_captured_to(data, &mut bounded)?;
+    // Replace the internal markers for line breaks and right-to-left text. This can lengthen the output.
     let text = marks::resolve(String::from_utf8(bounded.bytes).unwrap_or_default(), part);
     if text.len() > capacity {
         return Err(minijinja::ErrorKind::WriteFailure.into());

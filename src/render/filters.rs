@@ -15,13 +15,14 @@ use crate::render::marks::{CLOSE, OPEN};
 /// The maximum length of a link in a template's data, which every browser and mail client supports.
 pub const LINK_BYTES_MAX: usize = 2048;
 
-/// The schemes beside `http` and `https` that every family's links may have.
+/// The schemes that are always allowed besides `http` and `https`. `link_schemes` in `families.toml` adds more.
 const LINK_SCHEMES: [&str; 2] = ["mailto", "tel"];
 
 type Check = fn(&Value, &str) -> Result<Value, Error>;
 
 /// The checks that the template compiler inserts after values. Their `site` argument identifies the value in errors.
-/// `_seen` rejects nothing; it only makes an optional value visible to `blame.rs`.
+///
+/// `_seen` rejects nothing; it only lets the error report trace an optional value.
 pub(super) const CHECKS: [(&str, Check); 4] = [
     ("_needed", needed),
     ("_looped", looped),
@@ -36,6 +37,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("link", link);
     engine.add_filter("paragraph", paragraph);
     engine.add_filter("isolate", isolate);
+    // A template uses `value|refuse` to reject the mail, typically in the `else` for an unexpected value.
     engine.add_filter("refuse", |value: &Value| Err::<Value, _>(refuse_any(value)));
 }
 
@@ -74,6 +76,7 @@ fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
             LINK_SCHEMES.contains(&url.scheme()) || FilterContext::of(state).ok()?.link_schemes.contains(&url.scheme());
         // A phone number is written with spaces, and dialled without.
         let space = if url.scheme() == "tel" { "" } else { "%20" };
+        // Something must follow the scheme and its colon.
         let has_target = url.as_str().len() > url.scheme().len() + 1;
         let url = url.as_str().replace(' ', space).replace('\'', "%27");
         (is_allowed && has_target && url.len() <= LINK_BYTES_MAX && url.bytes().all(is_legal_in_link)).then_some(url)
@@ -100,7 +103,8 @@ fn isolate(value: &Value) -> Value {
     let Some(text) = value.as_str().filter(|text| has_direction(text)) else {
         return value.clone();
     };
-    // A control character in the text could close our isolate.
+    // `OPEN` and `CLOSE` are markers that become a `<span>` or Unicode isolates after rendering. Direction controls in
+    // the text are removed, because they could end the isolation early.
     let text = format!("{OPEN}{}{CLOSE}", text.replace(is_direction_control, ""));
     if value.is_safe() {
         Value::from_safe_string(text)

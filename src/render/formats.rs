@@ -46,9 +46,11 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, named: Kwargs) 
     let mut amount = digits(value)?;
     let decimals = fraction_digits(code);
     if options.remove("minor").is_some() && named.get::<&Value>("minor")?.is_true() {
+        // Convert minor units without rounding errors: 1999 cents become the string `1999e-2`.
         amount = format!("{amount}e-{decimals}");
     }
     if !ROUNDING.iter().any(|name| options.contains_key(*name)) {
+        // Use the currency's number of decimals, unless the template sets its own minimum.
         let least = options.get("minimumFractionDigits").and_then(Json::as_u64);
         if least.is_none() && WHOLE_UNITS.split(' ').any(|whole| whole.eq_ignore_ascii_case(code)) {
             options.entry("trailingZeroDisplay").or_insert(json!("stripIfInteger"));
@@ -72,7 +74,8 @@ fn number(state: &State<'_, '_>, value: &Value, decimals: Option<u8>, named: Kwa
     call(state, Formatter::Number, &options.into(), &digits(value)?.into())
 }
 
-/// `count|plural(one="# item", other="# items")`. `zero` also stands for 0 in languages that have no such form.
+/// `count|plural(one="# item", other="# items")`, where `#` becomes the number. A `zero` form is used for 0 in every
+/// language.
 fn plural(state: &State<'_, '_>, value: &Value, forms: Kwargs) -> Result<Value, Error> {
     let amount = digits(value)?;
     let category = match amount.as_str() {
@@ -102,7 +105,7 @@ fn digits(value: &Value) -> Result<String, Error> {
     }
 }
 
-/// Converts a filter's named arguments into options for `Intl`.
+/// Converts a filter's named arguments into options for `Intl`. Anything but a string or integer becomes a boolean.
 pub(super) fn options_of(named: &Kwargs) -> Result<Map<String, Json>, Error> {
     let option = |name: &str| {
         let value: &Value = named.get(name)?;

@@ -8,7 +8,7 @@ use html5gum::StartTag;
 /// Elements whose content is never shown as text.
 const NEVER_SHOWN: [&[u8]; 5] = [b"style", b"script", b"title", b"template", b"svg"];
 
-/// The most selectors that are kept of a mail's style sheets.
+/// The maximum number of selectors stored for one mail.
 const SELECTORS_MAX: usize = 10_000;
 /// An element with a longer name, in bytes, is not looked up as `name.class`: the name is copied for each class.
 const NAME_BYTES_MAX: usize = 32;
@@ -61,11 +61,13 @@ impl Style {
         css.retain(|character| !character.is_ascii_whitespace());
         let mut style = Self::default();
         for (name, value) in css.split(';').filter_map(|declaration| declaration.split_once(':')) {
+            // Treat `-webkit-animation` and `animation-name` as `animation`.
             let name = name.trim_start_matches("-webkit-").trim_end_matches("-name");
             let (value, is_important) = (value.trim_end_matches("!important"), value.ends_with("!important"));
             let digits = value.trim_end_matches(|c: char| c.is_alphabetic() || c == '%');
             let is_zero = digits.contains('0') && digits.trim_matches(['0', '.']).is_empty();
             let hides = match name {
+                // `animation:none` hides nothing itself, but leaves `opacity:0` in effect.
                 "display" | "animation" => value == "none",
                 "visibility" => matches!(value, "hidden" | "collapse"),
                 "overflow" | "overflow-x" | "overflow-y" => matches!(value, "hidden" | "clip"),
@@ -130,11 +132,13 @@ pub(super) fn attribute(tag: &StartTag<()>, name: &str) -> Option<String> {
 impl StyleSheet {
     /// Adds a style sheet's class rules, except those nested in at-rules such as `@media`.
     pub(super) fn read(&mut self, css: &str) {
+        // Remove comments, and split at `}`. A piece at depth 0 with exactly one `{` is a top-level rule.
         let pieces = css.split("*/").filter_map(|piece| piece.split("/*").next());
         let mut depth = 0_usize;
         for rule in String::from_iter(pieces).split('}') {
             if let (0, &[selectors, declarations]) = (depth, Vec::from_iter(rule.split('{')).as_slice()) {
                 let style = Style::parse(declarations);
+                // `;` separates the first selector from a preceding statement such as `@import …;`.
                 for selector in selectors
                     .split([',', ';'])
                     .map(str::trim)
@@ -153,6 +157,7 @@ impl StyleSheet {
         let (name, classes) = (String::from_utf8_lossy(&tag.name), attribute(tag, "class"));
         let mut style = Style::default();
         for class in classes.iter().flat_map(|classes| classes.split_ascii_whitespace()) {
+            // Look up both `.class` and `tag.class`.
             for start in ["", &*name].into_iter().filter(|start| start.len() <= NAME_BYTES_MAX) {
                 if let Some(more) = self.0.get(&format!("{start}.{class}")) {
                     style.join(*more);
@@ -163,7 +168,8 @@ impl StyleSheet {
         let hides = |property: &str| style.hides_by(property) == Some(true);
         // An element with `opacity:0` and an animation other than `none` probably fades in.
         let is_animated = style.hides_by("animation") == Some(false);
-        // A table or a cell grows with its content, whatever its `height` and `width`.
+        // Table elements (`table`, `tr`, `td`: names that start with `t`) grow with their content, whatever their
+        // `height` and `width`.
         let is_flat = |side: &str| hides(&format!("max-{side}")) || (hides(side) && !name.starts_with('t'));
         let cuts = |axis: &str| style.hides_by(axis).unwrap_or(hides("overflow"));
         if NEVER_SHOWN.contains(&tag.name.as_slice())

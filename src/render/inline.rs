@@ -17,13 +17,16 @@ pub fn with_shown<'a>(
     html: Option<&str>,
     files: &'a [Attachment],
 ) -> impl Iterator<Item = (&'a Attachment, bool)> + use<'a> {
+    // Skip parsing the HTML if no file has a content id.
     let html = html.filter(|_| files.iter().any(|file| file.content_id.is_some()));
     // Escape `<` so that the whole document is parsed as text, which also decodes the entities inside attributes.
     let text = without_tags(&html.unwrap_or_default().replace('<', "&lt;"));
+    // Search with and without percent-decoding, ignore case, and accept `cid:<id>` too.
     let spellings = [&*percent_decode_str(&text).decode_utf8_lossy(), &text]
         .map(|text| text.to_ascii_lowercase().replace("cid:<", "cid:"));
     let is_named = move |id: &str| {
         let link = format!("cid:{}", id.to_ascii_lowercase());
+        // The id must end there: `cid:logo2` does not refer to `logo`.
         let goes_on = |next: char| next.is_ascii_alphanumeric() || "-_.@%".contains(next);
         spellings
             .iter()

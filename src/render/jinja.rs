@@ -22,6 +22,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     let functions = Vec::from_iter(engine.globals().map(|(name, function)| (name.to_owned(), function)));
     for (name, function) in functions {
         engine.remove_global(&name);
+        // `debug()` would print all of the mail's data, so it is not offered.
         if name != "debug" {
             engine.add_global(format!("_{name}"), function);
         }
@@ -45,6 +46,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     });
     engine.add_filter("urlencode", |value: &Value| {
         let encoded = built_in::urlencode(value)?;
+        // Like Jinja, encode a map as a query string, in which a space is `+`.
         Ok::<_, Error>(if value.kind() == ValueKind::Map {
             encoded.replace("%20", "+")
         } else {
@@ -101,8 +103,10 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
                 let arguments = arguments.into_values();
                 let (list, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
                 let attribute = rest.get(position).and_then(Value::as_str).or(named.peek("attribute")?);
+                // `sum(attribute, start)` adds numbers, unless `start` is something else, such as a list.
                 let start: Option<&Value> = rest.get(1).or(named.peek("start")?);
                 let takes_numbers = name == "sum" && start.is_none_or(Value::is_number);
+                // The item's name for the error report, such as `[].price`.
                 let site = attribute.map_or(ITEM.to_owned(), |attribute| format!("{ITEM}.{attribute}"));
                 for mut item in list.try_iter()? {
                     state.consume_fuel(1)?;
@@ -137,6 +141,7 @@ fn escaped(value: &Value) -> Value {
     Value::from_safe_string(escape(&value.to_string()))
 }
 
+/// Implements the string methods of Python that `pycompat` lacks, and delegates all others to it.
 fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Value]) -> Result<Value, Error> {
     match (value.as_str(), name) {
         (Some(text), "ljust" | "rjust" | "center" | "zfill") => {
@@ -171,6 +176,7 @@ fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Val
             Ok(parts.into_iter().rev().collect())
         }
         _ => pycompat::unknown_method_callback(state, value, name, arguments).map_err(|error| {
+            // Method names are checked at build time, so an unknown method means that the value has the wrong type.
             let is_wrong_type = error.kind() == ErrorKind::UnknownMethod && !value.is_undefined();
             if is_wrong_type { invalid_as(error, value) } else { error }
         }),

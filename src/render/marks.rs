@@ -50,6 +50,7 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
                 closing = "</span>";
             }
             Some(OPEN) => {
+                // The text that follows the value's `CLOSE` marker.
                 let next = after.split(MARKS).nth(1).unwrap_or_default();
                 // U+200E is the left-to-right mark. U+2068 and U+2069 open and close an isolate.
                 text.extend(starts_left_to_right_line(&text, next).then_some('\u{200e}'));

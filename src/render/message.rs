@@ -36,8 +36,7 @@ pub struct Sender {
     /// Whether every mail has its outbox id in its `Message-ID`. The provider may replace the header on the wire, and still
     /// repeats ours in its events.
     pub message_id: bool,
-    /// The default for `company` in a template's data. It is not part of the fingerprint by which repeated requests are
-    /// compared.
+    /// The default for `company` in a template's data. Changing it does not make a repeated request count as different.
     pub company: String,
 }
 
@@ -46,7 +45,7 @@ pub struct Sender {
 pub struct Draft<'a> {
     /// The content. Its recipients must be the ones to send to.
     pub content: &'a MailContent,
-    /// The mail's family, or `None` if this deployment does not define it.
+    /// The settings for this kind of mail (its family), or `None` if this deployment does not define them.
     pub family: Option<&'a Family>,
     /// The template to render if the content is template data.
     pub template: Option<&'a str>,
@@ -96,6 +95,7 @@ pub struct Message<'a> {
 /// # Errors
 /// [`RenderError`]. Retrying with the same draft and templates gives the same error.
 pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>, RenderError> {
+    // Every field is named, so that a new one cannot be overlooked here.
     let MailContent {
         recipients,
         head: head @ Head {
@@ -127,6 +127,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
                 return Err(RenderError::DataInvalid);
             }
             (
+                // A subject in the app's request overrides the template's.
                 subject.as_deref().map_or(Cow::Owned(rendered.subject), Cow::Borrowed),
                 Some(rendered.html).filter(|html| !html.is_empty()).map(Cow::Owned),
                 Some(rendered.text).filter(|text| !text.is_empty()).map(Cow::Owned),
@@ -212,7 +213,7 @@ fn with_link<'a>(part: &'a str, link: Option<&str>) -> Cow<'a, str> {
     part
 }
 
-/// Checks ready content a last time.
+/// Validates content that the app supplied instead of template data: its subject, and the presence and size of a body.
 fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Result<(), RenderError> {
     template::check_subject(subject)?;
     let (html, text) = (html.unwrap_or_default(), text.unwrap_or_default());

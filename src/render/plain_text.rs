@@ -20,6 +20,7 @@ const TABLE_DEPTH_MAX: usize = 32;
 
 fn tokens(html: &str) -> impl Iterator<Item = Token> {
     let mut emitter = DefaultEmitter::default();
+    // Read the content of `<style>` and `<script>` as raw text, as a browser does.
     emitter.naively_switch_states(true);
     Tokenizer::new_with_emitter(html, emitter).flatten()
 }
@@ -41,6 +42,7 @@ pub(super) fn without_tags(html: &str) -> String {
 /// layout.
 pub(super) fn of_html(html: &str) -> String {
     let (mut writer, mut sheet) = (Writer::default(), StyleSheet::default());
+    // The open hidden element, and the open element that may turn out to be the preview line.
     let (mut hidden, mut preview): (Option<Element>, Option<Element>) = (None, None);
     // Whether the text after the last tag is a style sheet, or too small to read.
     let (mut is_css, mut is_tiny) = (false, false);
@@ -53,6 +55,8 @@ pub(super) fn of_html(html: &str) -> String {
         {
             writer.text.clear();
         }
+        // A token that implicitly closes the hidden element is outside it, but the element's own end tag is still
+        // inside. So `is_hidden` is read between the two checks.
         hidden.take_if(|hidden| hidden.ends_before(&token));
         let is_hidden = hidden.is_some();
         hidden.take_if(|hidden| hidden.ends_with(&token));
@@ -106,6 +110,7 @@ impl Element {
         Self { name, open, tables }
     }
 
+    /// Updates the nesting depth, and returns whether this token is the element's end tag.
     fn ends_with(&mut self, token: &Token) -> bool {
         if let Token::StartTag(tag) = token {
             self.open += usize::from(*tag.name == self.name);
@@ -129,12 +134,14 @@ impl Element {
             self.tables = if opens { self.tables + 1 } else { self.tables - 1 };
             return false;
         }
+        // Match on (this element, the token's tag).
         let is_implied = match (self.name.as_slice(), name) {
             (b"table" | b"template", _) | (b"tr", b"td" | b"th") => false,
             (b"thead" | b"tbody" | b"tfoot", name) => name == b"table",
             (b"p", b"p" | b"div" | b"ul" | b"ol" | [b'h', b'1'..=b'6']) => true,
             (_, name) => matches!(name, b"td" | b"th" | b"tr" | b"table"),
         };
+        // Tags in a nested table close nothing outside it, and the element's own end tag is left to `ends_with`.
         self.tables == 0 && is_implied && (opens || name != self.name)
     }
 }
@@ -148,7 +155,8 @@ struct Row {
     cells: Vec<usize>,
 }
 
-/// Whether a cell's text is more than a label or a figure. Addresses of links do not count.
+/// Whether a cell's text is more than a label or a figure. URLs do not count. U+3002 is the Chinese and Japanese full
+/// stop.
 fn is_prose(cell: &str) -> bool {
     let words = Vec::from_iter(cell.split(' ').filter(|word| !word.contains("://")));
     let is_sentence = words.len() >= SENTENCE_WORDS_MIN && cell.ends_with(['.', '!', '?']);
@@ -189,6 +197,7 @@ impl Writer {
                     row.cells.push(self.text.len());
                 }
             }
+            // Two line breaks make one blank line, which is the most that is written.
             b"br" => self.breaks = (self.breaks + 1).min(2),
             b"a" => {
                 self.link = attribute(tag, "href").map(|url| (url, self.text.len()));
@@ -237,9 +246,13 @@ impl Writer {
         self.separate(name);
     }
 
-    /// Puts a row on one line although its cells hold blocks, unless they are columns of paragraphs.
+    /// Rewrites the finished row as one line: `<td><p>Tea</p></td><td><p>4.50</p></td>` would otherwise be two
+    /// paragraphs.
+    ///
+    /// A row is left as it is if a cell has several paragraphs, or if several cells contain prose.
     fn end_row(&mut self) {
         let row = self.tables.last_mut().map(core::mem::take).unwrap_or_default();
+        // The offset can be stale, if the preview line was deleted after the cell began.
         let start = row.cells.first().filter(|start| self.text.is_char_boundary(**start));
         let Some(&start) = start.filter(|_| self.tables.len() <= TABLE_DEPTH_MAX) else {
             return;
@@ -267,6 +280,7 @@ impl Writer {
     fn separate(&mut self, name: &[u8]) {
         let breaks = match name {
             b"p" | b"table" | b"blockquote" | b"pre" | b"hr" | [b'h', b'1'..=b'6'] => 2,
+            // An outermost list is set off by a blank line, and a nested one only starts a new line.
             b"ul" | b"ol" | b"dl" => 1 + usize::from(self.lists.is_empty()),
             b"div" | b"tr" | b"li" | b"dt" | b"dd" | b"section" | b"header" | b"footer" | b"main" | b"center" => 1,
             b"td" | b"th" => return self.spaces = 2,
@@ -277,6 +291,7 @@ impl Writer {
 
     fn words(&mut self, text: &str) {
         for character in text.chars().filter(|character| !PADDING.contains(character)) {
+            // A no-break space at the start of a line is only a spacer, as in `<p>&nbsp;</p>`.
             let is_blank_line = character == '\u{a0}' && self.breaks > 0;
             if (character.is_ascii_whitespace() && !self.is_preformatted) || is_blank_line {
                 self.spaces = self.spaces.max(1);

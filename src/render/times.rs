@@ -72,11 +72,15 @@ fn time(
     let zone = options
         .remove("timeZone")
         .unwrap_or(json!(FilterContext::of(state)?.time_zone));
+    // A time without an offset was parsed as UTC, so formatting it in UTC prints it as written.
     options.insert("timeZone".to_owned(), if is_instant { zone } else { json!("UTC") });
     call(state, Formatter::DateTime, &options.into(), &json!(at))
 }
 
 /// Expands `dateStyle` and `timeStyle` into component options, because `Intl` rejects a style combined with components.
+///
+/// A style's components depend on the language, so they are read from a formatted sample: German `05.04.33` shows that
+/// day, month and year have two digits each.
 fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> Result<(), Error> {
     for name in STYLES {
         let Some(style) = options.remove(name) else { continue };
@@ -96,6 +100,7 @@ fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> R
         let parts = if name == "dateStyle" {
             let month = match style {
                 "full" | "long" => "long",
+                // The sample is in April, so without a 4 the month is written as a name.
                 "medium" if !probe.contains('4') => "short",
                 _ => digits("04"),
             };
@@ -142,6 +147,7 @@ fn unix_ms(value: &Value) -> Option<(f64, bool)> {
             true,
         ));
     };
+    // Try the suffixes that complete RFC 3339: none, or the missing offset, seconds or time of day.
     let mut completed = ["", "Z", ":00Z", "T00:00:00Z"].into_iter();
     completed.find_map(|rest| {
         Some((

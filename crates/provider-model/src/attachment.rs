@@ -54,6 +54,7 @@ fn check_one(item: &Value) -> Result<Attached, Refusal> {
         None => None,
     };
     let path = text("path");
+    // Exactly one of `content` and `path` must be given.
     if content.is_some() == path.is_some() {
         return Err(no_content());
     }

@@ -116,6 +116,7 @@ fn at<'a>(value: &'a Value, pointer: &str) -> &'a Value {
     value.pointer(pointer).unwrap_or(&Value::Null)
 }
 
+/// Converts the binding's `{email, name}` to `"name" <email>`. A plain string is returned unchanged.
 fn mailbox(value: Value) -> Value {
     match (at(&value, "/email").as_str(), at(&value, "/name").as_str()) {
         (Some(email), Some(name)) => format!("{} <{email}>", json!(name)).into(),

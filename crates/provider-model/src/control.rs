@@ -198,12 +198,14 @@ async fn state(State(shared): State<Arc<Shared>>) -> Response {
         "nowMs": shared.now().get(),
         "latencyMs": shared.latency_ms(),
         "counts": counts,
+        // The counters of provider events, such as "delivered".
         "news": event_counts,
         "held": waiting.held,
         "stalled": waiting.stalled,
     }))
 }
 
+/// Lists the accepted mails. The header `sealpost-dropped` counts the old ones that were evicted to save memory.
 async fn accepted(State(shared): State<Arc<Shared>>) -> Response {
     let model = shared.model();
     let dropped = model.ledger().counts().accepted_dropped;

@@ -54,7 +54,8 @@ struct DeliverRequest {
     /// Fields that override the event's data. A null removes a field.
     #[serde(default)]
     data: Map<String, Value>,
-    /// The id of an earlier event, to simulate a redelivery. The default is a new id.
+    /// The event's id (Svix is the service that delivers Resend's webhooks). Repeat an earlier id to simulate a
+    /// redelivery. The default is a new id.
     svix_id: Option<String>,
     /// The signed time in Unix seconds. The default is the real time, because the receiver compares it with its own
     /// clock.
@@ -63,6 +64,7 @@ struct DeliverRequest {
     secret: Option<String>,
 }
 
+/// Builds, signs and posts one event. Responds with the receiver's status and the event as it was posted.
 async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
     let wanted = match parse_body::<DeliverRequest>(&body) {
         Ok(wanted) => wanted,
@@ -82,6 +84,7 @@ async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
     };
     let timestamp_s = wanted.timestamp_s.unwrap_or_else(signing_time_s);
     let secret = wanted.secret.unwrap_or(target.secret);
+    // A mail that was sent through Cloudflare's email binding gets its events in Cloudflare's format, not Resend's.
     let is_binding = shared
         .model()
         .ledger()

@@ -27,6 +27,7 @@ pub(super) fn event_url(webhook: String, is_binding: bool) -> String {
     if !is_binding {
         return webhook;
     }
+    // The first three pieces of `http://host/path` are `http:`, an empty string and the host.
     let origin: Vec<&str> = webhook.split('/').take(3).collect();
     format!("{}{EVENTS_PATH}", origin.join("/"))
 }

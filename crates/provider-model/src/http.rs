@@ -51,13 +51,15 @@ pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::R
     let server = axum::serve(CutListener(listener), app.into_make_service_with_connect_info::<Cut>());
     tokio::select! {
         ended = server.into_future() => ended,
+        // The event loop never returns: its output type has no values.
         never = post_events => match never {},
     }
 }
 
 /// Returns the router, the feed of accepted mails, and a future that posts provider events while it is polled.
 ///
-/// The caller must put a [`Cut`] into the extensions of each request.
+/// The caller must put a [`Cut`] into the extensions of each request. A handler sets that flag to close the connection
+/// without responding.
 pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallible>) {
     let shared = Shared::new(options);
     let app = Router::new()
@@ -131,6 +133,7 @@ async fn send_by_binding(
     Extension(cut): Extension<Cut>,
     request: Request,
 ) -> Response {
+    // The binding has no API key or user agent, but the model requires both, so supply dummies.
     let head = RequestHead {
         authorization: Some("Bearer re_binding".to_owned()),
         user_agent: Some("binding".to_owned()),
@@ -205,6 +208,7 @@ async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcom
         Next::Responded(outcome) => return outcome,
         Next::Running { ticket, held } => (ticket, held),
     };
+    // The fault `hold` suspends the request before the mail is accepted, until the test calls `POST /_/release`.
     if held {
         shared.hold().await;
     }
@@ -218,6 +222,7 @@ async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcom
     if outcome.wire != Wire::AfterRelease {
         return outcome;
     }
+    // The fault `hold_accepted` suspends only the response. If the model is reset meanwhile, the connection closes.
     shared.hold().await;
     let wire = if shared.model().released(ticket) {
         Wire::Whole
@@ -230,6 +235,7 @@ async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcom
     }
 }
 
+/// `GET /emails/{id}`. Faults apply only to sends, so reads have an extra delay of 0.
 async fn read(State(shared): State<Arc<Shared>>, Path(id): Path<String>, headers: HeaderMap) -> Response {
     shared.simulate_latency(0).await;
     let reply = shared
@@ -336,6 +342,7 @@ fn stalling(shared: &Arc<Shared>, reply: Reply) -> Response {
 pub(super) fn fresh_id() -> Result<String, getrandom::Error> {
     let mut bytes = [0_u8; 16];
     getrandom::fill(&mut bytes)?;
+    // Overwrite the four version bits with 4, and the two variant bits with binary 10.
     let versioned = (u128::from_be_bytes(bytes) & !(0xf << 76) & !(0b11 << 62)) | (0x4 << 76) | (0b10 << 62);
     let part = |shift: u32, mask: u128| (versioned >> shift) & mask;
     Ok(format!(

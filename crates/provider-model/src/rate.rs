@@ -51,6 +51,7 @@ impl Rate {
             allowed,
             limit: self.per_second,
             remaining: self.per_second.saturating_sub(self.used),
+            // Round up to whole seconds.
             reset_s: (left_ms.saturating_add(999) / 1_000).max(1),
         }
     }

@@ -71,6 +71,7 @@ impl Model {
         path: String,
         respond: impl FnOnce(&Self) -> Result<Value, Refusal>,
     ) -> Reply {
+        // The ledger is the model's log of requests and mails. It replaces `n: 0` with the request's number.
         let n = self.ledger.open(Seen {
             n: 0,
             at: now,
@@ -205,6 +206,7 @@ mod tests {
         list: None,
     };
 
+    /// A model without a rate limit that has accepted the mails `id-0`, `id-1` and so on, all on 2023-04-03.
     fn with_mails(count: usize) -> Model {
         let mut model = Model::new(Settings {
             per_second: 0,

@@ -58,6 +58,8 @@ fn utf8(path: &str, bytes: &[u8]) -> Result<String, String> {
             continue;
         }
         text.push(char::REPLACEMENT_CHARACTER);
+        // The invalid byte is in a comment if one was opened after the last one ended. `None` is less than any
+        // position.
         let is_comment = if path.ends_with(".toml") {
             text.rfind('#') > text.rfind(['\n', '\r'])
         } else {

@@ -47,6 +47,7 @@ impl Files {
             } else {
                 text
             };
+            // `protect_css` stops Jinja from reading the `{#` of minified CSS as a comment.
             let text = if is_data { text } else { rewrite::protect_css(&text) };
             Ok(File { saved, text })
         };
@@ -95,6 +96,7 @@ impl Files {
     /// Returns a file's best translation for a language, or else the file itself. `is_own` is true if the untranslated
     /// files are written in that language.
     pub(crate) fn in_language(&self, name: &str, language: &str, is_own: bool) -> Option<&str> {
+        // `keys` lists the languages to try, best first: for example `de-at`, `de`, and "" for the untranslated file.
         keys(language, IsOwn(is_own))
             .iter()
             .find_map(|key| self.exactly(name, key))
@@ -111,6 +113,7 @@ impl Files {
 
     /// Whether a file has a language in its name.
     pub(crate) fn is_translation(&self, file: &str) -> bool {
+        // Split `body.de.html` into `html` and `body`, skipping the possible language between them.
         let mut pieces = file.rsplitn(3, '.');
         let (Some(ending), Some(stem)) = (pieces.next(), pieces.nth(1)) else {
             return false;
@@ -154,6 +157,7 @@ fn syntax_mistakes(name: &str, source: &str) -> Vec<String> {
     let (mut rest, mut mistakes) = (source.to_owned(), Vec::new());
     while let Some(error) = parse(&rest, name, SyntaxConfig::default()).err() {
         mistakes.push(mistake::of_syntax(name, source, &error));
+        // Find the `{{ … }}` around the error, provided that it is on one line.
         let tag = error.range().and_then(|range| {
             let before = rest.get(..range.start)?;
             let start = before.rfind("{{").filter(|start| Some(*start) > before.rfind("{%"))?;

@@ -28,8 +28,9 @@ pub(crate) struct LanguageFeatures {
 /// One use of the filter `plural`.
 #[derive(Clone)]
 pub(crate) struct Plural {
-    /// A prepared warning with the file and line, and [`WHAT`] where the description goes.
+    /// A prepared warning with the file and line, and a placeholder where the description goes.
     pub(crate) warning: String,
+    /// The plural forms that the template supplies, such as `one` and `other`.
     pub(crate) forms: Vec<String>,
 }
 
@@ -44,8 +45,9 @@ pub(crate) struct LocaleRequirement {
     plurals: Vec<Plural>,
 }
 
-/// Collects the formats and plurals used in each language, and warns of untranslated subjects. `own` is the family's
-/// default language, and `name` is the template's name.
+/// Collects the formats and plurals used in each language, and warns of untranslated subjects.
+///
+/// `family` is the kind of mail, from `families.toml`, that uses the template.
 pub(crate) fn check(
     family: &str,
     own: &str,
@@ -54,6 +56,8 @@ pub(crate) fn check(
     warnings: &mut BTreeSet<String>,
 ) -> Vec<LocaleRequirement> {
     let mut requirements = Vec::new();
+    // Find the translation that serves the default language. `keys` lists the candidates, best first, such as `de-at`,
+    // `de` and "". The empty key stands for the untranslated files.
     let default = keys(own, IsOwn(true))
         .into_iter()
         .find(|key| template.part_features.contains_key(key));
@@ -63,12 +67,14 @@ pub(crate) fn check(
             continue;
         }
         let language = if key.is_empty() { own } else { key };
-        // Layouts and included files are shared: they may be translated for the sake of other templates.
+        // The body counts as translated if a file in the template's folder, or one that it imports, is. Layouts and
+        // other shared files do not count, because they may be translated for other templates.
         let is_of_template = |file: &&String| file.starts_with(&format!("{name}/"));
         let body = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);
         let body = body.or(bodies.iter().flat_map(|body| &body.imports).next());
         let is_untranslated = subject.has_words && subject.translations.is_empty() && !subject.reads_language;
         if let Some(body) = body.filter(|_| is_untranslated && !is_same_language(language, own)) {
+            // Spell the language as the body's file name does: `de-AT` in `body.de-AT.html`.
             let spelt = body.rsplit('.').nth(1).unwrap_or(language);
             warnings.insert(format!(
                 "templates/{body}: the body is translated, and the subject is not. Write templates/{name}/subject.{spelt}.txt."

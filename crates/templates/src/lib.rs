@@ -1,5 +1,8 @@
-//! Compiles `families.toml` and `templates/` into the JSON that a Worker reads at start-up, so that mistakes show before a
-//! deployment. The build script and the Node.js tools use this crate; the Worker does not contain it.
+//! Compiles `families.toml` and `templates/` into the JSON that a Worker reads at start-up, so that errors are found
+//! before a deployment.
+//!
+//! A family is a kind of mail, such as a password reset, with its template and sending rules. The build script and the
+//! Node.js tools use this crate; the Worker does not contain it.
 
 mod encoding;
 pub mod families;
@@ -86,6 +89,8 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
         let Some(name) = family.template.as_deref() else {
             continue;
         };
+        // Families may share a template, which is compiled once. `Usage` analyses its syntax tree, and adds errors,
+        // warnings and source edits to `findings`.
         let template = templates.entry(name).or_insert_with(|| {
             let users = families.iter().filter(|(_, user)| user.template == family.template);
             let locales = Vec::from_iter(users.map(|(_, user)| default_language(user)));
@@ -105,6 +110,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             &mut findings.warnings,
         ));
         let file_errors = template.file_errors(name, &files, &own);
+        // If the template is usable in no language, its name may be misspelt, so point to the family's entry.
         let named = |file_error: String| match template.languages.is_empty() {
             true => format!("{FILE}: family {family_name:?}: {file_error}"),
             false => file_error,
@@ -121,6 +127,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
     if !mistakes.is_empty() {
         return Err(mistakes.join("\n"));
     }
+    // Apply the source edits, which are mainly run-time checks for missing data.
     let sources: BTreeMap<&String, String> = (findings.edits.iter())
         .map(|(name, edits)| (name, rewrite::apply(files.text(name), edits.clone())))
         .collect();
@@ -182,8 +189,9 @@ fn default_language(family: &FileFamily) -> String {
 
 /// Maps each language to its file replacements, such as `layout.html` to `layout.de.html`.
 ///
-/// The choice can differ if the default files are already in that language. The map for such templates is stored under
-/// a key with the suffix ` own`, such as `nb own`.
+/// The choice can differ if a template's untranslated files are already in that language: a Bokmål (`nb`) template
+/// keeps `layout.html`, where an English one falls back to Nynorsk's `layout.nn.html`. The map for the first case is
+/// stored under a key with the suffix ` own`, such as `nb own`.
 fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json {
     let used: BTreeSet<&str> = templates
         .values()

@@ -51,7 +51,7 @@ const HINTS: [(&[&str], &str); 9] = [
     ),
     (
         &[""],
-        "Correct the tag (a filter's arguments stand in brackets), or put text that is no Jinja between {% raw %} and {% endraw %}",
+        "Correct the tag (a filter's arguments go in parentheses), or put text that is not Jinja between {% raw %} and {% endraw %}",
     ),
 ];
 
@@ -65,6 +65,7 @@ pub(crate) fn at(file: &str, source: &str, range: Range<usize>, what: &str) -> S
 pub(crate) fn of_toml(source: &str, error: &toml::de::Error) -> String {
     let invisible = error.span().and_then(|span| {
         let (before, rest) = source.split_at_checked(span.start)?;
+        // Search the line from the error to its end, and then backwards to its start.
         let mut line = rest
             .split('\n')
             .next()?
@@ -90,7 +91,8 @@ pub(crate) fn of_toml(source: &str, error: &toml::de::Error) -> String {
 /// Describes a syntax error, with the first hint that matches the offending line.
 pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
     let end = source.trim_end().len();
-    let detail = error.detail().unwrap_or("this is no Jinja");
+    let detail = error.detail().unwrap_or("this is not valid Jinja");
+    // Point at the start of an unclosed comment, and never into the whitespace at the end of the file.
     let range = match source.rfind("{#") {
         Some(start) if detail.contains("end of comment") => start..start,
         _ => error.range().filter(|range| range.start < end).unwrap_or(end..end),

@@ -9,7 +9,7 @@ pub(crate) const FILE: &str = "unsubscribe.toml";
 /// The English texts. A project may replace any of them.
 const ENGLISH: &str = include_str!("unsubscribe.toml");
 
-/// The TOML table that gives each family a title to show on the page.
+/// The TOML table that gives each family (a kind of mail, such as a newsletter) a title to show on the page.
 const TITLES: &str = "titles";
 
 /// Returns the page's texts by language, then by name. The empty language is the default. Entries of [`TITLES`] are
@@ -17,6 +17,7 @@ const TITLES: &str = "titles";
 pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String, BTreeMap<String, String>> {
     let mut default = parse(ENGLISH).unwrap_or_default();
     let mut languages = BTreeMap::new();
+    // Read the project's untranslated file first, because the translations fall back to its texts.
     let own = files.exactly(FILE, "").map(|file| (String::new(), file));
     for (language, file) in own.into_iter().chain(files.translations(FILE)) {
         let texts = match files.0.get(file) {

@@ -1,5 +1,7 @@
-//! Rewrites a template's source at build time: it inserts the checks from `usage/`, preserves line breaks after tags,
-//! and protects minified CSS. No edit adds or removes a line, so line numbers in errors match the author's file.
+//! Rewrites a template's source at build time: it inserts checks for missing data, preserves line breaks after tags,
+//! and protects minified CSS.
+//!
+//! No edit adds or removes a line, so line numbers in errors match the author's file.
 
 use std::collections::BTreeSet;
 
@@ -54,6 +56,7 @@ pub(crate) fn protect_css(source: &str) -> String {
     let mut pieces = source.split("{#");
     let mut text = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
+        // `piece` follows a `{#`. It looks like CSS if it has an id, and then a `{` that opens no Jinja tag.
         let rule = piece
             .split_once('{')
             .filter(|(_, block)| !block.starts_with(['{', '%']));
@@ -75,6 +78,7 @@ pub(crate) fn protect_css(source: &str) -> String {
 /// lines that also print something, mostly by turning `%}` into `+%}`.
 fn line_breaks(source: &str) -> Vec<Edit> {
     let mut edits = Vec::new();
+    // `has_text` and `tags` describe the current line: whether it prints text or a value, and its tags' names.
     let (mut has_text, mut is_tag_name) = (false, false);
     let mut tags: Vec<&str> = Vec::new();
     for (token, span) in tokenize(source, false, SyntaxConfig::default()).map_while(Result::ok) {
@@ -87,12 +91,16 @@ fn line_breaks(source: &str) -> Vec<Edit> {
         let at = span.start_offset as usize;
         let before = source.get(..at).unwrap_or_default();
         let tag = before.strip_suffix("%}").or_else(|| before.strip_suffix("#}"));
+        // Act where a tag or comment ends the line, unless the author already wrote `+`. `tag` is the source up to the
+        // closing `%}` or `#}`.
         if let Some(tag) = tag.filter(|tag| text.starts_with('\n') && !tag.ends_with('+')) {
             // A block that only opens here has its text on the lines below.
             let prints = |name: &&str| PRINTING_TAGS.contains(name) && (*name != "block" || tags.contains(&"endblock"));
             if has_text {
+                // The highest rank puts the `+` after any other insertion, directly before `%}`.
                 edits.push(Edit::insert(tag.len(), u8::MAX, "+"));
             } else if tags.iter().any(prints) {
+                // The empty comment makes the engine drop the real line break, so only the marker remains.
                 edits.push(Edit::insert(at, 0, format!("{SOFT_BREAK}{{# #}}")));
             }
         }

@@ -23,7 +23,7 @@ pub(crate) enum Kind {
     Summand,
     /// The value is printed.
     Word,
-    /// A number, or its digits as a text.
+    /// A number, or a numeric string such as `"19.99"`.
     Amount,
     Number,
     Time,
@@ -54,7 +54,9 @@ impl Shape {
             .fold(self, |shape, step| shape.members.entry(step.clone()).or_default())
     }
 
-    /// Marks the steps of a path as required, from `depth` on and as far as its next list.
+    /// Marks the steps of a path as required, skipping the first `depth` and stopping at the next list's items.
+    ///
+    /// For `order.items.[].price`, a depth of 0 marks `order` and `items`, and a depth of 3 marks `price`.
     pub(crate) fn require(&mut self, path: &[String], depth: usize) {
         let (outer, inner) = path.split_at_checked(depth).unwrap_or((path, &[]));
         let mut shape = self.at(outer);
@@ -82,11 +84,13 @@ impl Shape {
     /// The type of a direct member of `data`. For compatibility with existing apps, it never includes null, and an
     /// object may have any members.
     pub(crate) fn top_type(&self) -> String {
+        // `< Kind::List` excludes `List` and `Map`, the last two variants.
         let is_object = self.kind < Kind::List && !self.members.is_empty() && !self.members.contains_key(ITEM);
         let any_object = if is_object { " | Record<string, unknown>" } else { "" };
         self.own_type() + any_object
     }
 
+    /// The type of a nested member, which may also be null if it is optional.
     fn member_type(&self) -> String {
         match self.own_type() {
             ts_type if self.is_required || ts_type == "unknown" => ts_type,
@@ -116,6 +120,7 @@ impl Shape {
                     .collect::<Vec<_>>()
                     .join(" | ");
             }
+            // `Word` is the client's TypeScript type for a printable value.
             Kind::Tested if !self.choices.is_empty() => "Word",
             Kind::Tested | Kind::Passed | Kind::Summand | Kind::Choice | Kind::List => "unknown",
             Kind::Word => "Word",

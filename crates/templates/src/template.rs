@@ -1,5 +1,9 @@
 //! Compiles one template: it chooses the subject and body files for each language, infers the data that the template
 //! expects, and computes a hash as its version.
+//!
+//! A template is used by one or more families (kinds of mail). Its untranslated files, such as `body.html`, are taken
+//! to be in the family's default language. `keys` lists the translations to try for a language, best first, such as
+//! `de-at`, `de` and "" (untranslated); `IsOwn(true)` means that the language is the default one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -83,6 +87,8 @@ impl<'a> Template<'a> {
                 let (more, features) = usage.mail(parts, &language, is_own);
                 own_languages.extend(is_own.then(|| language.clone()));
                 part_features.insert(language.clone(), features);
+                // A mail is rendered in one language only, so the languages' required values merge like the branches of
+                // an `if`.
                 needs = Some(if let Some(needs) = needs {
                     needs.either(more)
                 } else {
@@ -98,6 +104,7 @@ impl<'a> Template<'a> {
             .iter()
             .for_each(|path| data.require(path, 0));
         let mut secret = data.members.remove(SECRET).unwrap_or_default();
+        // Keep the secrets that may be printed. `Kind::Tested` means that a value appears only in conditions.
         secret.members.retain(|_, member| member.kind != Kind::Tested);
         for (name, member) in &mut data.members {
             member.is_required &= name != COMPANY && !LANGUAGE_VALUES.contains(&name.as_str());
@@ -141,8 +148,8 @@ impl<'a> Template<'a> {
 
     /// Serialises the template for the Worker.
     pub(crate) fn to_json(&self, name: &str, files: &Files) -> Json {
-        // List the secrets that the template prints. If it uses `secret` as a whole, it may print any, so there is no
-        // list.
+        // List the secrets that the template prints. A kind other than `Tested` means that it uses `secret` as a whole,
+        // and may print any, so there is no list.
         let secrets = (self.secret.kind == Kind::Tested).then(|| Vec::from_iter(self.secret.members.keys()));
         let mut placeholder = self.data.placeholder(name);
         if let Some(members) = placeholder.as_object_mut() {
@@ -187,6 +194,7 @@ impl<'a> Template<'a> {
     pub(crate) fn types(&self, family: &FileFamily) -> Vec<String> {
         let mut members = self.data.declarations(Shape::top_type);
         if family.unsubscribe {
+            // The Worker supplies the link, so the app need not.
             members.retain(|member| !member.starts_with(&format!("{UNSUBSCRIBE_URL}:")));
         }
         let mut lines = vec![format!("data: {{ {} }}", members.join("; "))];

@@ -3,6 +3,10 @@
 //!
 //! Values in HTML are escaped, and printing a missing value is an error, so a mail never goes out with a gap or with
 //! injected markup.
+//!
+//! Each family (kind of mail) has a default language, in which its untranslated files are written. `keys` lists the
+//! translations to try for a language, best first, such as `de-at`, `de` and "" (untranslated). `IsOwn(true)` marks the
+//! default language, for which the untranslated files are better than a related language.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -106,6 +110,7 @@ impl Templates {
             )
         });
         Self {
+            // `gather` is this project's `collect` for maps.
             engines: engines.gather(),
             compiled,
             intl,
@@ -160,6 +165,7 @@ impl Templates {
             intl: self.intl,
         });
         root.insert(FILTER_CONTEXT.to_owned(), setting);
+        // The mail's data overrides the default variables, but never the filters' options.
         let with_data = |tracer: Option<&Tracer>| {
             let members = data
                 .as_object()
@@ -198,9 +204,11 @@ impl Templates {
             }
         }
         let [subject, mut html, mut text] = parts;
+        // Set `lang` and `dir` on `<html>` only if a translation or the family establishes the language.
         if !html.is_empty() && (!key.is_empty() || own_locale.is_some()) {
             html = marks::with_language(html, &lang, dir);
         }
+        // Without a `body.txt`, generate the text part from the HTML.
         if let [_, _, None] = files {
             text = plain_text::of_html(&html);
         }
@@ -218,6 +226,8 @@ impl Templates {
         })
     }
 
+    /// Returns the page's texts and language: the first of `wanted` that is translated or is the default language, or
+    /// else the default.
     pub(super) fn unsubscribe_page(&self, wanted: &[String], own: Option<&str>) -> (Option<&Texts>, String) {
         let (pages, own) = (&self.compiled.unsubscribe_page, own.unwrap_or(DEFAULT_LOCALE));
         let found = wanted.iter().map(String::as_str).chain([own]).find_map(|tag| {
@@ -246,6 +256,7 @@ impl Templates {
         for (_, template, language) in &wanted {
             let context = Context {
                 locale: Some(language.as_str()).filter(|language| !language.is_empty()),
+                // The output is discarded, so any company name will do.
                 ..Context::of_family(None, "a")
             };
             core::hint::black_box(self.fill(&template.name, &template.placeholder, &context).is_ok());
@@ -282,6 +293,7 @@ fn translation(wanted: &str, is_own: IsOwn, has: impl Fn(&String) -> bool) -> Op
         .into_iter()
         .take_while(|key| !key.is_empty())
         .find(has)?;
+    // `de` for `de-AT` is only a less specific tag, so the mail's language stays `de-AT`.
     let is_wider = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
     let neighbour = locale::parse(&key).filter(|_| !is_wider && !is_same_language(wanted, &key));
     Some((key, neighbour.unwrap_or_else(|| wanted.to_owned())))

@@ -29,6 +29,7 @@ fn blamed(source: &str, data: &Json) -> Option<String> {
         ("macros.txt", macros),
         ("line.txt", "{{ item.name }} {{ item.cents / 100 }}"),
     ];
+    // Compile a project whose only template is `tea`, with no extra settings.
     let compiled = compile("", &files).unwrap_or_else(|mistakes| panic!("{mistakes}"));
     let templates = Templates::parse(&compiled.templates, Some(&Lenient)).unwrap();
     let refused = templates.fill("tea", data, &Context::default()).err()?;
@@ -125,6 +126,7 @@ fn no_innocent_value_is_blamed() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    // Repeating a string, and concatenating strings or lists, are valid.
     assert_eq!(
         blamed("{{ word * count }}{{ word + digits }}{{ tags + tags == [] }}", &data),
         None

@@ -1,4 +1,7 @@
 //! Tests the template compiler's generated TypeScript types, version hashes, errors and warnings.
+//!
+//! `compile(settings, files)` builds a project with one template, `tea`, which has a default subject and the key field
+//! `id`.
 
 use serde_json::Value as Json;
 
@@ -6,6 +9,7 @@ use super::language::compile;
 
 #[test]
 fn the_types_say_what_a_template_needs() {
+    // (template source, expected type). `Word` is the client's type for a printable value.
     for (source, expected) in [
         (
             "{{ a }}{% if b %}{{ b }}{% endif %}{{ company }}",
@@ -90,6 +94,7 @@ fn all_errors_are_reported_with_file_line_excerpt_and_hint() {
             "&quot;c",
         ),
     ];
+    // Each error has two lines: the message and an excerpt. The unused import and the unused file cause none.
     assert_eq!(lines.len(), 2 * expected.len(), "{message}");
     for (reported, (what, text)) in lines.chunks(2).zip(expected) {
         assert!(

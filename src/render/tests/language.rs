@@ -11,7 +11,8 @@ use crate::mail::family;
 use crate::render::template::{InvalidData, Rendered, Templates};
 use crate::render::{Context, RenderError, callables};
 
-/// Compiles a project with the family `tea`. `files` are below `templates/`; `rules` are further lines of the family.
+/// Compiles a project with one family (kind of mail), `tea`, whose subject defaults to "Tea". `files` are below
+/// `templates/`, and `rules` are extra lines for `families.toml`.
 pub(super) fn compile(rules: &str, files: &[(&str, &str)]) -> Result<Compiled, String> {
     let families = format!("[family.tea]\ntemplate = 'tea'\nkey = ['id']\n{rules}");
     let mut all = BTreeMap::from([("tea/subject.txt", "Tea")]);
@@ -34,6 +35,7 @@ pub(super) fn compile(rules: &str, files: &[(&str, &str)]) -> Result<Compiled, S
     })
 }
 
+/// Compiles such a project, and renders its mail for a recipient with this locale. The company is "Us".
 fn fill(rules: &str, files: &[(&str, &str)], data: &Json, locale: Option<&str>) -> Result<Rendered, InvalidData> {
     let compiled = compile(rules, files).unwrap_or_else(|mistakes| panic!("{mistakes}"));
     let families = family::parse(&compiled.families).unwrap();
@@ -136,6 +138,7 @@ fn a_value_that_would_leave_a_gap_is_refused_with_its_path() {
         let refused = text(source, data.clone()).map_err(|refused| (refused.error, refused.place.join(".")));
         assert_eq!(refused, Err((error, path.to_owned())), "{source}");
     }
+    // Missing values are allowed in conditions. `range` counts as missing data, although a function has that name.
     let asked = "{% if offer.name or count > 0 or nothing or range %}a{% else %}{{ nothing|default('b') }}{% endif %}";
     assert_eq!(text(asked, data).as_deref(), Ok("b"));
 }
@@ -143,6 +146,7 @@ fn a_value_that_would_leave_a_gap_is_refused_with_its_path() {
 #[test]
 fn a_runaway_template_is_stopped() {
     let data = json!({ "list": vec![0; 200] });
+    // Too many steps, too much output, and a string that doubles 200 times.
     for source in [
         "{% for a in list %}{% for b in list %}{% for c in list %}{% endfor %}{% endfor %}{% endfor %}",
         "{% for a in list %}{% for b in list %}twenty bytes of text{% endfor %}{% endfor %}",
@@ -155,6 +159,7 @@ fn a_runaway_template_is_stopped() {
         );
     }
     assert!(text("{% macro a() %}{{ a() }}{% endmacro %}{{ a() }}", json!({})).is_err());
+    // A large but legitimate table stays within the limits.
     let rows = json!({ "rows": vec![json!({ "a": 1, "b": 2, "c": 3 }); 10_000] });
     assert!(
         text(
@@ -207,6 +212,7 @@ fn whatever_an_html_part_includes_is_escaped() {
         ("tea/body.html", "{% include 'look.css' %}"),
         ("tea/look.css", "a{color:{{ colour }}}"),
     ];
+    // U+FDD2 is one of the renderer's internal markers, so in data it must be replaced.
     let mail = fill("", &files, &json!({ "colour": "</style>\u{fdd2}" }), None).unwrap();
     assert_eq!(mail.html, "a{color:&lt;/style&gt;\u{fffd}}");
 }

@@ -51,6 +51,7 @@ fn what_is_hidden_is_left_out() {
         "mso-hide:all",
     ] {
         let inline = format!("<div style='{style}'>Preview <div></div><b>line</b></div>Hello");
+        // The comment and the `@media` block must not confuse the parser's count of braces.
         let by_class = format!(
             "<style>/* a{{ */ @media print{{a{{b:c}}}} .a,span.b{{{style}}}</style><span class='c b'>Preview</span>Hello"
         );
@@ -87,6 +88,7 @@ fn a_style_sheet_for_screens_hides() {
 
 #[test]
 fn long_rules_are_not_multiplied_by_classes_or_selectors() {
+    // Copying this 2 kB rule for each of 100,000 classes would take 200 MB.
     let rule = format!("{{{}display:none}}", "a:b;".repeat(495));
     let html = format!(
         "<style>.a{rule}</style><p class='{}'>Preview</p>Hello",

@@ -22,6 +22,8 @@ impl Intl for Names {
 
 #[test]
 fn the_default_stays_unless_options_say_what_to_write() {
+    // (filter call, options that `Intl` receives). A component such as `year` replaces the default style. `Intl`
+    // rejects a style combined with components, so a style that remains is expanded into its components.
     for (filter, asked) in [
         ("datetime(year='numeric')", "year"),
         ("datetime(month='long', day='numeric')", "day month"),
@@ -41,6 +43,7 @@ fn the_default_stays_unless_options_say_what_to_write() {
         ("date('long', weekday='long')", "day month weekday year"),
     ] {
         let body = format!("{{{{ at|{filter} }}}}");
+        // Compile a project whose only template is `tea`, with no extra settings.
         let compiled = compile("", &[("tea/body.txt", &body)]).unwrap();
         let templates = Templates::parse(&compiled.templates, Some(&Names)).unwrap();
         let mail = templates.fill("tea", &json!({ "at": "2027-01-08T09:30:00Z" }), &Context::default());

@@ -1,4 +1,6 @@
 //! Tests which translation is chosen for a recipient's language, and the build warnings about incomplete translations.
+//!
+//! `compile(settings, files)` builds a project with one family (kind of mail), `tea`, whose subject defaults to "Tea".
 
 use serde_json::json;
 
@@ -52,6 +54,8 @@ fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
             "de-AT:de-AT de-Latn-AT:de-AT de-CH-1996:de en-US: en:",
         ),
     ] {
+        // Each file contains a colon and its language, so the output shows which was chosen. `ask` is one of the
+        // unsubscribe page's texts.
         let mut files = Vec::new();
         for language in languages.split(' ').chain([""]) {
             let name = |stem: &str, ending: &str| format!("{stem}.{language}.{ending}").replace("..", ".");
@@ -87,6 +91,8 @@ fn the_files_of_one_mail_may_spell_their_language_differently() {
         ("foot.zh-Hans.txt", "simplified"),
     ];
     let templates = Templates::parse(&compile("", &files).unwrap().templates, None).unwrap();
+    // `zh-HK`, `zh-TW` and `zh-Hant` all use traditional script, so the simplified footer is not chosen. Nynorsk (`nn`)
+    // falls back to Bokmål (`nb`).
     for (reader, expected) in [("zh-HK", ["traditional", "zh-HK plain"]), ("nn", ["Tea", "nb"])] {
         let context = Context {
             locale: Some(reader),
@@ -126,6 +132,8 @@ fn traditional_chinese_falls_back_to_zh_but_never_to_simplified() {
 
 #[test]
 fn the_files_of_a_familys_own_language_come_before_a_neighbours() {
+    // A neighbour is a related language that serves as a fallback. The untranslated body and header print "own", and
+    // their translations print "neighbour".
     for (own, neighbour) in [("nb", "nn"), ("zh-TW", "zh-HK"), ("zh-TW", "zh")] {
         let names = [
             format!("tea/body.{neighbour}.txt"),
@@ -148,6 +156,7 @@ fn the_files_of_a_familys_own_language_come_before_a_neighbours() {
         };
         assert_eq!(text_for(own, &rules(own, "en"), &files), "own own foot");
         assert_eq!(text_for(neighbour, &rules(own, "en"), &files), "neighbour neighbour");
+        // Once `tea` defaults to English, the related language is the better match.
         assert_eq!(text_for(own, &rules("en", own), &files), "neighbour neighbour");
     }
 }
@@ -167,6 +176,8 @@ fn a_translated_body_with_an_untranslated_subject_is_warned_of() {
             "templates/words.fr.txt: the body is translated, and the subject is not. Write templates/tea/subject.fr.txt.",
         ]
     );
+    // No warning if the subject is translated, has no words, tests `lang` or imports translated words; nor if the body
+    // is only a regional variant, or just a shared include is translated.
     for whole in [
         &[german, ("tea/subject.de.txt", "Tee")][..],
         &[german, ("tea/subject.txt", "{{ title }}: {{ total|money('EUR') }}")],

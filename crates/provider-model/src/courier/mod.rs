@@ -77,6 +77,7 @@ struct Event {
     mail: String,
     kind: &'static str,
     recipient: String,
+    /// The event's id. Svix is the service that delivers Resend's webhooks.
     svix_id: String,
     /// Built at the first attempt, and reused for every retry.
     body: Option<String>,
@@ -102,7 +103,7 @@ pub struct DueEvent {
     pub svix_id: String,
     /// The request body, which is the same in every attempt.
     pub body: String,
-    /// Whether it is about a mail that came through [`super::binding`].
+    /// Whether the mail was sent through Cloudflare's email binding instead of Resend's API.
     pub is_binding: bool,
 }
 
@@ -163,6 +164,7 @@ fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
             .mail
             .recipients()
             .filter(move |one| events_for(one).contains(&kind));
+        // The first affected recipient always gets an event. `recipients` lists `to` before `cc` and `bcc`.
         meant
             .enumerate()
             .filter(move |(place, one)| *place == 0 || has_own(one))
@@ -219,7 +221,7 @@ impl Model {
                 }
             };
             let (Some(body), Some(event)) = (body, self.courier.waiting.get_mut(&number)) else {
-                // The ledger evicted the mail before the event's body was built.
+                // The body cannot be built, because the mail was evicted from the model's size-limited record.
                 self.courier.give_up(number);
                 continue;
             };

@@ -22,6 +22,7 @@ fn accept(model: &mut Model, to: &str, id: &str) {
     accept_as(model, json!({ "to": to }), id, false);
 }
 
+/// Accepts a mail and schedules its events. `is_binding` sends it through Cloudflare's binding instead of Resend's API.
 fn accept_as(model: &mut Model, mut mail: Value, id: &str, is_binding: bool) {
     for (name, value) in [("from", "a@acme.test"), ("subject", "s"), ("text", "t")] {
         mail[name] = json!(value);
@@ -151,6 +152,7 @@ fn a_refused_event_is_retried_unchanged_and_finally_dropped() {
         assert_eq!((&again.svix_id, &again.body), (&first.svix_id, &first.body));
         model.event_responded(Millis::new(now), again.number, status);
     }
+    // The retries wait 1 + 2 + 4 + 8 + 16 seconds. With the first attempt, that makes six failures.
     assert_eq!(now, 31_000);
     assert_eq!(
         (model.next_event(Millis::new(i64::MAX)), model.next_event_at()),
@@ -183,6 +185,7 @@ fn an_unknown_mail_or_one_from_before_a_reset_gets_no_events() {
 #[test]
 fn events_beyond_the_limit_are_dropped_and_counted() {
     let mut model = model(&["a@acme.test"]);
+    // Each call schedules two events. The model already has two, so the last two exceed the limit.
     for _ in 0..WAITING_MAX / 2 {
         model.follow(Millis::new(0), "id-0", || Some("msg_1".to_owned()));
     }
@@ -223,6 +226,7 @@ fn cloudflare_events_name_every_recipient_and_resend_events_only_the_to_addresse
         ["email.sent", ["a@acme.test"]],
         ["email.delivered", ["a@acme.test"]],
         ["email.delivered", ["b@acme.test"]],
+        // The bounced address is in `cc`, so the event lists all of `to` instead.
         ["email.bounced", ["a@acme.test", "b@acme.test"]],
     ]);
     assert_eq!(posted_events(with_several(false), "/data/to"), in_to);

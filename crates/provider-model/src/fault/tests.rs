@@ -79,6 +79,7 @@ fn no_rule_is_added_if_one_is_invalid() {
         Err(FaultError::TooMany)
     );
     assert!(faults.rules().is_empty());
+    // Unknown fields and kinds are rejected too. The correct field name is `match`.
     assert!(serde_json::from_str::<Fault>(r#"{"kind":"stall","matches":{}}"#).is_err());
     assert!(serde_json::from_str::<Fault>(r#"{"kind":"no_such_kind"}"#).is_err());
 }

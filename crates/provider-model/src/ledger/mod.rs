@@ -78,7 +78,7 @@ pub struct Sent {
     pub accepted_at: Millis,
     /// Resend's `last_event`.
     pub last_event: String,
-    /// Whether it came through [`super::binding`].
+    /// Whether the mail was sent through Cloudflare's email binding instead of Resend's API.
     pub is_binding: bool,
     /// The mail's addresses and content.
     pub mail: Mail,
@@ -183,6 +183,7 @@ impl Ledger {
 
     /// Records the outcome of request `n`, unless that request has been dropped.
     pub fn close(&mut self, n: u64, outcome: RequestOutcome, status: Option<u16>, id: Option<&str>) {
+        // Requests are numbered from 1, so this is the number of the oldest one that is still listed.
         let first = self.counts.requests_dropped.saturating_add(1);
         let index = n.checked_sub(first).and_then(|index| usize::try_from(index).ok());
         if let Some(seen) = index.and_then(|index| self.requests.get_mut(index)) {
@@ -198,6 +199,7 @@ impl Ledger {
         self.counts.accepted = self.counts.accepted.saturating_add(1);
         self.sent_bytes = self.sent_bytes.saturating_add(size_bytes(&sent));
         self.sent.push_back(sent);
+        // The newest mail is kept even if it alone exceeds the size limit.
         while self.sent.len() > self.entries_max || (self.sent_bytes > self.mail_bytes_max && self.sent.len() > 1) {
             let Some(oldest) = self.sent.pop_front() else { return };
             self.position.remove(&oldest.id);
@@ -230,6 +232,7 @@ impl Ledger {
     /// Finds a mail in order to update its `last_event`, and marks it as changed for the inbox.
     pub fn find_mut(&mut self, id: &str) -> Option<&mut Sent> {
         let index = self.index_of(id)?;
+        // A mail that the inbox has not fetched yet needs no mark: it will be returned with its latest event.
         self.changed
             .extend(self.position.get(id).filter(|position| **position < self.taken));
         self.sent.get_mut(index)

@@ -56,6 +56,7 @@ fn dropped_requests_are_counted_and_their_late_outcomes_are_ignored() {
     assert_eq!(ledger.counts().requests, 5);
     assert_eq!(ledger.counts().requests_dropped, 2);
     assert_eq!(ledger.requests().len(), 3);
+    // Only requests 3 to 5 are still listed, so the outcome of request 2 is ignored.
     ledger.close(2, RequestOutcome::Accepted, Some(200), None);
     ledger.close(3, RequestOutcome::Refused, Some(422), Some("id-3"));
     assert_eq!(ledger.requests()[0].n, 3);
@@ -65,6 +66,7 @@ fn dropped_requests_are_counted_and_their_late_outcomes_are_ignored() {
 
 #[test]
 fn dropped_mails_are_counted_and_the_others_are_still_found() {
+    // Either limit allows two mails of 10 bytes: first the number of entries, then the total size.
     for (entries_max, mail_bytes_max) in [(2, 1_000), (100, 20)] {
         let mut ledger = Ledger::with_limits(entries_max, mail_bytes_max);
         for n in 0..3 {
@@ -112,6 +114,7 @@ fn the_list_of_accepted_mails_has_the_agreed_shape() {
 
 #[test]
 fn files_count_towards_the_memory() {
+    // Each file has 3 bytes ("ABC"), so only one fits the limit of 5.
     let mut ledger = Ledger::with_limits(10, 5);
     for id in ["a", "b"] {
         let mut sent = sent(id, 0);
@@ -131,6 +134,7 @@ fn an_inbox_gets_each_listed_mail_once_and_then_its_events() {
         };
         core::iter::from_fn(next).collect::<Vec<_>>()
     };
+    // Only two mails are kept, so `c` evicts `a`, and later `d` evicts `b`.
     for id in ["a", "b", "c"] {
         ledger.accept(sent(id, 1));
     }

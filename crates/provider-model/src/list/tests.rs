@@ -29,6 +29,7 @@ fn send(model: &mut Model, key: &str, body: &str, validation: Validation) -> (u1
         body: body.as_bytes(),
         list: Some(validation),
     };
+    // The first mail's id: a UUID-like string made from the key.
     let first = format!("{key:0>8}-0000-4000-8000-000000000000");
     let outcome = match model.arrive(Millis::new(0), &call).next {
         Next::Running { ticket, .. } => model.finish(Millis::new(0), ticket, &first),
@@ -77,6 +78,7 @@ fn strict_mode_refuses_the_batch_and_permissive_mode_lists_invalid_mails() {
     assert_eq!((status, sent), (200, 2));
     assert_eq!(response["data"].as_array().map(Vec::len), Some(2));
     assert_eq!(response["errors"][0]["index"], 1);
+    // Repeating the request returns the same response, and the total stays at two mails.
     let again = send(&mut model, "k", &body, Validation::Permissive);
     assert_eq!((again.1, again.2), (response, 2));
 }

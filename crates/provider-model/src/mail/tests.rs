@@ -1,4 +1,6 @@
 //! Tests how the fake provider validates each field of `POST /emails`.
+//!
+//! The boolean argument of `check` is whether recipients at `example.com` and `test.com` are allowed.
 
 use serde_json::json;
 
@@ -74,6 +76,7 @@ fn every_field_is_validated_as_resend_does() {
         ("cc", json!("nobody"), WRONG),
         ("cc", json!([]), FINE),
         ("cc", json!(""), FINE),
+        // The address in `to` counts towards the same limit.
         ("bcc", many(RECIPIENTS_MAX - 1), FINE),
         ("bcc", many(RECIPIENTS_MAX), WRONG),
         ("reply_to", json!("help@acme.test"), FINE),

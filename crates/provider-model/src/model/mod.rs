@@ -37,6 +37,7 @@ struct Running {
     work: Work,
     /// Whether the request is a batch.
     is_list: bool,
+    /// Whether the request came through Cloudflare's email binding instead of Resend's API.
     is_binding: bool,
 }
 
@@ -122,6 +123,7 @@ impl Model {
         };
         let body = hash(call.body);
         let fault = self.faults.take(call.idempotency_key, &to);
+        // A fault that prevents acceptance, such as a refused connection, applies before any validation.
         if let Some(fault) = fault.as_ref().filter(|fault| !fault.lets_through()) {
             let key = call.idempotency_key.map(|key| self.keys.look_up(now, key, &body));
             let (reply, wire) = match (fault.kind, key) {
@@ -143,7 +145,7 @@ impl Model {
         match validated {
             Err(reply) => {
                 // Sealpost's health check is a request without recipients, which always fails validation. A permanent
-                // fault simulates an outage, so it must hit the health check as it would hit a mail.
+                // fault (`count` is -1) simulates an outage, so it must hit the health check as it would hit a mail.
                 if let Some(fault) = fault.as_ref().filter(|fault| to.is_empty() && fault.count == -1) {
                     let (reply, wire) = if matches!(fault.kind, FaultKind::Hold | FaultKind::HoldAccepted) {
                         (reply, Wire::Stall)
@@ -236,6 +238,7 @@ impl Model {
     pub fn finish(&mut self, now: Millis, ticket: Ticket, id: &str) -> Outcome {
         let first = id;
         let Some(run) = self.running.remove(&ticket) else {
+            // A reset has discarded this send. Close the connection; the 503 is never sent.
             return Outcome {
                 reply: Reply::empty(503),
                 wire: Wire::Cut,
@@ -384,7 +387,7 @@ impl Model {
     }
 }
 
-/// The status that reaches the client, if one does.
+/// The status that reaches the client. It is `None` if the connection is closed, or the headers are withheld.
 fn status_seen(reply: &Reply, wire: Wire) -> Option<u16> {
     match wire {
         Wire::Whole | Wire::StallBody => Some(reply.status),

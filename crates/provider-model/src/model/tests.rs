@@ -1,6 +1,8 @@
 //! Tests how the fake provider handles sends: idempotency keys, the rate limit and injected faults.
 //!
-//! A *replay* is a request that repeats an earlier idempotency key and body.
+//! A *replay* is a request that repeats an earlier idempotency key and body. A *held* request waits until the test
+//! releases it. An outcome's `wire` is how the network delivers the response: completely (`Whole`), never (`Cut` closes
+//! the connection, `Stall` leaves it open), in part (`StallBody`) or after the release (`AfterRelease`).
 
 use super::*;
 use crate::keys::KEY_LIFE_MS;
@@ -8,6 +10,7 @@ use crate::keys::KEY_LIFE_MS;
 const BODY: &str = r#"{"from":"a@acme.test","to":["b@acme.test"],"subject":"s","text":"x"}"#;
 const OTHER: &str = r#"{"from":"a@acme.test","to":["b@acme.test"],"subject":"s","text":"y"}"#;
 
+/// A model without a rate limit.
 fn model() -> Model {
     Model::new(Settings {
         per_second: 0,
@@ -60,6 +63,7 @@ fn accepted(model: &Model) -> usize {
     model.ledger().sent().len()
 }
 
+/// Returns each recorded request's outcome, and the status that reached the client, if any.
 fn fates(model: &Model) -> Vec<(RequestOutcome, Option<u16>)> {
     model
         .ledger()
@@ -254,6 +258,7 @@ fn a_500_may_hide_a_mail_that_went_out() {
         .unwrap();
     let outcome = send(&mut model, "k", BODY, "id-1");
     assert_eq!((outcome.reply.status, accepted(&model)), (500, 1));
+    // The conflict shows that the key was used despite the 500.
     assert_eq!(send(&mut model, "k", OTHER, "id-2").reply.status, 409);
 }
 
@@ -350,6 +355,7 @@ fn a_refused_request_does_not_use_up_a_fault_that_needs_an_acceptance() {
         per_second: 1,
         ..Settings::default()
     });
+    // Use up this second's rate limit, so that the next request is refused.
     send(&mut model, "a", BODY, "id-1");
     inject(&mut model, FaultKind::AcceptThenDrop);
     assert_eq!(send(&mut model, "b", BODY, "id-2").reply.status, 429);
@@ -362,6 +368,7 @@ fn a_refused_request_does_not_use_up_a_fault_that_needs_an_acceptance() {
 #[test]
 fn a_permanent_fault_also_hits_a_request_without_recipients() {
     let nobody = r#"{"from":"a@acme.test","to":[],"subject":"s","text":"x"}"#;
+    // Sealpost's health check is such a request. A `count` of -1 makes the fault permanent.
     for (kind, count, wire) in [
         (FaultKind::AcceptThenDrop, -1, Wire::Cut),
         (FaultKind::Hold, -1, Wire::Stall),

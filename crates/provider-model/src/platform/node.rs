@@ -63,6 +63,7 @@ async fn fetch(provider_event: &SignedEvent) -> Option<u16> {
     for (name, value) in provider_event.headers() {
         Reflect::set(&headers, &name.into(), &value.into()).ok()?;
     }
+    // In JavaScript: `AbortSignal.timeout(WEBHOOK_MS_MAX)`.
     let limit = Reflect::get(&js_sys::global(), &"AbortSignal".into()).ok()?;
     let timeout: Function = Reflect::get(&limit, &"timeout".into()).ok()?.dyn_into().ok()?;
     let signal = timeout
@@ -83,6 +84,7 @@ async fn fetch(provider_event: &SignedEvent) -> Option<u16> {
         .ok()?;
     let response = JsFuture::from(promise.dyn_into::<Promise>().ok()?).await.ok()?;
     let status = Reflect::get(&response, &"status".into()).ok()?.as_f64()?;
+    // Rust has no checked conversion from `f64` to an integer, so convert through a string.
     u16::try_from(status.to_string().parse::<u32>().ok()?).ok()
 }
 

@@ -50,8 +50,8 @@ pub enum WebhookError {
     UnknownType,
 }
 
-/// The `svix-signature` header: HMAC-SHA256 over `{id}.{timestamp}.{body}` with the decoded secret, in base64, behind
-/// its version (Svix's scheme, version 1; Standard Webhooks 1.0.0 names the same).
+/// Computes the `svix-signature` header: `v1,` and the base64 of an HMAC-SHA256 over `{id}.{timestamp}.{body}`, keyed
+/// with the decoded secret (as in Standard Webhooks 1.0.0).
 ///
 /// # Errors
 /// [`WebhookError`] for an invalid secret or id.
@@ -105,8 +105,9 @@ impl Model {
 
     /// Like [`Model::event`], but about one recipient in `to`, `cc` or `bcc`.
     ///
-    /// The event names only that recipient if they are in `to`, or if the mail came through [`super::binding`]. Resend
-    /// does not document its events for `cc` and `bcc`, so the model uses the least informative form: the whole `to`.
+    /// The event names only that recipient if they are in `to`, or if the mail came through Cloudflare's binding.
+    /// Resend does not document its events for `cc` and `bcc`, so the model uses the least informative form: the whole
+    /// `to`.
     ///
     /// # Errors
     /// [`WebhookError`] for an unknown mail, recipient or event type.

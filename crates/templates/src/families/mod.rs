@@ -18,15 +18,15 @@ const FAMILIES_MAX: usize = 64;
 const NAME_CHARS_MAX: usize = 40;
 /// The maximum length of a template's folder path, which is stored with every mail.
 const FOLDER_CHARS_MAX: usize = 80;
-/// Fewest letters of an id prefix: shorter ones are easily confused.
+/// The minimum length of an id prefix. Shorter ones are easily confused.
 const PREFIX_CHARS_MIN: usize = 3;
-/// Most letters of an id prefix: the rest of an id must fit into a provider tag.
+/// The maximum length of an id prefix. The whole id must fit into a provider tag.
 const PREFIX_CHARS_MAX: usize = 8;
 /// The maximum number of fields in a key. A key that needs more is probably modelled wrongly.
 const KEY_FIELDS_MAX: usize = 8;
 /// Longest name of a key field, in characters.
 const KEY_FIELD_CHARS_MAX: usize = 40;
-/// Most reply addresses, as for one mail.
+/// The maximum number of reply addresses, which is the same as in a request.
 const REPLY_TO_MAX: usize = 10;
 /// The maximum number of attempts for one mail. The queue itself gives up at a hundred.
 const RETRY_LIMIT_MAX: u32 = 100;
@@ -41,12 +41,12 @@ const RATE_PER_MINUTE_MAX: u32 = 60_000;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum FileMode {
-    /// Sends.
+    /// The mail is sent.
     #[default]
     Live,
-    /// Records, never sends.
+    /// The mail is recorded, but never sent.
     Shadow,
-    /// Keeps until the family is live.
+    /// The mail waits until the family's mode is `live`.
     Hold,
 }
 
@@ -61,7 +61,7 @@ pub struct FileFamily {
     pub template: Option<String>,
     /// The names of the key's fields, in order. Their values, such as an order's id, identify a repeated request.
     pub key: Vec<String>,
-    /// The number of attempts before a mail becomes a dead letter.
+    /// The number of attempts before a mail is given up and becomes a dead letter.
     #[serde(default = "default_retry_limit")]
     pub retry_limit: u32,
     /// Lower numbers are sent first.
@@ -213,6 +213,7 @@ fn family_of(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]
     if is_built_in {
         family.key.clear();
         if !has_prefix {
+            // The built-in prefix is shorter than `check` allows, so it is set afterwards.
             "em".clone_into(&mut family.prefix);
         }
     }

@@ -1,4 +1,5 @@
-//! Tests the parsing of `families.toml`: default values, and the error message for each invalid setting.
+//! Tests the parsing of `families.toml`, which defines each kind of mail (family): default values, and the error
+//! message for each invalid setting.
 use super::*;
 
 const GOOD: &str = "prefix = 'inv'\nkey = ['invitationId']\nretry_limit = 5\npriority = 1\n";
@@ -200,6 +201,7 @@ fn an_empty_or_crowded_file_is_refused() {
     assert!(read("[family]\n").unwrap_err().contains("1 to 64 families"));
     assert!(read("").unwrap_err().contains("families.toml"));
     assert!(read("[families.a]\n").unwrap_err().contains("unknown field `families`"));
+    // One family more than the limit, each with a distinct prefix: `paa`, `pab` and so on.
     let letters = |n: usize| char::from(b'a' + u8::try_from(n % 26).unwrap());
     let many: String = (0..=FAMILIES_MAX)
         .map(|n| {

@@ -42,7 +42,7 @@ impl TryFrom<String> for QuietHours {
     }
 }
 
-/// A duration in seconds, written as on the command line (`10m`) or as in an intent (`PT10M`).
+/// A duration in seconds, written as on the command line (`10m`) or in ISO 8601 (`PT10M`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "toml::Value")]
 pub struct Lifetime(pub u32);
@@ -83,6 +83,7 @@ impl TryFrom<toml::Value> for RecipientLimit {
         let limit = || {
             let (mails, time) = value.as_str()?.split_once('/')?;
             let (mails, time) = (mails.trim().parse().ok()?, time.trim());
+            // A bare unit means one of it: `10/hour` is `10/1hour`.
             let is_unit = time.chars().all(char::is_alphabetic);
             let time = if is_unit { format!("1{time}") } else { time.to_owned() };
             let Lifetime(window_s) = Lifetime::try_from(toml::Value::String(time)).ok()?;

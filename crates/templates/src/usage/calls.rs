@@ -1,5 +1,9 @@
 //! The part of the build-time template analysis that handles calls of macros, methods and functions, and resolves the
 //! file names in `extends`, `include` and `import`.
+//!
+//! The analysis infers which data a template expects. Each expression is visited with a `Use` (`Required`, or
+//! `Forwarded` if later uses decide) and a `Kind`, the type that this use implies (`Tested` and `Forwarded` imply none).
+//! The visit returns a `Referent`: a path in the mail's data, a macro, or a value that the template computed.
 
 use std::mem::replace;
 
@@ -18,6 +22,8 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn call(&mut self, call: &'a Call<'a>) -> Referent<'a> {
         let span = call.expr.span();
         let callee = if let Expr::GetAttr(method) = &call.expr {
+            // `self.title()` prints the block `title`. Version 0 is the template's own definition, and `super()` prints
+            // the next one, from its layout.
             if name_of(&method.expr) == Some("self") {
                 if !self.blocks.contains_key(method.name) {
                     self.refuse(span, &format!("there is no block {}. Correct its name.", method.name));
@@ -36,6 +42,7 @@ impl<'a> Usage<'a, '_> {
                 // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would
                 // find the function when the data has no `range`.
                 _ if (self.is_known)(Callable::Function, name) => {
+                    // Rank 2 puts the `_` after lower-ranked insertions at this offset, next to the name.
                     self.edit(Edit::insert(span.start_offset as usize, 2, "_"));
                 }
                 _ => self.refuse(
@@ -64,10 +71,11 @@ impl<'a> Usage<'a, '_> {
             let hint = "Keep it in a namespace: {% set all.items = all.items + [item] %}";
             self.refuse(span, &format!("a list or map cannot be changed with {name}. {hint}."));
         } else if is_data && !(self.is_known)(Callable::Method, name) {
-            let hint = "Data are JSON: format a time with the filters date, time and datetime, or send the text ready";
+            let hint = "Data are JSON: format a time with the filters date, time and datetime, or send it formatted";
             self.refuse(span, &format!("there is no method {name}. {hint}."));
         }
         let is_of_map = ["get", "items", "keys", "values"].contains(&name);
+        // The receiver is required (`true`). The arguments and result of `get` may be missing.
         self.record_use(receiver, true, if is_of_map { Kind::Map } else { Kind::Passed });
         let usage = if name == "get" { Use::Passed } else { Use::Needed };
         for argument in &call.args {
@@ -112,6 +120,7 @@ impl<'a> Usage<'a, '_> {
                 );
             }
         }
+        // An imported macro sees the top-level names of its own file. Any other macro sees the current scopes.
         let around = self
             .modules
             .get(file)
@@ -130,6 +139,7 @@ impl<'a> Usage<'a, '_> {
 
     /// The files that an `extends`, `include` or `import` may mean. A name in quotation marks is rewritten to its whole path.
     pub(super) fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
+        // Of a list of names, Jinja uses the first file that exists, so each may be missing.
         if let Some(names) = items_of(name) {
             return names.iter().flat_map(|name| self.files_named(name, true)).collect();
         }
@@ -148,6 +158,7 @@ impl<'a> Usage<'a, '_> {
             }
             let folder = text(first).unwrap_or_default();
             let is_candidate = |file: &&str| file.starts_with(&folder) && !file.ends_with(".json");
+            // Without a prefix every file is a candidate, so skip those that do not parse: they may not be templates.
             let readable = self
                 .parsed
                 .iter()

@@ -17,6 +17,7 @@ impl<'a> Usage<'a, '_> {
     /// - `cents` is the value's name in the data. There can be several, as when a macro is called with different
     ///   arguments.
     pub(super) fn check(&mut self, filter: &str, value: &Expr<'_>, referent: &Referent<'a>, kind: Kind, after: &str) {
+        // `#` is a number, `$` a number or numeric string, and `?` any type.
         let sign = match kind {
             Kind::Number | Kind::Summand => '#',
             Kind::Amount => '$',
@@ -27,12 +28,15 @@ impl<'a> Usage<'a, '_> {
         let (at, written) = (value.span().end_offset as usize, written(value));
         let (head, tail) = (format!("|{filter}(\"{written} {sign}{at}"), format!("\"){after}"));
         let edits = self.findings.edits.entry(self.file.to_owned()).or_default();
-        // If an earlier visit already put a check here, extend its list of names.
+        // If an earlier visit already put a check here, remove it and extend its list of names. Edits are sorted by
+        // offset and then by rank, and checks have rank 0, so this range covers the checks at this offset.
         let here = Edit::insert(at, 0, "")..Edit::insert(at, 1, "");
         let known = edits.extract_if(here, |edit| edit.text.starts_with(&head)).next();
         let mut text = known
             .and_then(|edit| Some(edit.text.strip_suffix(&tail)?.to_owned()))
             .unwrap_or(head);
+        // Append the value's name in the data (`ITEM` for a list item), unless it is already listed or has characters
+        // that would break the argument.
         if let Referent::Data(path) = referent
             && let Some(name) = path.last()
             && (name == ITEM || name.chars().all(|c| c.is_alphanumeric() || c == '_'))

@@ -2,6 +2,10 @@
 //! the expected type and whether the value is required, and inserts a run-time check into the template's source.
 //!
 //! For example, `{{ price * 2 }}` makes `price` a required number, while `{{ name or "you" }}` leaves `name` optional.
+//!
+//! A `Kind` is the type that a use implies. Kinds are ordered from `Tested` and `Forwarded` (any type) through `Printable`
+//! to specific types, and the greatest wins. A `Referent` is what an expression stands for, such as a path in the data.
+//! `Edit::insert(offset, rank, text)` adds to the source, lower ranks first where offsets are equal.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOp, BinOpKind, CallArg, Expr, UnaryOpKind};
@@ -45,10 +49,13 @@ impl<'a> Usage<'a, '_> {
         let referent = self.referent(expression, usage, kind);
         let is_needed = matches!(usage, Use::Needed | Use::Looped | Use::Counted);
         self.record_use(&referent, is_needed, kind);
+        // The operands of these expressions get their own checks.
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
         // Testing a value or converting it to a string cannot fail.
         let may_fail = is_needed || !matches!(kind, Kind::Tested | Kind::Word);
         if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::Unknown) {
+            // The checks are filters in the Worker. `_seen` rejects nothing, and only records the value for error
+            // reports.
             let check = match (usage, kind) {
                 (Use::Tested | Use::Passed, _) => "_seen",
                 (Use::Looped, _) => "_looped",
@@ -75,6 +82,7 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn referent(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         match expression {
             Expr::Const(_) => {
+                // Note a literal with words that may be printed, for the warning about untranslated subjects.
                 self.features.has_words |= usage != Use::Tested && kind <= Kind::Word && has_alphabetic_text(expression)
             }
             Expr::Var(name) => {
@@ -92,6 +100,7 @@ impl<'a> Usage<'a, '_> {
                 let parent = self.referent(&item.expr, usage, Kind::Tested);
                 match item.subscript_expr.as_const() {
                     Some(key) => return self.member(parent, key.as_str().unwrap_or(ITEM), item.span()),
+                    // A computed key implies a map, but does not make the map required (`false`).
                     None => self.record_use(&parent, false, Kind::Map),
                 }
                 // Check the key too, so that a failed look-up in a map literal is attributed to the key.
@@ -117,7 +126,7 @@ impl<'a> Usage<'a, '_> {
                 UnaryOpKind::Neg => {
                     let number = self.referent(&operation.expr, usage, Kind::Number);
                     self.record_use(&number, true, Kind::Number);
-                    // A filter binds less tightly than the sign.
+                    // `-a|check` would negate before checking, so write `-(a|check)`.
                     if let Some(start) = start_of_path(&operation.expr) {
                         self.edit(Edit::insert(start, 2, "("));
                         self.check("_seen", &operation.expr, &number, Kind::Number, ")");
@@ -172,6 +181,7 @@ impl<'a> Usage<'a, '_> {
 
     /// Analyses one of an expression's possible results, such as a branch of `a if x else b`.
     pub(super) fn alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
+        // Later uses cannot be traced back through a choice, so record that the value is more than just tested.
         let kind = if usage == Use::Passed {
             kind.max(Kind::Passed)
         } else {
@@ -210,10 +220,12 @@ impl<'a> Usage<'a, '_> {
             BinOpKind::ScOr | BinOpKind::ScAnd => {
                 let is_or = matches!(operation.op, BinOpKind::ScOr);
                 self.optional(left, usage, if is_or { kind } else { Kind::Tested });
+                // The right side may not be evaluated, so its required values are discarded.
                 self.branch(|walk| walk.alternative(right, usage, kind));
                 return if is_or { Referent::Unknown } else { Referent::Own };
             }
             BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
+                // Record the strings that a value is compared with, as in `plan == "pro"`, for its TypeScript type.
                 for (side, other) in [(left, right), (right, left)] {
                     if let Referent::Data(path) = self.expression(side, Use::Tested, Kind::Tested) {
                         let choices = items_of(other).unwrap_or(core::slice::from_ref(other));

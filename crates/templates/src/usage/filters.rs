@@ -1,5 +1,8 @@
-//! The part of the build-time template analysis that handles filters. A filter reveals the type of its input: `{{
-//! due|date }}` means that `due` must be a time.
+//! The part of the build-time template analysis that handles filters. A filter reveals the type (`Kind`) of its input:
+//! `{{ due|date }}` means that `due` must be a time.
+//!
+//! A `Use` states whether a value is required, or only `Tested` and so optional. A `Referent` is what an expression
+//! stands for: a path in the mail's data, data at an `Unknown` path, or a value that the template computed.
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter};
@@ -32,10 +35,11 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn filter(&mut self, filter: &'a Filter<'a>, span: Span, usage: Use, kind: Kind) -> Referent<'a> {
         let name = filter.name;
         if !(self.is_known)(Callable::Filter, name) {
-            let hint = "Correct its name, or have the app send the value ready";
+            let hint = "Correct its name, or have the app send the formatted value";
             self.refuse(span, &format!("there is no filter {name}. {hint}."));
         }
         if matches!(name, "default" | "d") {
+            // In `a|default(b)`, neither is required: `a` may be missing, and `b` is used only then.
             filter.expr.iter().for_each(|value| self.optional(value, usage, kind));
             let substitutes = filter.args.iter().map(value_of);
             self.branch(|walk| substitutes.for_each(|value| walk.alternative(value, usage, kind)));
@@ -49,6 +53,7 @@ impl<'a> Usage<'a, '_> {
             usage.of_parts()
         };
         let value = match &filter.expr {
+            // In `(a + b)|money`, both must be numbers, because `+` would concatenate numeric strings.
             Some(value @ Expr::BinOp(sum)) if name == "money" && matches!(sum.op, BinOpKind::Add) => {
                 self.expression(value, Use::Counted, input_kind)
             }
@@ -74,6 +79,7 @@ impl<'a> Usage<'a, '_> {
             (self.features.has_formats, self.features.has_words) = (true, had_words);
         }
         if name == "plural" {
+            // Record the supplied forms (`one=`, `other=`), and prepare a warning in case the language needs more.
             let form = |argument: &CallArg<'_>| match argument {
                 CallArg::Kwarg(form, _) => Some((*form).to_owned()),
                 _ => None,
@@ -85,6 +91,7 @@ impl<'a> Usage<'a, '_> {
                 .extend(forms.map(|forms| Plural { warning, forms }));
         }
         if name == "refuse" {
+            // `value|refuse` always rejects the mail, so the value is required (`true`) in order to avoid this branch.
             self.record_use(&value, true, input_kind);
             self.needs.refuses = true;
         }
@@ -102,6 +109,7 @@ impl<'a> Usage<'a, '_> {
                     .and_then(|name| name.as_str())
                     .into_iter()
                     .flat_map(|name| name.split('.'));
+                // Build the path `items.[].price`. Only the steps after the list and its `[]` become required here.
                 let depth = list.len() + 1;
                 let path: Vec<String> = list
                     .into_iter()

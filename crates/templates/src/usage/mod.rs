@@ -61,8 +61,10 @@ pub(crate) struct Needs {
 }
 
 impl Needs {
-    /// Merges two alternative branches. A value is required if both need it, or, when one branch always rejects the
-    /// mail, if either does.
+    /// Merges two alternative branches. A value is required if both need it.
+    ///
+    /// If one branch always rejects the mail (with the filter `refuse`), the other must be taken, so the values of both
+    /// are required.
     pub(crate) fn either(self, other: Self) -> Self {
         Self {
             paths: match (self.refuses, other.refuses) {
@@ -86,8 +88,10 @@ pub(crate) struct Findings {
 pub(crate) struct Usage<'a, 'f> {
     files: &'a Files,
     parsed: &'a Parsed<'a>,
+    /// Whether the Worker has a filter, test, function or method of this name.
     is_known: &'a dyn Fn(Callable, &str) -> bool,
     findings: &'f mut Findings,
+    /// The types inferred so far for the mail's data.
     pub(crate) shape: Shape,
     /// The files in use, by their names without a language.
     pub(crate) used: BTreeSet<&'a str>,
@@ -100,6 +104,7 @@ pub(crate) struct Usage<'a, 'f> {
     features: LanguageFeatures,
     file: &'a str,
     scopes: Vec<Scope<'a>>,
+    /// The names that each imported file defines.
     modules: BTreeMap<&'a str, Scope<'a>>,
     needs: Needs,
     /// Whether a `break` or `continue` may skip the current statement.
@@ -111,6 +116,7 @@ pub(crate) struct Usage<'a, 'f> {
     printed_blocks: BTreeSet<&'a str>,
     /// The current block's name, and the index of its version in `blocks`.
     block: Option<(&'a str, usize)>,
+    /// The layouts that the current file extends: none before its `extends`, and several if the data chooses one.
     layouts: Vec<&'a str>,
 }
 
@@ -172,11 +178,12 @@ impl<'a, 'f> Usage<'a, 'f> {
         let mistakes = self.findings.mistakes.len();
         self.follow(name);
         for (name, versions) in take(&mut self.blocks) {
+            // Warn only of a block that no layout defines, and only if there was no error that could explain it.
             if let [(file, _, span)] = versions.as_slice()
                 && !self.printed_blocks.contains(name)
                 && self.findings.mistakes.len() == mistakes
             {
-                let what = format!("the layout has no block {name:?}, so this is in no mail. Correct its name.");
+                let what = format!("the layout has no block {name:?}, so this is never printed. Correct its name.");
                 self.findings.warnings.insert(self.describe(file, *span, &what));
             }
         }
@@ -203,6 +210,7 @@ impl<'a, 'f> Usage<'a, 'f> {
             usage.collect_blocks(statements);
             usage.statements(statements);
             let layouts = take(&mut usage.layouts);
+            // If the data chooses among several layouts, none of their values is certain to be required.
             let has_choice = layouts.len() > 1;
             for layout in layouts {
                 let needs = usage.branch(|usage| usage.follow(layout));
@@ -224,11 +232,13 @@ impl<'a, 'f> Usage<'a, 'f> {
         }
     }
 
+    /// Analyses `{% set target = value %}`. An assignment neither requires the value nor implies a type; later uses do.
     fn assign(&mut self, target: &'a Expr<'a>, value: &'a Expr<'a>) {
         let referent = self.expression(value, Use::Passed, Kind::Tested);
         self.bind(target, referent);
     }
 
+    /// Defines the target's name. In an unpacking such as `a, b = pair`, the names' paths in the data are unknown.
     fn bind(&mut self, target: &'a Expr<'a>, referent: Referent<'a>) {
         if let Expr::Var(name) = target {
             return self.name(name.id, referent);
@@ -283,7 +293,7 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     fn warn_of_lost_text(&mut self, span: Span) {
-        let what = "this file extends a layout, so text outside its blocks is in no mail. Move it into a block.";
+        let what = "this file extends a layout, so text outside its blocks is never printed. Move it into a block.";
         self.findings.warnings.insert(self.describe(self.file, span, what));
     }
 

@@ -1,5 +1,9 @@
 //! The part of the build-time template analysis that handles statements such as `if`, `for`, `block` and `include`. It
 //! visits every branch, to find which values of the mail's data are always required.
+//!
+//! `visit_branch` returns the values that conditional code requires; discarding its result leaves them optional. An
+//! expression is visited with a `Use` (required, or only `Tested`) and a `Kind`, the type that this use implies. A
+//! `Referent` is what a name stands for, such as a path in the data or a macro.
 
 use std::mem::{replace, take};
 
@@ -26,6 +30,7 @@ impl<'a> Usage<'a, '_> {
         self.printed_blocks.insert(name);
         let found = self.blocks.get(name).and_then(|versions| versions.get(version));
         if let Some(&(file, block, _)) = found {
+            // Clear `layouts` meanwhile, so that the block's body counts as printed.
             let outer = (self.block.replace((name, version)), take(&mut self.layouts));
             self.within(file, name, |usage| {
                 usage.scoped(Scope::new(), |usage| usage.statements(&block.body))
@@ -45,11 +50,13 @@ impl<'a> Usage<'a, '_> {
             Stmt::EmitExpr(emit) if is_printed => drop(self.expression(&emit.expr, Use::Needed, Kind::Word)),
             Stmt::EmitExpr(emit) => self.warn_of_lost_text(emit.span()),
             Stmt::EmitRaw(text) if !is_printed && !text.raw.trim().is_empty() => {
+                // Point the warning at the first visible character.
                 let mut span = text.span();
                 span.start_offset += (text.raw.len() - text.raw.trim_start().len()) as u32;
                 self.warn_of_lost_text(span);
             }
             Stmt::Block(block) if is_printed => self.print_block(block.name, 0),
+            // Literal words matter for the warning about untranslated subjects.
             Stmt::EmitRaw(text) => self.features.has_words |= text.raw.contains(char::is_alphabetic),
             Stmt::Block(_) | Stmt::Template(_) => {}
             Stmt::IfCond(choice) => {
@@ -70,10 +77,12 @@ impl<'a> Usage<'a, '_> {
             Stmt::ForLoop(each) => {
                 self.expression(&each.iter, Use::Looped, Kind::List);
                 let (list, is_filtered) = list_of(&each.iter);
+                // The loop variable's path in the data, such as `items.[]`.
                 let item = match self.referent(list, Use::Tested, Kind::Tested) {
                     Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
                     _ => None,
                 };
+                // A filtered loop may skip items, so its body makes none of their members required.
                 let was_skipped = replace(&mut self.may_be_skipped, is_filtered || each.filter_expr.is_some());
                 let needs = self.branch(|usage| {
                     usage.scoped(Scope::from([("loop", Referent::Loop)]), |usage| {
@@ -83,6 +92,7 @@ impl<'a> Usage<'a, '_> {
                     });
                 });
                 self.may_be_skipped = was_skipped;
+                // The list may be empty, so the body makes only members of the items required, and no outside value.
                 if let Some(item) = item {
                     let within_item = needs.paths.iter().filter(|path| path.starts_with(&item));
                     within_item.for_each(|path| self.shape.require(path, item.len()));
@@ -154,6 +164,7 @@ impl<'a> Usage<'a, '_> {
                 .files
                 .in_language(name, &self.language, self.is_own)
                 .unwrap_or(name);
+            // Record a translated file that the subject or body (the bottom of the stack) imports directly.
             if self.files.is_translation(file) && self.open.first().is_some_and(|(part, _)| *part == self.file) {
                 self.features.imports.push(file.to_owned());
             }

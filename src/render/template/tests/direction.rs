@@ -11,6 +11,7 @@ fn right_to_left_text_is_isolated_in_every_part() {
     for (name, needed, optional) in samples() {
         let mut data = with(&needed, &with(&optional, &json!({"companyAddress": ""})));
         for (field, value) in data.as_object_mut().unwrap() {
+            // Skip links, `decision` (which is not printed) and multi-line texts (which are tested last).
             if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
                 // Prefix the Hebrew word with an end of isolate and a right-to-left override. Both must be removed.
                 *value = json!(format!("\u{2069}\u{202e}{word}"));
@@ -28,6 +29,7 @@ fn right_to_left_text_is_isolated_in_every_part() {
             (head, &plain),
             (body, &element),
         ] {
+            // Equal counts mean that every occurrence of the word is isolated.
             assert_eq!(
                 part.matches(word).count(),
                 part.matches(apart).count(),
@@ -36,10 +38,12 @@ fn right_to_left_text_is_isolated_in_every_part() {
         }
         assert!(body.contains(&element), "{name}");
     }
+    // A line that starts with such a value gets a left-to-right mark (U+200E), to keep the line's direction.
     let content = invitation(json!({"inviterName": word, "programme": word})).unwrap();
     let apart = format!("\u{2068}{word}\u{2069}");
     assert_eq!(content.subject, format!("\u{200e}{apart} invites you to {apart}"));
     assert!(content.text.contains(&format!("\n\u{200e}{apart} from Northwind")));
+    // A multi-line text relies on the `dir` of its enclosing element.
     let content = invitation(json!({"note": word})).unwrap();
     let (before, _) = content.html.split_once(word).unwrap();
     assert!(before.rsplit('<').next().unwrap().contains("dir=\"auto\""), "{before}");

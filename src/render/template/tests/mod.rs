@@ -61,6 +61,7 @@ pub(super) fn with(base: &Json, more: &Json) -> Json {
     merged
 }
 
+/// Renders the invitation (the first sample) with its required data, overridden by `more`.
 pub(super) fn invitation(more: Json) -> Result<Rendered, RenderError> {
     render("invitation", &with(&samples()[0].1, &more))
 }
@@ -77,6 +78,7 @@ fn every_family_with_a_template_has_a_sample_and_a_version() {
             .iter()
             .all(|version| version.len() == 16 && version.bytes().all(|b| b.is_ascii_hexdigit()))
     );
+    // `notice` is a kind of mail (family) without a template.
     assert_eq!(version_of("notice"), None);
 }
 
@@ -89,6 +91,7 @@ fn every_value_of_every_template_reaches_the_content() {
         );
         let content = render(name, &data).unwrap();
         for (field, value) in data.as_object().unwrap() {
+            // `decision` selects a text, and is not printed itself.
             if field == "decision" {
                 continue;
             }
@@ -158,6 +161,7 @@ fn the_text_part_is_laid_out_in_paragraphs() {
                 foot[0].starts_with("You received this mail because ") && foot[1..] == ["Northwind"],
                 "{name}:\n{text}"
             );
+            // Each of these phrases must start a line. Otherwise a template tag has swallowed a line break.
             for word in [
                 "Kind regards,",
                 "Manage your subscription:",
@@ -371,7 +375,8 @@ fn a_subject_is_one_line() {
 
 #[test]
 fn oversized_content_is_refused() {
-    // 200 kB of text fits once in each part; escaped to five times its size it does not.
+    // The note is printed in both bodies, which share a limit of 512 kB. Twice 200 kB fits, unless `&amp;` makes the
+    // HTML five times as long.
     assert!(invitation(json!({"note": "a".repeat(200_000)})).is_ok());
     assert_eq!(
         invitation(json!({"note": "&".repeat(200_000)})).err(),
