@@ -67,7 +67,7 @@ pub(crate) fn check(
             continue;
         }
         let language = if key.is_empty() { own } else { key };
-        // The body counts as translated if a file in the template's folder, or one that it imports, is. Layouts and
+        // Look for a translated file that is in the template's folder, or that the body imports. Layouts and
         // other shared files do not count, because they may be translated for other templates.
         let is_of_template = |file: &&String| file.starts_with(&format!("{name}/"));
         let body = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);

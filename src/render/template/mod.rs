@@ -266,7 +266,7 @@ impl Templates {
 }
 
 impl Template {
-    /// Chooses a translation from the recipient's language (`wanted`) and the family's default (`own`). Returns its
+    /// Chooses a translation from the recipient's language (`wanted`) and the family's default. Returns its
     /// key, and the mail's resulting language.
     fn language(&self, wanted: Option<&str>, own: Option<&str>) -> (String, String) {
         let has = |key: &String| self.languages.contains_key(key);

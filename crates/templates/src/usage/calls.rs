@@ -2,7 +2,7 @@
 //! file names in `extends`, `include` and `import`.
 //!
 //! The analysis infers which data a template expects. Each expression is visited with a `Use` (`Required`, or
-//! `Forwarded` if later uses decide) and a `Kind`, the type that this use implies (`Tested` and `Forwarded` imply none).
+//! `Forwarded` if later uses decide) and a `Kind`, the type that it implies (`Tested` and `Forwarded` imply none).
 //! The visit returns a `Referent`: a path in the mail's data, a macro, or a value that the template computed.
 
 use std::mem::replace;

@@ -3,7 +3,7 @@
 //!
 //! For example, `{{ price * 2 }}` makes `price` a required number, while `{{ name or "you" }}` leaves `name` optional.
 //!
-//! A `Kind` is the type that a use implies. Kinds are ordered from `Tested` and `Forwarded` (any type) through `Printable`
+//! A `Kind` is the type that a use implies. Kinds range from `Tested` and `Forwarded` (any type) through `Printable`
 //! to specific types, and the greatest wins. A `Referent` is what an expression stands for, such as a path in the data.
 //! `Edit::insert(offset, rank, text)` adds to the source, lower ranks first where offsets are equal.
 
