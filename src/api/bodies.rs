@@ -1,7 +1,8 @@
 //! Reads a request's body, up to a size limit that depends on the endpoint and the caller. A caller without a token
 //! gets a small limit, so that it cannot use up the memory that all requests of an isolate share.
 //!
-//! Attached files are decoded while the body arrives, and are kept apart from the remaining JSON, called the text here.
+//! An `Extractor` decodes attached files while the body arrives, and removes them from the JSON. The remaining JSON is
+//! called the *text* here, and has its own limit.
 
 use super::backup;
 use super::emails::{self, Emails};
@@ -41,6 +42,7 @@ impl Body {
     /// Returns how many bytes may be written to the database: the text, and the files that do not go to the file store.
     pub(super) fn database_bytes(&self, store: Option<&impl FileStore>) -> usize {
         let sizes = self.uploads.iter().filter_map(Upload::bytes).map(Bytes::len);
+        // Small files stay in the database even if there is a file store.
         let sizes = sizes.filter(|size| store.is_none() || *size <= SMALL_FILE_BYTES_MAX);
         let files = sizes.sum::<usize>().min(REQUEST_DATABASE_BYTES_MAX);
         self.text.as_ref().map_or(0, Vec::len).saturating_add(files)
@@ -66,7 +68,8 @@ impl BodyReader {
             .as_ref()
             .map_or(0, |endpoint| text_bytes_max(config, request, endpoint));
         // The number is the depth in the JSON at which a mail's members are found: 1 for a single mail, 2 for a list of
-        // mails, and 3 for `{"intents": [...]}`.
+        // mails, and 3 for `{"intents": [...]}`. `Strict` accepts files only as base64; `Lenient` also accepts the
+        // other encodings that Resend's SDKs use.
         let extractor = match endpoint.filter(|_| text_bytes_max > 0) {
             Some(Endpoint::Emails(Emails::Send)) => Some(Extractor::new(1, FileForms::Lenient)),
             Some(Endpoint::Emails(Emails::SendBatch)) => Some(Extractor::new(2, FileForms::Lenient)),

@@ -1,5 +1,8 @@
 //! The table of HTTP routes, and the lookup of a request's endpoint. Both the router and `docs/openapi.json` are built
-//! from [`ROUTES`]. The operators' operations are listed separately, in `operate::catalogue`.
+//! from [`ROUTES`]. The operators' operations, such as `cancel`, are listed separately, in `operate::catalogue`.
+//!
+//! An *intent* is an app's request for one mail. The *letterbox* is a table into which an app can insert such requests
+//! directly. A *flow* is a ready-made endpoint that stores a record, such as an invitation, and sends its mails.
 
 use super::emails::Emails;
 use crate::operate::catalogue::Method::{self, Get, Patch, Post};
@@ -219,6 +222,7 @@ impl Route {
 
 /// Finds the endpoint of a method and a path, and what the router has to check before it calls the handler.
 pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>, Access)> {
+    // `Target::of` recognises the paths of Resend's API that Sealpost does not serve itself, such as `/contacts`.
     if let Some(target) = Target::of(path) {
         return Some((Endpoint::ResendProxy(target), Producer));
     }
@@ -227,6 +231,7 @@ pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>,
         .strip_prefix('/')
         .filter(|rest| rest.starts_with("/emails"))
         .unwrap_or(path);
+    // The two endpoints that send mail also accept a trailing slash.
     let sending = path
         .strip_suffix('/')
         .filter(|bare| method == "POST" && matches!(*bare, "/emails" | "/emails/batch"));
@@ -238,6 +243,7 @@ pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>,
         return is_public_form(path).then_some((Endpoint::Preflight, Form));
     }
     let mut routes = ROUTES.iter().filter(|route| route.method.as_str() == method);
+    // A route matches if the path fits its pattern, and the placeholder's value is valid.
     routes.find_map(|route| Some(((route.endpoint)(route.value_in(path)?)?, route.access)))
 }
 

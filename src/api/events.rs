@@ -24,12 +24,15 @@ responses! {
     }
 }
 
+/// Returns the events after the cursor that the calling app may see.
 pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
     let page = Page::of(request)?;
     let after = page
         .after
         .as_ref()
         .map(|cursor| cursor.parse().ok().filter(|seq| *seq >= 0).ok_or_else(query_invalid));
+    // An app can be isolated with the rule `mails=own`. It then sees only the events of its own mails (`owner` is set),
+    // and no other app sees those (`kept_apart`).
     let owner = config.owner();
     let request = FeedRequest {
         after: after.transpose()?,

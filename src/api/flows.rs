@@ -1,5 +1,8 @@
 //! The handlers of `/v1/flows/...`. A flow is a ready-made endpoint that stores a record, such as an invitation,
 //! together with its mails. This file converts between HTTP and the logic in `crate::flows`.
+//!
+//! An *application* here is a person's application to a programme; the calling software is the *app*. A response's
+//! `to_publish` lists the new mails, which are queued once the response has been sent.
 
 use serde_json::Value;
 
@@ -27,6 +30,7 @@ use crate::ports::database::DatabaseError;
 
 /// Handles a request for a flow. Unless the flow is a public form, the router has already checked the app's token.
 pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
+    // An app can be restricted to certain families (kinds of mail).
     let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
     let done = match flow {
         // Applications come from public forms and belong to no app. An isolated app (`owner` is set) sees only its own
@@ -119,6 +123,7 @@ async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> 
     })
 }
 
+/// Records the decision about an application, unless a different decision already exists.
 async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) -> Result<Response, IntakeError> {
     Ok(match decide_application(world, config, id, body).await? {
         Outcome::Decided {
@@ -223,6 +228,7 @@ async fn list_invitations<W: World>(
     let (Some(before), Some(programme)) = (before(&page), request.parameter("programmeId")) else {
         return Ok(query_invalid());
     };
+    // An isolated app's programmes are stored under ids of its own, so it lists only its own invitations.
     let own_id = Owners::of_caller(config).key_spaces(&programme).current;
     let rows = invitations::list(world.database(), &own_id, before, page.rows_max())
         .await

@@ -31,6 +31,7 @@ pub(crate) async fn check_sender<W: World>(
         let refusal = Response::problem(RefusalCode::TooManyForms, "Wait a minute, then send the form again.");
         return Some(refusal.with_header("retry-after", RETRY_AFTER_SECONDS));
     }
+    // Without a secret, Turnstile is switched off, and `?` lets the sender pass.
     let secret = config.forms.turnstile_secret.as_deref()?;
     // `passed` is `None` if the check itself failed, for example because Turnstile did not respond.
     let passed = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
@@ -117,6 +118,7 @@ mod tests {
     fn a_uuid_is_made_of_any_text() {
         let uuid = uuid_of("x");
         assert_eq!(uuid.len(), 36);
+        // These two characters are the UUID's version and variant.
         assert_eq!((uuid.get(14..15), uuid.get(19..20)), (Some("8"), Some("8")));
         assert_eq!(uuid, uuid_of("x"));
         assert_ne!(uuid, uuid_of("y"));

@@ -11,6 +11,7 @@ use crate::mail::problem::FieldError;
 /// The content types with which a browser submits a form, accepted or not. A caller that sends any other gets JSON.
 const ENCODINGS: [&str; 3] = ["application/x-www-form-urlencoded", "multipart/form-data", "text/plain"];
 
+/// The confirmation. `page!` builds a complete HTML document from a title and a body.
 pub(crate) const RECEIVED: &str = page!("Thank you", "<p>We have received what you sent.</p>");
 
 const NOT_RECEIVED: &str = page!(
@@ -63,6 +64,7 @@ pub(crate) fn for_browser(request: &Request<'_>, response: Response) -> Response
     let media = request.content_type.and_then(|text| text.split(';').next());
     let is_sent = |encoding: &&str| media.is_some_and(|media| media.trim().eq_ignore_ascii_case(encoding));
     let by_browser = ENCODINGS.iter().any(is_sent);
+    // `content` is set if the response already is a page.
     if response.status < 400 || response.content.is_some() || !by_browser {
         return response;
     }

@@ -40,7 +40,7 @@ pub(crate) struct Form {
 
 /// How the response goes back.
 enum Reply {
-    /// As JSON. `whole` is true for an app, whose response also lists the mails.
+    /// As JSON. Only the response to an app lists the mails.
     Data { whole: bool },
     /// As a redirect to this page of the app.
     Redirect(String),
@@ -115,6 +115,8 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
     } else {
         read_form(request, body)?
     });
+    // These fields control the submission: the redirect, the honeypot, and the Turnstile token under either of its
+    // names.
     let page = PageMembers::of(&fields).ok_or_else(|| Response::refused(&Problem::new(RefusalCode::FormInvalid)))?;
     let reply = match page.redirect_to {
         _ if data => Reply::Data { whole: trusted },

@@ -1,10 +1,9 @@
-//! Two endpoints that return the states of up to 100 mails: `GET /v1/intents` and `POST /v1/wake`.
+//! Two endpoints that return the states of up to 100 intents (requests for a mail): `GET /v1/intents` and `POST
+//! /v1/wake`.
 //!
-//! The letterbox is a table into which an app writes requests for mail in its own transaction. The relay *adopts* these
-//! rows once a minute, which means that it records them as mails. With `/v1/wake`, the app has them adopted at once.
-//!
-//! A wake runs the adoption (see [`crate::pipeline::letterbox`]) and then only reads, so a crash after the adoption
-//! loses nothing.
+//! The letterbox is a table into which an app inserts such requests in its own transaction. A scheduled job *adopts*
+//! these rows once a minute, which means that it records them as mails. With `/v1/wake`, the app has them adopted at
+//! once. After the adoption this endpoint only reads, so a crash at that point loses nothing.
 
 use serde::Deserialize;
 
@@ -21,8 +20,8 @@ use crate::pipeline::letterbox::{LETTERBOX_ROWS_MAX, RowSelection, adopt_letterb
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// The most rounds of adoption in one wake. Several may be needed, because rows are read in batches, and a row with the
-/// same key as an earlier row waits for the next round.
+/// The most rounds of adoption in one request. Several may be needed, because rows are read in batches, and a row with
+/// the same idempotency key as an earlier row waits for the next round.
 const ROUNDS_MAX: usize = 8;
 
 /// The letterbox rows to record as mails.
@@ -53,11 +52,13 @@ pub(crate) async fn wake<W: World>(
     for _ in 0..ROUNDS_MAX {
         let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&left)).await?;
         to_publish.extend(adopted.to_publish);
+        // `closed` lists the rows that this round has adopted or refused.
         left.retain(|id| !adopted.closed.iter().any(|closed| closed == id));
         if adopted.letterbox_rows == 0 || left.is_empty() {
             break;
         }
     }
+    // `None` applies no filter by app. The router refuses this endpoint to an app that may see only its own mails.
     let rows = states(world.database(), &ids, None).await?;
     Ok(Response {
         to_publish,

@@ -75,6 +75,8 @@ async fn verify<'a, W: World>(
         } => Ok(body),
         CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => Err(NOT_REACHED),
     };
+    // `access` holds the account's credentials. Amazon SNS signs with a certificate, which must be fetched first; the
+    // other providers need none.
     let access = config.credentials.providers.get(provider.name());
     let certificate = match provider.certificate_url(access, webhook)? {
         Some(url) => get(url).await?,

@@ -23,8 +23,8 @@ const COUNT_TIMEOUT: Duration = Duration::from_secs(1);
 /// The most recipients of one request for whom the refusal is stored.
 const NOTED_RECIPIENTS_MAX: usize = 10 * INTENTS_MAX;
 
-/// Returns the code under which a refusal is counted: the code of its first invalid field, or else its own. A conflict
-/// of keys is always counted under its own code.
+/// Returns the code under which a refusal is counted: the code of its first invalid field, or else its own. Reusing an
+/// idempotency key with different content is always counted under its own code.
 pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str {
     match errors.first() {
         Some(error) if code != RefusalCode::KeyKnownWithOtherFingerprint => error.code.as_str(),
@@ -32,7 +32,8 @@ pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str 
     }
 }
 
-/// Describes how to find the mails and their families in a body, which differs between `/v1/intents` and `/emails`.
+/// Describes how to find the mails and their families (kinds of mail) in a body, which differs between `/v1/intents`
+/// and `/emails`.
 pub(super) struct BodyLayout {
     pub(super) body_bytes_max: usize,
     /// The JSON pointer of the mail, or of the list of mails.
@@ -63,11 +64,13 @@ pub(super) async fn count_refused_mails<W: World>(
     let document = read_document(request.body.unwrap_or_default(), shape.body_bytes_max).unwrap_or_default();
     let list = document.pointer(shape.list).unwrap_or(&document);
     let mails = list.as_array().filter(|mails| !mails.is_empty());
+    // Anything but a non-empty list, even an unreadable body, counts as one mail.
     let mails = mails.map_or(core::slice::from_ref(list), Vec::as_slice);
     let (mut refused, mut capacity) = (Vec::new(), NOTED_RECIPIENTS_MAX);
     for (position, mail) in mails.iter().enumerate() {
         let own = left_out.iter().find(|(at, _)| *at == position).map(|(_, code)| *code);
         let Some(code) = own.or(request_code) else { continue };
+        // The hashes let an operator find the refusal by searching for the recipient's address.
         let recipients = recipients_of(mail).into_iter().take(capacity);
         let hashes = Vec::from_iter(recipients.map(|address| recipient_hash(&config.recipient_secret, &address)));
         capacity = capacity.saturating_sub(hashes.len());
@@ -77,6 +80,7 @@ pub(super) async fn count_refused_mails<W: World>(
             .map_or("", |family| family.name);
         refused.push(Refusal { code, family, hashes });
     }
+    // Free the parsed body, which may be large, before waiting for the database.
     drop(document);
     count_refusals(world, config, &refused).await;
 }

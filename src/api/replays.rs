@@ -1,5 +1,8 @@
-//! `POST /v1/replays`: an app submits a backlog of mails again, for example after an outage. Mails whose keys are
-//! already known are skipped. A dry run only counts how many are new.
+//! `POST /v1/replays`: an app submits a backlog of mails again, for example after an outage. Mails whose idempotency
+//! keys are already known are skipped. A dry run only counts how many are new, and returns that as a *forecast*.
+//!
+//! A replay can span several requests, which share the name in `batch`. Each mail is counted as `new`, as `known`, or
+//! as `changed` if its key is known with different content.
 
 use crate::config::Config;
 use crate::http::message::{Request, Response, is_json};

@@ -1,4 +1,5 @@
-//! `POST /v1/resubscribe`: an app resubscribes a recipient who had unsubscribed from a family.
+//! `POST /v1/resubscribe`: an app resubscribes a recipient who had unsubscribed from a family (a kind of mail, such as
+//! a newsletter).
 
 use serde::Deserialize;
 
@@ -48,6 +49,8 @@ pub(crate) async fn respond<W: World>(
         return Ok(Response::not_allowed());
     }
     let hash = recipient_hash(&config.recipient_secret, &address);
+    // An unsubscribe link identifies the subscriber by a mail's id. There is no mail here, so recipient and family are
+    // given directly.
     let subscriber = Subscriber {
         outbox_id: None,
         subject: Some(Subject {

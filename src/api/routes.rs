@@ -37,6 +37,7 @@ pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>
     };
     let response = dispatch(world, config, &asked).await;
     let response = response.unwrap_or_else(|failure| failure.respond(world));
+    // Only responses to public forms are changed here: they get CORS headers, or become an HTML page.
     forms::for_page(&config.forms.origins, request, for_caller(request, response))
 }
 
@@ -78,6 +79,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         }
     }
     match access {
+        // `Producer` means an app. The handlers of the last two kinds check the caller themselves.
         Access::Producer => require_app()?,
         Access::Operator => drop(operator()?),
         Access::Form | Access::ByHandler => {}
@@ -125,6 +127,8 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Resubscribe => resubscribe::respond(world, app_config, request).await?,
         Endpoint::Statuses => letterbox::list(world, app_config, request).await?,
         Endpoint::Unsubscribe(token) => unsubscribe::respond(world, config, request, token).await,
+        // `/v1/wake` processes the letterbox, a table into which apps insert requests for mail. Without a database URL,
+        // the database is a Durable Object.
         Endpoint::Wake if config.database_url.is_none() => Response::problem(
             RefusalCode::NoLetterbox,
             "The letterbox needs Turso: no app can write into a Durable Object. Send the intents to /v1/intents.",
@@ -154,7 +158,8 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
     )
 }
 
-/// `POST /v1/intents`: records the mails, and counts a refusal for the operators.
+/// `POST /v1/intents`: records the requested mails (intents). If the request is refused, its mails are counted, so that
+/// the operators notice.
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let response = record(world, config, request).await;
     let shape = BodyLayout {

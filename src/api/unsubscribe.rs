@@ -20,6 +20,7 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// Handles a request of a recipient or their mail program. Every response is a page without personal data.
 pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
+    // The mail's id, or `None` if the token's signature is invalid.
     let outbox_id = verify(&config.recipient_secret, token);
     // The subject is not the mail's subject line. It is the signed family and recipient hash, with which the link still
     // works after the mail has been deleted.
@@ -28,8 +29,8 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     let subject = subject.map(|(family, recipient_hash)| Subject { recipient_hash, family });
     let subscriber = Subscriber { outbox_id, subject };
     let family = match outbox_id {
-        // An ordinary id has its family's prefix, but a UUID needs a lookup. If that fails, the page only lacks the
-        // family's title.
+        // The page names the mail's family (its kind, such as a newsletter). An ordinary id starts with its family's
+        // prefix, but a UUID needs a lookup. If that fails, the page only lacks the family's title.
         Some(id) if is_uuid(id) => {
             let name = family_of(world.database(), subscriber).await;
             name.ok().flatten().and_then(|name| family::find(&name))
@@ -46,6 +47,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     if request.body == Some(AGAIN.as_bytes()) {
         return match resubscribe(world.database(), subscriber, world.clock().now()).await {
             Ok(None) => page(Step::Resubscribed),
+            // Another suppression, such as one after a bounce, still blocks the recipient.
             Ok(Some(_)) => page(Step::Blocked),
             Err(error) => {
                 database_failed(world, &error);
@@ -55,13 +57,15 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     }
     match unsubscribe(world.database(), subscriber, world.clock().now()).await {
         Ok(Some(done)) => {
+            // The number of waiting mails that the unsubscription has stopped.
             let ended = Field::count(done.ended);
             world.log().write(
                 Level::Info,
                 LogCode::RecipientUnsubscribed,
                 &[("outboxId", Field::Id(outbox_id)), ("rows", ended)],
             );
-            // These mails were stopped after an attempt that the provider may have accepted.
+            // These mails were stopped after an attempt that the provider may have accepted, so nobody knows whether
+            // they went out.
             for id in &done.unknown {
                 world
                     .log()

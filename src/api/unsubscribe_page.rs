@@ -50,6 +50,7 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
     };
     let (texts, lang) = template::unsubscribe_page(&languages(request), family.and_then(|family| family.locale));
     let find = |name: &str| texts?.get(name).cloned();
+    // The family is the kind of mail. Prefer its translated title, then its configured title, and then its name.
     let title = family.map(|family| {
         let own = find(&format!("titles.{}", family.name)).or(family.title.map(str::to_owned));
         own.unwrap_or_else(|| family.name.replace('_', " "))

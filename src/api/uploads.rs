@@ -21,7 +21,7 @@ use crate::ports::{BodyParts, BrokeOff, Clock as _, Field, Level, Log as _, Worl
 
 /// A body needs no share as long as neither its text nor its files exceed this size (256 KiB).
 const UNSHARED_BYTES_MAX: usize = 256 * 1024;
-/// How often text is copied on its way into the database.
+/// How many copies of the data exist in memory while it is written to the database.
 const COPIES: usize = 5;
 /// How long a body waits for a share.
 const WAIT_MAX: Duration = Duration::from_secs(60);
@@ -34,7 +34,8 @@ const POLL: Duration = Duration::from_millis(50);
 const STEP: Duration = Duration::from_millis(250);
 /// The minimum speeds of an upload that holds a share, as (who is waiting for the share, bytes, period).
 ///
-/// At the last of these speeds, the largest request arrives before a waiting request times out.
+/// For example, an upload must deliver 16 KiB every 10 s if nobody is waiting, but 1 MiB every 2 s if another app or a
+/// queue consumer is. At that speed, the largest request arrives before the waiting one times out.
 const SPEEDS_MIN: [(Waiter, usize, Duration); 3] = [
     (Waiter::Nobody, 16 * 1024, Duration::from_secs(10)),
     (Waiter::SameApp, 16 * 1024, Duration::from_secs(2)),
@@ -67,6 +68,7 @@ pub async fn with_body<W: World>(
         budget: None,
     };
     match upload.receive(parts).await {
+        // Shares expire unless they are renewed, which `holding` does while the handler runs.
         Ok(body) => holding(upload.holder.as_ref(), world.clock(), handle(body)).await,
         Err(refusal) => upload.refuse(refusal).await,
     }
@@ -91,6 +93,7 @@ impl<W: World> Upload<'_, W> {
         let mut step = pin!(clock.sleep(STEP));
         loop {
             let mut next = pin!(parts.next());
+            // Wait for the next chunk. While a share is held, wake up every `STEP` to renew it and to check the speed.
             let part = loop {
                 let (Some(holder), Some(budget)) = (&self.holder, self.budget) else {
                     break next.await;
@@ -106,6 +109,7 @@ impl<W: World> Upload<'_, W> {
             };
             match part {
                 Ok(Some(part)) if reader.push(&part) => progress.add(part.len()),
+                // The body has ended, or is too long to read any further.
                 Ok(_) => break,
                 Err(BrokeOff) => return Ok(Body::default()),
             }
@@ -130,12 +134,15 @@ impl<W: World> Upload<'_, W> {
     /// otherwise from the text budget.
     async fn reserve_for_rest(&mut self, reader: &BodyReader) -> Result<(), Refusal> {
         let Some((text_bytes, file_bytes)) = reader.kept_bytes() else {
+            // The body was too long and has been discarded, so it needs no memory.
             (self.holder, self.budget) = (None, None);
             return Ok(());
         };
         let length = self.request.header("content-length");
         let length = length.and_then(|length| length.parse().ok()).unwrap_or(usize::MAX);
         if file_bytes > UNSHARED_BYTES_MAX && self.budget != Some(Budget::Files) {
+            // Switch budgets: while waiting, keep only as much of the text share as is in use, and release it
+            // afterwards.
             self.holder.iter().for_each(|own| own.shrink(Budget::Text, text_bytes));
             // Give up if another request needs our text share. Otherwise a mail without files would indirectly wait for
             // the files' budget.
@@ -220,10 +227,13 @@ impl Progress {
         }
     }
 
+    /// Adds one `STEP` to the elapsed times, and returns whether the upload has missed a speed that applies to
+    /// `waiter`.
     fn is_too_slow_after_step(&mut self, waiter: Waiter) -> bool {
         let mut is_too_slow = false;
         for ((_, time), (from, _, time_max)) in self.0.iter_mut().zip(SPEEDS_MIN) {
             *time = time.saturating_add(STEP);
+            // Waiters are ordered as in `SPEEDS_MIN`, so the earlier entries apply too.
             is_too_slow |= waiter >= from && *time >= time_max;
         }
         is_too_slow

@@ -1,5 +1,9 @@
 //! The table of the dashboard's actions. An action presents an operation that changes something, such as `cancel`, with
 //! a title, an introduction and form fields. `forms.rs` renders and runs it.
+//!
+//! In the texts, a *family* is a kind of mail, and a *dead letter* is a mail that is stuck until an operator retries or
+//! cancels it. An *unknown* mail may or may not have been sent. *Input* (`parked` in URLs) is a message or event that
+//! Sealpost could not read and has quarantined.
 
 use super::attention::SOURCES;
 use super::fields::Fields;
@@ -132,6 +136,8 @@ const fn action(
     }
 }
 
+/// Each entry is: (operation, selecting field and value), menu tab, title, introduction, form fields. The first match
+/// wins, so an operation's entry without a selector comes last.
 #[rustfmt::skip]
 const ACTIONS: [Action; 29] = [
     action(("send_again", Some(("elsewhere", "*"))), "/mails", "Send the mail to another address",

@@ -1,5 +1,9 @@
 //! Renders the dashboard's "Needs attention" summary and the lists behind it: mails that wait, have an unknown outcome,
 //! are stuck or did not arrive, quarantined input, and events that the app has not accepted.
+//!
+//! A *dead letter* is a mail that is stuck until an operator retries or cancels it. *Quarantined input* (`parking` and
+//! `parked` in URLs) is a message or event that Sealpost could not read. `button_if_effective` renders a button only if
+//! a dry run of its operation would change something.
 
 use az::SaturatingAs;
 use futures_util::future::join3;
@@ -32,6 +36,7 @@ use crate::ports::World;
 /// Shows the summary page: the current problems, and the size of each list.
 pub(super) async fn summary<W: World>(context: &PageContext<'_, W>) -> Response {
     let none = Fields::default();
+    // `context.read` chooses its operation by the result's type, so the two calls read different lists.
     let (troubles, undelivered, events) =
         join3(troubles::read(context), context.read(&none), context.read(&none)).await;
     let body = html! { (tiles(troubles.stats.as_ref(), undelivered.ok(), events.ok())) (troubles.shown) };
@@ -48,6 +53,7 @@ pub(super) fn tiles(
         let tone = if figure == "0" { Tone::Plain } else { tone };
         tile(name, &format!("/dashboard/{path}"), &figure, explanation, tone)
     };
+    // Only the first page of these two lists is counted. A "+" shows that there are more.
     let has_more = undelivered.iter().any(|page| page.next.is_some()) || events.iter().any(|page| page.next.is_some());
     let more = if has_more { "+" } else { "" };
     // Three lists share the tile "Check the set-up", which links to the first that has entries. Each is given as (path,
@@ -82,6 +88,7 @@ pub(super) fn tiles(
         ul.tiles {
             @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
                 (view("Decide", "unknown", "mails that may have gone out", grouped(*unknown), Tone::Bad))
+                // Dead letters have two classes: a fault on our side (`pipeline`), or a refusal by the provider.
                 (view("Retry or cancel", "dead_letters", "mails that are stuck", grouped(dead.pipeline.saturating_add(dead.recipient)), Tone::Bad))
                 (view("Check the address", "mails?which=unreached", "bounced or stopped in 24 hours", grouped(*unreached), Tone::Warn))
             }
@@ -141,7 +148,7 @@ pub(super) fn waiting(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
                 .button(&url("try_now", &[("family", family)]), "Try failed mails now"),
         );
     }
-    // A purge cannot filter by cause, so it would cancel more than this list shows.
+    // `purge`, which cancels mails in bulk, cannot filter by cause. It would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
         actions.push(listed.button_if_effective("purge", Fields::of(&[("family", family)]), "Cancel all these"));
     }
@@ -162,6 +169,7 @@ pub(super) fn ended(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
         ..mail.into()
     });
     let rows: Vec<_> = rows.collect();
+    // The first ten characters of a time are its date.
     let day = |name: &str| listed.visit.given.get(name).get(..10).unwrap_or_default();
     let period = html! {
         (input("From (UTC)", "settledFrom", "date", day("settledFrom"), Need::Optional))
@@ -193,6 +201,7 @@ pub(super) fn unknown(listed: &ListContext<'_>, items: &[UnknownMail]) -> Markup
 
 pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Markup {
     let visit = listed.visit;
+    // A retry cannot help if the mail's family (its kind) is no longer configured, or if its data is invalid.
     let can_retry = |mail: &DeadMail| {
         visit.config.policy.family(&mail.family).is_some() && !INVALID_DATA_CAUSES.contains(&mail.cause.as_str())
     };
@@ -224,6 +233,7 @@ pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Mark
     }
 }
 
+/// Renders the sent mails for which the provider has reported neither a delivery nor a bounce.
 pub(super) fn undelivered(listed: &ListContext<'_>, items: &[UndeliveredMail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
@@ -296,6 +306,7 @@ pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Mar
     }
 }
 
+/// Renders one quarantined input. `input` is `None` while personal data is hidden.
 pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
     let visit = listed.visit;
     html! {

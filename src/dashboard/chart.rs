@@ -39,6 +39,8 @@ impl Chart<'_> {
                 }
                 svg viewBox={ "0 0 " (width) " " (HEIGHT) } preserveAspectRatio="none" role="img" aria-label=(self.title) {
                     @for (place, (label, value)) in bars.iter().enumerate().filter(|(_, (_, value))| *value > 0.0) {
+                        // `.over[condition]` sets the CSS class of a red bar. Each bar has a gap of one unit on either
+                        // side.
                         rect.over[self.limit.is_some_and(|limit| *value >= limit)] x=(place.saturating_mul(STEP).saturating_add(1))
                             width=(STEP - 2) y=(HEIGHT - height(*value)) height=(height(*value)) {
                             title { (label) ": " (format(*value)) }

@@ -1,5 +1,7 @@
 //! Renders the dashboard's "Controls" pages: suppressions (recipients who must get no mail), pauses of sending, the
-//! families' settings, and the tokens.
+//! settings of the families (kinds of mail), and the tokens.
+//!
+//! A suppression or a pause applies to one family, or to all if its family or scope is `*`.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -24,8 +26,8 @@ use crate::operate::reveal::RevealedMail;
 use crate::operate::suppressions::{Recipient, Suppression, SuppressionChange};
 use crate::operate::tokens::{ListedToken, Tokens};
 
-/// Returns the address with this hash, if it is a recipient of one of the `revealed` mails. A suppression itself stores
-/// only the hash.
+/// Returns the address with this hash, if it is a recipient of one of the `revealed` mails, whose personal data the
+/// operator has chosen to see. A suppression itself stores only the hash.
 pub(super) fn address_of(visit: &Visit<'_>, revealed: &[RevealedMail], hash: &str) -> Option<Markup> {
     let mailboxes = revealed.iter().flat_map(|mail| mail.to.iter().chain(&mail.left_out));
     let mut addresses = mailboxes.map(|mailbox| split_mailbox(mailbox).1);
@@ -139,11 +141,13 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
 pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
     let (visit, now) = (listed.visit, listed.visit.now);
     let cells = |pause: &ShownPause| {
-        // `holds` is true if the pause still has an effect, and can therefore be lifted.
         let (state, tone, holds) = match pause.state {
             "in_force" => ("Paused", Tone::Warn, true),
+            // A trial call is testing whether sending works again.
             "probing" => ("Being tested", Tone::Info, true),
             "behind" => ("Follows the longer pause", Tone::Plain, false),
+            // The pause of a whole provider has run out, but no success has reset its count of failures (`strikes`)
+            // yet.
             _ if pause.strikes > 0 && pause.scope.starts_with(PAUSE_PREFIX) => ("Waits for proof", Tone::Warn, true),
             _ => ("Ended", Tone::Plain, false),
         };
@@ -157,6 +161,7 @@ pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
             badge(state, tone),
             html! { (phrase(&pause.reason)) @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the response")) } } },
             html! { (by) small { (when(pause.since, now)) } },
+            // A pause for too many bounces or complaints does not end by itself.
             if holds && pause.strikes > 0 && is_rate_reason(&pause.reason) {
                 plain("When it is lifted")
             } else {
@@ -172,6 +177,7 @@ pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
     }
 }
 
+/// Renders the families' settings. They are part of the main queue's entry, which the operation `queues` lists first.
 pub(super) fn families(queues: &[Queue]) -> Markup {
     let Some(Queue::Main(queue)) = queues.first() else {
         return html! {};

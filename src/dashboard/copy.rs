@@ -15,6 +15,7 @@ use crate::ports::World;
 /// Renders the list from the dry run's result, with a button to send to one recipient alone. It is empty if the mail
 /// has one recipient, or if the copy goes to another address.
 pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
+    // `resend_of` is the original mail's id. Its timeline lists the recipients by hash, each with a delivery state.
     let (visit, mail) = (&context.visit, Fields::of(&[("id", &copy.resend_of)]));
     let mut each = match context.run("timeline", &mail).await {
         Ok(OperationResponse::Timeline(course)) if course.recipients.len() > 1 && !visit.given.has("to") => {
@@ -47,6 +48,8 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
                         } }
                     }
                     div { small { "The first mail: " } (state_badge(one.state)) }
+                    // `suppressed_for` is the family (kind of mail) for which this recipient is blocked, or `*` for
+                    // all.
                     @if let Some(family) = new.and_then(|new| new.suppressed_for.as_deref()) {
                         @let entry = mail.with("recipientHash", hash).with("family", family);
                         p.buttons {

@@ -12,6 +12,7 @@ use crate::ports::World;
 /// Responds with the attachment at `position`. While personal data is hidden, it redirects to the mail's page instead.
 pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, id) = (&context.visit, context.visit.given.get("id"));
+    // `reveals` is set while personal data is shown, and holds the operator's reason for the log.
     let Some(note) = visit
         .reveals
         .as_ref()
@@ -23,6 +24,7 @@ pub(super) async fn respond<W: World>(context: &PageContext<'_, W>) -> Response 
             "/dashboard/mails".to_owned()
         });
     };
+    // This runs the operation `file`, which checks access and logs the download.
     match context.read(&visit.given.with("note", note)).await {
         Ok(file) => download(file),
         Err(refused) => visit.page(

@@ -1,6 +1,7 @@
 //! The dashboard's results page for a search by part of an address, a name or a subject.
 //!
-//! The search words may be personal data, so they are kept in a cookie. The URL has only their number, in `search`.
+//! The search words may be personal data, so they are kept in a cookie. The URL's parameter `search` only has a number
+//! that identifies the search in that cookie.
 
 use maud::html;
 
@@ -18,6 +19,7 @@ use crate::ports::World;
 
 /// Shows a page of matching mails. If the search words have expired, it redirects to the list of all mails.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+    // Remove `q` from the request's fields, so that no link on this page contains search words.
     let (visit, given) = (&context.visit, &context.visit.given.with("q", ""));
     let words = visit
         .session
@@ -26,6 +28,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         return redirect("/dashboard/mails");
     };
     let title = html! { "Mails with “" (untrusted(words)) "”" };
+    // The search is logged. `note` is the reason that the operator gave for viewing personal data, if any.
     let asked = given
         .with("q", words)
         .with("note", visit.reveals.as_deref().unwrap_or_default());
@@ -33,6 +36,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         Ok(found) => found,
         Err(refused) => return visit.page(refused.status, "/mails", &title, &alert(refusal(&refused))),
     };
+    // The mails' recipients and subjects; empty while personal data is hidden.
     let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
     let rows = Vec::from_iter(found.items.iter().map(MailRow::from));
     let empty = "No mail has all these words in its recipients' addresses and names, or in its subject. Try fewer words. An id or a key has to be whole. Tags and texts are not searched. For a mail with a one-time code or link, search for its recipient.";

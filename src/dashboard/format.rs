@@ -62,6 +62,7 @@ pub(super) fn size(bytes: i64) -> String {
 /// Formats the day with which a date or an RFC 3339 time begins: `31 Jan`.
 pub(super) fn day(text: &str) -> String {
     let number = |from: usize| text.get(from..from.saturating_add(2))?.parse::<usize>().ok();
+    // In `2026-01-31`, the month starts at offset 5 and the day at offset 8.
     let month = number(5).and_then(|month| MONTHS.get(month.checked_sub(1)?));
     number(8)
         .zip(month)
@@ -85,6 +86,7 @@ pub(super) fn when(time: impl Into<Option<Time>>, now: Millis) -> Markup {
 
 fn relative_time(at: Millis, now: Millis) -> Markup {
     let text = &at.to_string();
+    // `since` is never negative, so at least one of the two is zero.
     let (ago, ahead) = (whole_ms(now.since(at)), whole_ms(at.since(now)));
     let shown = match ago.max(ahead) {
         DAY_MS.. => format!("{}, {}", date(text), text.get(11..16).unwrap_or_default()),
@@ -113,6 +115,7 @@ pub(super) fn scope(family: &str) -> &str {
 /// Returns the label of a cause or another code. By default it is the code as words: `wrong_content` becomes "Wrong
 /// content".
 pub(super) fn phrase(code: &str) -> String {
+    // The reasons for which a mail waits have their labels in a table of their own.
     if let Some(entry) = Wait::entry_of(code) {
         return entry.label.to_owned();
     }

@@ -30,7 +30,7 @@ const NOTE: &str = "note";
 const KEEP_PLEDGES: &str = "keepPledges";
 /// A placeholder for dry runs of operations that require a note. The operator enters the real note when confirming.
 pub(super) const DRY_RUN_NOTE: &str = "dry run";
-/// The most dead letters that are retried in one step.
+/// The most stuck mails (dead letters) that one confirmation of `retry_dead` retries.
 const RETRIES_MAX: &str = "100";
 /// The durations of a pause or a suppression that are offered, in hours.
 const DURATIONS: [(u64, &str); 6] = [
@@ -66,6 +66,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         mail: html! {},
         recipients: html! {},
     };
+    // An incomplete form is an error only once it has been submitted.
     let refusal_status = if is_posted { 422 } else { 200 };
     let lacks_required_field = action
         .fields
@@ -84,12 +85,15 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
     }
     let is_confirmed = is_posted && given.has(CONFIRM);
     let wrong_note = form.check_note().filter(|_| is_confirmed);
+    // If the note is invalid, withhold the token, so that the preview is shown again.
     let proof = Some(given.get(CONFIRM)).filter(|_| is_confirmed && wrong_note.is_none());
     let stepped = if lacks_required_field {
         None
     } else {
         let (operator, arguments) = (&context.session.operator, chosen.arguments(operation));
         let note = form.note().map(|_| given.get(NOTE));
+        // Without a token, this does a dry run. With one, it runs the operation, unless the result would differ
+        // (`Changed`).
         let stepped = step(
             context.world,
             visit.config,
@@ -102,6 +106,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         let stepped = Box::pin(stepped).await;
         Some(stepped.unwrap_or_else(|_| Step::Refused(query_invalid())))
     };
+    // Show above the form which mail the action concerns or, for an erasure (`forget`), which person.
     if let Some(id) = form.mail_id()
         && let Ok(FoundMails { items, .. }) = context.read(&Fields::of(&[("q", id)])).await
         && let Some(mail) = items.iter().find(|mail| mail.id == id)
@@ -140,6 +145,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
             form.page(status, &form.ask(Some(refusal(&failed))))
         }
         Some(Step::Done(done)) => Response {
+            // Carry over the work that follows the response: queueing the mails that the operation has made due.
             to_publish: done.to_publish,
             sweeps: done.sweeps,
             ..form.page(200, &form.done(&done.response))
@@ -205,6 +211,7 @@ impl Form<'_> {
         let arguments = self.operation.arguments.iter().map(|argument| argument.name);
         // This operation has no argument `id`, but the link back to the mail needs it.
         let mail = (self.action.name == "lift_suppression").then_some("id");
+        // `elsewhere` is no argument either. It selects the action "Send the mail to another address".
         let names = arguments
             .chain(["elsewhere"])
             .chain(mail)
@@ -229,7 +236,8 @@ impl Form<'_> {
         let value = self.visit.given.get(name);
         match field.input {
             Input::Reference => input(label, name, "text", value, need),
-            // A `datetime-local` input would discard a value with an offset, so a longer value gets a text input.
+            // A `datetime-local` input only holds the 16 characters of `2026-01-31T09:00`. It would discard a value
+            // with an offset, so a longer value gets a text input.
             Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, need),
             Input::Typed(kind) => input(label, name, kind, value, need),
             Input::Checkbox => {
@@ -239,6 +247,7 @@ impl Form<'_> {
             }
             Input::Choice(choices) => select(label, name, choices, value, need),
             Input::Family(first) => select(label, name, &families(self.visit.config, first), value, need),
+            // A list of durations, each submitted as its end time. An end that was chosen earlier stays in the list.
             Input::End(first) => {
                 let end = |hours: u64| self.visit.now.plus(Duration::from_secs(hours.saturating_mul(3_600)));
                 let ends = DURATIONS.map(|(hours, text)| (end(hours).to_string(), text));
@@ -278,8 +287,8 @@ impl Form<'_> {
         }
     }
 
-    /// When erasing a person who has made pledges, offers to keep those records. Changing the choice starts a new dry
-    /// run.
+    /// When erasing a person who has pledged donations, offers to keep those records. Changing the choice starts a new
+    /// dry run.
     fn pledges(&self, response: &OperationResponse) -> Markup {
         let (text, value, button) = if matches!(response, OperationResponse::Forget(done) if done.removed.pledges > 0) {
             (
@@ -328,6 +337,7 @@ impl Form<'_> {
         for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {
             next = next.with(argument.name, self.visit.given.get(argument.name));
         }
+        // Only this operation continues from a cursor.
         if let OperationResponse::RetryDead(retried) = response
             && let Some(OrNull(Some(after))) = retried.next
         {

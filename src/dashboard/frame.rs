@@ -115,6 +115,8 @@ impl Visit<'_> {
 
     /// Wraps `body` in a whole page. `tab` is the page's path in the menu, or that of the list which it belongs to.
     pub(super) fn page(&self, status: u16, tab: &str, title: &Markup, body: &Markup) -> Response {
+        // The menu has sections, and a section has tabs. The pages in `SET_UP` form a third level: they share the tab
+        // of the first of them, and get an extra row of links.
         let is_set_up = SET_UP.iter().any(|(path, _)| *path == tab);
         let (page, tab) = (tab, SET_UP.first().filter(|_| is_set_up).map_or(tab, |(path, _)| path));
         let current = MENU.iter().find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == tab));
@@ -133,6 +135,7 @@ impl Visit<'_> {
             }
             nav aria-label="Main" {
                 @for (name, tabs) in MENU {
+                    // A section links to its first tab that the role allows.
                     a href={ "/dashboard" (tabs.iter().find(is_allowed).map_or("", |(path, _)| path)) } aria-current=[(name == section).then_some("true")] {
                         (name)
                     }

@@ -43,6 +43,7 @@ pub(super) async fn with_embedded_images<W: World>(
         .files
         .iter()
         .filter(|file| has_links && file.inline && file.can_be_downloaded);
+    // Bound the total bytes that are read, and skip an image that does not fit.
     let (mut images, mut capacity) = (Vec::new(), DATABASE_BYTES_MAX);
     for file in files.take(IMAGES_MAX) {
         let Some(rest) = file
@@ -75,6 +76,7 @@ pub(super) async fn with_embedded_images<W: World>(
 fn with_images(html: &str, images: &[(String, String)]) -> HtmlWithImages {
     let (mut page, mut done, mut capacity) = (HtmlWithImages::default(), 0, URLS_BYTES_MAX);
     for (at, _) in html.to_ascii_lowercase().match_indices(SCHEME) {
+        // The range is invalid if this match lies inside the previous link.
         let Some(before) = html.get(done..at) else { continue };
         // The character before the link determines which characters can end it.
         let ends: &[char] = match before.trim_end().chars().next_back() {

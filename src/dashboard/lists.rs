@@ -24,6 +24,7 @@ const DRY_RUNS_MAX: usize = 10;
 /// The context for rendering a list.
 pub(super) struct ListContext<'a> {
     pub(super) visit: &'a Visit<'a>,
+    /// The recipients and subjects of the listed mails; empty while personal data is hidden.
     pub(super) revealed: Revealed,
     /// The buttons that need a dry run, as operation and fields.
     wanted: RefCell<Vec<(&'static str, Fields)>>,
@@ -66,6 +67,7 @@ const fn list(
     }
 }
 
+/// Each entry is: (operation, selecting field and value), menu tab, title, introduction. The first match wins.
 #[rustfmt::skip]
 const LISTS: [List; 20] = [
     list(("mails", Some(("which", "unreached"))), "/mails?which=unreached", "Mails that did not arrive",
@@ -128,6 +130,7 @@ impl List {
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) -> Response {
     let visit = &context.visit;
     let response = match list.name {
+        // `parked` shows the body of one unreadable input, so it is not run while personal data is hidden.
         "parked" if visit.reveals.is_none() => Ok(None),
         name => context.run(name, &visit.given).await.map(Some),
     };
@@ -157,7 +160,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
     };
     let mut shown = render(&listed, response.as_ref());
     for (name, fields) in listed.wanted.take().into_iter().take(DRY_RUNS_MAX) {
-        // Limit a purge's dry run to one mail. Otherwise it would cancel up to a thousand, only to roll that back.
+        // `purge` cancels mails in bulk. Limit its dry run to one mail; otherwise it would cancel up to a thousand,
+        // only to roll that back.
         let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
         if context.would_work(name, &trial).await {
             listed.working.push(fields.url(name));

@@ -35,6 +35,9 @@ pub(super) fn audit(listed: &ListContext<'_>, items: &[LogEntry]) -> Markup {
 }
 
 /// Returns the description of a logged action, and a link to or label for its target.
+///
+/// The entry's `subject` identifies the target, such as a mail's id or a recipient's hash. The meaning of `result`
+/// depends on the action: for a suppression it is the kind of mail that is blocked, and for an import a count.
 fn action_text(entry: &LogEntry) -> (String, Markup) {
     let (subject, result) = (entry.subject.as_str(), entry.result.as_str());
     let (mail, recipient) = (|| mail_link(subject), || recipient_link(subject));
@@ -89,7 +92,8 @@ fn action_text(entry: &LogEntry) -> (String, Markup) {
 
 /// Describes how many mails had their recipients and subjects viewed.
 fn revealed(entry: &LogEntry) -> Markup {
-    // A long selection is stored truncated, and then does not parse.
+    // `selection` is JSON that lists the mails' sequence numbers in `seqs`. A long one is stored truncated, and then
+    // does not parse.
     let selection: Value = serde_json::from_str(or_empty(&entry.selection)).unwrap_or_default();
     match selection.get("seqs").and_then(Value::as_array).map(Vec::len) {
         Some(count @ 1..) => plain(&counted(count, "mail")),
@@ -97,6 +101,7 @@ fn revealed(entry: &LogEntry) -> Markup {
     }
 }
 
+/// Renders the results of the daily checks. A "report" is an event from the provider, such as a delivery or a bounce.
 pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup {
     let cells = |day: &ReconciledDay| {
         let chosen = [("day", day.day.as_str())];
@@ -126,6 +131,7 @@ pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup 
     table(&columns, items, empty, &cells)
 }
 
+/// Renders the findings of one daily check in detail.
 pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup {
     let visit = listed.visit;
     let stray = |event_type: &StrayEvent| {

@@ -1,4 +1,8 @@
 //! The dashboard's page for one mail: its state, the available actions, its content and its timeline.
+//!
+//! It combines the responses of three operations. `Explained` gives the reason for the mail's state (`why`) and the
+//! actions that the state allows (`may`). `Story` is the stored record with its attempts. `Timeline` has the events
+//! and, for a mail with several recipients, the state of each. A *family* is a kind of mail.
 
 use futures_util::future::join3;
 use maud::{Markup, html};
@@ -60,9 +64,11 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     if !is_outbox_id(id) {
         return redirect("/dashboard/mails");
     }
+    // `reveals` is set while personal data is shown, and holds the operator's reason for the log.
     let fields = Fields::of(&[("id", id), ("note", visit.reveals.as_deref().unwrap_or_default())]);
     // Both operations return the timeline. `message` adds the content, and logs the view.
     let operation = if visit.reveals.is_some() { "message" } else { "timeline" };
+    // `context.read` chooses its operation by the result's type: first `Explained`, and then `Story`.
     let responses = join3(
         context.read(&fields),
         context.read(&fields),
@@ -83,7 +89,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let can_send_again = can_send_again(context, id).await;
     let mut actions = Vec::new();
     for (name, fields, text) in candidates(visit, explained, story, can_send_again) {
-        // Only a dry run can show whether these two operations would work.
+        // Only a dry run can show whether these two operations would work. "Mark as sent" cannot have one yet, because
+        // it needs the provider's id from its form.
         let needs_dry_run = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
         if !needs_dry_run || context.would_work(name, &fields).await {
             actions.push(visit.button(&fields.url(name), text));
@@ -112,8 +119,8 @@ fn candidates(
     let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
     let suppressed = or_empty(&explained.suppressed_for);
     let mut all = Vec::new();
-    // "Send again" is not offered for a dead letter, which is retried instead, for a mail that already has a
-    // replacement (`state_of`), or for a recipient whom this deployment may not write to.
+    // "Send again" is not offered for a dead letter (a stuck mail), which is retried instead, for a mail that already
+    // has a replacement (`state_of`), or for a recipient whom this deployment may not write to.
     let is_futile = explained.status == Status::DeadLetter
         || explained.state_of.is_some()
         || explained.cause == "recipient_not_allowed";
@@ -162,6 +169,7 @@ fn can_be_looked_up(visit: &Visit<'_>, story: &Story) -> bool {
         .filter(|one| one.outcome.is_none_or(Outcome::is_ambiguous));
     let names = unclear.filter_map(|one| one.provider.as_deref()).chain([provider]);
     names.filter_map(provider::named).any(|provider| {
+        // Build a dummy request, which is never sent. A provider without such an API returns `None`.
         let any = LookUp::Page { after: None };
         provider.look_up_call(&Access::default(), &any).is_some()
     })
@@ -182,12 +190,14 @@ fn render(
         "" => html! { "Mail " span.id { (id) } },
         subject => untrusted(subject),
     };
+    // `stop` is the reason why a waiting mail must not be sent any more.
     let blocked_by = explained.stop.or(explained.pause_reason.as_deref());
     let reason = match blocked_by.unwrap_or(&explained.cause) {
         _ if state == "bounced" && course.recipients.is_empty() && !or_empty(&story.delivery_detail).is_empty() => {
             format!("{} bounce", phrase(or_empty(&story.delivery_detail)))
         }
         _ if explained.status == Status::Sent => String::new(),
+        // These causes are the normal steps of sending, and need no explanation.
         "recorded" | "published" | "claimed" => String::new(),
         code => phrase(code),
     };
@@ -219,6 +229,7 @@ fn render(
             @if let Some(message) = message { (message::reports(message, visit.now)) }
             @if let Some(advice) = explained.advice { p.advice { (advice) } }
             (buttons(actions))
+            // Shown only for a mail that has ended, and has no replacement.
             @if let (CanSendAgain::No(why), Some(_), None) = (can_send_again, story.settled_at, &story.state_of) {
                 p { small { "It cannot be sent again. " (why) } }
             }
@@ -277,6 +288,7 @@ fn render(
 
 /// Describes when a waiting mail gets its next attempt. Empty for other mails.
 fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
+    // A pause for too many bounces or complaints does not end by itself.
     if explained.why == Why::Paused && is_rate_reason(or_empty(&explained.pause_reason)) {
         return html! { "When the pause is lifted" };
     }
@@ -284,6 +296,7 @@ fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
         return html! {
             @if explained.why == Why::Paused { "When the pause is lifted, or else " }
             (when(Time(at), visit.now))
+            // Within a day, `when` gives a relative time, so the exact one is added.
             @if at.since(visit.now).as_secs() < 86_400 { " " small { (moment(&at.to_string())) } } @else { " UTC" }
         };
     }

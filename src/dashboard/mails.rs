@@ -20,9 +20,12 @@ const RECIPIENTS_SHOWN: usize = 2;
 #[derive(Default)]
 pub(super) struct MailRow<'a> {
     pub(super) id: &'a str,
+    /// The kind of mail.
     pub(super) family: &'a str,
     pub(super) status: &'a str,
+    /// The code of the reason for the status.
     pub(super) cause: &'a str,
+    /// The provider's report on a sent mail, such as `delivered` or `bounced`.
     pub(super) delivery: &'a str,
     pub(super) time: Option<Time>,
     pub(super) waits_until: Option<Time>,
@@ -122,7 +125,9 @@ fn reason(visit: &Visit<'_>, mail: &MailRow<'_>) -> Markup {
     html! {
         @match mail.cause {
             _ if mail.is_unclear => small { (UNCLEAR) },
+            // These need no reason: the mail was sent, sent by another system, or deliberately only counted.
             _ if matches!(mail.status, "sent" | "external" | "shadowed") => {}
+            // The cause `recorded` means that nothing has happened to the mail yet.
             "recorded" if is_later => small { "Scheduled: " (when(mail.waits_until, visit.now)) },
             "recorded" | "recipient_suppressed" | "" => {}
             cause => small { (phrase(cause)) @if is_later { ", next try " (when(mail.waits_until, visit.now)) } },

@@ -53,6 +53,7 @@ pub(super) const SET_UP: Pages = &[
 pub(super) fn role_for(page: &str, given: &Fields) -> Role {
     let operation = match page {
         "mails" if given.has("q") => "search",
+        // These two pages switch the display of personal data on and off.
         "show" | "hide" => "reveal_mails",
         other => other,
     };
@@ -63,6 +64,7 @@ pub(super) fn role_for(page: &str, given: &Fields) -> Role {
 pub(super) fn role_for_url(url: &str) -> Role {
     let (path, query) = url.split_once('?').unwrap_or((url, ""));
     role_for(
+        // The page's name follows `/dashboard/`.
         path.split('/').nth(2).unwrap_or_default(),
         &Fields::parse(query.as_bytes()),
     )

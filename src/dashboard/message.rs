@@ -80,6 +80,7 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
 /// recipients, they must all have the same explanation.
 fn explanation(text: &str) -> Option<&'static str> {
     let words = text.split(|character: char| !character.is_ascii_digit() && character != '.');
+    // Each word yields `None` if it is to be skipped, `Some(None)` for an unknown code, or `Some(Some(explanation))`.
     let mut explanations = words.filter_map(|word| {
         Some(Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
             ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",

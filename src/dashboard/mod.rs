@@ -58,11 +58,14 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         _ => {}
     }
     let now = world.clock().now();
+    // There is no way to sign in: neither an operator token nor Cloudflare Access is configured.
     if config.operators.tokens.is_closed() && config.operators.access.is_none() {
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";
         return notice(403, "The dashboard is closed", text);
     }
     let (given, is_posted) = (Fields::read(request), request.method == "POST");
+    // The URL to come back to, for example after signing in. A POST cannot be repeated by a link, so it gets the
+    // overview.
     let here = if is_posted {
         url("", &[])
     } else {
@@ -127,11 +130,13 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     .await
 }
 
+/// Chooses the page. `name` is the path's segment after `/dashboard`. Related operations share a page.
 async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
     let PageContext { session, visit, .. } = context;
     match name {
         "sign-out" if session.uses_cloudflare_access() => redirect(access::SIGN_OUT),
         "sign-out" if visit.is_posted => {
+            // Record the sign-out, so that a copy of the cookie stops working too.
             match once::end(context.world.database(), &session.sign_out_id(), visit.now).await {
                 Ok(()) => redirect("/dashboard")
                     .with_header("set-cookie", Session::forget_words(visit.config))
@@ -150,6 +155,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
         "search" | "recipient" | "reveal_mails" => search::handle_search_box(context).await,
         "find" => find::show(context).await,
         "file" => download::respond(context).await,
+        // With `which` or `cause`, the URL means one of the fixed lists below, such as the waiting mails.
         "mails" if !visit.given.has("which") && !visit.given.has("cause") => search::show(context).await,
         "mail" | "explain" | "intent" | "timeline" | "reveal" | "message" => mail::show(context).await,
         _ => match (

@@ -1,5 +1,9 @@
 //! Describes an operation's result as a sentence for the dashboard: "3 mails will be canceled." after a dry run, and "3
 //! mails were canceled." after the real run.
+//!
+//! Among the operations, `Purge` cancels mails in bulk, and `TryNow` makes failed mails due at once (`woken`).
+//! `RetryDead` retries dead letters, which are mails that were stuck. `Resolve` records an operator's decision about a
+//! mail with an unknown outcome, and `Forget` erases a person's data. A *family* is a kind of mail.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -49,6 +53,7 @@ pub(super) fn has_warning(response: &OperationResponse) -> bool {
         || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
 }
 
+/// Whether the same decision had already been recorded.
 const fn is_duplicate(resolved: &Resolved) -> bool {
     match resolved {
         Resolved::SentAgain(mail) => mail.duplicate,
@@ -114,6 +119,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
         html! { @if given.has("address") { b { (untrusted(given.get("address"))) } } @else { (recipient_link(hash)) } }
     };
     let until = |Time(end): Time| format!(", until {}", moment(&end.to_string()));
+    // The sentences below have a singular subject, so from here on `be` is "will be" or "was".
     let be = be(1);
     html! {
         @match response {
@@ -133,6 +139,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 (new_mail(&copy.id))
             }
             OperationResponse::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
+            // The mail was replaced by a copy, which has not ended yet.
             OperationResponse::Cancel(done) if done.status.phase() == Phase::Open => { "Its copy goes on. Cancel that by its own id." }
             OperationResponse::Cancel(_) => { "The mail " (be) " stopped, but it may have gone out already." }
             OperationResponse::TryNow(done) => (count_sentence(done.woken.saturating_as(), "mail", "queued for a retry")),
@@ -173,6 +180,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             OperationResponse::ImportSuppressions(done) => {
                 (count_sentence(done.suppressed, "new recipient", "suppressed"))
                 " This applies to " (done.families.iter().map(|name| covered(name)).collect::<Vec<_>>().join(", ")) "."
+                // A complaint does not block the mail that a person asks for, such as a sign-in code.
                 @if given.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
                 @for place in &done.invalid { " Entry " (place.saturating_add(1)) " is not an address." }
                 @for place in &done.lifted { " The suppression of entry " (place.saturating_add(1)) " stays lifted." }

@@ -27,11 +27,11 @@ const DAYS_SHOWN_MAX: u32 = 1_000;
 /// The list of the mails that are under way.
 const WAITING: &str = "/dashboard/mails?which=waiting";
 
-/// The read budget of an open overview: one database row in this many ms, on average. That is less than a seventh of
-/// what Cloudflare's free plan allows.
+/// An open overview may read one database row every 130 ms on average. That uses less than a seventh of the reads that
+/// Cloudflare's free plan allows.
 const MS_PER_ROW: i64 = 130;
-/// Upper estimates of the rows that a refresh reads. This is the fixed part; the next three are added for each family,
-/// each unfinished mail, and each mail whose cause is looked up.
+/// Upper estimates of the rows that a refresh reads. This is the fixed part; the next three are added for each family
+/// (kind of mail), each unfinished mail, and each mail for which the reason of its delay is looked up.
 const ROWS_PER_REFRESH: i64 = 350;
 const ROWS_PER_FAMILY: i64 = 8;
 const ROWS_PER_MAIL: i64 = 3;
@@ -40,6 +40,8 @@ const ROWS_PER_CAUSE: i64 = 8;
 /// Shows the overview.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, none) = (&context.visit, &Fields::default());
+    // `context.read` chooses its operation by the result's type: the rates, the events that the app has not accepted,
+    // and the daily checks.
     let (troubles, rates, events, days) = join4(
         troubles::read(context),
         context.read(none),
@@ -62,6 +64,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         ]
     };
     let body = html! {
+        // `live.js` unhides these two notices when they apply, and replaces the content of `#live`.
         p #stale .note.bad role="alert" hidden {
             "These figures are old: the Worker does not respond, or your session is over. " a href="/dashboard" {
                 "Load the page again"
@@ -79,6 +82,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             @if let Ok(rates) = &rates { h2 { "The last 7 days" } (rates::tiles(rates, &|_| url("rates", &[]))) }
             @if let Some(stats) = stats {
                 h2 { "Needs attention" }
+                // `None`: the overview does not read the mails that lack a delivery report.
                 (attention::tiles(Some(stats), None, events.ok()))
                 h2 { "Under way" }
                 ul.tiles {
@@ -115,11 +119,12 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     visit.page(200, "", &plain("Overview"), &body)
 }
 
-/// Estimates the rows that one refresh reads, in ms of the read budget. `live.js` spaces its refreshes by this, so it
-/// slows down when there is a large backlog to count.
+/// Returns how many ms it takes to earn the reads of one refresh, at one row per `MS_PER_ROW`. `live.js` spaces its
+/// refreshes by this, so it slows down when there is a large backlog to count.
 fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
     let counted = troubles.stats.as_ref().map_or(0, |stats| {
         let open = stats.ready + stats.in_flight + stats.delayed;
+        // Each item under "Needs attention" costs one row.
         let ended = stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
         open * ROWS_PER_MAIL + ended + (stats.ready + troubles.mails) * ROWS_PER_CAUSE
     });

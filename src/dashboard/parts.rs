@@ -70,10 +70,12 @@ pub(super) fn link(address: &str, text: &str) -> Markup {
     html! { a href=(address) { (text) } }
 }
 
+/// Renders a row of buttons, or nothing if all are empty. (`.0` is a `Markup`'s HTML string.)
 pub(super) fn buttons(all: &[Markup]) -> Markup {
     html! { @if all.iter().any(|one| !one.0.is_empty()) { p.buttons { @for one in all { (one) } } } }
 }
 
+/// Returns the URL of a mail's page, without a host.
 pub(super) fn mail_url(id: &str) -> String {
     crate::mail::alarm::mail_page(None, id)
 }
@@ -87,8 +89,7 @@ pub(super) fn recipient_link(hash: &str) -> Markup {
     link(&url("mails", &[("q", hash)]), &format!("Recipient {}", short(hash)))
 }
 
-/// Renders a figure with its name and a hint, as an item of `ul.tiles`. The name links to the URL `address`, unless
-/// that is empty.
+/// Renders a figure with its name and a hint, as an item of `ul.tiles`. The name links to `target_url`, unless that is empty.
 pub(super) fn tile(name: &str, address: &str, figure: &str, hint: &str, tone: Tone) -> Markup {
     html! {
         li class=(tone.class()) {
@@ -146,7 +147,7 @@ fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup 
     }
 }
 
-/// Links to the next page of a list, and back to its first.
+/// Links to the next page of a list, and back to its first. The field `after` is the cursor; an empty value removes it.
 pub(super) fn paging(page: &str, given: &Fields, next: Option<&str>) -> Markup {
     let button = |url: &str, text| html! { a.button href=(url) { (text) } };
     let mut links = Vec::new();

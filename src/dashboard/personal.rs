@@ -1,5 +1,7 @@
 //! Shows and hides personal data in the dashboard. By default, recipients and content are hidden until the operator
 //! presses a button, which sets a short-lived cookie. Each view is then written to the operator log.
+//!
+//! While the data is shown, `visit.reveals` is set, and holds the reason (`note`) that the operator gave.
 
 use maud::{Markup, html};
 
@@ -38,6 +40,7 @@ pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
 /// Handles that form: sets the cookie, and redirects back to the page.
 pub(super) fn show(session: &Session, visit: &Visit<'_>) -> Response {
     let reason: String = visit.given.get("note").chars().take(NOTE_CHARS_MAX).collect();
+    // Validate the reason. It must not contain an email address, because the log is kept for ever.
     if let Err(problem) = note(Some(reason.clone())) {
         let body = html! { (alert(refusal(&problem))) p { (link(visit.given.back(), "Go back")) } };
         return visit.page(422, "/mails", &plain("Show personal data"), &body);
@@ -59,6 +62,7 @@ pub(super) struct Revealed {
 }
 
 impl Revealed {
+    /// Reads the data through the operation `reveal_mails`, which logs the view.
     pub(super) async fn of<W: World>(context: &PageContext<'_, W>, ids: &[&str]) -> Self {
         let mut revealed = Self::default();
         if let Some(note) = context.visit.reveals.as_ref().filter(|_| !ids.is_empty()) {

@@ -1,4 +1,5 @@
-//! Renders the dashboard's delivery, bounce and complaint rates: as totals, as charts by day, and as a table by family.
+//! Renders the dashboard's delivery, bounce and complaint rates: as totals, as charts by day, and as a table by family
+//! (kind of mail).
 
 use maud::{Markup, html};
 
@@ -94,7 +95,7 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     }
 }
 
-/// Renders the totals of the period. `address` returns the URL to which the tile of a given state links.
+/// Renders the totals of the period. `url_of_state` returns the URL to which the tile of a given state links.
 pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
     let total = &rates.total.counts;
     let [bounces, complaints] = Rate::both(total, &rates.limits);
@@ -110,6 +111,8 @@ pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
         Some(ms) => format!("on average; 95% within {}", duration(ms)),
         None => "until the provider accepts a mail".to_owned(),
     };
+    // Families that are sent over SMTP get no delivery reports. If all mails are of that kind, show no rates instead of
+    // 0%.
     let silent = rates.items.iter().filter(|one| !one.reports_delivery);
     let unreported: i64 = silent.clone().map(|one| one.period.counts.sent).sum();
     let is_silent = silent.count() > 0 && unreported == total.sent && total.delivered + total.bounced == 0;

@@ -1,8 +1,8 @@
 //! Handles the dashboard's search box, and renders the list of all mails with its filters.
 //!
-//! There are two searches. The exact search (`FoundMails`) looks up a whole id, key or address, and runs first. The
-//! *search by parts* (`FoundByParts`) looks for words in addresses, names and subjects. It reads personal data, so it
-//! is written to the operator log.
+//! There are two searches. The exact search (`FoundMails`) looks up a whole id, idempotency key or address, and runs
+//! first. The *search by parts* (`FoundByParts`) looks for words in addresses, names and subjects. It reads personal
+//! data, so it is written to the operator log. `context.read` runs the operation that returns the requested type.
 
 use std::collections::BTreeSet;
 
@@ -40,6 +40,7 @@ const SEND_AGAIN_ROWS_MAX: usize = 10;
 pub(super) async fn handle_search_box<W: World>(context: &PageContext<'_, W>) -> Response {
     let PageContext { session, visit, .. } = context;
     let response = find(context).await;
+    // A search that succeeded responds with a redirect.
     if response.status == 303 && visit.is_posted && visit.given.has("reveal") {
         return response.with_header("set-cookie", session.reveal(visit.config, "", visit.now));
     }
@@ -66,8 +67,8 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
             return visit.page(status, "/mails", &plain("No mail found"), &body);
         }
     };
-    // While personal data is hidden, a plain key that matches is not also searched by parts, because that would be
-    // logged.
+    // While personal data is hidden, a key that matches is not also searched by parts, because that would be logged.
+    // This holds only for a key entered by itself: `bare` strips decoration, as from `Re: #4711`.
     let is_key_alone = visit.reveals.is_none() && !visit.given.has("reveal") && bare(text) == text;
     // The hash is empty unless the text was recognised as a recipient.
     let address = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
@@ -76,6 +77,7 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
         // Open a single result directly. Do the same if the key may contain an address, which must stay out of the URL.
         ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
         ("", _) => url("mails", &[("q", text)]),
+        // The text has other words besides the recipient's address.
         _ if text.contains(' ') && finds_more_by_parts(context, text, &found).await => return by_parts(visit, text),
         (hash, []) if text.contains('@') && is_part_of_an_address(context, text, hash).await => {
             return by_parts(visit, text);
@@ -88,6 +90,7 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
 /// Whether the search by parts finds mails that the exact search did not, as when the key `4711` also occurs in other
 /// mails' subjects.
 async fn finds_more_by_parts<W: World>(context: &PageContext<'_, W>, text: &str, named: &FoundMails) -> bool {
+    // A mail's id is unambiguous, so there is nothing more to find.
     if named.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;
     }
@@ -123,6 +126,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             &[("which", "sent"), ("family", context.visit.given.get("family"))],
         ));
     }
+    // The URL contains an address. Redirect to one with its hash.
     if context.visit.given.get("q").contains('@') {
         return find(context).await;
     }
@@ -157,6 +161,8 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
         }
     }
     let may_erase = !hash.is_empty() && visit.may_open("/dashboard/forget");
+    // Erasing a person's data needs their address. If no stored mail has it, pass no hash, so that the form asks for
+    // it.
     let is_stored = may_erase && matches!(address_of(context.world, visit.config, hash).await, Ok(Some(_)));
     let stored_as = if is_stored { hash } else { "" };
     let title = match (hash, controls::address_of(visit, &revealed.mails, hash)) {
@@ -179,6 +185,7 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     let body = html! {
         @if let Some(recipient) = &recipient { (controls::suppressions_of(visit, recipient)) }
         @if let Some(Ok(known)) = &recipient { (troubles::refused_mails(visit, &known.refused)) }
+        // `usize::MAX` makes the list of all mails always show its filters.
         (filters(visit, "mails", if given.has("q") { rows.len() } else { usize::MAX }))
         @if let Some(refused) = &refused {
             (alert(refusal(refused)))
@@ -212,6 +219,7 @@ pub(super) fn filters(visit: &Visit<'_>, page: &str, rows: usize) -> Markup {
             .into_iter()
             .chain(names.iter().map(|name| (*name, *name))),
     );
+    // The first ten characters of a time are its date.
     let day = |name: &str| given.get(name).get(..10).unwrap_or_default();
     html! {
         form.filters action=(url(page, &[])) {

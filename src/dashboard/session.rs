@@ -3,7 +3,10 @@
 //! only the sessions that were signed out. A person signed in by Cloudflare Access needs no session cookie.
 //!
 //! A second cookie records that the operator has chosen to see personal data, and why. A third holds the words of their
-//! recent searches, which must not appear in URLs. Each cookie carries a `proof`: an expiry time with a signature.
+//! recent searches, which must not appear in URLs.
+//!
+//! Each cookie carries a `proof` of the form `expiry.signature`. `confirmation` creates a proof over the data in a
+//! `ConfirmedRequest`, and `is_confirmed` checks its signature and expiry.
 
 use core::time::Duration;
 
@@ -81,6 +84,7 @@ impl Session {
             token.name == name && is_confirmed(&config.recipient_secret, &session(name, &token.hash()), proof, now)
         };
         let token = config.operators.tokens.all().iter().find(matches_cookie)?;
+        // A token without a role is an admin. It is refused if a misspelt rule may have been meant to restrict it.
         (!config.operators.is_in_doubt(token)).then(|| Self {
             operator: Operator::of(&config.operators, token),
             proof: proof.to_owned(),
@@ -145,6 +149,7 @@ impl Session {
 
     /// Returns the words of this session's search with this number.
     pub(super) fn words(&self, config: &Config, cookies: &str, number: &str, now: Millis) -> Option<String> {
+        // The cookie is a list of `base64.expiry.signature`, separated by `~`.
         let mut searches = sent_cookie(cookies, WORDS_COOKIE)?.split('~');
         self.text_of(
             config,
@@ -161,6 +166,8 @@ impl Session {
         is_confirmed(&config.recipient_secret, &self.signed(path), proof, now).then_some(text)
     }
 
+    /// Returns the data to sign for this purpose. It includes the session's own proof, which ties the signature to the
+    /// session.
     fn signed(&self, path: &'static str) -> ConfirmedRequest<'_> {
         ConfirmedRequest {
             operator: &self.operator.name,

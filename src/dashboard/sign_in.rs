@@ -51,6 +51,7 @@ pub(super) async fn session<W: World>(
     }
     let ask = || page(trouble.0, here, trouble.1);
     let session = Session::of(config, request, world.clock().now()).ok_or_else(ask)?;
+    // The cookie is valid, but the database may have recorded a sign-out of its session.
     match once::is_over(world.database(), &session.sign_out_id()).await {
         Ok(false) => Ok(session),
         Ok(true) => Err(ask()),
@@ -65,6 +66,7 @@ pub(super) async fn session<W: World>(
 /// Handles the submitted sign-in form, and starts a session if the token is valid.
 pub(super) fn with_token(config: &Config, given: &Fields, now: Millis) -> Response {
     match config.operators.tokens.find(given.get("token")) {
+        // A token without a role is an admin. It is refused if a misspelt rule may have been meant to restrict it.
         Some(token) if config.operators.is_in_doubt(token) => page(503, given.back(), Some(STRAY_RULE)),
         Some(token) => redirect(given.back()).with_header("set-cookie", Session::begin(config, token, now)),
         None => page(

@@ -50,6 +50,8 @@ pub(super) fn step_tone(step: &str) -> Tone {
 /// it mentions fields of the API.
 pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
     match explained.why {
+        // Keep the operation's text if the state is that of a replacement mail (`state_of`), or if it warns that an
+        // earlier attempt may have been accepted (`doubts` counts such attempts).
         _ if explained.state_of.is_some() => explained.text,
         why if explained.doubts > 0 && why.text_in_doubt().is_some() => explained.text,
         Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered if !recipients.is_empty() => {

@@ -2,8 +2,11 @@
 //! remedy.
 //!
 //! They come from three sources: the *causes* for which mails are held up (`Holdup`), the raised alarms, and the
-//! troubles that `/health` reports. Where several describe one problem, only the most specific is shown. The *relay* is
-//! the job that queues due mails every minute; one run is a *tick*.
+//! troubles that `/health` reports. Where several describe one problem, only the most specific is shown. For example, a
+//! cause with the provider's error hides the alarm "Mails are late".
+//!
+//! A cause has a `Class`, which says where the fault lies (`Ours` is for the operators to fix), and lists the actions
+//! that may help in `may`. The *relay* is the job that queues due mails every minute; one run is a *tick*.
 
 use core::time::Duration;
 
@@ -66,6 +69,7 @@ pub(super) struct Troubles {
     pub(super) mails: i64,
 }
 
+/// Reads the three sources, removes the overlap between them, and renders the problems, the harmless ones last.
 pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let (visit, none) = (&context.visit, &Fields::default());
     let (stats, holdups, alarms) = join3(
@@ -81,6 +85,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     // The cause "alarms reach nobody" concerns no mails, so it is shown among the troubles of `/health` instead.
     let mut causes = holdups.map(|all| all.items).unwrap_or_default();
     causes.retain(|cause| cause.cause != ALARM_URL_FAILS);
+    // Only a cause that concerns stored mails has the id of one as its `example`.
     let mails = causes
         .iter()
         .filter(|cause| cause.example.is_some())
@@ -104,6 +109,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     let silence = samples.last().map(|last| visit.now.since(Millis::new(last.seen_at)));
     let has_stopped = silence.is_some_and(|time| time > visit.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
         || codes.iter().any(|code| code.starts_with(RELAY));
+    // A stopped relay gets a warning of its own below.
     codes.retain(|code| !code.starts_with(RELAY));
     let (typos, causes): (Vec<_>, Vec<_>) = causes.into_iter().partition(|cause| is_typo(cause, visit.now));
     // The response lists causes with the same title next to each other.
@@ -219,6 +225,7 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
     let why = cause.pause_reason.as_deref().unwrap_or(&cause.cause);
     html! {
+        // `app` is set for refused requests, which left no mails to link to.
         @if let Some(app) = &cause.app {
             (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app " (app)
         } @else if let Some(provider) = or_empty(&cause.paused_for).strip_prefix(PAUSE_PREFIX) {
@@ -228,6 +235,7 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
         " · began " (when(cause.since, visit.now))
         @if cause.last_at.is_some() { " · last " (when(cause.last_at, visit.now)) }
+        // A pause for too many bounces or complaints does not end by itself.
         @if !is_rate_reason(why) && cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
         // Use only the mail's id from the link. The link's host is that of `PUBLIC_URL`, where the operator may not be
         // signed in.
@@ -238,6 +246,8 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
 
 /// Returns the URL of the list that holds a cause's mails.
 fn mails_of(cause: &Holdup) -> String {
+    // `dead_class` is set for dead letters, which are stuck until an operator acts. A pause's scope is `*` for all
+    // mail, a provider (with `PAUSE_PREFIX`), or a family (kind of mail).
     let (dead, scope) = (or_empty(&cause.dead_class), or_empty(&cause.paused_for));
     let family = if scope == "*" || scope.starts_with(PAUSE_PREFIX) {
         ""

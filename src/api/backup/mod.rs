@@ -66,7 +66,7 @@ struct Arguments {
     deployment: Option<String>,
     /// The move that `retire` records.
     r#move: Option<Move>,
-    /// Whether `retire` may give up mails.
+    /// Whether `retire` may proceed even if mails would be left behind.
     force: bool,
     /// Identifies the move that `unretire` removes.
     epoch: Option<i64>,
@@ -96,6 +96,8 @@ impl<W: World> Step<'_, W> {
         }
     }
 
+    /// Refuses a step that was meant for another version of the Worker. During a deployment, either may get the
+    /// request.
     fn require_deployment(&self) -> Result<(), Failure> {
         if self.arguments.deployment == self.config.deployment {
             return Ok(());
@@ -137,6 +139,7 @@ pub(super) async fn respond<W: World>(
     name: &str,
 ) -> Result<Response, Failure> {
     let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
+    // All steps but those listed need a backup's id, which has the same format as a mail's id.
     if !is_outbox_id(&arguments.backup)
         && !matches!(
             name,
@@ -175,7 +178,8 @@ pub(super) async fn respond<W: World>(
         _ => Err(Response::no_such_endpoint().into()),
     };
     if matches!(&result, Err(Failure::Database(error)) if error.refused_by() == Some(REPLACED)) {
-        // The state changed under the step. If a move was the cause, that more helpful error is returned.
+        // `REPLACED` means that another command changed the database's state during this step. If that was a move,
+        // return the more helpful error about the move.
         step.unmoved_state().await?;
     }
     let mut response = Response::json(200, ()).with_header("cache-control", "no-store");
@@ -203,6 +207,7 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
         match backup::has_file(
             world.database(),
             &id,
+            // Whether the backup must be in the course of being restored, as opposed to being taken.
             request.method != "GET",
             &key,
             world.clock().now(),
@@ -216,9 +221,12 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
     Some(key.await.map_err(|failure| explain_guard(failure).respond(world)))
 }
 
-/// A hash by which the command compares secrets without seeing them. With other secrets, a restored database would find
-/// no key and no suppression.
+/// Returns a hash by which the command compares secrets without seeing them.
+///
+/// Idempotency keys and suppressed addresses are stored as keyed hashes, so a Worker with other secrets would find none
+/// of them in a restored database.
 pub fn secret_proof(secret: &Secret) -> String {
+    // This is a keyed hash of a fixed text. The choice of text has no significance.
     emails_fingerprint(secret, FILE_PATH)
 }
 

@@ -11,8 +11,8 @@ use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
 use crate::ports::World;
 
-/// Closes the database and records the move. Without `force`, the given backup must have all its mails, or, if none is
-/// given, the database must be empty.
+/// Closes the database to new mail, and records the move. Without `force`, the given backup must have all its mails,
+/// or, if none is given, the database must be empty.
 pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let given = &step.arguments;
     step.require_deployment()?;
@@ -22,7 +22,7 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         .filter(|new| new.epoch > step.config.database_epoch);
     let (new, state) = (new.ok_or_else(invalid)?, step.state().await?);
     if step.moved(&state) == Some(new) {
-        // This is a repeated request.
+        // This move is already recorded, so the request is a repetition.
         return Ok(json!({}));
     }
     let needs_empty = !given.force && given.backup.is_empty();
@@ -30,6 +30,7 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         step.require_unmoved(&state)?;
         let loses_nothing = match needs_empty {
             true => step.is_empty(&state),
+            // The expected backup is the only one that is known to have all the mails.
             false => step.expected(&state) == Some(&given.backup),
         };
         if !loses_nothing {
@@ -43,6 +44,7 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         &state,
         new,
         needs_empty,
+        // Set if this version was deployed with `--leave-mails`, and the database has not recorded that yet.
         step.left_behind(&state),
         &step.by,
     )
@@ -52,6 +54,7 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
 
 /// Removes the record of a move whose upload has failed. The database stays closed.
 pub(super) async fn unretire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    // Only a move to a later version can be undone; an earlier one has already taken effect.
     let epoch = step.arguments.epoch.filter(|epoch| *epoch > step.config.database_epoch);
     moves::unretire(step.world.database(), &step.state().await?, epoch.ok_or_else(invalid)?).await?;
     Ok(json!({}))

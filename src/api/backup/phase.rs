@@ -1,7 +1,7 @@
 //! Decides which phase of a move or restore the database is in, as this version of the Worker sees it.
 //!
-//! A move takes the mails from an old database to a new one. Only one of the two may ever be open, because otherwise
-//! both would send the waiting mails:
+//! A move takes the mails from an old database to a new one. Only one of the two may ever be *open* (accept and send
+//! mail), because otherwise both would send the waiting mails:
 //!
 //! | After | Old database | New database |
 //! |---|---|---|
@@ -12,6 +12,10 @@
 //!
 //! The phase follows from the stored [`State`] and from two variables that `deploy` sets on each version:
 //! `DATABASE_EPOCH` grows with every change of database, and `AWAITED_BACKUP` names the backup to restore first.
+//!
+//! In the state, `closed_by` is the backup that closed the database, and `loading` the one that is being restored.
+//! `restored` lists the ids that are obsolete because the database has been open since. `moves` lists the moves away
+//! from this database since it was last open.
 
 use serde::Serialize;
 
@@ -48,6 +52,7 @@ impl<W> Step<'_, W> {
     pub(super) fn phase(&self, state: &State) -> Phase {
         let awaited = self.awaited(state);
         let newest_backup = awaited.or(self.closing_backup(state));
+        // If the newest backup is the one that closed this very database, the database already has all its data.
         let is_up_to_date = newest_backup.is_some() && newest_backup == state.closed_by.as_ref();
         match (state.is_closed, awaited) {
             _ if self.moved(state).is_some() => Phase::Moved,
@@ -72,14 +77,17 @@ impl<W> Step<'_, W> {
         self.awaited(state).filter(|id| !id.starts_with(ANY_BACKUP))
     }
 
-    /// The only backup whose restore loses nothing. No file has an `any_…` id, so such a value matches none.
+    /// The only backup whose restore loses nothing. After a lost database this is an `any_…` id, which matches no
+    /// backup.
     pub(super) fn expected<'a>(&'a self, state: &'a State) -> Option<&'a String> {
+        // `NO_BACKUP` is a placeholder, stored if a move closed the database without a backup.
         let closing = self.closing_backup(state).filter(|id| *id != NO_BACKUP);
         self.awaited(state).or(closing)
     }
 
     /// The backup that closed the database, unless it is outdated because another database has been in use since.
     fn closing_backup<'a>(&self, state: &'a State) -> Option<&'a String> {
+        // This version is at least as new as a move away from here, so the Worker has left this database and come back.
         let has_returned = state.moves.iter().any(|left| left.epoch <= self.config.database_epoch);
         let is_current = !has_returned && self.left_behind(state).is_none();
         state.closed_by.as_ref().filter(|_| is_current)
@@ -96,7 +104,8 @@ impl<W> Step<'_, W> {
         !state.holds_data && state.loading.is_none() && self.awaited(state).is_none()
     }
 
-    /// The `none_…` marker of `deploy --leave-mails`, until the database is recorded as having been open under it.
+    /// The marker (`none_…`) that `deploy --leave-mails` sets when it changes the database without moving the mails.
+    /// `None` once this database has recorded that it was open under that marker.
     ///
     /// A database that was closed before that deployment must not reopen: another may have sent its mails meanwhile.
     pub(super) fn left_behind(&self, state: &State) -> Option<&String> {

@@ -1,5 +1,9 @@
 //! The Worker's side of `sealpost restore`. The command calls `begin`, which closes the database to new mail, then
 //! `clear` and `insert` for each table, and `finish`, which opens it again.
+//!
+//! In the database's `State`, `loading` is the id of the backup that is being restored, and `restored` lists the
+//! backups that are outdated because the database has been open since. `Step::unmoved_state` reads the state, but fails
+//! if the mails have moved to another database.
 
 use serde_json::{Value as Json, json};
 
@@ -30,9 +34,11 @@ fn is_expected<W: World>(step: &Step<'_, W>, state: &State) -> bool {
     step.expected(state) == Some(id) && !state.restored.contains(id)
 }
 
+/// Deletes a batch of a table's rows. The command repeats this step until nothing is deleted.
 pub(super) async fn clear<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let table = step.table()?;
-    // The present suppressions are kept, because an outdated backup lacks the latest ones.
+    // This applies to the tables of suppressions (recipients who must get no mail). An outdated backup lacks the latest
+    // ones, so the present rows are kept.
     if table.outlasts_restore() && !is_expected(step, &step.state().await?) {
         return Ok(json!({ "deleted": 0 }));
     }
@@ -50,6 +56,7 @@ pub(super) async fn insert<W: World>(step: &mut Step<'_, W>) -> Result<Json, Fai
     if !given.columns.iter().all(is_plain) {
         return Err(invalid());
     }
+    // Deleting old mails needs an index, which `load::insert` creates before the table grows large.
     let (database, deletes) = (step.world.database(), step.config.timing.delete_after.is_some());
     load::insert(database, &given.backup, table, &given.columns, given.rows, deletes).await?;
     Ok(json!({}))
@@ -61,19 +68,24 @@ pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     let (state, given, database) = (step.unmoved_state().await?, &step.arguments, step.world.database());
     let id = &given.backup;
     if state.loading.is_none() && !state.is_closed && state.restored.last() == Some(id) {
-        // The response to the last step was lost.
+        // The restore has already finished. The command repeats the step because the response was lost.
         return Ok(json!({ "isOpen": true, "isPaused": state.is_paused }));
     }
     if state.loading.as_ref() != Some(id) {
+        // Another command has taken over. Report it with the error that the database's own check would give.
         return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
     }
+    // Verify the row counts, and restore the triggers and `AUTOINCREMENT` counters.
     load::complete(database, &state, id, &given.counts, &given.sequences).await?;
+    // A final backup was read to its end after its database had stopped accepting mail.
     let is_complete = given.is_final && is_expected(step, &state);
     if !is_complete {
+        // Mark one batch of waiting mails as `unknown`.
         let unknown = load::doubt(database, id, step.by.now, step.config.timing.skew).await?;
         if unknown > 0 {
             return Ok(json!({ "unknown": unknown }));
         }
+        // Urgent kinds of mail, such as sign-in codes, are not paused.
         let held = step.config.policy.families().filter(|family| !family.urgent);
         load::pause(
             database,
@@ -86,7 +98,7 @@ pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     open(step, &state, id, if is_complete { "complete" } else { PAUSED }).await
 }
 
-/// Opens a closed database as it is.
+/// Opens a closed database without restoring anything, which is allowed only if its data is still up to date.
 pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let state = step.unmoved_state().await?;
     match step.phase(&state) {
@@ -104,8 +116,8 @@ pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     }
 }
 
-/// Opens the database, and records every backup that it was closed by or waiting for as used up. `id` goes last, which
-/// is how `finish` recognises a repeated request.
+/// Opens the database. The ids that closed it or that it was waiting for are added to `restored`, so that they do not
+/// count as current again. `id` goes last, which is how `finish` recognises a repeated request.
 async fn open<W: World>(step: &Step<'_, W>, state: &State, id: &String, result: &str) -> Result<Json, Failure> {
     let passed = [step.awaited(state), step.left_behind(state), state.closed_by.as_ref()];
     let passed = passed.into_iter().flatten();

@@ -19,9 +19,11 @@ const ROWS_MAX: usize = 2_000;
 /// Larger than any mail's `seq`, and still exact as a number in the Durable Object's JavaScript.
 const SEQ_MAX: i64 = 1 << 52;
 
+/// Starts a backup, unless a restore is running (`loading`) or still awaited.
 pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let state = step.state().await?;
     if state.loading.is_some() || step.awaited(&state).is_some() {
+        // If the mails have moved to another database, report that instead.
         step.require_unmoved(&state)?;
         let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
         return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
@@ -30,6 +32,7 @@ pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
         step.world.database(),
         &state,
         &step.arguments.backup,
+        // Set if this version was deployed with `--leave-mails`, and the database has not recorded that yet.
         step.left_behind(&state),
         &step.by,
     )
@@ -37,6 +40,8 @@ pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
     Ok(json!({}))
 }
 
+/// Returns the next rows of a table. `after` is the primary key of the last row read, with one value for each key
+/// column.
 pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let table = step.table()?;
     let value = |part: &Json| {
@@ -75,6 +80,10 @@ pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failu
     ))
 }
 
+/// Returns the next rows that have changed since the backup began.
+///
+/// `remaining` counts the changes still to be read, and `claimed` the mails that are being sent right now. If both are
+/// zero and the database is closed, nothing can change any more, and the backup is final.
 pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let after = step.arguments.after.as_i64().unwrap_or_default();
     let changes = read::changes(step.world.database(), reading(step), after, step.config.timing.skew).await?;
@@ -111,6 +120,7 @@ pub(super) async fn close<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
     Ok(json!({}))
 }
 
+/// Ends the backup. If its file was saved, that is written to the operator log.
 pub(super) async fn end<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let saved_by = step.arguments.is_saved.then_some(&step.by);
     read::end(step.world.database(), &step.arguments.backup, saved_by).await?;

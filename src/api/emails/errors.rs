@@ -10,7 +10,8 @@ use crate::mail::codes::{FieldCode, PASSED_ON, RefusalCode};
 use crate::mail::problem::FieldError;
 use crate::provider::resend::areas::Target;
 
-/// Whether the caller expects Resend's errors.
+/// Whether the caller expects Resend's errors: the path is below `/emails` or is proxied to Resend (`Target`), or one
+/// of Resend's SDKs calls a path outside Sealpost's own API.
 pub(in crate::api) fn expects_resend_errors(request: &Request<'_>) -> bool {
     let is_sdk = agent(request).starts_with("resend-");
     request.path.trim_start_matches('/').split('/').next() == Some("emails")
@@ -27,6 +28,7 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
     let (code, errors) = (problem.code, response.errors());
     let path = errors.first().map_or("", |error| &error.path);
     let field_is = |known: FieldCode| errors.first().is_some_and(|error| error.code == known);
+    // Strip a batch's prefix: `emails[2].from` becomes `from`.
     let field = path
         .split_once("].")
         .filter(|_| path.starts_with("emails["))
@@ -42,7 +44,8 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
             message = "The API key is invalid. Use an app's token of this Sealpost, not a key of Resend.".to_owned();
             (403, "invalid_api_key")
         }
-        // A request may not be proxied to Resend. Resend gives this error to a key that may only send mail.
+        // Codes with this prefix mean that Sealpost refused to proxy the request to Resend. The closest error of Resend
+        // is the one for a key that may only send mail.
         403 if code.as_str().starts_with(PASSED_ON) => (401, "restricted_api_key"),
         404 if code == RefusalCode::NoSuchEndpoint => {
             message = "Sealpost neither serves this path nor passes it on. Check the base URL, or use a second client that talks to Resend.".to_owned();

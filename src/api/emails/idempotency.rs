@@ -36,6 +36,7 @@ pub(super) struct KeyedRequest {
 pub(super) struct IndexedMail {
     /// The mail's position in the request.
     pub(super) index: usize,
+    /// The mail in Sealpost's own request format.
     pub(super) intent: Intent,
 }
 
@@ -76,12 +77,16 @@ impl KeyedRequest {
         if self.hash.is_empty() {
             return Ok(Vec::new());
         }
+        // Keys are stored as hashes, in a namespace for each app. Compute the hashes of `0 KEY`, `1 KEY` and so on. The
+        // last two arguments are a revision, which `/emails` does not use, and a fingerprint, which the lookup does not
+        // need.
         let owners = Arc::new(Owners::of_caller(config));
         let spaces = owners.emails_key_spaces();
         let keys_of =
             |number| Hashes::of_key(config, &owners, &spaces, &self.identity(number), 0, &|_| String::new()).keys;
         let keys: Vec<_> = (0..self.mails).map(keys_of).collect();
         let rows = keyed_emails(world.database(), &keys, world.clock().now()).await?;
+        // A stored fingerprint may have been made from either hash of the request, and with an earlier secret.
         let has_fingerprint = |row: &KeyedEmail, fingerprint_input: &str| {
             let fingerprint_inputs = [
                 fingerprint_input,
@@ -97,7 +102,7 @@ impl KeyedRequest {
         let (mut found, mut next) = (Vec::new(), 0);
         for row in &rows {
             // The rows are in the order of the request. So this row's position follows that of the previous row, and
-            // must leave one position for each remaining row.
+            // must leave one position for each remaining row. With 5 mails and 3 rows, the first row is at 0, 1 or 2.
             let mut places = next..=self.mails.saturating_sub(rows.len()).saturating_add(found.len());
             let place = if has_fingerprint(row, &self.hash) {
                 // This fingerprint has no position: either the whole request was recorded, or a release up to 1770e08
@@ -109,6 +114,7 @@ impl KeyedRequest {
             } else {
                 places.find(|index| has_fingerprint(row, &self.fingerprint_input(*index, rows.len())))
             };
+            // If no position gives the row's fingerprint, the key was used for a different request.
             let Some(place) = place else { return Ok(Vec::new()) };
             let (id, cause) = (row.id.clone(), row.cause.clone());
             found.push((place, EmailId { id, cause }));

@@ -41,6 +41,7 @@ pub(super) async fn respond<W: World>(
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
+    // These are all the names under which the app's mails may be stored. `as_stored` puts a UUID in lower case.
     let names = &config.caller.as_ref().map(App::names).unwrap_or_default();
     let response = match endpoint {
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,

@@ -55,6 +55,7 @@ pub(in crate::api) async fn proxy_to_resend<W: World>(
         Ok((account, path)) => call(world, config, request, account, path).await,
         Err(refusal) => refusal,
     };
+    // A request that Resend may have carried out is not counted as refused.
     let refused = response.code().filter(|code| !code.may_have_written());
     let refused = refused.map(|code| Refusal {
         code: code.as_str(),
@@ -70,6 +71,8 @@ fn allowed<'a>(
     request: &Request<'_>,
     target: Target<'a>,
 ) -> Result<(&'a Access, &'a str), Response> {
+    // `Target` classifies the path: it is either never proxied, or lies in an *area* of Resend's API, such as
+    // `contacts`, that an app can be granted.
     let open = match target {
         Target::Open(open) if METHODS.contains(&request.method) => open,
         Target::Open(_) | Target::Closed => {
@@ -91,6 +94,7 @@ fn allowed<'a>(
         let detail = "Set Sealpost's secret RESEND_ACCOUNT_KEY to a key of Resend with full access.";
         return Err(Response::problem(RefusalCode::ResendKeyMissing, detail));
     };
+    // Mail that Resend sends by itself, such as a broadcast, would bypass the recipient allow-list and the daily limit.
     if config.allowed.is_some() && open.may_send(request.method) {
         let detail = "This Sealpost has ALLOWED_RECIPIENTS, so it passes on nothing that can make Resend send mail.";
         return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
@@ -137,6 +141,7 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
 
 /// Reserves a slot in each of the two buckets, and waits for it. Returns `false` if a wait would be too long.
 async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
+    // The interval between two calls for non-urgent mail. It is 0 if there is no rate limit.
     let (clock, ms) = (
         world.clock(),
         config

@@ -58,8 +58,8 @@ pub(super) async fn send<W: World>(
     response
 }
 
-/// Validates and records the request. Appends to `codes` the position and error code of each mail that a permissive
-/// batch leaves out.
+/// Validates and records the request. Appends to `left_out_codes` the position and error code of each mail that a
+/// permissive batch leaves out.
 async fn record_request<W: World>(
     world: &W,
     config: &Config,
@@ -83,6 +83,7 @@ async fn record_request<W: World>(
     let document = read_document(request.body.ok_or_else(too_large)?, BODY_BYTES_MAX).map_err(refused)?;
     // Without a key, no other request is ever compared with this one.
     let [hash, former_hash] = key.map(|_| hashes_of(&document, request.uploads)).unwrap_or_default();
+    // A request without a key gets a random one. The prefix keeps the callers' keys apart from those.
     let key = key.map_or_else(|| request_id(world.random()), |key| format!("key {key}"));
     let mails = match (is_batch, document) {
         (false, mail) => vec![mail],
@@ -112,6 +113,8 @@ async fn record_request<W: World>(
         ) {
             Ok(mut intent) => {
                 if config.resend_api.has_uuids {
+                    // The prefix determines the form of the mail's id. This special value requests a UUID, like
+                    // Resend's ids.
                     UUID.clone_into(&mut intent.prefix);
                 }
                 // `refusal` is set if the mail is well-formed, but the current settings refuse it. Such a mail is kept,
@@ -127,9 +130,11 @@ async fn record_request<W: World>(
             }
             Err(problem) => Some(problem),
         };
+        // A strict batch has a single error message, which must therefore name the mail's position.
         let position = (is_batch && !is_permissive).then_some(index);
         problems.extend(problem.map(|problem| (index, renamed(problem, position))));
     }
+    // Each well-formed mail's position and hashed recipient, by which the mails of an earlier request are matched.
     let recipients = recipients(config, accepted.iter().chain(&refused_by_settings));
     let recorded = match problems.first() {
         Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
@@ -137,6 +142,7 @@ async fn record_request<W: World>(
     };
     let (mails, to_publish) = match recorded {
         Ok(Accepted { mails, to_publish }) if !mails.is_empty() => {
+            // `recipients` begins with the accepted mails, in the order in which they were recorded.
             let places = recipients.iter().map(|(index, _)| *index);
             let response = |AcceptedIntent { id, cause, .. }| EmailId { id, cause };
             (places.zip(mails.into_iter().map(response)).collect(), to_publish)
@@ -175,6 +181,7 @@ async fn record_request<W: World>(
     Ok(Response { to_publish, ..response })
 }
 
+/// Gives the mails their idempotency keys, and records all or none of them.
 async fn record<W: World>(
     world: &W,
     config: &Config,
@@ -186,9 +193,11 @@ async fn record<W: World>(
     }
     keyed.identify(&mut mails);
     let mut intents: Vec<_> = mails.into_iter().map(|mail| mail.intent).collect();
+    // This sets `refusal` on mails with attachments if the files together are too large to store.
     refuse_too_many_files(&mut intents, &Families::of(world, config));
     match joined(intents.iter().filter_map(|intent| intent.refusal.as_ref())) {
         Some(problem) => Err(IntakeError::Request(problem)),
+        // The empty list means that these mails replace no earlier ones.
         None => record_parsed(world, config, &intents, &[]).await,
     }
 }
@@ -209,6 +218,7 @@ fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     for upload in uploads {
         let file = upload.bytes().map(Bytes::sha256_hex).unwrap_or_default();
         hash.update(&file);
+        // Earlier releases hashed only decoded files, and not those sent as plain text.
         if let Upload::Read(_) = upload {
             former.update(&file);
         }

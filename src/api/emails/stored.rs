@@ -71,6 +71,7 @@ pub(super) async fn list<W: World>(
         .filter(|limit| (1..=LIMIT_MAX).contains(limit))
         .ok_or_else(wrong)?;
     let [after, before] = ["after", "before"].map(|name| request.parameter(name).map(|id| as_stored(&id)));
+    // One extra row shows whether there is another page.
     let mut rows = match (&after, &before) {
         (after, None) => emails::older(world.database(), app, after.as_deref(), limit.saturating_add(1)).await?,
         (None, Some(before)) => emails::newer(world.database(), app, before, limit.saturating_add(1)).await?,
@@ -107,6 +108,8 @@ pub(super) async fn update<W: World>(
     let now = world.clock().now();
     let at = new_time_of(&request.json_body()?, now).map_err(|problem| Response::refused(&problem))?;
     require_own(world, names, id).await?;
+    // The mail's expiry time, and the period in which its recipient's mails are limited, both move with it. They depend
+    // on its family (kind of mail), so they are computed for all families, and the SQL picks the right one.
     let deadlines = default_deadlines(world.zones(), config, at.max(now));
     let families = config.policy.families();
     let limits = families
@@ -129,13 +132,14 @@ pub(super) async fn update<W: World>(
         ));
     }
     let response = Response::json(200, ChangedEmail { object: "email", id });
-    // If the mail is due now, queue it right after the response instead of waiting for the relay.
+    // If the mail is due now, `then_sweep` queues it right after the response, instead of at the next scheduled run.
     Ok(if at <= now { response.then_sweep() } else { response })
 }
 
 /// `POST /emails/{id}/cancel`. It succeeds only if the mail has certainly not gone out, and never will.
 pub(super) async fn cancel<W: World>(world: &W, names: &[String], id: &str) -> Result<Response, Failure> {
     require_own(world, names, id).await?;
+    // `None`: no operator is involved.
     Ok(match cancel::cancel(world, id, None).await {
         Ok(response) if response.canceled => Response::json(200, ChangedEmail { object: "email", id }),
         Ok(_) => Response::problem(
@@ -163,6 +167,7 @@ fn to_resend_email<'a>(
     now: Millis,
 ) -> Option<WholeEmail<'a>> {
     let view = MailView::of(&email.mail, config)?;
+    // Resend's response has no member for custom headers, so they are dropped below.
     let Wording { subject, html, text } = view.wording();
     let (
         ShownHead {
@@ -209,9 +214,11 @@ fn to_resend_email<'a>(
 fn last_event(email: &Email, now: Millis) -> &str {
     match email.status {
         Status::Pending | Status::Enqueued | Status::Retry if email.not_before > Some(now.get()) => "scheduled",
-        // A dead letter goes out once an operator retries it.
+        // A dead letter is a mail whose attempts have stopped. It has not failed for good, because an operator can
+        // retry it.
         Status::Pending | Status::Enqueued | Status::Retry | Status::Processing | Status::DeadLetter => "queued",
         Status::Sent => match email.delivery.as_deref() {
+            // `engagement` is `opened` or `clicked`.
             Some("delivered") => email.engagement.as_deref().unwrap_or("delivered"),
             Some("delayed") => "delivery_delayed",
             Some("scheduled") | None => "sent",
@@ -219,6 +226,7 @@ fn last_event(email: &Email, now: Millis) -> &str {
         },
         Status::Failed | Status::Expired => "failed",
         Status::Suppressed => "suppressed",
+        // Sealpost never sends these: an external mail was sent by another system, and a shadowed one is only counted.
         Status::Canceled | Status::External | Status::Shadowed => "canceled",
         Status::Unknown => "unknown",
     }

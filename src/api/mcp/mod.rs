@@ -1,9 +1,10 @@
-//! `POST /mcp`: the operations as tools of the Model Context Protocol, over streamable HTTP and without a session.
+//! `POST /mcp`: offers the operators' operations, such as `stats` and `cancel`, as tools of the Model Context Protocol,
+//! over streamable HTTP and without a session.
 //!
-//! It serves two generations of clients: those that name their protocol revision in each request (2026-07-28), and
-//! those that begin with a handshake (2025-11-25 and before). A tool that changes something responds to its first call
-//! with a dry run and a confirmation token (`proof`), and runs on a second call with that token. Operations that could
-//! show personal data are not offered.
+//! It serves two generations of clients: *modern* ones, which name their protocol revision in each request
+//! (2026-07-28), and those that begin with a handshake (2025-11-25 and before). A tool that changes something responds
+//! to its first call with a dry run and a confirmation token (`proof`), and runs on a second call with that token.
+//! Operations that could show personal data are not offered.
 //!
 //! Source: <https://modelcontextprotocol.io/specification/2026-07-28/basic/transports/streamable-http>.
 
@@ -167,6 +168,7 @@ fn tools(operator: &Operator) -> Value {
             if let Some(properties) = schema.get_mut("properties").and_then(Value::as_object_mut)
                 && changes
             {
+                // The confirmation token replaces the API's dry-run flag and its idempotency key (`ORDER_ID`).
                 properties.remove(DRY_RUN);
                 properties.remove(ORDER_ID);
                 let about = "The token from the dry run of the same operation. Without it, the call is only a dry run.";
@@ -224,6 +226,8 @@ async fn call<W: World>(
         });
     }
     let proof = given.as_ref().map(|proof| proof.as_str().unwrap_or_default());
+    // Without a token, this does a dry run. With one, it runs the operation, unless the token no longer fits
+    // (`Changed`).
     Ok(
         match step(world, config, operator, operation, &arguments, proof, None).await {
             Err(_) => invalid_arguments(),

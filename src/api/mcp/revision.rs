@@ -52,6 +52,9 @@ pub(super) const fn refusal(status: u16, code: i32, message: &'static str) -> Re
 }
 
 /// Whether the request uses the modern revision. Refuses one whose headers do not match its body.
+///
+/// The error codes are -32020 for such a mismatch, -32022 for an unsupported revision, and -32602 for invalid
+/// parameters.
 pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<String, Value>) -> Result<bool, Refusal> {
     let meta = params.get("_meta").and_then(Value::as_object);
     let in_body = meta.and_then(|meta| meta.get(VERSION_KEY)).and_then(Value::as_str);
@@ -105,6 +108,7 @@ mod tests {
         value.as_object().expect("an object").clone()
     }
 
+    /// Returns `Ok(true)` for the modern revision, `Ok(false)` for one with a handshake, or the error code.
     fn outcome(headers: &McpHeaders<'_>, method: &str, value: Value) -> Result<bool, i32> {
         is_modern(headers, method, &params(value)).map_err(|refusal| refusal.code)
     }

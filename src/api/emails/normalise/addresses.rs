@@ -20,6 +20,7 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
     let mut found = Vec::new();
     for entry in list(value) {
         match entry.as_str().map(unfolded) {
+            // A string that is not one valid mailbox may be a list.
             Some(text) if address::parse(&text).is_err() => {
                 found.extend(split(&text).map(|one| mailbox(one.into(), may_hide_recipient)));
             }
@@ -56,6 +57,8 @@ fn mailbox(value: Value, may_contain_mailbox: fn(&str, AddressError) -> bool) ->
     match value {
         Value::String(text) => {
             let text = unfolded(&text);
+            // A valid mailbox stays as it is. An invalid one is split into name and address, which then need no
+            // quoting.
             let normalised = address::parse(&text).err().and_then(|error| {
                 let (before, email) = parts(&text).filter(|(before, _)| !may_contain_mailbox(before, error))?;
                 Some(json!({ "name": name(unquoted(before)), "email": email }))
@@ -101,6 +104,7 @@ fn parts(text: &str) -> Option<(&str, &str)> {
 /// Whether a supposed display name may contain another recipient, who would be lost if it were quoted. A bare address
 /// is allowed as a name, as in `ada@example.org <ada@example.org>`.
 fn may_hide_recipient(name: &str, error: AddressError) -> bool {
+    // `NameNeedsQuotes` means that the parser objected to a special character in the name, and did not see a list.
     contains_list_entry(name, error)
         || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
 }
@@ -116,6 +120,7 @@ fn unquoted(name: &str) -> &str {
     quoted.filter(|inner| !inner.contains('"')).unwrap_or(name.trim())
 }
 
+/// Puts a display name on one line, removes needless invisible characters, and truncates it.
 fn name(text: &str) -> String {
     let name = without_needless(&one_line(text));
     cut(name.chars().take(NAME_CHARS_MAX).collect(), NAME_BYTES_MAX)
@@ -137,6 +142,7 @@ fn unfolded(text: &str) -> String {
             .split(breaks_a_header)
             .map(str::trim)
             .filter(|line| !line.is_empty());
+        // Each line but the last must end with a separator, or with the closing quote of a display name.
         lines.next_back();
         lines.any(|line| !line.ends_with(SEPARATORS) && !line.ends_with('"'))
     };

@@ -31,6 +31,7 @@ pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value
             0 => NAME_DEFAULT.to_owned(),
             1..=FILE_NAME_CHARS_MAX => name.to_owned(),
             count => {
+                // One character is reserved for the ellipsis.
                 let start = name.chars().take(FILE_NAME_CHARS_MAX - ENDING_CHARS - 1);
                 let ending = name.chars().skip(count.saturating_sub(ENDING_CHARS));
                 start.chain([ELLIPSIS]).chain(ending).collect()
@@ -57,6 +58,7 @@ pub(in crate::api::emails) fn replacement_content_id(id: &str) -> Option<String>
 
 /// Replaces `cid:` references to `id` in the HTML with `new_id`. References may be percent-encoded (RFC 2392).
 pub(in crate::api::emails) fn with_content_id(html: &str, id: &str, new_id: &str) -> String {
+    // `rest` is the HTML after one `cid:`. Returns it with the new id if it starts with `id`, literally or encoded.
     let changed = |rest: &str| {
         let after = rest.strip_prefix(id).filter(|after| after.starts_with(REFERENCE_ENDS));
         let encoded = rest.find(REFERENCE_ENDS).map(|end| rest.split_at(end));

@@ -19,13 +19,15 @@ const MESSAGE_ID_HEADERS: [&str; 2] = ["references", "in-reply-to"];
 /// Converts headers into an object with one line for each name, and drops empty ones. Several values of one name are
 /// joined, because providers accept each name only once.
 pub(in crate::api::emails) fn headers(value: Value) -> Value {
-    // Far too many headers are left for validation to refuse, because the loop below takes quadratic time.
+    // The loop below takes quadratic time. Twice the limit of `/emails` allows for headers that are merged or dropped;
+    // anything longer is left for validation to refuse.
     let Some(pairs) = pairs(value.clone()).filter(|pairs| pairs.len() <= 2 * VIA_EMAILS.count_max) else {
         return value;
     };
     let mut headers = Map::new();
     for (name, value) in pairs {
         let name = name.trim().replace(' ', "-");
+        // If the name has occurred before in another case, keep its first spelling.
         let name = headers
             .keys()
             .find(|known| known.eq_ignore_ascii_case(&name))
@@ -45,6 +47,7 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
         let line = match lines.iter().map(Value::as_str).collect::<Option<Vec<_>>>() {
             Some(texts) if texts.is_empty() => continue,
             Some(texts) => texts.join(separator).into(),
+            // Some value is not a string. Keep the list, so that validation refuses it.
             None => lines.into(),
         };
         headers.insert(name, line);
@@ -61,6 +64,7 @@ pub(in crate::api::emails) fn remove_reserved_headers(
     people: [Option<&Value>; 4],
     reply_to: &mut Vec<Value>,
 ) {
+    // `hash_input` is the canonical form of an address, which is suitable for comparing.
     let email_of = |one: &Value| parsed(one).map(|address| address.hash_input());
     let named = people.into_iter().flatten().cloned().flat_map(list);
     let named: BTreeSet<_> = named.filter_map(|one| email_of(&one)).gather();
@@ -73,10 +77,12 @@ pub(in crate::api::emails) fn remove_reserved_headers(
             return value.to_string().contains(AT) && !addresses().iter().all(is_named);
         }
         if name == "reply-to" {
+            // Both `take` calls only bound the work on a huge list. Validation enforces the real limit.
             for one in addresses().into_iter().take(2 * REPLY_TO_MAX) {
                 match email_of(&one) {
                     // Drop an invalid address if there is already a reply address. Otherwise validation refuses it.
                     None if !reply_to.is_empty() => {}
+                    // Drop a duplicate.
                     email
                         if reply_to
                             .iter()
@@ -91,6 +97,7 @@ pub(in crate::api::emails) fn remove_reserved_headers(
                 }
             }
         }
+        // `free` lists the reserved headers that `/emails` allows anyway, such as `Message-ID`.
         !is_reserved(&name, VIA_EMAILS.free)
     });
 }

@@ -55,6 +55,7 @@ pub(super) fn tags(value: Value) -> Option<Value> {
         let value = map_text(value, str::to_owned);
         let further = (2..=USER_TAGS_MAX).map(|number| format!("{name}_{number}"));
         let mut names = [name.clone()].into_iter().chain(further);
+        // Use the first name that is free, or that already has this value.
         let name = names.find(|name| tags.get(name).is_none_or(|known| *known == value))?;
         tags.insert(name, value);
     }
@@ -65,6 +66,7 @@ pub(super) fn tags(value: Value) -> Option<Value> {
 /// which is how Symfony sends tags.
 fn pairs(value: Value) -> Option<Vec<(String, Value)>> {
     let entries = match value {
+        // An object that contains only objects is treated as a list, because PHP encodes some lists that way.
         Value::Object(members) if !members.values().all(Value::is_object) => {
             return Some(members.into_iter().collect());
         }

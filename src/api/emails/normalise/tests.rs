@@ -13,10 +13,12 @@ use crate::mail::message::address::Address;
 use crate::mail::message::attachment::{Extractor, FileForms};
 use crate::mail::time::Millis;
 
-/// Translates a minimal mail with the members of `more` added. Returns the intent, or the code of the first error.
+/// Adds `overrides` to a minimal mail, and translates it as `/emails` does. Returns the intent (Sealpost's own form of
+/// the request), or the code of the first error.
 fn intent(more: &Value) -> Result<Intent, &'static str> {
     let mut mail = json!({ "from": "shop@example.com", "to": "ada@example.org", "subject": "s", "html": "h" });
     mail.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+    // As in a real request, the attachments are first extracted from the JSON. 1 is the depth of the mail's members.
     let (mut extractor, mut text) = (Extractor::new(1, FileForms::Lenient), Vec::new());
     extractor.push(mail.to_string().as_bytes(), &mut text);
     let families = vec![FamilyShape {
@@ -43,36 +45,47 @@ fn file(name: &str, content: &str) -> Value {
 fn a_malformed_but_unambiguous_mail_equals_its_correct_form() {
     let base64 = |text: &str| STANDARD.encode(text);
     let calendar = "BEGIN:VCALENDAR\r\nSUMMARY:Gr\u{fc}\u{df}e\r\nEND:VCALENDAR\r\n";
+    // A long text file that consists only of characters of URL-safe base64, but must still be read as text.
     let ids = "0199a1b2-3c4d-7e5f-8a6b-7c8d9e0f1a2b\n".repeat(3_000);
     // Each pair has the members as an app sends them, and their correct form.
     for (sent, meant) in [
+        // Reserved and empty headers are dropped, and `Reply-To` moves into `reply_to`.
         (json!({ "headers": { "Idempotency-Key": "k1", "Return-Path": "<b@example.com>", "Content-Type": "text/html" } }), json!({})),
         (json!({ "headers": { "To": "Ada <ADA@example.org>", "from": "shop@example.com", "X-A": " ", "X-B": null } }), json!({})),
         (json!({ "reply_to": "r@example.com", "headers": { "Reply-To": "=?utf-8?Q?R?=\r\n <r@example.com>" } }), json!({ "reply_to": "r@example.com" })),
         (json!({ "reply_to": "r@example.com", "headers": { "reply-to": "r@example.com, s@example.com" } }), json!({ "reply_to": ["r@example.com", "s@example.com"] })),
         (json!({ "headers": { "Reply-To": "R <r@example.com>" } }), json!({ "reply_to": "R <r@example.com>" })),
+        // Headers and subjects become single lines.
         (json!({ "headers": { "X-A": "one\r\n two", "X-B": 7, "X-C": ["c"], "x-c": "c" } }), json!({ "headers": { "X-A": "one two", "X-B": "7", "X-C": "c" } })),
         (json!({ "headers": [{ "name": "X-A", "value": "a\r\nBcc: e@example.org" }] }), json!({ "headers": { "X-A": "a Bcc: e@example.org" } })),
         (json!({ "subject": "a\tb\n", "html": "h\0" }), json!({ "subject": "a b" })),
+        // 497 two-byte letters and the ellipsis are the most that fit into a header's value.
         (json!({ "subject": "\u{e4}".repeat(600) }), json!({ "subject": "\u{e4}".repeat(497) + "…" })),
+        // Display names are quoted, and address lists are split.
         (json!({ "from": "\"Acme\" status <shop@example.com>" }), json!({ "from": r#""\"Acme\" status" <shop@example.com>"# })),
         (json!({ "from": ["I <3\nyou\u{200b} <shop@example.com>"] }), json!({ "from": "\"I <3 you\" <shop@example.com>" })),
         (json!({ "to": { "0": "\u{a0}a@example.org\n", "2": { "name": "B", "address": "b@example.org" } }, "cc": [" "] }), json!({ "to": ["a@example.org", "B <b@example.org>"] })),
         (json!({ "to": "a@example.org; b@example.org," }), json!({ "to": ["a@example.org", "b@example.org"] })),
         (json!({ "to": r#"L, A <a@example.org>, "x@y, z" <b@example.org>"# }), json!({ "to": [r#""L, A" <a@example.org>"#, r#""x@y, z" <b@example.org>"#] })),
+        // Other spellings of a member's name are accepted, but Resend's own wins.
         (json!({ "replyTo": "r@example.com", "scheduled_at": null, "scheduledAt": "in 1 hour", "BCC": "b@example.org" }), json!({ "reply_to": "r@example.com", "scheduled_at": "in 1 hour", "bcc": "b@example.org" })),
         (json!({ "reply_to": "r@example.com", "replyTo": "other" }), json!({ "reply_to": "r@example.com" })),
+        // A repeated tag is numbered, and an empty one is dropped.
         (json!({ "tags": [{ "X-Tag": "a" }, { "X-Tag": "b" }, { "name": "n", "value": 7 }, { "name": "e", "value": "" }] }), json!({ "tags": { "X-Tag": "a", "X-Tag_2": "b", "n": "7" } })),
+        // File names lose path separators and trailing dots, and are truncated to 200 characters.
         (file("2026/001.pdf. ", "-_8"), file("2026_001.pdf", "+/8=")),
         (file(&format!("{}.pdf", "a".repeat(300)), "aGk="), file(&format!("{}…{}.pdf", "a".repeat(179), "a".repeat(16)), "aGk=")),
+        // A text file may be sent as plain text, as unpadded or URL-safe base64, or as a data URL.
         (file("invite.ics", calendar), file("invite.ics", &base64(calendar))),
         (file("ids.csv", &ids), file("ids.csv", &base64(&ids))),
         (file("a.txt", "aGk"), file("a.txt", &base64("hi"))),
         (file("a.csv", "Pj4-Pz8_ "), file("a.csv", &base64(">>>???"))),
         (file("a.csv", "data:text/csv;base64,SvxyZ2Vu"), file("a.csv", "SvxyZ2Vu")),
+        // Objects are accepted in place of lists.
         (json!({ "attachments": {}, "tags": {} }), json!({})),
         (json!({ "tags": { "name": "n", "value": "9" } }), json!({ "tags": { "n": "9" } })),
         (json!({ "tags": { "name": "n", "value": "9", "plan": "a" } }), json!({ "tags": [{ "name": "name", "value": "n" }, { "name": "value", "value": "9" }, { "plan": "a" }] })),
+        // Unusual punctuation and line breaks in addresses and headers.
         (json!({ "from": "\"a@example.org\" @ Acme, Inc. <shop@example.com>" }), json!({ "from": { "name": "\"a@example.org\" @ Acme, Inc.", "email": "shop@example.com" } })),
         (json!({ "to": "A <a@example.org>;\r\n b@example.org (B);" }), json!({ "to": ["A <a@example.org>", "B <b@example.org>"] })),
         (json!({ "to": "A <a\u{ff20}example.org>, B <b@example.org>" }), json!({ "to": ["A <a@example.org>", "B <b@example.org>"] })),
@@ -81,7 +94,9 @@ fn a_malformed_but_unambiguous_mail_equals_its_correct_form() {
         (json!({ "headers": { "X-Metadata": "a\r\n ".repeat(2_000) } }), json!({ "headers": { "X-Metadata": "a ".repeat(2_000).trim_end() } })),
         (json!({ "to": "[Ops] <on call>, Ada <ada@example.org>" }), json!({ "to": "\"[Ops] <on call>, Ada\" <ada@example.org>" })),
         (json!({ "to": "\"ada@example.org\"\r\n <ada@example.org>" }), json!({ "to": "\"ada@example.org\" <ada@example.org>" })),
+        // "Yes" could be unpadded base64, but would not decode to text.
         (file("a.txt", "Yes"), file("a.txt", &base64("Yes"))),
+        // A content id with a space is replaced by its hash, in the HTML too. `my logo 2` is another id, and stays.
         (
             json!({ "html": "<img src='cid:my logo'><img src=\"cid:my%20logo\"><img src='cid:my logo 2'> url(cid:my logo)", "attachments": { "content": "aGk=", "contentId": "my logo", "contentType": "png" } }),
             json!({ "html": "<img src='cid:10b7ba226aafd005'><img src=\"cid:10b7ba226aafd005\"><img src='cid:my logo 2'> url(cid:10b7ba226aafd005)", "attachments": [{ "filename": "attachment", "content": "aGk=", "content_id": "10b7ba226aafd005" }] }),
@@ -101,6 +116,7 @@ fn a_malformed_but_unambiguous_mail_equals_its_correct_form() {
 #[rustfmt::skip]
 fn an_ambiguous_or_unsafe_mail_is_refused() {
     for (sent, code) in [
+        // Fixing any of these could add or lose an address.
         (json!({ "headers": { "Bcc": "eve@example.org" } }), "header_reserved"),
         (json!({ "headers": { "X-A\r\nBcc": "eve@example.org" } }), "header_name_invalid"),
         (json!({ "to": "Ada <ada.example.org>; Bob <b@example.org>" }), "address_several"),
@@ -108,7 +124,9 @@ fn an_ambiguous_or_unsafe_mail_is_refused() {
         (json!({ "from": "A <a@example.org>, B <b@example.org>" }), "address_several"),
         (json!({ "to": "a@example.org\u{2028}B <b@example.org>" }), "address_control_character"),
         (json!({ "headers": { "Bcc": "eve\u{ff20}example.org" } }), "header_reserved"),
+        // These headers are too large in total.
         (json!({ "headers": Value::from_iter((0..9).map(|at| (format!("X-{at}"), "a".repeat(8_000)))) }), "headers_too_many"),
+        // These are neither clean base64, nor clearly the text of a text file.
         (file("a.pdf", "File not found"), "base64_invalid"),
         (file("a.csv", "SvxyZ2VuO0v2bG4"), "base64_invalid"),
         (file("a.csv", "aGk=aGk="), "base64_invalid"),
@@ -140,6 +158,7 @@ proptest! {
         });
         let content = intent(&mail).unwrap().content;
         let all: Vec<&Address> = content.recipients.iter().map(|(_, one)| one).chain(&content.head.from).collect();
+        // The two addresses are the one recipient and the sender.
         prop_assert!(all.len() == 2 && all.iter().all(|one| one.email == "ada@example.org"));
         prop_assert!(!content.head.headers["X-A"].contains(char::is_control));
     }

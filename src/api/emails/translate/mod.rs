@@ -2,7 +2,10 @@
 //! translated back to Resend's field names.
 //!
 //! This module maps the fields, and `normalise` fixes their values. The result is validated like any other intent. A
-//! `Member` is a JSON value together with its path in the request (`place`), which errors refer to.
+//! *family* is a configured kind of mail, which may have a template.
+//!
+//! A `Member` is an optional JSON value together with its path in the request (`place`), which errors refer to.
+//! `Member::default()` is an omitted member, and `Member::ready` holds a value that is already parsed.
 
 pub(in crate::api) mod outline;
 mod times;
@@ -53,6 +56,9 @@ const TAGS_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send a list of ob
 const FILE_INVALID: &str = "Send the file as base64, as a Buffer, or as a list of bytes. Only a text file of up to 4 MiB may be sent as its text.";
 const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or in the tag sealpost_family. Templates that are stored at Resend are not used.";
 
+// `request!` makes every field a `Member`; the declared types are only for the OpenAPI schema. It also generates
+// `take`, which fills the struct from `members(is_omitted)`, a reader of a JSON object that skips the values for which
+// the predicate is true. `foreign` allows unknown members, and other spellings of names.
 request! {
     foreign
 
@@ -132,7 +138,8 @@ fn example() -> Value {
     json!({ "to": "ada@example.org", "subject": "Your order is on its way", "text": "It arrives on Monday." })
 }
 
-/// Translates and validates one mail. The intent has a placeholder as its key, which the caller must replace.
+/// Translates and validates one mail. The intent has a placeholder as its idempotency key, which the caller must
+/// replace.
 pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
     let refused = |fault: Fault, place: &Pointer| invalid(vec![fault.at(place)]);
     let root = Member::<()>::root(mail);
@@ -163,6 +170,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let mut html = mail.html;
     let files: Vec<_> = files.iter().map(|file| attachment(file, &mut html)).collect();
     let (no_key, no_variables) = (json!("-"), json!({}));
+    // Content that is sent together with a template is passed on too, so that validation sees the conflict.
     let has_content = !has_template || html.is_sent() || mail.text.is_sent();
     let no_subject = Member::new(mail.subject.place.clone(), None);
     // An intent has its subject at the top level if it uses a template, and otherwise inside `content`.
@@ -172,13 +180,14 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         (no_subject, mail.subject)
     };
     let content = ContentRequest {
-        // This head is empty, because sender, reply addresses and headers are set on the intent below.
+        // `|_| true` omits every member, because sender, reply addresses and headers are set on the intent below.
         head: HeadRequest::take(&mut root.members(|_| true)),
         subject: content_subject,
         html,
         text: mail.text,
     };
     let request = IntentRequest {
+        // These members identify the mail, for recognising duplicates.
         fact: FactRequest {
             identity: IdentityRequest {
                 key: Member::default(),
@@ -221,9 +230,11 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         },
         locale: Member::new(mail.tags.place.clone(), tag(LOCALE_TAG)),
     };
+    // Validate the assembled request as a single intent.
     checks.alone(&Member::ready(Pointer::default(), Some(request)))
 }
 
+/// Returns the family named by the template's id or by the tag, or else the default family of `/emails`.
 fn family_name(template: &EmailTemplate<'_>, tags: Option<&Value>) -> String {
     let named = template.id.get().or_else(|| tags?.get(FAMILY_TAG));
     // Resend's template aliases have hyphens where family names have underscores.
@@ -235,6 +246,7 @@ fn family_name(template: &EmailTemplate<'_>, tags: Option<&Value>) -> String {
 /// Reads the body of `PATCH /emails/{id}`.
 pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> {
     let root = Member::<()>::root(body);
+    // `|_| false` keeps empty values, so that they are reported as invalid and not as missing.
     let EmailUpdateRequest { scheduled_at } = EmailUpdateRequest::take(&mut root.members(|_| false));
     let sent = scheduled_at.value.as_deref().ok_or(fields::REQUIRED);
     let at = sent.and_then(|at| time_of(at, now));
@@ -251,6 +263,7 @@ pub(super) fn with_resend_field_names(error: FieldError) -> FieldError {
             .find(|(ours, _)| *ours == name)
             .map_or(name, |(_, theirs)| theirs)
         {
+            // Resend has `subject`, `html` and `text` at the top level.
             "content" if depth == 0 => {}
             index if index.parse::<usize>().is_ok() => path.extend(["[", index, "]"]),
             name => path.extend([if path.is_empty() { "" } else { "." }, name]),

@@ -1,4 +1,8 @@
-//! Reads the family and the recipients of a mail that failed validation, so that its refusal can be counted under them.
+//! Reads the family (kind of mail) and the recipients of a mail that failed validation, so that its refusal can be
+//! counted under them.
+//!
+//! Nothing here can fail: `take` only picks a struct's members out of a JSON object, and treats empty values as
+//! omitted.
 
 use serde_json::Value;
 
@@ -19,7 +23,7 @@ pub(in crate::api) fn family_of(mail: &Value) -> String {
     )
 }
 
-/// The valid recipients of a mail or an intent, whatever else is wrong with it.
+/// Returns the valid recipients of a mail sent to `/emails` or `/v1/intents`, whatever else is wrong with it.
 pub(in crate::api) fn recipients_of(mail: &Value) -> Vec<Address> {
     let root = Member::<()>::root(mail);
     let EmailRequest { to, cc, bcc, .. } = EmailRequest::take(&mut root.members(is_empty_value));
