@@ -89,8 +89,20 @@ pub(super) fn tiles(
             @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
                 (view("Decide", "unknown", "mails that may have gone out", grouped(*unknown), Tone::Bad))
                 // Dead letters have two classes: a fault on our side (`pipeline`), or a refusal by the provider.
-                (view("Retry or cancel", "dead_letters", "mails that are stuck", grouped(dead.pipeline.saturating_add(dead.recipient)), Tone::Bad))
-                (view("Check the address", "mails?which=unreached", "bounced or stopped in 24 hours", grouped(*unreached), Tone::Warn))
+                (view(
+                    "Retry or cancel",
+                    "dead_letters",
+                    "mails that are stuck",
+                    grouped(dead.pipeline.saturating_add(dead.recipient)),
+                    Tone::Bad
+                ))
+                (view(
+                    "Check the address",
+                    "mails?which=unreached",
+                    "bounced or stopped in 24 hours",
+                    grouped(*unreached),
+                    Tone::Warn
+                ))
             }
             @if let Some((path, ..)) = set_up.iter().find(|(_, count, _)| *count > 0).or(set_up.first()) {
                 @let total = set_up.iter().fold(0i64, |total, (_, count, _)| total.saturating_add(*count));
@@ -227,7 +239,12 @@ pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Mark
     });
     let rows: Vec<_> = rows.collect();
     html! {
-        (switch("dead_letters", &visit.given, "class", &[("", "All"), ("pipeline", "Ours to fix"), ("recipient", "Declined by the provider")]))
+        (switch(
+            "dead_letters",
+            &visit.given,
+            "class",
+            &[("", "All"), ("pipeline", "Ours to fix"), ("recipient", "Declined by the provider")]
+        ))
         (filters(listed, &rows, "dead_letters", &html! {}, &actions))
         (mails(listed, "Since", &rows))
     }

@@ -37,7 +37,8 @@ impl Chart<'_> {
                         @if let Some(limit) = self.limit { " · Dashed line: the limit of " (format(limit)) }
                     }
                 }
-                svg viewBox={ "0 0 " (width) " " (HEIGHT) } preserveAspectRatio="none" role="img" aria-label=(self.title) {
+                svg viewBox={ "0 0 " (width) " " (HEIGHT) } preserveAspectRatio="none"
+                    role="img" aria-label=(self.title) {
                     @for (place, (label, value)) in bars.iter().enumerate().filter(|(_, (_, value))| *value > 0.0) {
                         // `.over[condition]` sets the CSS class of a red bar. Each bar has a gap of one unit on either
                         // side.

@@ -83,7 +83,11 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
             ]))
         }
         @if items.iter().any(|entry| entry.outbox_id.is_some()) {
-            (personal::offer(visit, "An address can be shown while the mail that caused its suppression is stored.", "Show addresses"))
+            (personal::offer(
+                visit,
+                "An address can be shown while the mail that caused its suppression is stored.",
+                "Show addresses"
+            ))
         }
         (table(&columns, items, "Nobody is suppressed.", &cells))
     }
@@ -129,7 +133,10 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
             @if let Some(known) = recipient.filter(|known| !known.entries.iter().any(is_stopped)) {
                 (visit.button(&url("suppress", &[("recipientHash", &known.recipient_hash)]), "Suppress this recipient"))
             }
-            (visit.button(&url("forget", &[("recipientHash", stored_as), ("cancelWaiting", "true")]), "Erase this person's data"))
+            (visit.button(
+                &url("forget", &[("recipientHash", stored_as), ("cancelWaiting", "true")]),
+                "Erase this person's data"
+            ))
         }
         @if let Some(known) = recipient.filter(|known| !known.history.is_empty()) {
             h2 { "History of suppressions" }
@@ -159,7 +166,10 @@ pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
         vec![
             plain(scope(&pause.scope)),
             badge(state, tone),
-            html! { (phrase(&pause.reason)) @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the response")) } } },
+            html! {
+                (phrase(&pause.reason))
+                @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the response")) } }
+            },
             html! { (by) small { (when(pause.since, now)) } },
             // A pause for too many bounces or complaints does not end by itself.
             if holds && pause.strikes > 0 && is_rate_reason(&pause.reason) {

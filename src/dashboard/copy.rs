@@ -38,7 +38,11 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
                 @let new = named.iter().find(|new| new.recipient_hash == hash);
                 li {
                     div {
-                        @if one.address.is_some() { (mailboxes(one.address.as_slice())) } @else { "Recipient " (number) }
+                        @if one.address.is_some() {
+                            (mailboxes(one.address.as_slice()))
+                        } @else {
+                            "Recipient " (number)
+                        }
                         " "
                         b { @match new {
                             None => "does not get it.",
@@ -55,11 +59,17 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
                         p.buttons {
                             (visit.button(&entry.url("lift_suppression"), "Lift the suppression"))
                             @if may_be_redirected {
-                                (visit.button(&mail.with("elsewhere", "true").url("send_again"), "Send to a corrected address"))
+                                (visit.button(
+                                    &mail.with("elsewhere", "true").url("send_again"),
+                                    "Send to a corrected address"
+                                ))
                             }
                         }
                     } @else if named.len() > 1 && new.is_some_and(|new| !new.left_out) {
-                        (buttons(&[visit.button(&mail.with("recipientHash", hash).url("send_again"), "Send to them alone")]))
+                        (buttons(&[visit.button(
+                            &mail.with("recipientHash", hash).url("send_again"),
+                            "Send to them alone"
+                        )]))
                     }
                 }
             }

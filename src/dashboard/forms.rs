@@ -302,7 +302,8 @@ impl Form<'_> {
             return html! {};
         };
         let content = html! {
-            (self.hidden_fields(&[NOTE, KEEP_PLEDGES])) (hidden(KEEP_PLEDGES, value)) span { (text) } button.quiet { (button) }
+            (self.hidden_fields(&[NOTE, KEEP_PLEDGES]))
+            (hidden(KEEP_PLEDGES, value)) span { (text) } button.quiet { (button) }
         };
         self.visit.form(self.action.name, "note info line", &content)
     }

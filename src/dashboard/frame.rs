@@ -136,7 +136,8 @@ impl Visit<'_> {
             nav aria-label="Main" {
                 @for (name, tabs) in MENU {
                     // A section links to its first tab that the role allows.
-                    a href={ "/dashboard" (tabs.iter().find(is_allowed).map_or("", |(path, _)| path)) } aria-current=[(name == section).then_some("true")] {
+                    a href={ "/dashboard" (tabs.iter().find(is_allowed).map_or("", |(path, _)| path)) }
+                        aria-current=[(name == section).then_some("true")] {
                         (name)
                     }
                 }
@@ -159,7 +160,9 @@ impl Visit<'_> {
             }
             h1 { (title) }
             (body)
-            @if self.has_omitted_buttons.get() { p { small { "Some actions are not offered here, because they need a higher role than yours." } } }
+            @if self.has_omitted_buttons.get() {
+                p { small { "Some actions are not offered here, because they need a higher role than yours." } }
+            }
         };
         // The window's title goes into the browser's history, so it never holds a subject.
         let name = tabs.iter().find(|(path, name)| *path == tab && !name.is_empty());
@@ -170,7 +173,8 @@ impl Visit<'_> {
         html! {
             search {
                 (self.form("search", "find", &html! {
-                    input type="search" name="q" required autocomplete="off" spellcheck="false" aria-label="Search mails"
+                    input type="search" name="q" required autocomplete="off" spellcheck="false"
+                        aria-label="Search mails"
                         placeholder="Address, name, subject, id or key";
                     button { "Search" }
                     @if self.reveals.is_none() {

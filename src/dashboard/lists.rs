@@ -174,7 +174,17 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
     // An operator whose role cannot search gets a switch between waiting and sent mails instead.
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
     let has_switch = list.tab == "/mails" && !visit.may_open("/dashboard/search");
-    let body = html! { p.lead { (list.about) } @if has_switch { (switch("mails", &visit.given.with("cause", "").with("settledFrom", "").with("settledUntil", ""), "which", &kinds)) } (content) (paging(list.name, &visit.given, next.as_deref())) };
+    let body = html! {
+        p.lead { (list.about) }
+        @if has_switch {
+            (switch(
+                "mails",
+                &visit.given.with("cause", "").with("settledFrom", "").with("settledUntil", ""),
+                "which",
+                &kinds
+            ))
+        } (content) (paging(list.name, &visit.given, next.as_deref()))
+    };
     visit.page(200, list.tab, &plain(list.title), &body)
 }
 
@@ -210,12 +220,16 @@ fn render<'a>(listed: &ListContext<'_>, response: Option<&'a OperationResponse>)
         Some(OperationResponse::Tokens(tokens)) => (controls::tokens(tokens), &None),
         // These have no list.
         #[rustfmt::skip]
-        Some(OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Stats(_) | OperationResponse::Search(_) | OperationResponse::RevealMails(_)
-             | OperationResponse::RetryDead(_) | OperationResponse::TryNow(_) | OperationResponse::Purge(_) | OperationResponse::Explain(_) | OperationResponse::Intent(_)
-             | OperationResponse::Cancel(_) | OperationResponse::Reveal(_) | OperationResponse::Timeline(_) | OperationResponse::Message(_) | OperationResponse::SendAgain(_)
-             | OperationResponse::Resolve(_) | OperationResponse::LookUp(_) | OperationResponse::Suppress(_) | OperationResponse::LiftSuppression(_)
-             | OperationResponse::Recipient(_) | OperationResponse::Forget(_) | OperationResponse::ReplayQuarantined(_) | OperationResponse::DiscardQuarantined(_)
-             | OperationResponse::DiscardMany(_) | OperationResponse::Pause(_) | OperationResponse::LiftPause(_) | OperationResponse::RetryEvents(_)
-             | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_) | OperationResponse::ImportSuppressions(_)) => (html! {}, &None),
+        Some(OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Stats(_)
+        | OperationResponse::Search(_) | OperationResponse::RevealMails(_) | OperationResponse::RetryDead(_)
+        | OperationResponse::TryNow(_) | OperationResponse::Purge(_) | OperationResponse::Explain(_)
+        | OperationResponse::Intent(_) | OperationResponse::Cancel(_) | OperationResponse::Reveal(_)
+        | OperationResponse::Timeline(_) | OperationResponse::Message(_) | OperationResponse::SendAgain(_)
+        | OperationResponse::Resolve(_) | OperationResponse::LookUp(_) | OperationResponse::Suppress(_)
+        | OperationResponse::LiftSuppression(_) | OperationResponse::Recipient(_) | OperationResponse::Forget(_)
+        | OperationResponse::ReplayQuarantined(_) | OperationResponse::DiscardQuarantined(_) | OperationResponse::DiscardMany(_)
+        | OperationResponse::Pause(_) | OperationResponse::LiftPause(_) | OperationResponse::RetryEvents(_)
+        | OperationResponse::AcceptMissing(_) | OperationResponse::Find(_) | OperationResponse::File(_)
+        | OperationResponse::ImportSuppressions(_)) => (html! {}, &None),
     }
 }

@@ -159,9 +159,16 @@ pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup
                 }
                 "."
             }
-            (buttons(&[listed.button_if_effective("accept_missing", Fields::of(&[("day", &day.day)]), "Accept the loss")]))
+            (buttons(&[listed.button_if_effective(
+                "accept_missing",
+                Fields::of(&[("day", &day.day)]),
+                "Accept the loss"
+            )]))
         }
-        @for (part, title) in [(&day.owed, "Mails that were not finished"), (&day.not_heard_of, "Mails without a report from the provider")] {
+        @for (part, title) in [
+            (&day.owed, "Mails that were not finished"),
+            (&day.not_heard_of, "Mails without a report from the provider")
+        ] {
             @let rows: Vec<_> = part.iter().map(MailRow::from).collect();
             @if !rows.is_empty() { h2 { (title) } (mail_table(visit, &rows, &listed.revealed, "Recorded", "")) }
         }

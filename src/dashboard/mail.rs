@@ -217,7 +217,16 @@ fn render(
                     Some(_) => "The recipient gets no mail of this family now.",
                     None => "",
                 })),
-                (if explained.why == Why::WillExpire { "Expires" } else if explained.attempts.is_empty() { "Goes out" } else { "Next try" }, goes_out(visit, explained)),
+                (
+                    if explained.why == Why::WillExpire {
+                        "Expires"
+                    } else if explained.attempts.is_empty() {
+                        "Goes out"
+                    } else {
+                        "Next try"
+                    },
+                    goes_out(visit, explained)
+                ),
                 ("Wrong data", html! {
                     @for error in &explained.errors {
                         div { code { (untrusted(&error.path)) } " " (error.detail) }
@@ -240,7 +249,11 @@ fn render(
                 @if let Some((message, page)) = content {
                     div.card { (message::show(message, page)) }
                 } @else if visit.may_open("/dashboard/message") {
-                    (personal::offer(visit, "The recipient, the content and the words of any refusal are hidden.", "Show the mail"))
+                    (personal::offer(
+                        visit,
+                        "The recipient, the content and the words of any refusal are hidden.",
+                        "Show the mail"
+                    ))
                 } @else {
                     p.empty { "Your role does not show recipients or content." }
                 }
@@ -255,7 +268,10 @@ fn render(
                                 " Reason: " (phrase(or_empty(&step.code))) "."
                             }
                             @let at = step.at.0.to_string();
-                            small { time datetime=(at) { (moment(&at)) } @if let Some(name) = &step.provider { " · " (name) } }
+                            small {
+                                time datetime=(at) { (moment(&at)) }
+                                @if let Some(name) = &step.provider { " · " (name) }
+                            }
                         }
                     }
                 }
@@ -327,7 +343,11 @@ fn recipients(visit: &Visit<'_>, each: &[RecipientState]) -> Markup {
                             @if one.address.is_some() { ": " (mailboxes(one.address.as_slice())) }
                         }))
                         " "
-                        @if one.left_out && one.state != "bounced" { (badge("Left out", Tone::Plain)) } @else { (state_badge(one.state)) }
+                        @if one.left_out && one.state != "bounced" {
+                            (badge("Left out", Tone::Plain))
+                        } @else {
+                            (state_badge(one.state))
+                        }
                     }
                 }
             }

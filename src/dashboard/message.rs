@@ -25,7 +25,9 @@ pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages
         @for file in &message.files {
             div {
                 @if file.can_be_downloaded {
-                    a href=(url("file", &[("id", &message.course.id), ("position", &file.position.to_string())])) { (untrusted(&file.name)) }
+                    a href=(url("file", &[("id", &message.course.id), ("position", &file.position.to_string())])) {
+                        (untrusted(&file.name))
+                    }
                 } @else { (untrusted(&file.name)) }
                 @if let Some(bytes) = file.bytes { " " small { (size(bytes)) } }
             }
@@ -41,16 +43,33 @@ pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages
             ("Left out", mailboxes(&message.left_out)),
             ("Reply to", mailboxes(&message.reply_to)),
             ("Files", files),
-            ("Tags", html! { @for (name, value) in &message.tags { div { (untrusted(name)) ": " (untrusted(value)) } } }),
+            (
+                "Tags",
+                html! { @for (name, value) in &message.tags { div { (untrusted(name)) ": " (untrusted(value)) } } }
+            ),
         ]))
         @if !page.is_empty() {
             iframe title="The mail" sandbox="" referrerpolicy="no-referrer" srcdoc={ (FRAME_HEAD) (page) } {}
-            p { small { "Links, scripts and images from the web are turned off." @if with_embedded_images.lacks_images { " Some of the mail's own images are too large, hidden or not stored." } } }
+            p {
+                small {
+                    "Links, scripts and images from the web are turned off."
+                    @if with_embedded_images.lacks_images {
+                        " Some of the mail's own images are too large, hidden or not stored."
+                    }
+                }
+            }
             @if !text.is_empty() { details { summary { "Plain text" } pre dir="auto" { (text) } } }
         } @else if !text.is_empty() {
             pre dir="auto" { (text) }
         }
-        @if !message.hidden.is_empty() { p { small { "One-time codes and links are hidden." @if !message.files.is_empty() { " The files may contain them, so they cannot be downloaded." } } } }
+        @if !message.hidden.is_empty() {
+            p {
+                small {
+                    "One-time codes and links are hidden."
+                    @if !message.files.is_empty() { " The files may contain them, so they cannot be downloaded." }
+                }
+            }
+        }
     }
 }
 

@@ -135,14 +135,22 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 }
                 "."
                 @if reached == 0 && !named.is_empty() { " ALLOWED_RECIPIENTS keeps it from them." }
-                @if copy.replaces_dead_letter { " It takes the place of the dead letter, which goes to nobody any more." }
+                @if copy.replaces_dead_letter {
+                    " It takes the place of the dead letter, which goes to nobody any more."
+                }
                 (new_mail(&copy.id))
             }
             OperationResponse::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
             // The mail was replaced by a copy, which has not ended yet.
-            OperationResponse::Cancel(done) if done.status.phase() == Phase::Open => { "Its copy goes on. Cancel that by its own id." }
+            OperationResponse::Cancel(done) if done.status.phase() == Phase::Open => {
+                "Its copy goes on. Cancel that by its own id."
+            }
             OperationResponse::Cancel(_) => { "The mail " (be) " stopped, but it may have gone out already." }
-            OperationResponse::TryNow(done) => (count_sentence(done.woken.saturating_as(), "mail", "queued for a retry")),
+            OperationResponse::TryNow(done) => (count_sentence(
+                done.woken.saturating_as(),
+                "mail",
+                "queued for a retry"
+            )),
             OperationResponse::Purge(done) => {
                 (count_sentence(done.purged.saturating_as(), "mail", "canceled"))
                 @for (place, kind) in done.items.iter().enumerate() {
@@ -169,7 +177,8 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             },
             OperationResponse::Resolve(done) if is_duplicate(done) => "This decision was recorded before.",
             OperationResponse::Resolve(Resolved::SentAgain(mail)) => {
-                "A new mail " (be) " queued for the same recipients. Anybody who is suppressed is left out." (new_mail(&mail.id))
+                "A new mail " (be) " queued for the same recipients. Anybody who is suppressed is left out."
+                (new_mail(&mail.id))
             }
             OperationResponse::Resolve(_) if given.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
             OperationResponse::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }
@@ -191,7 +200,9 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             }
             OperationResponse::Forget(done) => {
                 @let kinds = erased(&done.removed);
-                @if done.canceled > 0 { (count_sentence(done.canceled.saturating_as(), "waiting mail", "canceled")) " " }
+                @if done.canceled > 0 {
+                    (count_sentence(done.canceled.saturating_as(), "waiting mail", "canceled")) " "
+                }
                 "Of the data about "
                 @match given.get("address") {
                     "" => "this person",
@@ -210,24 +221,38 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             OperationResponse::DiscardMany(done) => (count_sentence(done.discarded.saturating_as(), "input", "discarded")),
             OperationResponse::Pause(set) => {
                 "Sending " (be) " paused for " (covered(&set.pause.scope)) (until(set.pause.until)) "."
-                @if set.longer_one_stays { " That is the end of a longer pause, which stays. To shorten it, lift it first." }
-                @if set.under_way > 0 { " " (counted(set.under_way, "mail")) " may still go out in the next half minute." }
+                @if set.longer_one_stays {
+                    " That is the end of a longer pause, which stays. To shorten it, lift it first."
+                }
+                @if set.under_way > 0 {
+                    " " (counted(set.under_way, "mail")) " may still go out in the next half minute."
+                }
             }
             OperationResponse::LiftPause(done) => {
                 "The pause for " (covered(&done.scope)) " " (be) " lifted."
                 @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
                 @if waiting > 0 { " " (count_sentence(waiting, "waiting mail", "released")) }
             }
-            OperationResponse::RetryEvents(done) => (count_sentence(done.retried.saturating_as(), "event", "queued for a retry")),
-            OperationResponse::AcceptMissing(done) => { "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted." }
+            OperationResponse::RetryEvents(done) => (count_sentence(
+                done.retried.saturating_as(),
+                "event",
+                "queued for a retry"
+            )),
+            OperationResponse::AcceptMissing(done) => {
+                "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted."
+            }
             // These change nothing.
-            OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Queues(_) | OperationResponse::Stats(_) | OperationResponse::Mails(_)
-            | OperationResponse::Search(_) | OperationResponse::RevealMails(_) | OperationResponse::Rates(_) | OperationResponse::DeadLetters(_)
-            | OperationResponse::Explain(_) | OperationResponse::Intent(_) | OperationResponse::Reveal(_) | OperationResponse::Timeline(_) | OperationResponse::Message(_)
-            | OperationResponse::Unknown(_) | OperationResponse::Suppressions(_) | OperationResponse::Recipient(_) | OperationResponse::Quarantine(_)
-            | OperationResponse::Quarantined(_) | OperationResponse::Pauses(_) | OperationResponse::Undelivered(_) | OperationResponse::UndeliveredEvents(_)
-            | OperationResponse::Reconciliation(_) | OperationResponse::Differences(_) | OperationResponse::Audit(_) | OperationResponse::Replays(_)
-            | OperationResponse::Replay(_) | OperationResponse::Find(_) | OperationResponse::File(_) | OperationResponse::Tokens(_) => {}
+            OperationResponse::Alarms(_) | OperationResponse::Causes(_) | OperationResponse::Queues(_)
+            | OperationResponse::Stats(_) | OperationResponse::Mails(_) | OperationResponse::Search(_)
+            | OperationResponse::RevealMails(_) | OperationResponse::Rates(_) | OperationResponse::DeadLetters(_)
+            | OperationResponse::Explain(_) | OperationResponse::Intent(_) | OperationResponse::Reveal(_)
+            | OperationResponse::Timeline(_) | OperationResponse::Message(_) | OperationResponse::Unknown(_)
+            | OperationResponse::Suppressions(_) | OperationResponse::Recipient(_) | OperationResponse::Quarantine(_)
+            | OperationResponse::Quarantined(_) | OperationResponse::Pauses(_) | OperationResponse::Undelivered(_)
+            | OperationResponse::UndeliveredEvents(_) | OperationResponse::Reconciliation(_)
+            | OperationResponse::Differences(_)
+            | OperationResponse::Audit(_) | OperationResponse::Replays(_) | OperationResponse::Replay(_)
+            | OperationResponse::Find(_) | OperationResponse::File(_) | OperationResponse::Tokens(_) => {}
         }
     }
 }

@@ -97,7 +97,13 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             }
             div.charts {
                 (chart("Mails sent, every ten minutes", visit.now, samples, |sample| sample.sent, rates::count))
-                (chart("Longest wait of a mail that was due", visit.now, samples, |sample| sample.late_ms, rates::milliseconds))
+                (chart(
+                    "Longest wait of a mail that was due",
+                    visit.now,
+                    samples,
+                    |sample| sample.late_ms,
+                    rates::milliseconds
+                ))
             }
             div {
                 @if let Some(stats) = stats.filter(|stats| !stats.families.is_empty()) {

@@ -167,7 +167,8 @@ pub(super) fn switch(page: &str, given: &Fields, name: &str, choices: &[(&str, &
     html! {
         p.switch {
             @for (value, text) in choices {
-                a href=(given.with("after", "").with(name, value).url(page)) aria-current=[(*value == chosen).then_some("true")] {
+                a href=(given.with("after", "").with(name, value).url(page))
+                    aria-current=[(*value == chosen).then_some("true")] {
                     (text)
                 }
             }
@@ -181,7 +182,11 @@ pub(super) fn hidden(name: &str, value: &str) -> Markup {
 
 /// A labelled field; `kind` is the type of its input.
 pub(super) fn input(label: &str, name: &str, kind: &str, value: &str, need: Need) -> Markup {
-    html! { label { (label) input type=(kind) name=(name) value=(value) autocomplete="off" required[need == Need::Required]; } }
+    html! {
+        label {
+            (label) input type=(kind) name=(name) value=(value) autocomplete="off" required[need == Need::Required];
+        }
+    }
 }
 
 /// Renders a drop-down list of (value, label) pairs. A current value that is not among them is added, so that it is not

@@ -31,7 +31,8 @@ pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
             small { "Personal data stays visible for " (REVEAL.as_secs() / 60) " minutes, and each view is logged." }
         }
         (hidden("back", &visit.here))
-        input name="note" maxlength=(NOTE_CHARS_MAX) autocomplete="off" aria-label="Reason (optional)" placeholder="Reason (optional)";
+        input name="note" maxlength=(NOTE_CHARS_MAX) autocomplete="off" aria-label="Reason (optional)"
+            placeholder="Reason (optional)";
         button { (button) }
     };
     visit.form("show", "note info line", &content)

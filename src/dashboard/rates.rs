@@ -30,7 +30,9 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     let cells = |first: Markup, counts: &RateCounts| {
         let cell = |rate: Rate| {
             let is_high = matches!(rate.tone, Tone::Warn | Tone::Bad);
-            html! { @if is_high { (badge(&rate.figure, rate.tone)) } @else { (rate.figure) } " (" (grouped(rate.mails)) ")" }
+            html! {
+                @if is_high { (badge(&rate.figure, rate.tone)) } @else { (rate.figure) } " (" (grouped(rate.mails)) ")"
+            }
         };
         let [bounces, complaints] = Rate::both(counts, limits).map(cell);
         let [sent, delivered, time] =
@@ -75,7 +77,12 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     let used: Vec<_> = rates.items.iter().filter(|one| one.period.counts.sent > 0).collect();
     html! {
         div.tools {
-            (switch("rates", given, "days", &[("7", "7 days"), ("30", "30 days"), ("90", "90 days"), ("365", "A year")]))
+            (switch(
+                "rates",
+                given,
+                "days",
+                &[("7", "7 days"), ("30", "30 days"), ("90", "90 days"), ("365", "A year")]
+            ))
             form.filters action="/dashboard/rates" {
                 (hidden("days", given.get("days")))
                 (family_filter(visit.config, given))
@@ -124,7 +131,9 @@ pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
         ul.tiles {
             (tile("Sent", "", &grouped(total.sent), "accepted by the provider", Tone::Info))
             @if is_silent {
-                @for name in ["Delivered", "Bounce rate", "Complaint rate"] { (tile(name, "", NONE, NO_REPORTS, Tone::Plain)) }
+                @for name in ["Delivered", "Bounce rate", "Complaint rate"] {
+                    (tile(name, "", NONE, NO_REPORTS, Tone::Plain))
+                }
             } @else {
                 (tile("Delivered", &address("delivered"), &delivered(total), &arrived, Tone::Info))
                 (rate("Bounce rate", "bounced", bounces))

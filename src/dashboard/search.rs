@@ -199,7 +199,10 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
         @if let Some(recipient) = &recipient {
             (controls::recipient(visit, recipient.as_ref().ok(), stored_as))
         } @else if given.get("state") == "waiting" && !rows.is_empty() {
-            (buttons(&[visit.button(&url("mails", &[("which", "waiting"), ("family", given.get("family"))]), "See what they wait for")]))
+            (buttons(&[visit.button(
+                &url("mails", &[("which", "waiting"), ("family", given.get("family"))]),
+                "See what they wait for"
+            )]))
         }
     };
     visit.page(refused.map_or(200, |refused| refused.status), "/mails", &title, &body)

@@ -227,19 +227,28 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
     html! {
         // `app` is set for refused requests, which left no mails to link to.
         @if let Some(app) = &cause.app {
-            (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app " (app)
+            (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app "
+            (app)
         } @else if let Some(provider) = or_empty(&cause.paused_for).strip_prefix(PAUSE_PREFIX) {
             "Provider " (provider)
-        } @else if mails == 0 { "No waiting mails" } @else { (link(&mails_of(cause), &(counted(mails, "mail") + more))) }
+        } @else if mails == 0 {
+            "No waiting mails"
+        } @else {
+            (link(&mails_of(cause), &(counted(mails, "mail") + more)))
+        }
         @if !family.is_empty() { " of the family " (family) }
         " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
         " · began " (when(cause.since, visit.now))
         @if cause.last_at.is_some() { " · last " (when(cause.last_at, visit.now)) }
         // A pause for too many bounces or complaints does not end by itself.
-        @if !is_rate_reason(why) && cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
+        @if !is_rate_reason(why) && cause.until.is_some_and(|Time(until)| until > visit.now) {
+            " · ends " (when(cause.until, visit.now))
+        }
         // Use only the mail's id from the link. The link's host is that of `PUBLIC_URL`, where the operator may not be
         // signed in.
-        @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') { " · " (link(&mail_url(id), "See the response")) }
+        @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') {
+            " · " (link(&mail_url(id), "See the response"))
+        }
         @if let Some(explanation) = &cause.explanation { br; strong { (explanation) } }
     }
 }
