@@ -1,7 +1,7 @@
 //! Renders the dashboard's "Controls" pages: suppressions (recipients who must get no mail), pauses of sending, the
 //! settings of the families (kinds of mail), and the tokens.
 //!
-//! A suppression or a pause applies to one family, or to all if its family or scope is `*`.
+//! A suppression or a pause applies to one family, or to all (`*`). A pause can also apply to a provider.
 
 use az::SaturatingAs;
 use maud::{Markup, html};

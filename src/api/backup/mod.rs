@@ -207,7 +207,7 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
         match backup::has_file(
             world.database(),
             &id,
-            // Whether the backup must be in the course of being restored, as opposed to being taken.
+            // HEAD and PUT need a running restore, and GET a running backup.
             request.method != "GET",
             &key,
             world.clock().now(),
@@ -226,7 +226,7 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
 /// Idempotency keys and suppressed addresses are stored as keyed hashes, so a Worker with other secrets would find none
 /// of them in a restored database.
 pub fn secret_proof(secret: &Secret) -> String {
-    // This is a keyed hash of a fixed text. The choice of text has no significance.
+    // This is a keyed hash of a fixed text. The text is arbitrary, but must be the same in every release.
     emails_fingerprint(secret, FILE_PATH)
 }
 
