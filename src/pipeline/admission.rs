@@ -1,9 +1,12 @@
-//! Admission control: decides which bulk mails the relay puts into the queue now.
+//! Admission control: decides which bulk mails the relay (the job that runs every minute) puts into the queue now.
 //!
 //! The queue has no priorities, so a password reset would wait behind a whole newsletter. Bulk mails therefore wait in
-//! the database, and each tick (the relay's run, once a minute) admits only as many as the rate limits allow in two
-//! ticks. Each rate limit (of a provider, a family or a recipient domain) is a *bucket*, which a mail occupies for some
-//! time. A mail's *slot* is the time at which all of its buckets are free.
+//! the database, and each run of the relay (a *tick*) admits only as many as can be sent in two ticks. At 10 mails a
+//! second that is 1,200, minus those still *in flight* (admitted, but not sent yet).
+//!
+//! A provider, a family (a kind of mail) and a recipient domain can each have a rate limit, called a *bucket*. A mail
+//! occupies a bucket for some time, 100 ms in the example. Its *slot* is the time at which all its buckets are free.
+//! Mails with nearby slots are timed to reach the queue's consumer together, as a *burst*.
 
 use std::collections::BTreeMap;
 
@@ -25,10 +28,11 @@ const ADMITTED_MAX: i64 = 10_000;
 /// Mails are admitted for this many ticks. With one, the queue would run empty before each tick; with more, an urgent
 /// mail would wait behind them.
 const ADMITTED_TICKS: u32 = 2;
-/// A burst lasts at most `rate_limit_wait` divided by this, because urgent mails use some of its slots too.
+/// A burst lasts at most half as long as a consumer may wait for a slot (`rate_limit_wait`), because urgent mails use
+/// some of its slots too.
 const BURSTS_PER_RATE_LIMIT_WAIT: i64 = 2;
-/// Mails in one batch call. A batched mail costs a hundredth of a call, so times here are in hundredths of a
-/// millisecond.
+/// The number of mails in one batch call. A batched mail costs a hundredth of a call. To stay with integers, all bucket
+/// times are multiplied by this, and so are in hundredths of a millisecond.
 const BATCH_MAILS: i64 = 100;
 
 /// The longest burst of batched mails, in ms. Longer bursts would delay urgent mails, and shorter ones would split the
@@ -39,7 +43,7 @@ const BATCH_BURST_MS_MAX: i64 = 5_000;
 #[derive(Debug, Default)]
 pub(super) struct Admission {
     pub(super) mails: Vec<Reservation>,
-    /// Whether more could be admitted once earlier ones are settled.
+    /// Whether `ADMITTED_MAX` held mails back, so that more can be admitted once earlier ones are finished.
     pub(super) waits_for_capacity: bool,
 }
 
@@ -48,9 +52,9 @@ pub(super) struct Admission {
 /// Mails that are already in flight come first in every bucket. A mail stays in the database if its slot is too far
 /// ahead, or if its family is paused or held.
 ///
-/// The messages are delayed so that they arrive in bursts, each as large as one claim can send and in time for its
-/// first slot. That way the mails of a slow family or domain are spread among the others and delay none, an urgent mail
-/// waits for one burst only, and each queue batch is well filled.
+/// The queue messages are delayed so that they arrive in bursts, each as large as one consumer can send. That way the
+/// mails of a slow family or domain are spread among the others and delay none, an urgent mail waits for one burst
+/// only, and each queue batch is well filled.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing_of(config.providers.usual);
     let conditions = Conditions {
@@ -59,9 +63,10 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         program: config.program(),
         is_dequeued: false,
     };
+    // Returns the provider that the family's mails would use now, or `None` if they have to wait.
     let route_of = |family: &str| {
-        // Route a stand-in mail of this family. The high `claim_count` keeps it from being chosen to probe a paused
-        // provider: only one mail would do that, and we need the route of all the others.
+        // Route a dummy mail of this family. The high `claim_count` keeps it from being chosen as the one mail that
+        // tests a paused provider, since we need the route of all the others.
         let mail = Mail {
             family: family.to_owned(),
             bulk: true,
@@ -91,7 +96,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let family_cost = |family: &str| config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
     let domain_cost = timing.domain_interval_ms().saturating_mul(BATCH_MAILS);
 
-    // For how long each bucket is occupied, by mails in flight or by slots that consumers have reserved.
+    // First, compute for how long each bucket is occupied by the mails in flight, which come as counts per group.
     let mut buckets = Buckets::default();
     let mut taken = BTreeMap::<String, i64>::new();
     for mails in &page.admitted {
@@ -108,6 +113,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
             take(format!("domain:{domain}"), domain_cost);
         }
     }
+    // Consumers may have reserved slots even further ahead. `page.full` lists the buckets that are not free now.
     for bucket in &page.full {
         let until = taken.entry(bucket.name.clone()).or_default();
         *until = (*until).max(
@@ -117,6 +123,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
                 .saturating_mul(BATCH_MAILS),
         );
     }
+    // Second, list the `(bucket, time)` pairs that each waiting mail needs. A time of 0 means no rate limit.
     let waiting: Vec<&Waiting> = page
         .waiting
         .iter()
@@ -140,6 +147,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         all.filter(|(_, time)| *time > 0).collect()
     });
     let takes: Vec<Takes> = takes.collect();
+    // Third, assign the slots, convert them to ms from now, and keep those that are near enough.
     let moments = buckets.moments(&takes);
     let mut next: Vec<(i64, &Waiting)> = moments
         .into_iter()
@@ -153,6 +161,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let waits_for_capacity = next.len() > capacity;
     let reservations = next.into_iter().take(capacity.min(mails_max)).map(|(wait, mail)| {
         let at = now.get().saturating_add(wait);
+        // A cost of `BATCH_MAILS` is a whole call, so that mail is not batched.
         let burst = match calls(&mail.family, mail.goes_alone) {
             BATCH_MAILS => burst_ms(timing),
             _ => burst_ms(timing).min(BATCH_BURST_MS_MAX),
@@ -182,6 +191,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
 /// How many bulk mails the relay reads at a time: as many as the rate limit allows in two ticks, up to `mails_max`.
 pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let timing = &config.timing_of(config.providers.usual);
+    // The interval is 0 if the provider has no rate limit.
     let calls = admission_horizon_ms(timing).checked_div(timing.call_interval_ms());
     let has_batches = config
         .policy

@@ -15,10 +15,11 @@ use crate::ports::{Broker, World};
 /// Publishes all the mails, and concurrently sends those that are marked for an inline send.
 pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
     let publication = publish_new(world, broker, config, mails);
-    // The Durable Object has taken over the inline send: see `send_offered`.
+    // The database is a Durable Object, and has agreed to do the inline send itself (`send_offered` below).
     if world.database_object().is_some_and(|object| object.has_taken()) {
         return publication.await;
     }
+    // Mails whose inline send needs a retry get a second queue message.
     let (retried, ()) = join(send_inline(world, config, mails), publication).await;
     publish_again(world, broker, &retried).await;
 }
@@ -26,6 +27,7 @@ pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config:
 /// Sends a new mail inline from within the Durable Object that recorded it. If the mail was a duplicate, no row has
 /// this id and nothing is sent.
 pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Config, id: String, is_urgent: bool) {
+    // The counts of a mail that was just recorded: queued once, never leased by a consumer, due now, and not bulk.
     let mail = Reservation {
         id,
         publish_count: 1,

@@ -1,7 +1,9 @@
 //! Notifies operators of alarms: in the log, and by a POST to `ALARM_URL` (such as a chat webhook) if that is set.
 //!
 //! An alarm is stored as not posted when it is raised, and as posted only after `ALARM_URL` has accepted it. After a
-//! crash, a refusal or a timeout, the next tick posts it: it may arrive twice, and is never lost while it lasts.
+//! crash, a refusal or a timeout, the relay (the job that runs every minute) posts it again, so it may arrive twice.
+//!
+//! An alarm's `figure` is its measured value, such as a number of mails or a delay in ms.
 
 use serde_json::{Value, json};
 
@@ -49,6 +51,7 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
     let posted = if world.alarm_sink().post(url, &body.to_string()).await {
         Posted::Taken
     } else {
+        // `saidAgain: 1` shows in the log that the post will be retried.
         let fields = [("saidAgain", Field::Number(1))];
         world.log().write(Level::Warn, LogCode::AlarmsNotCarried, &fields);
         Posted::Failed
@@ -64,6 +67,7 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
 /// formats, and are recognised by the URL's path, since their hosts vary.
 fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
     let (environment, public_url) = (&config.sender.environment, config.public_url.as_deref());
+    // The strictest bounce and complaint limits among the providers, for the alarms' advice to quote.
     let tolerance = lowest_tolerance(config.providers.in_use());
     let text = message(environment, public_url, tolerance, alarms);
     let path = url.split('?').next().unwrap_or(url);
@@ -117,7 +121,7 @@ fn message(environment: &str, public_url: Option<&str>, tolerance: Option<Tolera
         }
     };
     let mut message = format!("Sealpost ({environment}) needs a person.");
-    // Bytes are counted: no text has more characters than bytes.
+    // Reserve space for each name and its newline. Counting bytes is safe, since a text has no more characters.
     let names: usize = alarms.iter().map(|alarm| name(alarm).len().saturating_add(1)).sum();
     let mut space = MESSAGE_CHARS_MAX.saturating_sub(message.len().saturating_add(names));
     for alarm in alarms {
@@ -138,6 +142,7 @@ mod tests {
 
     #[test]
     fn all_alarms_at_once_fit_into_one_chat_message_that_mentions_nobody() {
+        // Every alarm, with long values in all the fields that its text may quote.
         let alarms = Alarm::ALL.map(|code| Raised {
             code,
             apps: None,

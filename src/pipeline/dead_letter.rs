@@ -3,12 +3,12 @@
 //!
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Quarantine* unreadable messages, and those whose mail does not exist.
-//! 1. *Return* (one transaction): waiting mails go back to `retry`, with a time at which the relay publishes them.
-//!    After a crash the messages come again, which only delays the mails a little.
+//! 0. *Quarantine* (store for an operator to inspect) unreadable messages, and those whose mail does not exist.
+//! 1. *Reschedule* (one transaction): unsent mails go back to the state `retry`. After a crash the messages are
+//!    redelivered, which only delays the mails a little.
 //! 2. *Acknowledge or retry* each message; the caller does that.
 //!
-//! Nothing is ever published from here: the relay does that.
+//! Nothing is queued from here. The relay, the job that runs every minute, queues the mails when they are due.
 
 use crate::config::Config;
 use crate::db::consume::dead_letters::return_to_retry;
@@ -24,6 +24,7 @@ pub async fn consume_dead_letters<W: World>(
     config: &Config,
     messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {
+    // Every message of the batch is retried, unless it is acknowledged below.
     let mut batch = Batch::new("dead_letter_queue", messages);
     let by_id = batch.read(world).await;
     if by_id.is_empty() {
@@ -31,6 +32,7 @@ pub async fn consume_dead_letters<W: World>(
     }
     let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
     let now = world.clock().now();
+    // Wait as long as after a first failed attempt.
     let at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
     match return_to_retry(world.database(), &ids, now, at).await {
         Ok(known) => {

@@ -1,8 +1,8 @@
 //! Writes and deletes large attachments in the file store (R2). The consumer reads them in `consume/files.rs`.
 //!
 //! A file is written before the transaction that refers to it. So a crash or a failed transaction leaves an
-//! unreferenced object, as does the deletion of a mail's content after its retention. Each run of the relay (a tick)
-//! sweeps such objects:
+//! unreferenced object, as does the deletion of a mail's content after its retention. A scheduled job sweeps such
+//! objects once a minute (each *tick*):
 //!
 //! 1. *List* a page of the store. If there are several pages, continue where the previous tick stopped.
 //! 2. *Query* which of the old objects are unreferenced, and save the position (one transaction).
@@ -26,7 +26,7 @@ use crate::ports::{Clock as _, Log as _, World};
 pub(crate) const CONNECTIONS_MAX: usize = 6;
 /// How long an unreferenced object is kept, since the request that wrote it may not have recorded its mail yet.
 const GRACE: Duration = Duration::from_secs(3_600);
-/// An intake that has taken longer to write its files gives up, well before the sweep could take the first of them.
+/// A request that takes longer to write its files fails, well before the sweep could delete the first of them.
 const WRITING_TIME_MAX: Duration = Duration::from_secs(600);
 /// Objects that one tick looks at. A store with 100,000 is swept in about eight hours.
 const SWEEP_OBJECTS_MAX: usize = 200;
@@ -38,6 +38,8 @@ pub(crate) fn object_key(config: &Config, mail_id: &str, position: usize) -> Str
     format!("{}/{mail_id}/{position}", config.sender.environment)
 }
 
+/// The keys and bytes of the large files of an intent (a requested mail). An intent marked `again` is only compared
+/// with existing mails and never inserted, so its files are skipped.
 fn objects(intent: &NewIntent) -> impl Iterator<Item = &(String, Bytes)> {
     intent
         .attachments
@@ -70,6 +72,7 @@ pub(crate) async fn write<W: World>(world: &W, intents: &[NewIntent]) -> Result<
 /// Deletes the files of intents that turned out to be duplicates. No row will ever refer to them, so they need not wait
 /// for the sweep.
 pub(crate) async fn delete_duplicates<W: World>(world: &W, intents: &[NewIntent], recorded: &[RecordedIntent]) {
+    // An intent is a duplicate if its idempotency key led to a mail with another id.
     let known = recorded.iter().filter(|row| row.by_key);
     let duplicates = known.filter_map(|row| intents.get(row.position).filter(|intent| intent.id != row.id));
     let keys: Vec<String> = duplicates.flat_map(objects).map(|(key, _)| key.clone()).collect();
@@ -87,6 +90,7 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
         return;
     };
     let prefix = format!("{}/", config.sender.environment);
+    // List from the start first. If everything fits on one page, the saved position need not be read.
     let mut listed = store.list(&prefix, "", SWEEP_OBJECTS_MAX).await;
     let has_pages = listed.as_ref().is_ok_and(|page| page.has_more);
     if has_pages {
@@ -97,6 +101,7 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     }
     let Ok(page) = listed else {
         log_failure(world, "list");
+        // Only reading the position has cost a subrequest. Requests to the store do not count towards that limit.
         return subrequests.take(usize::from(has_pages));
     };
     let last = page
@@ -112,6 +117,7 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     let keys: Vec<String> = old.map(|object| object.key).collect();
     if !keys.is_empty() || has_pages {
         subrequests.take(FILE_SWEEP);
+        // After the last page the saved position is empty, so the next sweep starts over.
         delete_if_unreferenced(world, &keys, has_pages.then(|| last.unwrap_or_default()).as_deref()).await;
     }
 }

@@ -23,13 +23,13 @@ const SPARE_TIME_MIN: Duration = Duration::from_secs(3);
 /// limit rarely has that many free slots.
 const REQUESTS_MAX: usize = 4;
 
-/// Whether the mail's family is configured as urgent.
+/// Whether the family (the kind of mail) of this intent (a requested mail) is configured as urgent.
 pub(super) fn is_urgent(intent: &NewIntent, config: &Config) -> bool {
     config.policy.family(&intent.family).is_some_and(|family| family.urgent)
 }
 
-/// Turns inline sending off if too many `requests` shared the transaction that recorded these mails. Urgent mails are
-/// not affected, because they never share a transaction.
+/// Turns inline sending off if too many concurrent API `requests` shared the transaction that recorded these mails.
+/// Urgent mails are not affected, because `db::intake::request` never shares their transaction.
 pub(super) fn leave_to_queue(mails: &mut [Reservation], requests: usize) {
     if requests > REQUESTS_MAX {
         mails.iter_mut().for_each(|mail| mail.inline_send = InlineSend::None);
@@ -44,6 +44,7 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
     let is_single = intent.via_emails && mails == 1;
     let is_due = intent.not_before.is_none_or(|at| at <= now.get());
     let has_time = timing.provider_timeout.saturating_add(timing.skew) <= CLAIM_TIME_MAX.saturating_sub(SPARE_TIME_MIN);
+    // Cloudflare's limit on subrequests must cover recording the mail, running the consumer, and one provider call.
     let has_subrequests = timing.subrequests().has(INTAKE + CONSUMER + REQUEST);
     if !(is_urgent || is_single) || !is_due || intent.content_bytes > BYTES_MAX {
         InlineSend::None
@@ -52,6 +53,7 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
     } else if is_urgent {
         InlineSend::Urgent
     } else {
+        // Sent inline only if the rate limit allows a call right away.
         InlineSend::IfSlotFree
     }
 }
@@ -64,7 +66,8 @@ pub(super) fn offer<W: World>(world: &W, intents: &[NewIntent], config: &Config,
         let inline_send = inline_send(intent, 1, config, now);
         let is_small =
             intent.content_bytes <= OFFERED_BYTES_MAX && intent.attachments.iter().all(|file| file.object.is_none());
-        // A `publish_count` of 1 means that this invocation queues the mail, instead of leaving it to the relay.
+        // The comparison matches `IfSlotFree` and `Urgent`. A `publish_count` of 1 means that the mail is queued now,
+        // and not left to the scheduled job.
         if inline_send >= InlineSend::IfSlotFree && intent.publish_count == 1 && is_small {
             object.offer(&intent.id, inline_send == InlineSend::Urgent);
         }

@@ -3,12 +3,12 @@
 //!
 //! The IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. The app's transaction has written the rows. After a crash the relay finds them in its next run.
+//! 0. The app's transaction has written the rows. After a crash the relay (the job that runs every minute) finds them.
 //! 1. *Read* the next rows. If the current settings refuse some, a second read checks whether they duplicate recorded
 //!    mails. Nothing is written.
 //! 2. *Record* the mails, and mark each row as adopted or refused (one transaction). After a crash the relay publishes
 //!    the mails a little later.
-//! 3. *Publish*, as after an intake (see [`crate::pipeline::publish`]).
+//! 3. *Publish* the mails, that is, put their ids into the queue (see [`crate::pipeline::publish`]).
 //!
 //! Two Workers may adopt the same row at once. Both derive the same idempotency key, so only one mail is recorded.
 
@@ -82,6 +82,7 @@ pub async fn adopt_letterbox_rows<W: World>(
     // rows.
     let families = Families::of(world, config).without_file_store();
     let (mut intents, mut readable, mut refused) = (Vec::new(), Vec::new(), Vec::new());
+    // When the app wrote each row. A mail's default deadline counts from then.
     let mut asked_at = Vec::new();
     for letterbox_row in &letterbox_rows {
         match parse_row(letterbox_row, &families) {
@@ -101,6 +102,7 @@ pub async fn adopt_letterbox_rows<W: World>(
             }),
         }
     }
+    // Merge rows that are exact copies. Each valid row is paired with the position of its mail in `unique`.
     let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
     let mut understood = Vec::with_capacity(intents.len());
     let new = new_intents_without_store(world, config, &intents, &asked_at, now);
@@ -139,6 +141,8 @@ pub async fn adopt_letterbox_rows<W: World>(
         // One of the rows has changed since it was read. The next adoption reads it again.
         return Ok(Adopted::default());
     };
+    // Reuse the API's response builder to get the mails to publish. The copies are already merged, so `unique` is both
+    // the full and the distinct list, and each intent is its own first occurrence.
     let first_of: Vec<usize> = (0..unique.len()).collect();
     let done = build_response(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let fields = [

@@ -1,13 +1,14 @@
 //! Publishes mails, that is, puts their ids into the queue. No other module writes to the queue.
 //!
-//! Every mail is reserved before it is published, by the insert that records it or by a page of the relay. The
-//! reservation is `publish_count` and a time until which the relay leaves the mail alone. Only bulk mails have none:
-//! until they are marked, the next page finds them again. The IO steps, and what a crash leaves behind:
+//! There are two publishers: the *intake* (the API request that records a mail), and the *relay* (the job that runs
+//! every minute and publishes due mails page by page). Both first *reserve* a mail: they raise its `publish_count`, and
+//! set a time until which the relay skips it. Only bulk mails are not reserved, so until step 2 the next page finds
+//! them again. The IO steps, and what a crash leaves behind:
 //!
-//! 1. *Send* the messages to the queue, a hundred at a time. After a crash they arrive while the mails are still
-//!    `pending` or `retry`, and the claim takes them from there.
-//! 2. *Mark* the mails `enqueued`, unless somebody has changed them since the reservation. After a crash before this,
-//!    the reservation runs out and the relay publishes again. The claim ignores the second message.
+//! 1. *Send* the messages to the queue, a hundred at a time. After a crash the mails are still `pending` or `retry`,
+//!    but the queue's consumer sends mails in those states too.
+//! 2. *Mark* the mails `enqueued`, unless they have changed since the reservation. After a crash before this, the
+//!    reservation expires and the relay publishes again. The consumer ignores the second message.
 //!
 //! The queue may be down for hours. The mails then keep their states, no attempt is counted, and the relay backs off.
 
@@ -131,7 +132,7 @@ fn message(id: &str, delay_seconds: u32) -> QueueMessage {
     QueueMessage { body, delay_seconds }
 }
 
-/// The delay of a message, in seconds. Mails are published when they are due or less than a tick before.
+/// The delay, in whole seconds, that makes a message arrive when its mail is due.
 fn delay(due_at: i64, now: Millis) -> u32 {
     const DELAY_SECONDS_MAX: u128 = 3_600;
     let wait = Millis::new(due_at)

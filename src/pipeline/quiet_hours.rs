@@ -1,11 +1,12 @@
-//! Quiet hours: when a family's mails must not be sent, in each recipient's time zone.
+//! Quiet hours: the time of day, such as 22:00 to 07:00 in the recipient's time zone, at which the mails of a family (a
+//! kind of mail) must not be sent.
 
 use crate::mail::family::Family;
 use crate::mail::time::Millis;
 use crate::mail::time::quiet::{is_zone_name, next_permitted};
 use crate::ports::Zones;
 
-/// Whether there is a zone of this name.
+/// Whether there is a time zone of this name. A zone that exists has an offset at any instant, so time 0 will do.
 pub(crate) fn is_zone(zones: &impl Zones, name: &str) -> bool {
     is_zone_name(name) && zones.offset(name, Millis::new(0)).is_some()
 }
@@ -13,7 +14,7 @@ pub(crate) fn is_zone(zones: &impl Zones, name: &str) -> bool {
 /// The quiet hours of one mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct QuietHours {
-    /// The local start and end of the quiet hours.
+    /// The local start and end of the quiet hours, in minutes since midnight.
     quiet: (u16, u16),
     zone: String,
 }

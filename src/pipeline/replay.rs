@@ -1,9 +1,10 @@
-//! Replays: an operator submits a backlog of intents (requests for mails), and only those not recorded yet become
-//! mails. A *backfill* instead records the keys of mails that another system has sent, so that Sealpost never repeats
-//! them.
+//! Replays: an operator submits a backlog of intents (requests for mails), and only those whose idempotency key is not
+//! recorded yet become mails. A *backfill* instead records only the keys of mails that another system has sent (each a
+//! `Fact`), so that Sealpost never repeats them.
 //!
-//! A replay's name goes into logs, the new rows and their first events, but never into a key, so duplicates are
-//! recognised as for any other request. The IO steps, and what a crash right after each leaves behind:
+//! A replay's name (`batch`) goes into logs, the new rows and their first events, but never into a key, so duplicates
+//! are recognised as for any other request. A mail's *window* is the period in which it may be sent. The IO steps, and
+//! what a crash right after each leaves behind:
 //!
 //! 1. *Record* the mails and the replay's counts (one transaction). An intent that conflicts with a recorded one is
 //!    reported and does not block the others. After a crash the relay publishes the mails, and a repeated request
@@ -35,7 +36,7 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 /// The most examples that a dry run lists for each outcome.
 pub const SAMPLES_MAX: usize = 10;
 
-/// The fingerprint version of backfilled mails. Their content is unknown, so no later intent conflicts with them.
+/// Marks a backfilled mail as having no fingerprint (hash of its content), so that no later intent conflicts with it.
 const NO_FINGERPRINT_VERSION: u32 = 0;
 
 /// A placeholder: the schema requires a content length even if no content is stored.
@@ -228,6 +229,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
     facts
         .iter()
         .map(|fact| {
+            // Hash the key in each namespace that the app uses. The closure supplies the fingerprint, which is empty.
             let spaces = owners.key_spaces(&fact.family);
             let hashes = Hashes::of_key(config, &owners, &spaces, &fact.identity, fact.revision, &|_| {
                 String::new()
@@ -248,6 +250,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 to_hashes: vec![recipient_hash.clone()],
                 recipient_hash,
                 domain_hash,
+                // A single recipient is stored only in the two fields above.
                 recipients: if fact.recipients.are_several() {
                     recipients
                 } else {
@@ -263,6 +266,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 search_text: None,
                 priority: PRIORITY_LAST,
                 bulk: false,
+                // The key for the provider, in the same format as for ordinary mails (`intake/rows.rs`).
                 idempotency_key: format!("sealpost-{}-0", hashes.minted().key),
                 former: hashes.former,
                 status: Status::External,
@@ -343,10 +347,11 @@ impl Work {
         })
     }
 
+    /// Counts the outcomes of a dry run. `foreseen` holds the database's prediction for each intent of `unique`.
     fn forecast(&self, mode: ReplayMode, foreseen: &[Foreseen]) -> Forecast {
         let mut forecast = Forecast::default();
-        // The `send_id`s seen so far, since intents with the same one collapse into one mail. The flag marks expired
-        // mails, which do not absorb live ones.
+        // An app can give intents a `send_id` to merge them into one mail. These are the ones seen so far, each with
+        // whether its mail would be recorded as already ended (no `relay_at`). Ended and live mails are not merged.
         let mut named: Vec<(&str, bool)> = Vec::new();
         for (position, intent) in self.new.iter().enumerate() {
             let place = self.place(position);
@@ -356,6 +361,7 @@ impl Work {
                 id: row.and_then(|row| row.id.clone()),
                 status: row.and_then(|row| row.status),
             };
+            // `again` marks an intent that is never inserted, for example because an earlier one has its key.
             let is_first = self.first_of.get(position) == Some(&position)
                 && place.and_then(|at| self.unique.get(at)).is_some_and(|own| !own.again);
             let name = intent.send_id.as_deref().map(|name| (name, intent.relay_at.is_none()));

@@ -15,14 +15,14 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The bytes of a queue message that are stored, beside its hash and length. An envelope of ours is far shorter.
 const BODY_BYTES_MAX: usize = 16 * 1024;
-/// The bytes of an event that are stored: ten times the length of one with many tags and headers. An event comes only
-/// once, so what is cut off is lost.
+/// How many bytes of a provider event are stored: ten times the length of a large one. An acknowledged event is never
+/// resent, so a truncated part is lost.
 const EVENT_BODY_BYTES_MAX: usize = 64 * 1024;
 /// The stored `source` of quarantined provider events.
 const PROVIDER_EVENTS: &str = "receipts";
 /// Bytes of an event's id that are kept; the provider's have about 40.
 const EVENT_ID_BYTES_MAX: usize = 256;
-/// Bytes that one byte of a body may become in the statement's argument: a control character is six in JSON.
+/// The most that JSON escaping can expand one byte: a control character becomes six, as in `\u0000`.
 const WRITTEN_BYTES_MAX: usize = 6;
 /// Bytes of an entry beside its body: hash, codes, names and punctuation, rounded up.
 const ENTRY_BYTES: usize = 512;
@@ -166,6 +166,7 @@ fn log_quarantined<W: World>(world: &W, reason: &'static str) {
     );
 }
 
+/// Builds a quarantine entry. Its hash identifies repeats of the same input; zero bytes separate the hashed fields.
 fn quarantined_body(source: &'static str, reason: &'static str, origin: Option<String>, body: &str) -> UnreadableInput {
     let mut hash = Sha256::new();
     hash.update(source.as_bytes());
@@ -230,7 +231,8 @@ mod tests {
         ] {
             let whole = format!("x{}", "\u{e9}".repeat(kept));
             let entry = quarantined_body(source, "event_unreadable", Some("msg_1".to_owned()), &whole);
-            // One less: a character would have been halved.
+            // The body is one byte followed by two-byte characters, so the limit falls inside a character, and the cut
+            // comes one byte earlier.
             assert_eq!(
                 (entry.body.len(), entry.body_bytes),
                 (kept - 1, 2 * kept + 1),

@@ -22,7 +22,8 @@ pub struct Statement {
     pub guard: Option<Guard>,
 }
 
-/// The name of a statement that may refuse its transaction on purpose.
+/// A label for a statement that violates a constraint on purpose when a precondition fails. That rolls the transaction
+/// back, and the label in the error identifies the precondition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Guard(pub &'static str);
 
@@ -131,18 +132,18 @@ pub enum Mode {
 /// provider call, so that no mail is sent whose outcome cannot be stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Queues or claims mails. If it is refused, the mails keep waiting.
+    /// Queues mails, or leases them to a queue consumer. If it is refused, the mails keep waiting.
     PreparesSending,
     /// Opens attempts for this many mails, which permits their provider calls.
     OpensAttempts(usize),
-    /// Any other transaction, such as an outcome or a step of a backup. It may use the last free page.
+    /// Any other transaction, such as storing a call's result or a step of a backup. It may use the last free space.
     Other,
 }
 
 impl Kind {
     /// How many bytes must still be free after the transaction. With fewer, the Durable Object rolls it back.
     pub const fn free_bytes_min(self) -> usize {
-        /// Enough for a backup's triggers, and for other consumers to settle their claims.
+        /// Enough for a running backup's change tracking, and for other consumers to store their results.
         const SPARE_BYTES: usize = 400_000;
         /// What one mail's outcome may add, mostly the provider's reply.
         const OUTCOME_BYTES: usize = 2_500;
@@ -189,7 +190,7 @@ pub enum DatabaseError {
     /// The operator has to fix it.
     #[error("database_refused")]
     Refused {
-        /// HTTP status; 0 where the request could not be made, 200 where the response itself says so.
+        /// The HTTP status; 0 if the request could not be made, and 200 if the refusal was in the response's body.
         status: u16,
     },
     /// Nothing was committed: the database is full, or keeps its remaining space for the mails that it has accepted.
@@ -198,7 +199,7 @@ pub enum DatabaseError {
     /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
     #[error("schema_mismatch")]
     SchemaMismatch,
-    /// The database is closed for a move or a restore, and nothing was written.
+    /// An operator has blocked writes while the data is being moved or restored. Nothing was written.
     #[error("database_closed")]
     Closed,
     /// A constraint refused a statement; everything was rolled back.
@@ -288,11 +289,11 @@ pub trait DatabaseObject {
 pub struct SpaceReport {
     /// Its size, without free pages.
     pub bytes: u64,
-    /// `DATABASE_LIMIT_MB`, or the lower limit that it has found.
+    /// `DATABASE_LIMIT_MB`, or the platform's limit if that has turned out to be lower.
     pub limit_bytes: u64,
     /// Whether it refuses new mails, at least bulk mails.
     pub is_full: bool,
-    /// Whether finished mails are to be pruned before their retention ends.
+    /// Whether space is so short that the content of finished mails is erased before its retention ends.
     pub is_short: bool,
     /// Whole days until it is full; `None` if it does not grow.
     pub days_left: Option<u32>,

@@ -8,7 +8,7 @@ use crate::mail::time::Millis;
 #[error("file_store_failed")]
 pub struct StoreError;
 
-/// An object of a list.
+/// One object in a listing of the store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
     /// Its key.
@@ -17,7 +17,7 @@ pub struct Listed {
     pub written_at: Millis,
 }
 
-/// A page of a list.
+/// One page of a listing of the store.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Listing {
     /// Its objects, ordered by key.
@@ -41,7 +41,7 @@ pub trait FileStore {
     async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError>;
 }
 
-/// A placeholder type for a `World` without a file store.
+/// The store type of an environment without a file store. It has no values, so its methods can never be called.
 pub(super) enum NoStore {}
 
 impl FileStore for NoStore {

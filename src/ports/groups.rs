@@ -35,7 +35,7 @@ const HOLD_MAX: Duration = Duration::from_millis(250);
 const GATHER_PER_CALLER: Duration = Duration::from_millis(30);
 /// The cap on the total wait for expected callers.
 const GATHER_MAX: Duration = Duration::from_millis(120);
-/// How long a lane gathers calls on which no response depends, once it expects [`BUSY_CALLERS`] or more. No wait is longer.
+/// How long a busy lane gathers background calls, for which no client is waiting. No group gathers for longer.
 const GATHER_IN_BACKGROUND: Duration = Duration::from_millis(400);
 /// The number of concurrent callers that indicates sustained load. Fewer can coincide by chance.
 const BUSY_CALLERS: usize = 4;
@@ -87,6 +87,7 @@ struct Group {
 }
 
 impl Group {
+    /// Whether another call of the largest size might not fit.
     fn is_full(&self) -> bool {
         self.calls.iter().map(|call| call.bytes).sum::<usize>() > GROUP_BYTES_MAX - CALL_BYTES_MAX
     }
@@ -135,6 +136,7 @@ impl Groups {
         let lane = self.lane(&call.lane, now);
         let group = {
             let open = &mut lane.borrow_mut().open;
+            // Discard a group that has been open for too long, since its members must have crashed.
             open.take_if(|(_, since)| now.since(*since) > SILENCE_MAX);
             Rc::clone(&open.get_or_insert_with(|| (Rc::default(), now)).0)
         };
@@ -192,16 +194,19 @@ impl Member {
         loop {
             let (beats, wait) = {
                 let (group, lane) = (self.group.borrow(), self.lane.borrow());
+                // The last wait timed out, and there was no heartbeat during it.
                 let is_overdue = waited_from == Some(group.beats);
                 let left = lane.due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
                 match (&group.outcome, group.beats) {
                     (Some(outcome), _) => return Turn::Served(Rc::clone(outcome)),
+                    // There is no leader yet (0 heartbeats). Lead if the group is due, and otherwise wait until it is.
                     (None, 0)
                         if is_overdue || left.is_zero() || group.calls.len() >= lane.expected || group.is_full() =>
                     {
                         return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
                     }
                     (None, 0) => (0, left),
+                    // There is a leader. Keep waiting for as long as its heartbeats continue.
                     (None, _) if is_overdue => return Turn::Deserted,
                     (None, beats) => (beats, SILENCE_MAX),
                 }
@@ -209,7 +214,8 @@ impl Member {
             let Signal { raise, raised } = (self.signal)();
             self.replace_wait(Some(raise));
             select(raised, pin!(clock.sleep(wait))).await;
-            // After a timeout, raise our own signal, since one that is never raised leaks its memory.
+            // If our waker is still registered, nobody woke us and the wait timed out. Raise the signal ourselves then,
+            // since one that is never raised leaks its memory.
             waited_from = self.replace_wait(None).map(|raise| {
                 raise();
                 beats
@@ -226,11 +232,13 @@ impl Member {
         let number = {
             let mut lane = self.lane.borrow_mut();
             lane.open.take_if(|(open, _)| Rc::ptr_eq(open, &self.group));
+            // Hold the next group back while this transaction runs. No number of members reaches `usize::MAX`.
             (lane.due_at, lane.expected) = (clock.now().plus(HOLD_MAX), usize::MAX);
             lane.begun = lane.begun.wrapping_add(1);
             lane.begun
         };
         let members = self.group.borrow().calls.len();
+        // This future never completes, so the `select` below always ends with the transaction.
         let heartbeats = async {
             if members > 1 {
                 for beats in 1..u64::MAX {
@@ -250,6 +258,8 @@ impl Member {
                 open.borrow_mut().wake();
                 open.borrow().calls.len()
             });
+            // Expect this group's callers to return, in addition to those already waiting. Under background load,
+            // gather for the full time however many arrive.
             let callers = members.saturating_add(waiting);
             let (expected, gather) = if callers >= BUSY_CALLERS && group.calls.iter().all(|call| call.is_in_background)
             {

@@ -1,4 +1,4 @@
-//! The callbacks from the SMTP client to the consumer during a conversation with a mail server (a *dialogue*).
+//! The callbacks from the SMTP client to the queue consumer during a conversation with a mail server (a *dialogue*).
 //!
 //! `begin` is called just before the last step, the only one at which the server can accept the mail. `waited` helps
 //! when the server defers some recipients, for example by greylisting: the client must choose between retrying later
@@ -14,6 +14,8 @@ const MINUTES_BACKOFFS: u32 = 48;
 const END_BACKOFFS: u32 = 480;
 
 /// How long a mail has been delayed because the server defers some of its recipients.
+///
+/// The levels ascend. `provider/smtp/recipients.rs` defines the level from which each kind of recipient is left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Waited {
     /// For fewer than three attempts.
@@ -29,6 +31,7 @@ pub enum Waited {
 impl Waited {
     /// Classifies a mail that was deferred `tries` times in a row over `time`, and has `left` until its deadline.
     pub fn of(tries: u32, time: Duration, left: Option<Duration>, is_last_try: bool, backoff_base: Duration) -> Self {
+        // Back-offs double, so the next one is at most this long. The mail must not expire during it.
         let next_wait_max = time.saturating_mul(2).saturating_add(backoff_base);
         let would_expire = tries > 0 && left.is_some_and(|left| left <= next_wait_max);
         if would_expire || time >= backoff_base.saturating_mul(END_BACKOFFS) {
@@ -61,9 +64,11 @@ mod tests {
 
     #[test]
     fn a_wait_is_classified_by_attempts_duration_and_deadline() {
+        // Times are in seconds, with a back-off base of 10 s.
         for (tries, time, left, is_last_try, wanted) in [
             (0, 0, Some(5), false, Waited::Briefly),
             (2, 30, None, false, Waited::Briefly),
+            // After 70 s the next wait may be 2 * 70 + 10 = 150 s, so the deadline must be further away than that.
             (3, 70, Some(151), false, Waited::Tries),
             (3, 70, Some(150), false, Waited::ToTheEnd),
             (2, 30, None, true, Waited::Minutes),

@@ -46,6 +46,7 @@ mod tests {
     fn keys_are_given_for_their_own_address_and_not_for_long() {
         let (cache, now) = (KeyCache::default(), Millis::new(0));
         cache.put("a".to_owned(), vec![Value::Null], now);
+        // A hit, a miss for another URL, and a miss after the expiry.
         let asked = [("a", now), ("b", now), ("a", now.plus(KEPT_FOR))];
         assert_eq!(asked.map(|(url, at)| cache.get(url, at).len()), [1, 0, 0]);
     }

@@ -3,7 +3,7 @@
 use super::handover::Handover;
 use crate::mail::proof::frozen::Assembled;
 
-/// How the idempotency key of a health check begins.
+/// The prefix of the idempotency key of a health check, a request without a recipient that tests a provider.
 pub const HEALTH_CHECK_PREFIX: &str = "sealpost-health-check-";
 
 /// One call to the provider. Its body and key were stored (*frozen*) beforehand, so that every retry is identical.
@@ -73,7 +73,10 @@ pub trait Mailer {
     /// Makes exactly one call, with a timeout and without retries.
     async fn send(&self, request: MailRequest<'_>) -> CallResult;
 
-    /// Like `send`, for a provider that [has a dialogue](crate::provider::Provider::has_dialogue), as SMTP does.
+    /// Like `send`, for a conversation of several steps (SMTP).
+    ///
+    /// `handover.begin` must be called just before the server can accept the mail. It records that moment in the
+    /// database, and returns `None` if the call has to be aborted.
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         match handover.begin().await {
             Some(_) => self.send(request).await,

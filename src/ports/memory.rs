@@ -108,6 +108,7 @@ impl Ledger {
     fn join(&mut self, holder: u64, app: &str, budget: Budget, bytes: usize, now: Millis) -> usize {
         self.entries
             .retain(|entry| now.since(entry.renewed_at) <= FORGOTTEN_AFTER);
+        // The entry goes into the round after the app's latest one, or after the current round if that is later.
         let own = self.alive(budget, now).filter(|(_, entry)| entry.app == app);
         let round = own
             .fold(self.round, |round, (_, entry)| round.max(entry.round))
@@ -131,6 +132,8 @@ impl Ledger {
     /// It must fit, and each earlier waiter must still fit once the entries ahead of that waiter are done. A small
     /// share can thus overtake a large one, but never delays it.
     fn may_have(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
+        // Walk the line from its end, adding up our bytes and the granted shares. At each earlier waiter, the sum is
+        // the memory that may still be in use when its turn comes.
         let mut behind = bytes;
         for (at, entry) in self.alive(budget, now).rev() {
             if entry.waits_since.is_none() {
@@ -150,6 +153,7 @@ impl Ledger {
         let place = known.unwrap_or_else(|| self.join(holder, app, budget, bytes, now));
         let is_granted = self.may_have(place, budget, bytes, now);
         let entry = self.entries.get_mut(place)?;
+        // An entry that had expired starts its wait afresh.
         if !entry.is_alive(now) {
             entry.waits_since = Some(now);
         }
@@ -175,7 +179,7 @@ pub struct Usage {
     pub waiting: usize,
     /// Since when the first of them waits.
     pub waiting_since: Option<Millis>,
-    /// Uploads that have lost their share since the instance started.
+    /// The number of uploads that lost their share for being too slow, since the instance started.
     pub stalled: usize,
     /// When a request last gave up waiting.
     pub refused_at: Option<Millis>,
@@ -201,6 +205,7 @@ impl Memory {
         let holder = self.holder("");
         let mut ledger = self.0.borrow_mut();
         let granted = ledger.ask(CONSUMERS, "", Budget::Files, bytes, now);
+        // Transfer a granted entry from the consumers' shared id to this holder, whose drop then frees it.
         let is_granted = granted.map(|entry| entry.holder = holder.id).is_some();
         drop(ledger);
         is_granted.then_some(holder)
@@ -269,7 +274,8 @@ impl Holder {
         }
     }
 
-    /// Returns the kind of waiter that this holder's share blocks, ignoring those that only larger shares block.
+    /// Returns the kind of waiter that this holder's share blocks, so that a slow upload can be made to yield. Waiters
+    /// that only larger shares block are ignored.
     pub fn waiter(&self, budget: Budget, now: Millis) -> Waiter {
         let ledger = self.memory.0.borrow();
         let alive = || ledger.alive(budget, now).map(|(_, entry)| entry);
@@ -324,6 +330,7 @@ mod tests {
     const MIB: usize = 1024 * 1024;
     const NOW: Millis = Millis::new(0);
 
+    /// Requests `mib` MiB of the budget for files, which has 24 MiB. Returns the holder, and whether it was granted.
     fn asks(memory: &Memory, app: &str, mib: usize) -> (Holder, bool) {
         let holder = memory.holder(app);
         let is_granted = holder.ask(Budget::Files, mib * MIB, NOW);
@@ -335,6 +342,7 @@ mod tests {
         let memory = Memory::default();
         let (first, _) = asks(&memory, "a", 10);
         let (large, is_granted) = asks(&memory, "b", 20);
+        // The 20 MiB must wait for the first 10. Only 4 MiB fit beside them, so two small shares may overtake.
         let small: Vec<_> = ["c", "d", "e", "f"].map(|app| asks(&memory, app, 2)).into();
         let granted: Vec<bool> = small.iter().map(|(_, is_granted)| *is_granted).collect();
         assert_eq!((is_granted, granted), (false, vec![true, true, false, false]));
@@ -351,9 +359,11 @@ mod tests {
         let (first, _) = asks(&memory, "a", 20);
         assert!(memory.share_for_consumer(20 * MIB, NOW).is_none());
         drop(first);
+        // The memory is free, but the consumer is still ahead in the line. Its retry succeeds, and is dropped at once.
         let (later, is_granted) = asks(&memory, "a", 20);
         assert!(!is_granted);
         assert!(memory.share_for_consumer(20 * MIB, NOW).is_some());
+        // Another consumer joins the line behind `later`, and never retries. Its place expires.
         assert!(memory.share_for_consumer(19 * MIB, NOW).is_none());
         assert!(later.ask(Budget::Files, 20 * MIB, NOW));
         drop(later);

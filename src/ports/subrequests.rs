@@ -18,9 +18,11 @@ pub(crate) const CONSUMER: usize = 8;
 pub(crate) const POISON_MESSAGE: usize = 4;
 /// Posting alarms, and recording the result.
 pub(crate) const ALARMS: usize = 2;
-/// Queueing up to a hundred due mails in the relay: reserve them, send them to the queue, mark them as queued.
+/// Queueing up to a hundred due mails in the relay (the job that runs every minute): reserve them, send them to the
+/// queue, mark them as queued.
 pub(crate) const PAGE: usize = 3;
-/// Turning rows of the letterbox table into mails: read them, record the mails, queue them, mark them as queued.
+/// Turning requests that apps have inserted into the letterbox table into mails: read them, record the mails, queue
+/// them, mark them as queued.
 pub(crate) const ADOPTION: usize = 4;
 /// The read and the write that reconcile a day's mail counts.
 pub(crate) const RECONCILIATION: usize = 2;

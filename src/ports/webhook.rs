@@ -9,7 +9,8 @@ pub struct Post<'a> {
     pub url: &'a str,
     /// The service binding that carries it instead of the internet.
     pub binding: Option<&'a str>,
-    /// Whether the binding's method `onEvent` is called. Its return counts as status 200.
+    /// Whether the event is passed to the bound Worker's `onEvent` method instead of being posted. A normal return
+    /// counts as status 200.
     pub is_for_handler: bool,
     /// The event's id, which not every body has.
     pub event_id: &'a str,

@@ -22,7 +22,8 @@ use crate::provider::webhook::UnlabelledMail;
 /// For how long after its first call a mail with an unclear result may still be retried.
 const REPEATED_FOR: Duration = Duration::from_secs(24 * 3_600);
 
-/// Forwards an event that belongs to no recorded mail, if an endpoint wants it. Returns false if the provider has to send it again.
+/// Forwards an event that belongs to no recorded mail, if one of the app's endpoints subscribes to it. Returns false if
+/// the provider has to send it again.
 pub async fn forward<W: World>(
     world: &W,
     config: &Config,
@@ -40,8 +41,9 @@ pub async fn forward<W: World>(
         return Ok(true);
     };
     if let Some(mail) = &event.mail {
-        // The event may concern one of our mails whose message id is not recorded yet. Forwarding it would notify the
-        // app twice and could expose the mail's secrets, so the provider has to retry later.
+        // The event may concern one of our *ambiguous* mails, whose call had no clear result, so that its message id is
+        // not recorded. Forwarding it would notify the app twice and could expose the mail's secrets, so the provider
+        // has to retry later. The closure derives each candidate's subject from its stored content.
         let hash = recipient_hash(&config.recipient_secret, &mail.to);
         let ours = ambiguous_mails(world.database(), provider, &hash, &mail.message_id, |own| {
             MailView::of(own, config)?.sent_subject()
@@ -61,7 +63,8 @@ pub async fn forward<W: World>(
     Ok(posted.is_ok())
 }
 
-/// Whether the event's mail could be our own: the subjects match, and it was created while we may have been sending.
+/// Whether the event's mail could be ours: the subjects match, and it was created while we may have been sending. A
+/// missing time counts as a match. `skew` is the tolerated difference between clocks.
 fn may_be_same_mail(mail: &UnlabelledMail, own: &AmbiguousMail, skew: Duration) -> bool {
     let times = mail.created_at.zip(own.first_call_at.map(Millis::new));
     let is_in_time = times.is_none_or(|(at, first)| first <= at.plus(skew) && at.since(first) <= REPEATED_FOR);

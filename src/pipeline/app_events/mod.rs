@@ -1,4 +1,5 @@
-//! Builds the events that notify an app about its mails (sent, bounced and so on), for the webhook and the event feed.
+//! Builds the events that notify an app about its mails (sent, bounced and so on), which it receives by webhook or by
+//! polling.
 //!
 //! An event's body is not stored. It is rebuilt each time from the mail's content, with one-time codes and links
 //! masked.
@@ -22,8 +23,10 @@ const HIDDEN_IN_SUBJECT: &str = "***";
 
 /// The event for a row; `None` if a newer version has written a type that this one does not know.
 pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
+    // `row.word` is the stored name of what happened, such as `bounced`.
     let event_type = AppEventType::of(&row.word, row.is_provider_event)?;
     let created_at = Millis::new(row.at).to_string();
+    // The mail's content with its secrets masked; `None` once the content is deleted.
     let view = MailView::of(&row.mail, config);
     let data = EventData {
         email_id: row.email_id.clone(),
@@ -48,8 +51,8 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
 fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
     let mut to = view.recipients();
     let named = row.recipient_hash.as_ref().and_then(|hash| {
-        // A recipient whom the mail server refused is missing from `to`, so for a bounce all original addresses are
-        // searched.
+        // A recipient whom the mail server refused is missing from `to`, so for a bounce all the addresses that the app
+        // specified are searched as well.
         let refused = view.named().filter(|_| row.word == EventKind::Bounced.as_str());
         let mut all = to.iter().map(|(role, address)| (*role, address)).chain(refused);
         all.find(|(_, address)| recipient_hash(&config.recipient_secret, address) == *hash)
@@ -57,6 +60,7 @@ fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData
     if let Some((role, address)) = named {
         to = vec![(role, address.clone())];
     } else if to.iter().any(|(role, _)| *role == Role::To) {
+        // Like a `To` header, the event omits `cc` and `bcc` recipients.
         to.retain(|(role, _)| *role == Role::To);
     }
     let mut subject = view.subject().unwrap_or_default();
@@ -81,8 +85,7 @@ fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData
 fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>, created_at: &str) -> Option<Detail> {
     let details = view.and(row.details.as_deref());
     let details: Details = serde_json::from_str(details.unwrap_or("{}")).unwrap_or_default();
-    // `word` returns a value of the provider unchanged. `text` is for values that may quote the mail, and masks
-    // secrets.
+    // Both `verbatim` and `masked` read one of the provider's details. `masked` is for those that may quote a secret.
     let word = |name: &str, default: &str| details.get(name).map_or(default, String::as_str).to_owned();
     let hidden = |name: &str| Some(view?.hide_in_report(details.get(name)?));
     let text = |name: &str, default: &str| hidden(name).unwrap_or_else(|| default.to_owned());
@@ -102,7 +105,8 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
             user_agent: word("userAgent", ""),
         },
         AppEventType::Clicked => Detail::Click {
-            // A link that contains a secret is hidden entirely, since the remainder could reveal too much.
+            // If masking changes the link, it contains a secret and is hidden entirely, since the remainder could
+            // reveal too much. So is every link of a mail whose content is withheld as sensitive.
             link: match text("link", "") {
                 link if link == word("link", "") && !view.is_some_and(MailView::is_withheld) => link,
                 _ => HIDDEN_LINK.to_owned(),

@@ -32,6 +32,7 @@ const RETRY_DELAY_SECONDS_BASE: u32 = 5;
 ///
 /// The delay doubles with each attempt, so that a hundred retries cover days. `attempts` is 1 the first time.
 pub fn redelivery_delay(attempts: u32) -> AckOrRetry {
+    // The cap of 16 keeps the shift from overflowing.
     let doublings = attempts.saturating_sub(1).min(16);
     AckOrRetry::Retry {
         delay_seconds: (RETRY_DELAY_SECONDS_BASE << doublings).min(RETRY_DELAY_SECONDS_MAX),
@@ -46,19 +47,21 @@ pub(super) fn retry_after(wait: Duration) -> AckOrRetry {
     }
 }
 
-/// Whether a mail that waits this long keeps its queue message. Otherwise the message is acknowledged, and the relay
-/// publishes a new one.
+/// Whether a mail that waits this long keeps its queue message. Otherwise the message is acknowledged, and the
+/// scheduled job, which runs every `tick` (a minute), queues a new one when the mail is due.
 pub(super) fn queue_holds_message(wait: Duration, timing: &Timing) -> bool {
     wait < timing.tick
 }
 
 /// Decides about the message of a mail on which this invocation holds no claim (lease).
 pub(super) fn for_unclaimed_mail(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
+    // The mail is finished, or needs an operator's decision.
     if mail.status.phase() != status::Phase::Open {
         return AckOrRetry::Acknowledge;
     }
     if let Some(end) = mail.claim_expires_at.map(Millis::new) {
-        // Another Worker holds the claim, or crashed while holding it. Retry just after the claim expires.
+        // Another Worker holds the claim, or crashed while holding it. Retry a second after the claim expires, allowing
+        // for the difference between clocks (`skew`).
         let wait = end.plus(timing.skew).since(now);
         return retry_after(wait.saturating_add(Duration::from_secs(1)));
     }

@@ -1,5 +1,5 @@
-//! The inline send: runs the consumer in the invocation that recorded the mails, right after its HTTP response, to
-//! avoid the queue's latency.
+//! The inline send: runs the queue consumer's code in the invocation that recorded the mails, right after its HTTP
+//! response, to avoid the queue's latency.
 
 use core::time::Duration;
 
@@ -24,16 +24,20 @@ pub(in crate::pipeline) async fn send_inline<W: World>(
     config: &Config,
     mails: &[Reservation],
 ) -> Vec<(String, u32)> {
+    // The comparison matches `IfSlotFree` and `Urgent`, the two highest variants.
     let at_once = mails.iter().filter(|mail| mail.inline_send >= InlineSend::IfSlotFree);
     let ids: Vec<&str> = at_once.map(|mail| mail.id.as_str()).collect();
+    // If any mail is urgent, the claim does not depend on the rate limit being free right now.
     let kind = match mails.iter().map(|mail| mail.inline_send).max() {
         Some(InlineSend::Urgent) => ClaimKind::Ordinary,
         Some(InlineSend::IfSlotFree) => ClaimKind::IfSlotFreeBy(world.clock().now().plus(SLOT_FREE_WITHIN)),
         _ => return Vec::new(),
     };
     let mut subrequests = config.timing.subrequests();
+    // Recording the mails has already used part of this invocation's subrequests.
     subrequests.take(INTAKE);
     let mut run = Run::new(world, config, subrequests);
+    // The platform ends the invocation soon, so the claim is short and has no extra time for an SMTP server's reply.
     (run.claim_time, run.last_reply_time) = (run.claim_time.min(CLAIM_TIME_MAX), Duration::ZERO);
     let Some((claimed, claim)) = run.claim(&ids, kind).await else {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! Merges new requests of one family into batch requests, so that up to a hundred mails go out in one call.
+//! Merges the provider requests for mails of one family (a kind of mail) into batch requests, so that up to a hundred
+//! mails go out in one call. A *frozen* request, whose bytes an earlier attempt has stored, is never merged.
 
 use super::request::{ProviderRequest, RequestBody};
 use crate::config::Config;
@@ -21,16 +22,18 @@ pub(super) fn merge_into_batches(
     config: &Config,
     now: Millis,
 ) -> Vec<ProviderRequest> {
-    // Requests with the same key may share a call.
+    // Requests with the same key may share a call. `None` means that the request must be sent alone.
     let key_of = |request: &ProviderRequest| {
         let claimed = request.mails.first().filter(|_| !request.is_frozen())?;
         let (mail, family) = (&claimed.mail, claimed.family?);
+        // `at_least_once` permits a second copy after an unclear result, which is never done for a batch.
         let goes_alone = mail.goes_alone || claimed.has_files || family.at_least_once;
         if goes_alone || !config.providers.takes_batches_of(family.name) {
             return None;
         }
         // Unless the family sets `batch`, only mails that the app submitted together share a call.
         let came_with = mail.batch_of.clone().filter(|_| !family.batch);
+        // The window is how long the provider honours an idempotency key, and so how long retries may go on.
         let window = config.providers.window(request.provider);
         let (hours, between) = (claimed.hours.as_ref(), (now, now.plus(window.usable())));
         let offsets = hours.map(|hours| hours.utc_offsets(world.zones(), between));
@@ -41,6 +44,7 @@ pub(super) fn merge_into_batches(
     let mut groups: Vec<(_, Vec<ProviderRequest>)> = Vec::new();
     for request in requests {
         let key = key_of(&request);
+        // Join the latest group with the same key, or start a new one if that is full.
         match groups.iter_mut().rfind(|(other, _)| key.is_some() && *other == key) {
             Some((_, group)) if fits_in_batch(group, &request) => group.push(request),
             _ => groups.push((key, vec![request])),

@@ -2,7 +2,8 @@
 //!
 //! Calls run concurrently, and each starts at its *slot*, the time that the rate limits allow. Urgent and ordinary
 //! mails have separate shares of the rate limit, called *lanes*. If a call cannot be made after all, its mails are
-//! *released*: the consumer gives up its lease without counting an attempt.
+//! *released*: the consumer gives up its lease (the *claim*) without counting an attempt. Either way, the result for
+//! each mail is a `Change`, the new state that the caller stores.
 
 use core::cell::{Cell, RefCell};
 use core::pin::pin;
@@ -81,6 +82,7 @@ pub(super) async fn call_all<W: World>(
             }
         }
         let now = world.clock().now();
+        // A blocked request makes no call, so it need not delay the next one.
         if shared.stop(request, now).is_none() {
             let next = now.plus(config.timing_of(request.provider).call_distance(lane));
             shared.next_call_at.borrow_mut().insert((request.provider, lane), next);
@@ -117,6 +119,7 @@ impl<W: World> CallRound<'_, '_, W> {
             .or(cooldown.copied().map(NotCalled::CoolingDown))
     }
 
+    /// Makes one call unless a last check prevents it, and reports the response to the circuit breaker.
     async fn call(&self, request: &ProviderRequest) -> Vec<Change> {
         let Self {
             world, config, claim, ..
@@ -124,6 +127,7 @@ impl<W: World> CallRound<'_, '_, W> {
         let timing = &config.timing_of(request.provider);
         // For a first call, the lifetime of the idempotency key starts now.
         let history = request.history(world);
+        // The call must time out before the claim ends, allowing for the difference between clocks (`skew`).
         let is_late = history.now.plus(timing.provider_timeout).plus(timing.skew) > claim.ends;
         let stop = self.stop(request, history.now);
         if let Some(reason) = stop.or(is_late.then_some(NotCalled::LeaseTooShort)) {
@@ -142,6 +146,8 @@ impl<W: World> CallRound<'_, '_, W> {
             idempotency_key: &request.id,
             batch: request.batch_size.is_some(),
         };
+        // Only SMTP uses the dialogue. Just before the server can accept the mail, it records that in a *handover*
+        // transaction, and aborts the call if that fails or too little of the claim remains.
         let dialogue = Dialogue {
             world,
             timing,
@@ -163,6 +169,7 @@ impl<W: World> CallRound<'_, '_, W> {
         let (changes, signal) = after_response((request, history), (provider, &response), &breaker, config);
         breaker.observe(signal, &claimed.mail, request.provider, now);
         if provider.has_dialogue() {
+            // Let the next handover transaction store these results early, in case this Worker crashes.
             self.handovers.finished.borrow_mut().extend(changes.iter().cloned());
         }
         if let Signal::SlowDown(limit) | Signal::Fails(limit) = signal

@@ -1,9 +1,9 @@
-//! Enforces each app's daily limit (`per_day`) on the mails that a consumer has claimed, the most urgent first. It does
-//! no IO.
+//! Enforces each app's daily limit (`per_day`) on the mails that a queue consumer has claimed (leased), the most urgent
+//! first. It does no IO.
 //!
-//! The limit counts recipients. A mail's *place* is how much of the day's quota its app had used before it, and the
-//! mail may go out if that is below the limit. A mail that already has a place keeps it, so a retry is not counted
-//! twice.
+//! The limit counts recipients. A mail's *place* is how much of the day's quota its app had used before it. With a
+//! limit of 100, a mail at place 99 goes out however many recipients it has, and the next one waits. A mail that
+//! already has a place keeps it, so a retry is not counted twice.
 
 use std::collections::BTreeMap;
 
@@ -40,8 +40,10 @@ impl DailyQuota {
         if self.allowances.is_empty() || request.is_in_doubt() {
             return None;
         }
+        // Count on a copy. `take` updates the real counts, once the request is certain to go out.
         let (mut taken, mut reasons, is_urgent) = (self.taken.clone(), Vec::new(), request.is_urgent());
         for claimed in &mut request.mails {
+            // A deliberate second copy of a mail is exempt, since its first copy was counted.
             let own = self
                 .of(&claimed.mail.id)
                 .filter(|_| claimed.mail.first_copy_provider.is_none());
@@ -56,12 +58,14 @@ impl DailyQuota {
                 used_before >= own.ceiling
             });
             reasons.push(match over {
-                // The limit is reached only because `used` includes mails that other consumers hold, and may be about
-                // to release. An urgent mail therefore checks again shortly.
+                // `counted` is the app's stored count, and `used` adds the mails that other consumers hold. If only
+                // those exceed the limit, they may yet be released, so an urgent mail checks again shortly.
                 Some(own) if is_urgent && own.counted < own.ceiling.min(own.used) => {
                     NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
                 }
+                // The mail gets no due time. The scheduled job wakes it when quota is available.
                 Some(_) => NotCalled::Waits(Wait::AppLimit, NEVER),
+                // This mail is within the limit, and waits only if another mail of its batch is not.
                 None => NotCalled::BatchStopped,
             });
         }

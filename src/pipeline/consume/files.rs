@@ -47,6 +47,7 @@ pub(super) async fn load_files<W: World>(
 ) -> Option<Holder> {
     let with_files = || requests.iter().filter(|request| !request.stored_files().is_empty());
     let mails = with_files().flat_map(|request| &request.mails);
+    // How often these mails were rescheduled without an attempt. The `?` returns early if no request has files.
     let idle_claims = mails.map(|claimed| claimed.mail.idle_claims).max()?;
     let files = with_files().flat_map(ProviderRequest::stored_files);
     let bytes = files.map(|file| file.bytes).sum();
@@ -83,6 +84,7 @@ pub(super) async fn load_files<W: World>(
             let wait = backoff(UNAVAILABLE_WAIT, history.idle_claims.saturating_add(1), random);
             NotCalled::Waits(Wait::FilesUnavailable, now.plus(wait))
         } else {
+            // A file is missing or corrupt, which no retry can fix.
             NotCalled::Ends(Status::DeadLetter, cause)
         };
         let (released, error) = (release(&request, reason, &history, config), Some(cause.as_str()));

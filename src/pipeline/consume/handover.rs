@@ -39,7 +39,7 @@ pub(super) struct Handovers {
     running: Mutex<()>,
 }
 
-/// The consumer's side of one dialogue.
+/// The callbacks that the SMTP client uses during one dialogue. `claim` is the consumer's lease on the mail.
 pub(super) struct Dialogue<'a, W> {
     pub(super) world: &'a W,
     pub(super) timing: &'a Timing,
@@ -51,6 +51,8 @@ pub(super) struct Dialogue<'a, W> {
 }
 
 impl<W: World> Handover for Dialogue<'_, W> {
+    /// How long the server has been deferring some of the mail's recipients, for example by greylisting. The client
+    /// uses this to decide when to send without them.
     fn waited(&self) -> Waited {
         let mail = &self.claimed.mail;
         let (now, deferrals) = (
@@ -60,12 +62,14 @@ impl<W: World> Handover for Dialogue<'_, W> {
         let (tries, time) = deferrals.map_or_else(Default::default, |(tries, since)| {
             (tries, now.since(Millis::new(since)))
         });
+        // The time until the mail expires, minus one run of the scheduled job, by which a retry may be late.
         let left = mail
             .not_after
             .map(|end| Millis::new(end).since(now).saturating_sub(self.timing.tick));
         Waited::of(tries, time, left, self.claimed.is_last_try(), self.timing.backoff_base)
     }
 
+    /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
     async fn begin(&self) -> Option<Duration> {
         let (shared, clock, attempt) = (self.shared, self.world.clock(), &self.claimed.attempt);
         shared.waiting.borrow_mut().push(attempt.clone());
@@ -73,6 +77,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
         let mut begun = next.lock().await;
         if begun.is_none() {
             let _running = shared.running.lock().await;
+            // Taking `next` leaves an empty one, so that dialogues that arrive from now on wait for a new transaction.
             let (attempts, finished, _) = (shared.waiting.take(), shared.finished.take(), shared.next.take());
             let result = hand_over(
                 self.world.database(),
@@ -83,6 +88,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
             )
             .await;
             let result = result.inspect_err(|error| self.world.log().warn(LogCode::OpenFailed, error.code()));
+            // After a database error, no attempt may proceed.
             *begun = Some(result.unwrap_or_default());
         }
         let left = self.claim.expires_at.minus(self.timing.skew).since(clock.now());

@@ -1,8 +1,9 @@
 //! Tests whether a paused provider has recovered, with a request that has no recipient. This avoids risking a real mail
 //! as the test (the *probe*) while the fallback provider is sending.
 //!
-//! Each run of the relay reserves the probes (one transaction), makes the calls, and stores the results (one
-//! transaction). After a crash in between, the reservations expire before the next run.
+//! The scheduled job does this once a minute: it reserves the checks (one transaction), makes the calls, and stores the
+//! results (one transaction). After a crash in between, the reservations expire before the next run. A pause is
+//! identified by its *scope*, such as `provider:resend`.
 
 use core::time::Duration;
 
@@ -48,17 +49,19 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
         return Ok(());
     }
     let signals = join_all(checks.iter().map(|check| last_signal(world, config, check))).await;
+    // Collects the pauses to renew (`pauses`), to end (`ended`), and to free for another probe (`probed`).
     let mut findings = Findings::default();
     for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
         if let Some(Signal::Fails(failure)) = signal {
-            // An outage is rechecked at every run. Other faults back off, since repeating a wrong password could lock
-            // the account.
+            // A renewed pause doubles from `first` up to `max`. An outage keeps its first length, so that every run
+            // rechecks it. Other faults back off, since repeating a wrong password could lock the account.
             let max = if ends_by_itself(failure.reason) {
                 failure.first
             } else {
                 failure.max
             };
-            // Checks can detect this fault, so they will also detect its end. No time is set for a real mail to probe.
+            // The two `None`s mean that no mail caused this pause, and that no real mail needs to probe it: checks
+            // detect this fault, so they will also detect its end.
             findings
                 .pauses
                 .push(Failure { max, ..failure }.pause(vec![scope], None, None));
@@ -70,11 +73,14 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
             findings.probed.push(scope);
         }
     }
+    // The empty list means that no mail changes its state.
     let settled = settle(world.database(), &token, world.clock().now(), &[], &findings).await?;
     log_pauses(world, &findings, &settled);
     Ok(())
 }
 
+/// Whether the check passed. A request without a recipient is expected to be refused, so refusals (`Works`,
+/// `Unexplained`) pass unless they point to a fault of the provider or account.
 const fn passes(signal: Option<Signal>) -> bool {
     matches!(
         signal,
@@ -106,6 +112,7 @@ async fn call<W: World>(world: &W, config: &Config, scope: &str) -> Option<Signa
     };
     let response = world.mailer().send(request).await;
     let responses = provider.classify(&response, &body, None, world.clock().now());
+    // Interpret the response as for a single mail at its primary provider, and keep only the health signal.
     let case = Case {
         role: Role::Own,
         ..Case::default()

@@ -1,5 +1,5 @@
-//! Computes the `Change` (new state, cause and retry time) that the consumer stores for each mail it has claimed. It
-//! does no IO.
+//! Computes the `Change` (new state, cause and retry time) that the queue consumer stores for each mail it has claimed
+//! (leased). It does no IO. The *relay*, a job that runs every minute, queues waiting mails again.
 //!
 //! `after_response` handles mails for which the provider was called, and `not_called` all others. A *frozen* request is
 //! one whose exact bytes are stored for retries. A request is *in doubt* if the provider may have accepted an earlier
@@ -30,8 +30,8 @@ use crate::provider::summary::MailSummary;
 
 /// The longest wait for a rate-limit slot, so that a raised limit takes effect within this time.
 const RATE_LIMITED_WAIT_MAX: Duration = Duration::from_secs(900);
-/// The longest wait of a mail that is blocked by its family's mode or by a change of account. A person has to act, and
-/// the relay wakes the mail once they have (`db::relay::kept_back`).
+/// The longest wait of a mail whose family (kind of mail) is on hold, or whose provider account has changed. A person
+/// has to act, and the relay wakes the mail once they have.
 const BLOCKED_WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 /// Why no call is made for a claimed mail.
@@ -86,6 +86,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
         error: None,
         ..with_error(cause, wait)
     };
+    // `gives_up` is the reason for discarding the frozen request, so that the mail is rendered again.
     let with_new_request = |cause, gives_up| Decision {
         gives_up: Some(gives_up),
         ..waits(cause, SHORT_WAIT)
@@ -93,6 +94,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
     let throttled = |until: Millis| history.throttled_wait(until.since(history.now), timing);
     let decision = match reason {
         NotCalled::Ends(status, cause) => Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str()),
+        // The provider has just been paused. A new request can go to the other provider.
         NotCalled::Stopped(Wait::ProviderDown, _) if !history.is_in_doubt => {
             with_new_request(Cause::ProviderDown, DiscardReason::Outdated)
         }
@@ -105,6 +107,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
         NotCalled::RateLimited(until) => waits(Cause::RateLimited, throttled(until).min(RATE_LIMITED_WAIT_MAX)),
         NotCalled::CoolingDown(until) => with_error(Cause::ProviderCooldown, throttled(until)),
         NotCalled::LeaseTooShort => with_error(
+            // The random spread keeps these mails from all returning at once.
             Cause::LeaseTooShort,
             spread(SHORT_WAIT, timing.backoff_base, history.random),
         ),
@@ -112,6 +115,7 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
     };
     let ends = matches!(reason, NotCalled::Ends(..));
     Change {
+        // If the mail becomes a dead letter, the fault is on our side, since no provider was called.
         dead_class: ends.then_some("pipeline"),
         template_version: claimed.template_version.filter(|_| ends),
         ..change(claimed, &decision, history, timing)
@@ -128,12 +132,13 @@ pub(super) fn after_response(
     let timing = config.timing_of(request.provider);
     let responses = provider.classify(raw, request.body(), request.batch_size, history.now);
     let is_accepted = responses.iter().all(|response| response.message_id().is_some());
+    // The request's senders and recipients are parsed only if there is a failure to interpret.
     let sent = if is_accepted {
         Vec::new()
     } else {
         provider.summarize(request.body())
     };
-    // The response to a batch may quote another person's mail.
+    // The provider's reply is stored with the mail, except for a batch, where it may quote another person's mail.
     let reply = provider.reply(raw).filter(|_| !history.is_a_batch);
     let refused = provider.refused_recipients(raw);
     let (mut changes, mut signals) = (Vec::new(), Vec::new());
@@ -173,6 +178,7 @@ fn case(
     config: &Config,
 ) -> Case {
     let (mail, name, providers) = (&claimed.mail, provider.name(), &config.providers);
+    // The part of a sender that this provider verifies: the whole address, or only its domain.
     let identity = |mailbox: &str| {
         let email = address::parse(mailbox).ok()?.hash_input();
         let domain = email.rsplit('@').next()?.to_owned();
@@ -192,6 +198,7 @@ fn case(
     let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
     Case {
         history,
+        // The candidates are the family's primary provider (position 0), and then the fallback.
         role: match (
             providers.candidates_for(&mail.family).position(|way| way == name),
             providers.fallback,
@@ -201,6 +208,7 @@ fn case(
             (Some(0), Some(_)) => Role::Own,
             (Some(_), Some(_)) => Role::Fallback,
         },
+        // Matches on whether the request has the configured sender, and whether the mail specifies a sender itself.
         sender: match (
             sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_usual),
             claimed.own_sender,
@@ -210,6 +218,7 @@ fn case(
             (false, true) => Sender::Foreign,
             (false, false) => Sender::Former,
         },
+        // Matches on the number of recipients, and whether the request is free of `cc` and `bcc` recipients.
         recipients: match (named.len(), claimed.copies().all(|at| claimed.left_out.contains(&at))) {
             (..2, _) => Recipients::One,
             (_, true) => Recipients::Several,
@@ -253,6 +262,7 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         status,
         cause: decision.cause,
         error: decision.error,
+        // After a call, a dead letter is attributed to the recipient. `not_called` overrides this.
         dead_class: (status == Status::DeadLetter).then_some("recipient"),
         next_attempt_at: due_at.map(Millis::get),
         relay_at: relay_at.map(Millis::get),
@@ -260,6 +270,7 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         template_version: None,
         gives_up: decision.gives_up,
         refusals: None,
+        // `Copies` means that the retry omits the `cc` and `bcc` recipients.
         leaves_out: Vec::from_iter(
             claimed
                 .copies()

@@ -1,4 +1,5 @@
-//! Handles one batch of the main queue, and decides for each message whether to acknowledge or retry it.
+//! Handles one batch of the main queue, whose messages each hold a mail's id. It sends the mails, and decides for each
+//! message whether to acknowledge or retry it.
 
 use super::ack_or_retry::AckOrRetry;
 use super::run::{MessageOutcome, Run};
@@ -30,9 +31,11 @@ pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedM
         match run.outcomes.get(&id) {
             Some(MessageOutcome::Decided(decision)) => batch.decide(&indexes, *decision),
             Some(MessageOutcome::MailMissing) => orphans.extend(indexes),
+            // Without an outcome, the message keeps the batch's default, a retry.
             None => {}
         }
     }
+    // Messages whose mail does not exist are stored for an operator to inspect, and then acknowledged.
     batch.quarantine_orphans(world, &orphans).await;
     batch.decisions
 }

@@ -10,8 +10,9 @@ use crate::provider::response::RefusedRecipient;
 
 /// Adds the refused recipients to a mail's state change.
 ///
-/// Addresses that do not exist are suppressed. If the mail was or may have been accepted, all refused recipients are
-/// marked as left out, and the app receives a bounce event for each.
+/// Each becomes a `Bounce`. When the change is stored (`db::consume`), addresses that do not exist (`is_unknown`) are
+/// suppressed. If the mail was or may have been accepted, all refused recipients are marked as left out, and the app
+/// receives a bounce event for each.
 pub(super) fn with_refused(
     mut change: Change,
     claimed: &ClaimedMail,

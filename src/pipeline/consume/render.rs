@@ -1,5 +1,9 @@
-//! Chooses the provider for a mail that the consumer is about to send, and renders its stored content into that
+//! Chooses the provider for a mail that the queue consumer is about to send, and renders its stored content into that
 //! provider's request body.
+//!
+//! Each family (kind of mail) has a primary provider, and the circuit breaker may divert its mails to a fallback.
+//! `Cause::NotCarried` means that the mail cannot be sent in this form, for example because the provider does not
+//! support one of its headers.
 
 use super::breaker::Breaker;
 use super::next_state::{NotCalled, due_after};
@@ -30,6 +34,7 @@ pub(super) fn route_and_render(
     config: &Config,
     now: Millis,
 ) -> Result<(), NotCalled> {
+    // Unless `may_move` is set, the request's current provider is the only candidate.
     let choose = |request: &ProviderRequest, may_move: bool| {
         let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
         let chosen = breaker.route(&claimed.mail, now).choose(may_move);
@@ -37,6 +42,7 @@ pub(super) fn route_and_render(
     };
     // A request that its provider may have accepted must not move to another one, which could send it a second time.
     let chosen = choose(request, !request.is_in_doubt())?;
+    // Move the body out. `Unusable` is only a placeholder until a body is put back.
     let content = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::ContentMissing)) {
         RequestBody::Unrendered(content) => content,
         body @ (RequestBody::Ready(_) | RequestBody::Unusable(_)) => {
@@ -49,10 +55,12 @@ pub(super) fn route_and_render(
         let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
         let template = claimed.mail.template.as_deref();
         claimed.template_version = template.and_then(|name| config.policy.version_of(name));
+        // A newly rendered unsubscribe link identifies its recipient without a database row.
         claimed.link_needs_row = false;
         let mut suppressed = conditions.suppressed_positions(&claimed.mail, now);
         suppressed.extend(&claimed.left_out);
         let (body, left_out) = render(claimed, content, &suppressed, provider, config, now)?;
+        // `freeze` hashes the exact bytes that every retry will send.
         let frozen = freeze(body);
         let files = frozen.files().iter().map(|file| base64_len(file.bytes));
         claimed.size = files.fold(frozen.body().len(), usize::saturating_add);
@@ -94,6 +102,7 @@ fn render(
     let mut content =
         MailContent::from_json(&stored.content.ok_or(Cause::ContentMissing)?).map_err(|_| Cause::ContentUnreadable)?;
     let selected = content.recipients.select(suppressed, config.allowed.as_ref());
+    // If no `to` recipient remains, select again without `ALLOWED_RECIPIENTS` to find out whether that is the cause.
     let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(suppressed, None) {
         Some(_) => Cause::RecipientNotAllowed,
         // Each `to` recipient is either suppressed or over `max_per_recipient`.
@@ -101,15 +110,19 @@ fn render(
     })?;
     let attachments = attachments(stored.attachments, &content)?;
     let unsubscribe = unsubscribe_link(claimed, &content, config)?;
+    // An unsubscribe link belongs to one person, so it must not reach several.
     if unsubscribe.is_some() && content.recipients.are_several() {
         return Err(Cause::NotCarried);
     }
     let template = claimed.mail.template.as_deref();
+    // Template data needs a template that exists, and ready-made HTML or text must have none.
     match (&content.body, template) {
         (Body::Data(_), Some(name)) if config.policy.version_of(name).is_none() => return Err(Cause::TemplateMissing),
         (Body::Data(_), None) | (Body::Ready(_), Some(_)) => return Err(Cause::ContentUnreadable),
         _ => {}
     }
+    // With `ALLOWED_RECIPIENTS`, as on a staging system, note in headers whom `REDIRECT_TO` has replaced, and drop the
+    // headers that the setting forbids.
     if let Some(allowed) = &config.allowed {
         let headers = &mut content.head.headers;
         if allowed.redirect_to.is_some() {
@@ -119,7 +132,8 @@ fn render(
         headers.retain(|name, value| allowed.admits_header(name, value));
     }
     content.recipients = recipients;
-    // When the mail was recorded, its headers were validated only for the family's own provider, not for the fallback.
+    // When the mail was recorded, its headers were validated only for the primary provider, not for the fallback. This
+    // outline is empty apart from the headers, so that only they are checked.
     let head = Outline {
         head: &content.head,
         has_unsubscribe_link: unsubscribe.is_some(),
@@ -176,13 +190,14 @@ fn unsubscribe_link(claimed: &ClaimedMail, content: &MailContent, config: &Confi
     if !claimed.family.is_some_and(|family| family.unsubscribe) {
         return Ok(None);
     }
-    // The settings are checked before any work, but the family may have changed to shadow mode since the mail was
-    // recorded.
+    // The settings require `PUBLIC_URL` for such a family, except in shadow mode (record, but do not send). The family
+    // may have been switched to that mode since the mail was recorded.
     let public_url = config.public_url.as_deref().ok_or(Cause::PublicUrlMissing)?;
     let (secret, mail) = (&config.recipient_secret, &claimed.mail);
     let token = unsubscribe::token(secret, &mail.id);
     // The link carries the language, because the content may be deleted by the time the recipient opens the page.
     let mut query = Vec::from_iter(content.locale.iter().map(|locale| format!("lang={locale}")));
+    // This is not the mail's subject line: it identifies who unsubscribes, and from which family.
     let subject = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
     query.push(format!("{}={subject}", unsubscribe::SUBJECT_PARAMETER));
     Ok(Some(format!("{public_url}/v1/unsubscribe/{token}?{}", query.join("&"))))

@@ -63,7 +63,7 @@ pub(super) enum RequestBody {
 #[derive(Debug)]
 pub(super) struct ClaimedMail {
     pub(super) mail: Mail,
-    /// Its family, if this version knows it.
+    /// Its family (the kind of mail, with its settings), unless that has been removed from the configuration.
     pub(super) family: Option<&'static Family>,
     /// Its quiet hours, if its family has some.
     pub(super) hours: Option<QuietHours>,
@@ -120,6 +120,8 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             continue;
         }
         let mut earlier = frozen.remove(&id).filter(|_| claimed.mail.request_sha256.is_some());
+        // A mail has a `request_sha256` once its request is frozen. The `Seal` causes mean that the stored body is
+        // missing, or does not match that hash.
         let body = match (&claimed.mail.request_sha256, &mut earlier) {
             (None, _) => content.map_or(RequestBody::Unusable(Cause::ContentMissing), RequestBody::Unrendered),
             (Some(_), None) => RequestBody::Unusable(Cause::SealMissing),
@@ -214,7 +216,8 @@ impl ProviderRequest {
         provider::named(self.provider).is_some_and(Provider::has_dialogue)
     }
 
-    /// The scopes of the pauses for which this call tests whether sending works again.
+    /// The scopes (all mail, a family or a provider) of the pauses for which this call tests whether sending works
+    /// again.
     pub(super) fn probes(&self, breaker: &Breaker<'_>) -> Vec<String> {
         let pauses = self
             .mails
@@ -230,6 +233,9 @@ impl ProviderRequest {
     }
 
     /// The arguments for the transaction that freezes the request and records its attempts; `None` if it has no body.
+    ///
+    /// `at` is the planned time of the call, `lane` the urgent or ordinary share of the provider's rate limit, and
+    /// `takes` how much it uses of each rate limit.
     pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, takes: &'a [Take]) -> Option<Opening<'a>> {
         let frozen = self.ready()?;
         Some(Opening {
@@ -237,6 +243,7 @@ impl ProviderRequest {
             provider: self.provider,
             has_dialogue: self.has_dialogue(),
             sha256: frozen.sha256_hex(),
+            // A request that is already frozen need not be stored again.
             body: (!self.is_frozen()).then(|| frozen.body()),
             planned_at: at.get(),
             lane,
@@ -262,6 +269,7 @@ impl ProviderRequest {
 impl ClaimedMail {
     /// The number of recipients, without those that are left out.
     pub(super) fn recipients(&self) -> i64 {
+        // The list is empty for a mail with a single recipient, hence the minimum of 1.
         az::saturating_cast(self.mail.recipients.len().saturating_sub(self.left_out.len()).max(1))
     }
 

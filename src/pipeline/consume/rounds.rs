@@ -10,7 +10,7 @@ use super::run::Run;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
 
-/// The limit on the total size of one claim's request bodies. The first request is always allowed.
+/// The limit on the total size of the request bodies in one plan. The first request is always allowed.
 ///
 /// Templates can render far more than was read. A call to the Durable Object is limited to 32 MiB, and a byte in it may
 /// be escaped twice.
@@ -23,7 +23,8 @@ pub(super) struct RoundPlan {
     pub(super) left_over: Vec<ProviderRequest>,
 }
 
-/// Plans the rounds for `first`, followed by separate rounds for `last`.
+/// Plans the rounds for `first`, followed by separate rounds for `last`: the calls to a paused provider, which may
+/// hang.
 pub(super) fn plan_in_turn<W>(
     first: Vec<ProviderRequest>,
     last: Vec<ProviderRequest>,
@@ -37,6 +38,7 @@ pub(super) fn plan_in_turn<W>(
         return plan(first.into_iter().chain(last).collect(), calls_max, now, run);
     }
     let mut all = plan(first, calls_max.saturating_sub(KEPT), now, run);
+    // A round costs its calls plus one transaction.
     let used: usize = all.rounds.iter().map(|round| round.len().saturating_add(1)).sum();
     let behind = plan(last, calls_max.saturating_sub(used), now, run);
     all.rounds.extend(behind.rounds);
@@ -61,16 +63,18 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
     });
     let is_safe = |one: &ProviderRequest| one.has_dialogue() || one.can_be_repeated(config, now, lease_end);
     let (mut repeatable, risky): (Vec<_>, Vec<_>) = ready.into_iter().partition(is_safe);
-    // The claim could only estimate the number of calls: rendered mails may be larger, and quiet hours may split a
-    // batch.
+    // When the mails were leased, the number of calls could only be estimated: rendered mails may be larger, and quiet
+    // hours may split a batch.
     let too_many = repeatable.split_off(repeatable.len().min(calls_max));
     let mut requests_left = calls_max.saturating_sub(repeatable.len());
     let mut plan = RoundPlan::default();
+    // Plan a round even if there is no request, because its transaction also stores the mails that get no call.
     if !repeatable.is_empty() || risky.is_empty() {
         plan.rounds.push(repeatable);
     }
     let mut risky = interleave_by_urgency(risky, timing.connections());
     loop {
+        // The first round's transaction is part of the consumer's fixed overhead. Each further one costs a subrequest.
         let own_request = usize::from(!plan.rounds.is_empty());
         let size = timing.connections().min(requests_left.saturating_sub(own_request));
         let mut round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
@@ -95,6 +99,7 @@ fn interleave_by_urgency(requests: Vec<ProviderRequest>, size: usize) -> impl It
         .enumerate()
         .chain(others.into_iter().enumerate())
         .collect();
+    // Sort by the number of the chunk within each list. The sort is stable, so urgent chunks come first.
     all.order_by_key(|(place, _)| place.checked_div(size));
     all.into_iter().map(|(_, request)| request)
 }

@@ -1,4 +1,5 @@
-//! Step 1 of the consumer: *claims* (leases) the mails of a queue batch, and passes them on to be sent.
+//! Step 1 of the queue consumer: *claims* (leases) the mails of a queue batch. They are then sent, and *settled* by
+//! storing the results.
 //!
 //! A mail whose previous claim expired without a stored result may have crashed the Worker. Such *poison messages* are
 //! claimed and sent one at a time, after all ordinary mails. The work is planned to fit Cloudflare's limit on the
@@ -79,6 +80,7 @@ pub(super) struct Run<'a, W> {
 
 impl<'a, W: World> Run<'a, W> {
     pub(super) fn new(world: &'a W, config: &'a Config, mut subrequests: Subrequests) -> Self {
+        // Whether any provider is reached by SMTP.
         let has_dialogue = config
             .providers
             .in_use()
@@ -88,8 +90,8 @@ impl<'a, W: World> Run<'a, W> {
             true => (config.timing.connections(), config.timing.last_reply_time()),
             false => (0, Duration::ZERO),
         };
-        // SMTP costs one subrequest for each connection, and one for each mail's transaction in `handover.rs`, which is
-        // counted as its call.
+        // Subtract the consumer's fixed overhead, and one subrequest for each SMTP connection. An SMTP call itself is
+        // free, but needs a transaction (`handover.rs`), so it counts like an HTTP call.
         let calls_max = subrequests.beyond(CONSUMER.saturating_add(connections)).max(1);
         // Reserve one subrequest for quarantining messages, and one to spare.
         subrequests.take(REPEATED);
@@ -151,8 +153,10 @@ impl<'a, W: World> Run<'a, W> {
             token: &lease.token,
             now,
             expires_at: lease.expires_at,
+            // If this Worker crashes, the scheduled job (the relay) queues the mails again from this time on.
             relay_at: lease.expires_at.plus(timing.skew),
             calls_max,
+            // The lower limit that applies if the batch contains a poison message.
             calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE).clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
             alone: kind == ClaimKind::Isolated,
@@ -177,6 +181,7 @@ impl<'a, W: World> Run<'a, W> {
     fn decide_unclaimed(&mut self, ids: &[&str], claimed: &Claimed<'_>) -> Vec<String> {
         let now = self.world.clock().now();
         let timing = &self.config.timing;
+        // Assume that every mail is missing. The loop overwrites that for those that the database returned.
         self.outcomes
             .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
         // A batch request is isolated as a whole, and claiming one of its mails claims them all.

@@ -48,6 +48,8 @@ impl<W: World> Run<'_, W> {
         let mut breaker = Breaker::new(config, conditions, claimed.streaks);
         let mut daily_quota = DailyQuota::new(claimed.allowances);
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
+        // Three checks can hold a request back: its mails' own state (such as expired or suppressed), the app's daily
+        // limit, and routing and rendering. Each yields `changes`, the new states to store.
         for mut request in requests {
             if let Some(next) = withheld(&request, conditions, world, config) {
                 changes.extend(next);
@@ -61,9 +63,11 @@ impl<W: World> Run<'_, W> {
                 ready.push(request);
             }
         }
+        // A mail that is suspected of crashing the Worker is claimed in isolation, and joins no batch.
         if claim.kind != ClaimKind::Isolated {
             ready = merge_into_batches(ready, world, config, now);
         }
+        // The attachments' memory stays reserved until the calls have ended.
         let share = load_files(world, config, &mut ready, &mut changes).await;
         if ready.is_empty() && changes.is_empty() {
             return 0;
@@ -139,6 +143,8 @@ impl<W: World> Dispatch<'_, '_, W> {
             }
         }
         let opened = opened?;
+        // The transaction has stored the pending changes and the circuit breaker's findings (such as new pauses), so
+        // clear them. The next transaction must report which pauses this round has probed.
         let (changes, findings) = (
             core::mem::take(&mut self.changes),
             core::mem::take(&mut self.breaker.findings),
@@ -195,6 +201,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let probes = planned
             .iter()
             .filter(|call| !call.request.probes(&self.breaker).is_empty());
+        // Other Workers must not probe the same pauses until the last of our probes would have timed out.
         let responded_at = probes.map(|call| {
             let last_reply = call.request.has_dialogue().then(|| config.timing.last_reply_time());
             let timed_out = call.at.plus(config.timing.provider_timeout);

@@ -1,9 +1,10 @@
 //! Decides whether a provider request goes out now, waits or ends. The consumer checks this before rendering, and again
 //! just before the call.
 //!
-//! `next_step` decides for a single mail, and this module combines its results for all mails of a request. A request
-//! that is *in doubt* (the provider may have accepted an earlier call) can only be retried unchanged. Any other batch
-//! can be split up when one of its mails must not go out.
+//! `next_step` decides for a single mail, and this module combines its results for all mails of a request. A *frozen*
+//! request is one whose bytes an earlier attempt has stored. If it is *in doubt* (the provider may have accepted that
+//! attempt), it can only be retried unchanged. Any other batch can be split up when one of its mails must not go out.
+//! The other mails are then retried shortly, with the reason `BatchStopped`.
 
 use super::decide::{History, SHORT_WAIT};
 use super::next_state::{NotCalled, due_after, not_called, release};
@@ -57,6 +58,7 @@ pub(super) fn release_each(
             ..history
         };
         Change {
+            // Discarding the stored batch request is what splits it up.
             gives_up: (history.is_a_batch && !history.is_in_doubt).then_some(DiscardReason::Outdated),
             ..not_called(claimed, reason, &history, &config.timing_of(request.provider))
         }
@@ -73,6 +75,7 @@ fn why_not_called(
 ) -> Option<Withheld> {
     let (now, mails) = (world.clock().now(), request.mails.iter());
     let steps = Vec::from_iter(mails.map(|claimed| next_step(&claimed.mail, conditions, now)));
+    // A single mail in doubt whose settings (`at_least_once`) prefer a duplicate to a loss gets a new request.
     if steps == [NextStep::Send(Payload::SecondCopy)] {
         return Some(Withheld::All(NotCalled::SecondCopy));
     }
@@ -90,21 +93,24 @@ fn why_not_called(
     }
     let waits = steps.iter().filter_map(|step| match step {
         NextStep::Wait(waiting) => Some((waiting.wait, due_after(waiting, request, now))),
-        // A claim takes only mails that are due, so this needs a clock that has gone back.
+        // The consumer leases only mails that are due, so this happens only if the clock has gone back.
         NextStep::NotDue(_, until) => Some((Wait::RateLimited, until.unwrap_or(now))),
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });
     if let Some((wait, until)) = waits.max_by_key(|(_, until)| *until) {
         return Some(Withheld::All(NotCalled::Waits(wait, until)));
     }
-    // The day has changed since the app's daily limit was checked. Retry shortly, against the new day's quota.
+    // A mail's `place` is its position in one day's quota of its app. If the day has changed since that was assigned,
+    // retry shortly against the new day's quota.
     let mut places = request.mails.iter().filter_map(|claimed| claimed.place);
     if places.any(|place| place.day != day_of(now)) {
         return Some(Withheld::All(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))));
     }
     let is_forbidden = request.is_frozen() && names_somebody_not_allowed(request, config);
+    // `Payload::New` means that a mail has to be rendered again.
     let is_outdated = is_forbidden || (request.is_frozen() && steps.contains(&NextStep::Send(Payload::New)));
     Some(Withheld::All(match (request.is_in_doubt(), &request.body) {
+        // The request must not be retried, and may already have been accepted.
         (true, _) if is_forbidden => NotCalled::Ends(Status::Unknown, Cause::RecipientNotAllowed),
         (false, _) if is_outdated => NotCalled::RequestOutdated,
         (_, RequestBody::Unusable(cause)) => NotCalled::Ends(Status::DeadLetter, *cause),
@@ -144,6 +150,7 @@ fn wait_for_quiet_hours(request: &ProviderRequest, world: &impl World, now: Mill
         None => Some(now),
     };
     let permitted: Vec<Option<Millis>> = request.mails.iter().map(permitted).collect();
+    // `None` means that a mail's time zone is unknown.
     if permitted.contains(&None) {
         let unknown = |at: &Option<Millis>| at.is_none().then_some((Status::DeadLetter, Cause::TimeZoneUnknown));
         let stops = Vec::from_iter(permitted.iter().map(unknown));

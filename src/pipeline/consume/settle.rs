@@ -23,8 +23,8 @@ use crate::provider;
 const HALVINGS_MAX: u32 = 7;
 /// The most settle transactions of one claim. The remaining mails wait for the claim to run out.
 const SETTLES_MAX: u32 = 16;
-/// The causes of a dead letter without a call that do not indicate corrupt data. All others are logged as
-/// `RowUnreadable`.
+/// A mail that becomes a dead letter (needs an operator) without a provider call is logged as corrupt
+/// (`RowUnreadable`), unless it has one of these causes.
 const READABLE_DEAD_LETTER_CAUSES: [&str; 3] = [
     Cause::PartlySentAgain.as_str(),
     Cause::ClaimsExhausted.as_str(),
@@ -37,6 +37,7 @@ impl<W: World> Run<'_, W> {
     /// claim has run out the same bytes are sent again under the same key.
     pub(super) async fn settle_halving(&mut self, claim: &Claim, changes: Vec<Change>, mut findings: Findings) {
         let (mut settles, mut raised) = (0u32, Vec::new());
+        // Each entry is a list of changes, and how often it has been halved.
         let mut stack = Vec::from_iter((!changes.is_empty()).then_some((changes, 0u32)));
         while let Some((mut changes, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
@@ -59,8 +60,8 @@ impl<W: World> Run<'_, W> {
                 }
             }
         }
-        // Alarms are posted only after the mails are stored. The relay posts any that an earlier transaction of this
-        // claim raised.
+        // Alarms are posted only after the mails are stored. The scheduled job posts any that an earlier transaction of
+        // this claim raised.
         alarms::post(self.world, self.config, &mut self.subrequests, &raised).await;
     }
 
@@ -79,9 +80,10 @@ impl<W: World> Run<'_, W> {
                 MessageOutcome::Decided(ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing)),
             );
             let is_accepted = change.message_id.is_some();
-            // A repeated transaction carries the same time, so the time shows that the change is ours.
+            // The row has our change if it has our time and cause. That also holds if the transaction was retried.
             let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
             let is_unreadable = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
+            // Two message ids for one mail indicate a duplicate, unless it was sent twice on purpose.
             if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
                 log.write(Level::Alarm, LogCode::MessageIdConflict, &id);
             } else if !is_accepted && !is_changed {
@@ -125,7 +127,7 @@ impl<W: World> Run<'_, W> {
     }
 }
 
-/// Logs the pauses that have begun, been renewed or ended, and their alarm.
+/// Logs the pauses of sending that have begun, been renewed or ended, and their alarms.
 pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Settled) {
     let log = world.log();
     let provider_of = |scope: &String| {
@@ -134,6 +136,7 @@ pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Set
     };
     for (pause, is_new) in findings.pauses.iter().zip(&settled.begun) {
         let reason = ("reason", Field::Code(pause.reason));
+        // `Some` is the pause of one provider, which a fallback covers. `None` pauses all mail or some kinds of mail.
         match (pause.scopes.first().and_then(provider_of), is_new) {
             (Some(provider), true) => log.write(Level::Warn, LogCode::ProviderDown, &[provider, reason]),
             (Some(_), false) => {}

@@ -1,9 +1,9 @@
 //! Schedules a consumer's provider calls within the rate limits.
 //!
-//! Each limit is a *bucket*: one for the provider, one for each family and one for each recipient domain. A call
-//! occupies each of its buckets for some time, such as 100 ms at ten calls a second. Its *slot* is a time at which all
-//! of them are free. The provider's limit is split into two *lanes*, so that urgent mails need not wait behind ordinary
-//! ones.
+//! Each limit is a *bucket*: one for the provider, one for each family (kind of mail) and one for each recipient
+//! domain. A call occupies each of its buckets for some time (a `Take`), such as 100 ms at ten calls a second. Its
+//! *slot* is a time at which all of them are free. The provider's limit is split into two *lanes*, so that urgent mails
+//! need not wait behind ordinary ones.
 
 use std::collections::BTreeMap;
 
@@ -47,6 +47,7 @@ impl RateLimits {
                 bucket,
                 ms,
             }));
+            // The scheduler, `Buckets`, needs each call as a list of `(bucket index, ms)`.
             let numbered = |take: &Take| (buckets.named(take.bucket.clone(), take.begins_at), take.ms);
             wants.push(takes.iter().map(numbered).collect());
             planned.push(PlannedCall {
@@ -56,6 +57,7 @@ impl RateLimits {
                 takes,
             });
         }
+        // The scheduler returns one slot for each call.
         for (call, at) in planned.iter_mut().zip(buckets.moments(&wants)) {
             call.at = Millis::new(at).max(now);
             for take in call.takes.iter().filter(|_| call.at <= latest) {
@@ -73,8 +75,8 @@ impl RateLimits {
     /// Chooses each request's lane. An urgent request uses the urgent lane, unless an ordinary slot is near and comes
     /// sooner.
     ///
-    /// A family with its own rate limit stays in one lane: the database may postpone each lane by a different amount,
-    /// which would break the spacing of that family's calls.
+    /// A family with its own rate limit stays in one lane. If other Workers have booked slots meanwhile, the database
+    /// postpones each lane by a different amount, which would break the spacing of that family's calls.
     fn lanes(&self, requests: &[ProviderRequest], config: &Config, now: Millis) -> Vec<Lane> {
         let mut free_at = BTreeMap::new();
         let lane_of = |request: &ProviderRequest| {

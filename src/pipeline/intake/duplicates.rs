@@ -28,8 +28,10 @@ pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewInten
         .unwrap_or(intent)
 }
 
-/// The request's distinct intents, each with the number of its exact copies. Of several that share a key, only the
-/// first is recorded. The others are marked `again`, and get its result.
+/// The request's distinct intents, each with the number of its exact copies. `first_of` comes from `first_positions`.
+///
+/// Of several that share a key, only the first is inserted. The others are marked `again`, so that the database only
+/// looks them up and gives them the result of the first.
 pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
     let stated = |position: usize| first_of.iter().filter(|first| **first == position).count();
     new.iter()
@@ -41,7 +43,8 @@ pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<New
                 copies: stated(position).saturating_sub(1).saturating_as::<u32>(),
                 again: intent.again || recorded.id != intent.id,
                 contradicts: recorded.fingerprint != intent.fingerprint,
-                // If the first is a duplicate by its send `id`, the others must be too.
+                // An app's `send_id` can merge an intent into a waiting mail. If that happens to the first, the others
+                // must follow it.
                 send_id: recorded.send_id.clone(),
                 ..intent.clone()
             }

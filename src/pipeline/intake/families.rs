@@ -18,6 +18,7 @@ use crate::render::{Context, RenderError};
 
 /// The configured families, as the calling app may use them.
 pub(crate) struct Families<'a, Z> {
+    /// The settings of each family that the parser needs.
     shapes: Vec<FamilyShape>,
     config: &'a Config,
     zones: &'a Z,
@@ -65,6 +66,7 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         is_zone(self.zones, name)
     }
 
+    /// Whether the family's template uses the one-time code or link of this name.
     fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool {
         let template = self
             .config
@@ -75,6 +77,7 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
     }
 
     fn allows_sender(&self, family: &FamilyShape, head: &Head) -> bool {
+        // Without a calling app, as for a public form, no sender rule applies.
         let Some(app) = &self.config.caller else { return true };
         let (from, _) = self
             .config
@@ -87,6 +90,7 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         self.has_file_store
     }
 
+    /// Returns an error if the family's provider does not support the mail, or its template rejects the data.
     fn invalid_data(
         &self,
         family: &FamilyShape,
@@ -97,6 +101,7 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         let outline = Outline {
             head: &content.head,
             has_unsubscribe_link: family.has_unsubscribe_link,
+            // `mailboxes` returns the sender and the reply addresses.
             reply_addresses: self.config.sender.mailboxes(declared, &content.head).1.len(),
             parts: match &content.body {
                 Body::Ready(ready) => Some([&ready.html, &ready.text].map(|part| part.as_deref().unwrap_or_default())),
@@ -109,10 +114,12 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
             return not_carried;
         };
         // Render the template once, so that missing or invalid data is reported to the caller before the mail is
-        // recorded.
+        // recorded. If rendering succeeds, `.err()?` returns `None`.
         let context = Context::of(content, declared, &self.config.sender.company);
         let invalid_data = fill(declared?.template?, &content.template_data(data), &context).err()?;
         let fault = fault_of(invalid_data.error)?;
+        // Build the JSON pointer to the bad value. In the request, `secret` is at the top level, and all other template
+        // values are under `data`.
         let root = Pointer::default();
         let place = match invalid_data.place.first() {
             Some(first) if first == SECRET => root,
@@ -128,11 +135,11 @@ const DATA_INCOMPLETE: Fault = Fault::new(
 );
 const DATA_INVALID: Fault = Fault::new(
     FieldCode::TemplateDataInvalid,
-    "Send what the template can print here: text, a number, a list for a loop, a time as ISO 8601, or for a link a whole address.",
+    "Send a value that the template can print here: text, a number, a list for a loop, an ISO 8601 time, or a full URL for a link.",
 );
 const SUBJECT_INVALID: Fault = Fault::new(
     FieldCode::SubjectInvalid,
-    "Send one line of text: it stands in the subject.",
+    "Send one line of text: this value is used in the subject.",
 );
 const CONTENT_TOO_LARGE: Fault = Fault::new(
     FieldCode::ContentTooLarge,

@@ -1,9 +1,12 @@
 //! Computes the hashes by which a repeated request for a mail (an intent) is recognised.
 //!
-//! An intent's key is stored only as a keyed hash, within a namespace (a *key space*) such as `receipt` or
-//! `shop/receipt`. Between a request and its repeat, the secret may be rotated, or the app's name or rules may change
-//! its key space (`config/owners.rs`). The key is therefore hashed with every accepted secret, in every space that the
-//! app may have used.
+//! An intent's key (its `Identity`) is stored only as a keyed hash, within a namespace (a *key space*). The space is
+//! the family (the kind of mail), such as `receipt`, or `shop/receipt` if it is private to the app. Between a request
+//! and its repeat, the secret may be rotated, or the app's name or rules may change its key space (`config/owners.rs`).
+//! The key is therefore hashed with every accepted secret, in every space that the app may have used.
+//!
+//! A *revision* is a number that the app raises to send another mail with the same key. A *fingerprint* is a hash of
+//! the content, which reveals a key that is reused for a different mail.
 
 use std::sync::Arc;
 
@@ -29,6 +32,7 @@ pub(crate) struct Hashes {
 impl Hashes {
     pub(super) fn of_intent(config: &Config, owners: &Arc<Owners>, intent: &Intent) -> Self {
         let family = config.policy.family(&intent.family);
+        // `emails_request` is set for a request to the Resend-compatible `/emails`.
         let mut spaces = match intent.emails_request {
             Some(_) => owners.emails_key_spaces(),
             None => owners.key_spaces(&intent.family),
@@ -41,8 +45,8 @@ impl Hashes {
         let mut hashes = Self::of_key(config, owners, &spaces, identity, revision, &|secret| {
             fingerprint(secret, intent)
         });
-        // If the family no longer declares these key fields, the order in which they were hashed is unknown. Look up
-        // every order.
+        // A key can consist of several fields, hashed in the order that the family declares. If the family's fields
+        // have changed, the original order is unknown, so look up every permutation, without a fingerprint.
         let is_declared = |fields: &[(String, _)]| {
             family.is_some_and(|family| fields.iter().map(|(name, _)| name).eq(family.key_fields))
         };
@@ -59,6 +63,7 @@ impl Hashes {
             }));
             hashes.former.shared_keys.extend(other.former.shared_keys);
         }
+        // Only mails from templates can share one-time codes and links among their revisions.
         if family.is_some_and(|family| family.template.is_some()) && intent.emails_request.is_none() {
             let facts = |space| facts_for(&config.keys, space, identity);
             hashes.facts = [&spaces.current]
@@ -66,6 +71,7 @@ impl Hashes {
                 .chain(&spaces.stored)
                 .flat_map(|space| facts(space.as_str()))
                 .collect();
+            // Earlier spaces matter only if this mail may inherit codes, or has some of its own.
             if revision > 0 || !intent.content.secret.is_empty() {
                 hashes.former.former_facts = spaces.former().flat_map(facts).collect();
             }
@@ -88,6 +94,8 @@ impl Hashes {
         fingerprint: &dyn Fn(&Secret) -> String,
     ) -> Self {
         let mut keys = Vec::new();
+        // Keys are stored in `current`, and in the `stored` spaces that survive renaming the app. The `sought` spaces
+        // are only searched. They come first, because a match there takes precedence.
         let sought = spaces.sought.iter().map(|space| (space, true));
         let stored = [&spaces.current]
             .into_iter()
@@ -108,6 +116,7 @@ impl Hashes {
                 );
             }
         }
+        // An app with private keys may have used the space that all apps share before.
         let shared = |space| {
             config
                 .keys

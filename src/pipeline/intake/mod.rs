@@ -7,12 +7,11 @@
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
 //! 0. If the current settings refuse some intents, *read* whether those are duplicates. Then *write* any large
-//!    attachments to the file store. After a crash the relay deletes them.
-//! 1. *Record* (one transaction): mails, keys, content, attachments, first events, and the reservation for publishing.
-//!    After a crash the app repeats the request and gets the same ids, and the relay publishes when the reservation
-//!    expires.
+//!    attachments to the file store. After a crash the relay (the job that runs every minute) deletes them.
+//! 1. *Record* (one transaction): mails, keys, content, attachments and first events. After a crash the app repeats the
+//!    request and gets the same ids, and the relay queues the mails a little later.
 //! 2. *Respond* with 202, whether or not the queue is available.
-//! 3. *Publish*, after the response (see [`crate::pipeline::publish`]).
+//! 3. *Publish* the mails' ids to the queue, after the response (see [`crate::pipeline::publish`]).
 
 mod duplicates;
 mod families;
@@ -110,8 +109,10 @@ pub async fn record_intents<W: World>(
     record_parsed(world, config, &intents, &[]).await
 }
 
-/// Records intents that are already parsed. Among the mails that `revisions` select, the highest revision of each key
-/// replaces the others.
+/// Records intents that are already parsed.
+///
+/// A *revision* is a number that an app raises to send a new version of a mail under the same key. For the keys in
+/// `revisions`, the highest revision replaces the others.
 pub(crate) async fn record_parsed<W: World>(
     world: &W,
     config: &Config,
@@ -129,8 +130,11 @@ pub(crate) async fn record_parsed<W: World>(
         intents: &unique,
         revisions,
         is_urgent: unique.iter().any(|intent| is_urgent(intent, config)),
+        // Concurrent requests may share the transaction. If this one runs alone, the database's Durable Object is
+        // invited to send the mail right away.
         when_alone: &|| offer(world, &new, config, now),
     };
+    // `requests` is how many API requests shared the transaction. `holds` has the current pauses and suppressions.
     let (recorded, requests, holds) = match record(world, intake, now).await? {
         Recorded::Committed { rows, requests, holds } => (rows, requests, holds),
         Recorded::FingerprintConflict => return Err(explain_conflict(world, &unique, &new).await),
@@ -176,6 +180,7 @@ pub(crate) async fn refusals<'a, W: World>(
     if refusals.iter().any(Option::is_some) {
         for known in known(world.database(), new).await? {
             if let Some(refusal) = refusals.get_mut(known.position) {
+                // Clear the error for this duplicate.
                 refusal.take_if(|problem| known.is_own || problem.code != RefusalCode::NotAllowed);
             }
         }
@@ -209,6 +214,7 @@ fn refuse_two_fingerprints(new: &[NewIntent]) -> Result<(), Problem> {
     }
 }
 
+/// Finds out which intents conflict with recorded mails, since the failed transaction does not report that.
 async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) -> IntakeError {
     match conflicting_positions(world.database(), unique).await {
         Ok(positions) => {
@@ -274,6 +280,8 @@ pub(crate) fn build_response(
             secret: secret_origin(row),
         });
         let due_at = intent.not_before.unwrap_or(0);
+        // A `publish_count` of 1 means that this request, not the relay, is to queue the mail. A cause means that a
+        // limit per recipient or per day holds it back.
         let is_reserved = !duplicate && intent.publish_count == 1 && row.cause.is_none();
         if is_reserved && Millis::new(due_at) < now.plus(config.timing.tick) {
             to_publish.push(Reservation {
@@ -289,7 +297,7 @@ pub(crate) fn build_response(
     Some(Accepted { mails, to_publish })
 }
 
-/// Where the mail's secret is from, as one of the two words that a response may carry.
+/// Whether the mail has this request's one-time codes and links (`stored`), or an earlier request's (`reused`).
 fn secret_origin(row: &RecordedIntent) -> Option<&'static str> {
     match row.secret.as_deref() {
         Some("stored") => Some("stored"),

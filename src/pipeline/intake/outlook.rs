@@ -40,6 +40,7 @@ pub(super) fn obstacle<'a>(
             return Some(Obstacle::Stopped(&row.status_cause));
         }
     }
+    // Only the fields that the prediction depends on.
     let mut mail = Mail {
         family: new.family.clone(),
         template: new.template.map(str::to_owned),
@@ -48,7 +49,7 @@ pub(super) fn obstacle<'a>(
         bulk: new.bulk,
         ..Mail::default()
     };
-    // Recipients are checked only if the mail is queued and due now.
+    // Recipients are checked only if the mail is queued and due now. An unscheduled mail is due: `None` sorts first.
     let is_next = new.publish_count > 0 && row.not_before <= Some(now.get());
     if is_next {
         mail.recipient_hash.clone_from(&new.recipient_hash);
@@ -60,6 +61,7 @@ pub(super) fn obstacle<'a>(
         NextStep::NotDue(Why::WaitsForRateLimit, _) => Some(Obstacle::Waits(Cause::RateLimited.as_str())),
         NextStep::NotDue(..) => Some(Obstacle::Waits(SCHEDULED)),
         NextStep::Send(_) if is_next => {
+            // `next_step` does not apply `ALLOWED_RECIPIENTS`, so check here that it leaves a recipient.
             let suppressed = conditions.suppressed_positions(&mail, now);
             let allowed = intent.content.recipients.select(&suppressed, config.allowed.as_ref());
             allowed

@@ -1,5 +1,9 @@
 //! Turns validated intents (an app's requests for mails) into the rows to insert, with their ids, hashes, sending times
 //! and initial states. It writes nothing, and the database later skips the duplicates.
+//!
+//! A mail's *family* is its kind, which supplies its settings. Its *window* is the period in which the app allows it to
+//! be sent. A *revision* is a later version of a mail under the same key. The *relay* is the job that runs every
+//! minute, and queues a mail that is still waiting at its `relay_at`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -71,9 +75,11 @@ fn rows_of<W: World>(
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
     for (at, intent) in intents.iter().enumerate() {
         let id = outbox_id(&intent.prefix, now, world.random());
+        // An intent that the settings refuse is never inserted, so its files are not needed.
         let files = intent.attachments.iter().filter(|_| intent.refusal.is_none());
         let attachments = files.enumerate().map(|(position, attachment)| {
             let size = attachment.content.size();
+            // Small files stay in the database, until the request has used up its allowance there.
             let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_space);
             database_space = database_space.saturating_sub(if stays { size } else { 0 });
             new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
@@ -146,7 +152,7 @@ pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewInten
 /// When a new mail may be sent.
 #[derive(Clone, Copy, Debug)]
 struct SendTimes {
-    /// The time for which the app asked. Neither quiet hours nor a wait in the letterbox move it.
+    /// The time for which the app asked, regardless of quiet hours and of any delay in recording the mail.
     due: Millis,
     /// The start of its window or the end of its delay, or the end of the quiet hours that this time falls into.
     not_before: Option<Millis>,
@@ -182,6 +188,7 @@ fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, asked_at: Mi
         intent.content.time_zone.as_deref(),
     );
     let permitted = family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
+    // The default deadline counts from the time that the app asked for, or from the end of quiet hours at that time.
     let due = opens.unwrap_or(asked_at).max(asked_at);
     let by_default = || family?.default_deadline(outside_quiet_hours(zones, family?, zone, due));
     let not_after = intent.window.closes.or_else(by_default);
@@ -209,9 +216,10 @@ fn new_intent(
     let app = config.caller.as_ref().map(|app| app.name.clone());
     let via_emails = intent.emails_request.is_some();
     let minted = hashes.minted();
-    // If this request fails to queue the mail, the relay (the job that runs every minute) does so from this time on.
+    // If this request fails to queue the mail, the relay does so from this time on.
     let grace = now.plus(config.timing.pending_grace);
     let family = config.policy.family(&intent.family);
+    // A family in shadow mode records mails and never sends them. One on hold keeps them waiting.
     let (status, cause) = match family.map(|family| family.mode) {
         Some(Mode::Shadow) => (Status::Shadowed, Cause::ShadowMode),
         Some(Mode::Live | Mode::Hold) | None if times.never => (Status::Expired, Cause::WindowMissed),
@@ -227,13 +235,16 @@ fn new_intent(
         && not_before.is_none_or(|at| at < now.plus(config.timing.tick));
     let relay_at = match (status, not_before) {
         (Status::Shadowed | Status::Expired, _) => None,
+        // Scheduled and bulk mails are left to the relay, as soon as they are due.
         (_, Some(at)) if !publishes_now => Some(at.max(now)),
         (Status::Pending, None) if bulk && cause == Cause::Recorded => Some(now),
+        // For all others the relay is only a backstop, after a grace period.
         (_, Some(at)) => Some(at.plus(config.timing.pending_grace).max(grace)),
         (_, None) => Some(grace),
     };
     let content = intent.content.to_json();
-    // A later revision may inherit the secret of an earlier one, whose size is not known yet.
+    // A revision may inherit an earlier one's codes and links, whose size is not known yet. `hashes.facts` finds those
+    // earlier revisions, and is empty if the mail cannot inherit.
     let capacity = if hashes.facts.is_empty() || intent.revision == 0 {
         0
     } else {
@@ -275,6 +286,7 @@ fn new_intent(
             .filter(|one| one.is_to)
             .map(|one| one.hash.clone())
             .collect(),
+        // A single recipient is stored only in the fields above.
         recipients: if intent.content.recipients.are_several() {
             recipients
         } else {
@@ -285,6 +297,7 @@ fn new_intent(
         daily_limit: config
             .daily_limits
             .iter()
+            // The first of a limit's names is the app's current one.
             .find(|limit| limit.names.first() == app.as_ref())
             .cloned(),
         app,
@@ -311,6 +324,7 @@ fn new_intent(
         send_id: hashes.send_id,
         facts: hashes.facts,
         secret: intent.content.secret_json(),
+        // `duplicates.rs` completes these three. `again` means that the intent is only looked up, never inserted.
         copies: 0,
         again: intent.refusal.is_some(),
         contradicts: false,

@@ -90,7 +90,7 @@ impl LookUpResult {
                 "No mail of the time in question is this one. That does not prove that nothing went out: a list may lack a mail."
             }
             Self::NotConclusive => {
-                "Not all mails of the time in question could be looked at, or told apart. Nothing is proved."
+                "Some mails that the provider lists for that period could not be checked. Nothing is proved."
             }
             Self::MessageIdConflict => "The provider has this mail, and another intent has its message id.",
             Self::RestrictedKey => "The key may not read mails. Set RESEND_READ_KEY to one with full access.",
@@ -129,6 +129,7 @@ pub async fn look_up<W: World>(
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.clock().now();
     let timing = &config.timing;
+    // Only Resend offers look-ups, so its rate limit applies.
     let interval = config.timing_of(crate::provider::resend::NAME).call_interval_ms();
     let request = BeginRequest {
         ids,
@@ -151,6 +152,7 @@ pub async fn look_up<W: World>(
         searched.push(search.search_for(unknown, look_up_request.calls_max).await);
     }
     let now = world.clock().now();
+    // The time at which the rate-limit slots of this many calls end.
     let slots = |calls: u32| {
         plan.first_slot_at
             .saturating_add(i64::from(calls).saturating_mul(interval))
@@ -158,7 +160,8 @@ pub async fn look_up<W: World>(
     let first = plan.mails.first().and_then(|unknown| unknown.provider.as_deref());
     let unused = UnusedSlots {
         provider: first.unwrap_or_default(),
-        // If no slots were reserved, `i64::MIN` matches no stored value, so nothing is returned.
+        // The database frees the unused slots only if the rate limit is still booked until exactly this time. If none
+        // were reserved, `i64::MIN` matches nothing.
         taken_until: if plan.has_slots {
             slots(search.calls_max())
         } else {
@@ -172,6 +175,7 @@ pub async fn look_up<W: World>(
         .zip(&searched)
         .map(|(unknown, searched)| searched.finding(unknown, look_up_request, now))
         .collect();
+    // An operator looks up one mail at a time, and its result goes into the operator log.
     let result = searched.first().map_or("not_now", SearchResult::code);
     let attribution = look_up_request.attribution.map(|attribution| (attribution, result));
     let rows = finish(world.database(), now, &findings, &unused, attribution).await?;
@@ -236,6 +240,7 @@ impl SearchResult {
     /// made no call, or if an operator started it.
     fn finding(&self, unknown: &UnknownMail, request: &LookUpRequest<'_>, now: Millis) -> Finding {
         let made_no_call = self.calls == 0;
+        // A wait of `None` selects the doubling back-off below.
         let (message_id, ended, wait) = match &self.end {
             SearchEnd::Found(id) => (Some(id.clone()), true, None),
             SearchEnd::Stopped(SearchStop::UsedUp) if made_no_call => (None, false, Some(RETRY_WAIT_BASE)),

@@ -76,6 +76,7 @@ struct SearchCriteria<'a> {
 impl<'a> SearchCriteria<'a> {
     /// `None` if the mail's recipient, subject or times of attempts are not known.
     fn of(unknown: &'a UnknownMail, provider: &dyn Provider, config: &'a Config) -> Option<Self> {
+        // Use the first recipient and the subject of the mail's content or, if that is deleted, of its stored request.
         let (to, subject) = if let Some(view) = MailView::of(&unknown.stored, config) {
             (view.recipients().into_iter().next()?.1.email, view.sent_subject()?)
         } else {
@@ -140,6 +141,7 @@ impl<'a, W: World> Search<'a, W> {
             calls_max: 0,
             ends_at,
             stopped: if plan.has_slots { None } else { Some(SearchStop::NoSlot) },
+            // A placeholder: `search` sets each mail's provider before any call.
             provider: provider::ALL[0],
         }
     }
@@ -172,11 +174,14 @@ impl<'a, W: World> Search<'a, W> {
         searched
     }
 
+    /// Checks the mail's stored message ids, and then the provider's list.
+    ///
     /// A record that cannot be read makes the result incomplete, but does not end the search: otherwise it would hide
     /// our mail for ever.
     async fn search(&mut self, unknown: &UnknownMail, searched: &mut SearchResult) -> Result<SearchEnd, SearchStop> {
         let provider = unknown.provider.as_deref().unwrap_or(self.config.providers.usual);
         self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
+        // Build a dummy query, without sending it, to find out whether the provider supports look-ups.
         let any = LookUp::Page { after: None };
         if self.provider.look_up_call(&Access::default(), &any).is_none() {
             return Err(SearchStop::NotOffered);
@@ -194,7 +199,7 @@ impl<'a, W: World> Search<'a, W> {
             return Ok(SearchEnd::Incomplete);
         };
         let mut candidates: Vec<String> = Vec::new();
-        // If the provider does not know the cursor, or has nothing after it, the search starts from the newest mail.
+        // The cursor is the id of a mail that we sent soon after this one, and lets the search skip all newer mails.
         let mut cursor = unknown.cursor.as_deref().filter(|id| is_message_id(id));
         let mut after = cursor.map(str::to_owned);
         // True if the search has covered the list back to the mail's first attempt, or to its end.
@@ -202,9 +207,11 @@ impl<'a, W: World> Search<'a, W> {
             if searched.pages >= PAGES_MAX || self.calls_left() < PAGE_CALLS_MIN {
                 break false;
             }
+            // `cursor.take()` is `Some` only for the first page.
             let page = match (self.page(after.as_deref()).await, cursor.take()) {
                 (Ok(Some(page)), None) => page,
                 (Ok(Some(page)), Some(_)) if !page.mails.is_empty() => page,
+                // The cursor led nowhere, so start again from the newest mail.
                 (Ok(_) | Err(SearchStop::NoResponse), Some(_)) => {
                     after = None;
                     continue;

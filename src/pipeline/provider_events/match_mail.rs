@@ -11,7 +11,7 @@ use crate::db::provider_events::look_up::AmbiguousMail;
 use crate::mail::status::Phase;
 use crate::mail::time::Millis;
 
-/// The longest time from a mail's first call to an event about it that has been observed.
+/// The longest delay that has been observed between a mail's first call and an event about it.
 const LATE_MAX: Duration = Duration::from_secs(7 * 86_400);
 
 /// Which mail an event is about.
@@ -25,11 +25,13 @@ pub(super) enum MailMatch {
     Undecidable,
 }
 
-/// Compares an event that happened `at` with the ambiguous mails to its recipient.
+/// Compares an event that happened `at` with the ambiguous mails to its recipient. `skew` is the tolerated difference
+/// between clocks.
 ///
 /// A mail that an operator has declared not sent has lost its subject. The event could concern that mail too, so it
 /// prevents a match.
 pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
+    // A mail that was sent twice on purpose may already have the event's message id stored for one copy.
     if let Some(known) = candidates.iter().find(|candidate| candidate.has_the_id) {
         return MailMatch::Found(known.id.clone());
     }
@@ -42,6 +44,7 @@ pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Mill
     if alike.iter().any(|candidate| candidate.status.phase() == Phase::Open) {
         return MailMatch::CallRunning;
     }
+    // Accept a match only if it is the only one, and has a subject.
     match (alike.pop(), alike.is_empty()) {
         (Some(mail), true) if mail.subject.is_some() => MailMatch::Found(mail.id),
         (Some(_), _) | (None, _) => MailMatch::Undecidable,
@@ -102,6 +105,7 @@ mod tests {
 
     #[test]
     fn what_happened_before_the_first_call_is_about_another_mail() {
+        // The event happens at 999 ms, just before the mail's first call.
         let one = mail("a", Status::Unknown, "Hello");
         assert_eq!(
             match_mail(vec![one], "Hello", Millis::new(999), Duration::ZERO),

@@ -5,13 +5,13 @@
 //!
 //! 0. *Match* (one read), only if an event carries no id of ours: read the ambiguous mails to its recipient.
 //! 1. *Record* (one transaction): the event, the acceptance that it proves, the delivery state and any suppression. An
-//!    unreadable event is *quarantined* instead. After a crash the provider resends the event, and it is recognised as
-//!    a duplicate.
+//!    unreadable event is *quarantined* (stored for an operator) instead. After a crash the provider resends the event,
+//!    and it is recognised as a duplicate.
 //! 2. *Respond*. We request a retry only if the database or the forwarding to the app failed. Retries fix nothing else,
 //!    and providers disable an endpoint that keeps failing.
 //!
-//! An event can arrive before its mail's message id is stored. It is then kept unmatched, and the consumer attaches it
-//! in the transaction that stores the id. If the id arrives another way, the relay attaches it.
+//! An event can arrive before the provider's message id is stored for its mail. It is then kept unmatched, and the
+//! queue consumer attaches it when it stores the id. If the id arrives another way, the scheduled job attaches it.
 
 mod match_mail;
 mod queue;
@@ -110,6 +110,7 @@ pub async fn record_event<W: World>(
         Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
         Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
     };
+    // `Each` means that the event applies to every one of several recipients.
     let Named::Each(addresses) = &provider_event.named else {
         return record(world, config, provider, provider_event, (event_id, body)).await;
     };
@@ -130,6 +131,7 @@ pub async fn record_event<W: World>(
     Ok(outcome)
 }
 
+/// Steps 0 and 1 for one parsed event.
 async fn record<W: World>(
     world: &W,
     config: &Config,
@@ -149,6 +151,8 @@ async fn record<W: World>(
     // A complaint can arrive after its mail was deleted. Matching it by subject could then wrongly mark a newer mail as
     // sent.
     let may_be_deleted = config.timing.delete_after.is_some() && provider_event.event_type == EventKind::Complained;
+    // Step 0. A provider's parser sets `subject` only if the event has to be matched by it. A match is treated as if
+    // the event had been tagged with the mail's id.
     if let (Some(subject), Some(hash), false) = (&provider_event.subject, &hash, may_be_deleted) {
         let candidates = ambiguous_mails(world.database(), provider, hash, &provider_event.message_id, |mail| {
             MailView::of(mail, config)?.sent_subject()
@@ -174,6 +178,7 @@ async fn record<W: World>(
         tagged_id: provider_event.tagged_id.as_deref(),
         about: match (&provider_event.named, &hash) {
             (Named::One(_), Some(hash)) => About::Recipient(hash),
+            // The event names no recipient, so it concerns the mail as a whole.
             (Named::Nobody, _) => About::TheRow,
             (Named::Each(_) | Named::Several, _) | (Named::One(_), None) => About::Unclear,
         },
@@ -233,6 +238,7 @@ fn log_event<W: World>(world: &W, provider_event: &DeliveryEvent, recorded: &Sto
     };
     let id = ("outboxId", Field::Id(id));
     log.write(Level::Info, LogCode::ProviderEventRecorded, &[event_type, id]);
+    // The event has proved that an ambiguous mail was sent.
     if recorded.proved {
         log.write(Level::Warn, LogCode::SentByProviderEvent, &[id]);
     }

@@ -1,5 +1,5 @@
-//! Consumes events that come through a queue, as those of Cloudflare Email Service do. Only the provider writes to that
-//! queue, so they are not signed.
+//! Consumes provider events (deliveries, bounces and so on) that come through a queue, as those of Cloudflare Email
+//! Service do. Only the provider writes to that queue, so they are not signed.
 
 use sha2::{Digest as _, Sha256};
 
@@ -48,8 +48,10 @@ async fn record_message<W: World>(
     let text = message.body.as_deref().unwrap_or_default();
     // Events arrive as objects, which the Worker has serialised to JSON and prefixed with this mark.
     let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
+    // The hash serves as the event's id unless it has its own, so that a redelivery is recognised.
     let id: String = hex::encode(Sha256::digest(body));
     let recorded = match record_event(world, config, provider, &id, body).await {
+        // Store an unreadable event for an operator, and then acknowledge it.
         Ok(EventOutcome::Unreadable(reason)) => quarantine_provider_event(world, reason, &id, body)
             .await
             .map(|()| EventOutcome::Skipped),

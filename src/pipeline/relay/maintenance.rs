@@ -1,6 +1,6 @@
-//! The housekeeping at the end of each relay run (a *tick*), with whatever time and subrequests are left after queueing
-//! mails. It looks up `unknown` mails at the provider, *prunes* the content of mails past their retention, and
-//! *deletes* old mails entirely.
+//! The housekeeping at the end of each run of the scheduled job (a *tick*), with whatever time and subrequests are left
+//! after queueing mails. It asks the provider about `unknown` mails, whose calls had no clear result, *prunes* (erases)
+//! the content of mails past their retention, and *deletes* old mails entirely.
 
 use core::time::Duration;
 
@@ -46,6 +46,7 @@ pub(super) async fn look_up_unknown_mail<W: World>(
 ) {
     let now = world.clock().now();
     let calls_max = subrequests.beyond(LOOK_UP).min(LOOK_UP_CALLS_MAX);
+    // The providers for which we have an API key with read access.
     let readable = config.credentials.readable();
     if readable.is_empty() || calls_max < LOOK_UP_CALLS_MIN || now >= ends_at {
         return;
@@ -55,10 +56,12 @@ pub(super) async fn look_up_unknown_mail<W: World>(
         calls_max: az::saturating_cast(calls_max),
         ends_at,
     };
+    // Select at most one mail whose look-up is due.
     let looked_up = match due(world.database(), now, 1, look_up::LOOK_UPS_MAX, &readable)
         .await
         .as_deref()
     {
+        // There is none, so only this query is deducted.
         Ok([]) => return subrequests.take(REQUEST),
         Ok([id, ..]) => look_up::look_up(world, config, &[id], &look_up_request).await.map(drop),
         Err(error) => Err(error.clone()),
@@ -104,8 +107,10 @@ pub(super) async fn clean_up<W: World>(
         if let Some(age) = delete_after {
             let Some(now) = turn().await else { return };
             let has_more = delete_page(world.database(), now, age, portion).await.inspect_err(warn);
+            // Stop deleting after the last page or an error.
             delete_after = (has_more == Ok(true)).then_some(age);
         }
+        // `prunes` is how many mails the next transaction may prune, and `None` once none is left.
         if let Some(mails_max) = left.prunes.map(|fitting| fitting.min(portion)) {
             let Some(now) = turn().await else { return };
             let next = prune(world.database(), now, now.minus(config.timing.retention), mails_max).await;
@@ -114,6 +119,7 @@ pub(super) async fn clean_up<W: World>(
     }
     while let Some(age) = world.database_object().and_then(|object| early_age(object.space())) {
         let Some(now) = turn().await else { return };
+        // Stop on an error, or when no mail was pruned.
         let Ok(mails @ 1..) = prune_early(world.database(), now, now.minus(age))
             .await
             .inspect_err(warn)

@@ -1,14 +1,15 @@
-//! The relay: the scheduled job that publishes every mail that is due and has no queue message. One run is a tick.
+//! The relay: the job that runs every minute and *publishes* (puts into the queue) every mail that is due and has no
+//! queue message. One run is a *tick*.
 //!
 //! It publishes page after page until nothing is due, within bounds on pages and time. The IO steps, and what a crash
 //! right after each leaves behind:
 //!
-//! 0. *Adopt* the rows that apps have written into the letterbox table, if there are any (see
+//! 0. *Adopt* the rows of the letterbox, a table into which apps can insert requests, by recording them as mails (see
 //!    [`crate::pipeline::letterbox`]).
-//! 1. *Page* (one transaction): retry the dead letters that this version can render, and reserve the next due mails.
-//!    After a crash the reservations expire, and the next tick finds the mails again. `admission.rs` adds bulk mails.
-//!    The first page also releases mails that waited for an app's daily limit. The consumer decides later whether each
-//!    mail may still be sent.
+//! 1. *Page* (one transaction): retry the dead letters (mails that were set aside) that this version can render, and
+//!    reserve the next due mails. After a crash the reservations expire, and the next tick finds the mails again.
+//!    `admission.rs` adds bulk mails. The first page also releases mails that waited for an app's daily limit. The
+//!    queue's consumer decides later whether each mail may still be sent.
 //! 2. *Send* the mails' ids to the queue.
 //! 3. *Mark* the mails as queued (see [`crate::pipeline::publish`]).
 //! 4. *Record the tick* (one transaction): write the health record, prune expired content, wake waiting mails and raise
@@ -58,7 +59,7 @@ use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, Worl
 /// The most pages of one tick. 100 pages of 100 mails exceed what usual rate limits allow in two ticks. Any remainder
 /// is reported.
 const PAGES_MAX: usize = 100;
-/// A tick stops opening pages after this long, so that it ends before the next but one begins.
+/// A tick starts no new page after this long, so that it overlaps at most the next tick.
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
 /// The corresponding limit for `sweep`, which the platform ends 30 s after the HTTP response.
 const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
@@ -170,6 +171,7 @@ async fn publish_pages<W: World>(
             }
         };
         tick.moved = tick.moved.saturating_add(page.moved);
+        // `PAGE` covered the first hundred mails. Deduct one subrequest for each further hundred.
         subrequests.take(page.reserved.len().saturating_sub(1) / BATCH_MAX);
         let letterbox_rows = page.letterbox_rows && adopts && subrequests.try_take(ADOPTION);
         if letterbox_rows {
@@ -181,6 +183,7 @@ async fn publish_pages<W: World>(
             has_unadopted_rows = !adopts;
         }
         if page.reserved.is_empty() && page.moved == 0 && !letterbox_rows && !waits_for_capacity {
+            // Nothing is left to do. `letters_wait` reports letterbox rows that this tick could not adopt.
             tick.stopped_by = (page.letterbox_rows || has_unadopted_rows).then_some("letters_wait");
             break;
         }
@@ -191,7 +194,7 @@ async fn publish_pages<W: World>(
             return (tick, Some(error));
         }
         if published.unmarked.is_some() {
-            // The next page would find the same bulk mails.
+            // The mails were queued but not marked, so the next page would queue the same bulk mails again.
             tick.stopped_by = published.unmarked;
             break;
         }
@@ -250,6 +253,7 @@ async fn finish_tick<W: World>(
         broker_error: refused.map(|error| error.code()),
         prune_settled_until: now.minus(config.timing.retention),
         deletes: config.timing.delete_after.is_some(),
+        // The current settings, by which the transaction wakes mails that earlier settings had blocked.
         sender: Sender {
             held_families: config.policy.held_families(),
             providers: &json!(config.providers.open().collect::<Vec<_>>()).to_string(),
@@ -283,6 +287,7 @@ async fn finish_tick<W: World>(
         world.log().write(Level::Info, LogCode::AlarmOver, &fields);
     }
     alarms::post(world, config, subrequests, &seen.alarms).await;
+    // End a backup that was started and abandoned, because its change tracking slows every write.
     if let Some(id) = &seen.abandoned_backup
         && subrequests.try_take(REQUEST)
         && let Err(error) = backup::read::end(world.database(), id, None).await

@@ -1,8 +1,8 @@
 //! A redacted view of a stored mail, for app events, `GET /emails` and operators.
 //!
 //! It shows the sender, the actual recipients and the content, with the mail's *secrets* (one-time codes and links)
-//! masked. If the mail's family is marked `sensitive`, the content is *withheld* entirely, and only sender and
-//! recipients remain.
+//! masked. If the mail's family (its kind) is marked `sensitive`, the content is *withheld* entirely, and only sender
+//! and recipients remain. A body is either `Ready` (the app's HTML and text) or `Data` for a template.
 
 mod report;
 
@@ -93,6 +93,7 @@ impl<'a> MailView<'a> {
     /// Returns the sender, reply addresses and headers. Addresses that the content omits come from the current
     /// settings.
     pub(crate) fn head(&self) -> ShownHead {
+        // Every field is listed, so that adding one does not compile until somebody decides whether it may be shown.
         let MailContent {
             head:
                 head @ Head {
@@ -132,6 +133,7 @@ impl<'a> MailView<'a> {
 
     /// The `Message-ID` that the provider gets for the row `id` under today's settings: the app's own, or else ours.
     pub(crate) fn message_id(&self, id: &str) -> Option<String> {
+        // Return `None` if the provider does not let us set this header.
         provider::named(self.config.providers.of_family(&self.mail.family)).filter(|one| one.takes_message_id())?;
         let (head, sender) = (&self.real().head, &self.config.sender);
         if let Some((_, own)) = head
@@ -150,8 +152,9 @@ impl<'a> MailView<'a> {
         self.content.recipients.iter()
     }
 
-    /// The actual recipients. The positions that were left out are stored, but their replacement is the current
-    /// `REDIRECT_TO`.
+    /// The actual recipients, without those that were left out of the request.
+    ///
+    /// One that `ALLOWED_RECIPIENTS` excludes is replaced by `REDIRECT_TO`, under the current settings.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
         let (allowed, mut kept) = (self.config.allowed.as_ref(), Vec::<(Role, Address)>::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
@@ -162,6 +165,7 @@ impl<'a> MailView<'a> {
             } else {
                 Some(named)
             };
+            // List the redirect address only once.
             let address = address.filter(|one| !(is_redirect(one) && kept.iter().any(|(_, other)| is_redirect(other))));
             kept.extend(address.map(|address| (role, address.clone())));
         }
@@ -183,8 +187,8 @@ impl<'a> MailView<'a> {
         addresses.map(|(_, address)| mailbox(address)).collect()
     }
 
-    /// The app's tags. In names only the known secrets are masked, since masking lookalikes could make two names
-    /// collide.
+    /// The app's tags. In their names only the exact secrets are masked, since masking similar values too, as `hide`
+    /// may, could make two names collide.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
         let tags = self.content.tags.iter();
         tags.map(|(name, value)| (self.secrets.hide(name), self.hide(value)))
@@ -286,6 +290,7 @@ impl<'a> MailView<'a> {
         if !self.has_secrets() {
             return part.to_owned();
         }
+        // Strip the HTML tags, and check that no secret appears in the remaining text.
         let is_clean = |hidden: &String| {
             let text = String::from_iter(
                 hidden
@@ -306,8 +311,8 @@ impl<'a> MailView<'a> {
         }
         let mut secrets = self.secrets.clone();
         if self.mail.revision > 0 && self.mail.template.is_some() {
-            // A revision may inherit an earlier revision's secret. Its own is then not stored, so mask anything of the
-            // same shape.
+            // A revision (a later version of a mail) may inherit the earlier version's secret. The one that the app
+            // sent with it is then not stored but may occur in the text, so mask anything of the same shape.
             secrets.add_alike(text);
         }
         secrets.hide(text)
@@ -325,6 +330,8 @@ impl<'a> MailView<'a> {
             .or_else(|| self.render_hiding(&|text| self.secrets.hide(text), parts))
     }
 
+    /// Renders a copy of the content in which secrets are replaced by placeholders, and `hide` is applied to all other
+    /// template data.
     fn render_hiding(&self, hide: &dyn Fn(&str) -> String, parts: Parts) -> Option<Rendered> {
         let mut content = MailContent::clone(&self.content);
         for secret in content.secret.values_mut() {

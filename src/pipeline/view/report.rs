@@ -28,6 +28,7 @@ impl MailView<'_> {
     /// The mail's entire text, for detecting quotations; `None` if it was not loaded or cannot be rendered.
     fn all_words(&self, content: &MailContent) -> Option<String> {
         let rendered = match &content.body {
+            // Ready-made HTML and text are part of the JSON below, so this only checks that they were loaded.
             Body::Ready(ready) => ready.html.as_ref().or(ready.text.as_ref()).map(|_| String::new()),
             Body::Data(_) => self.render(content, Parts::All).map(whole),
         };
@@ -38,7 +39,7 @@ impl MailView<'_> {
     /// and with placeholders, and comparing the results.
     fn quoted_secrets(&self, text: &str) -> Secrets {
         let token = unsubscribe::token(&self.config.recipient_secret, &self.mail.id);
-        // The token begins with the mail's id, which is no secret.
+        // The token begins with the mail's id, which is no secret, so only the part after the last dot is masked.
         let values = self.content.secrets();
         let mut secrets = Secrets::of(values.iter().map(String::as_str).chain(token.rsplit('.').next()));
         if !values.is_empty() && matches!(self.content.body, Body::Data(_)) {

@@ -1,5 +1,5 @@
-//! Shares the few concurrent connections of a webhook run among the app's endpoints, so that a slow endpoint cannot
-//! delay the events of a fast one.
+//! Shares the few concurrent connections of a webhook run (one invocation that posts events) among the app's endpoints,
+//! so that a slow endpoint cannot delay the events of a fast one.
 //!
 //! Endpoints take turns, and are classed by their response time (`Speed`). While a faster class has work, each slower
 //! class is limited to a third of the connections. Hanging posts beyond that share are aborted.
@@ -32,7 +32,7 @@ pub(super) enum Speed {
 /// The pending deliveries and response times of one endpoint during a run.
 #[derive(Default)]
 pub(super) struct EndpointState {
-    /// Deliveries that are leased and not posted yet.
+    /// The events that this run has reserved (leased) in the database and not posted yet.
     pub(super) leased: VecDeque<Rc<Delivery>>,
     /// Whether the database may have more that are due.
     pub(super) has_more: bool,
@@ -116,11 +116,13 @@ pub(super) fn next_to_post(states: &[EndpointState], connections: usize, now: Mi
     let is_shared = states.iter().filter(|state| state.has_work()).count() > 1;
     let may_post = |state: &EndpointState| {
         let speed = state.speed(now);
+        // While others have work too, an endpoint of unknown speed gets only one connection.
         let awaits_first_response = speed == Speed::Unknown && is_shared && state.open > 0;
         !awaits_first_response && (speed == fastest || open_of(states, speed, now) < limited_share(connections))
     };
     let turns = states.iter().enumerate().filter_map(|(at, state)| {
         let next = state.leased.front().filter(|_| may_post(state))?;
+        // Ties go to the endpoint with the fewest posts so far, then to one without a backlog (`is_behind`).
         Some((state.open, state.posts, next.is_behind, at))
     });
     turns.min().map(|(.., at)| at)
@@ -142,5 +144,6 @@ pub(super) fn must_hand_over(states: &[EndpointState], now: Millis) -> bool {
     let waiting = states.iter().filter(|state| state.waits());
     let mut open = states.iter().filter(|state| state.open > 0);
     let fastest = waiting.map(|state| state.speed(now)).min();
+    // `max` ensures that only `Slow` and `Hanging` count as slower. A post of unknown speed is still awaited.
     fastest.is_some_and(|fastest| open.all(|state| state.speed(now) > fastest.max(Speed::Unknown)))
 }

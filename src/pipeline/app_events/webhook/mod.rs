@@ -2,7 +2,7 @@
 //!
 //! A *delivery* is one event that still has to reach one endpoint. A *run* posts deliveries in a Worker invocation of
 //! its own, so that a slow endpoint delays no mail. A run starts after any work that may have written an event, and
-//! after each tick of the relay. Each endpoint goes through these steps independently (`run.rs`):
+//! once a minute (each *tick*). Each endpoint goes through these steps independently (`run.rs`):
 //!
 //! 1. *Lease* (one transaction): create deliveries for new events, and lease those that are due. After a crash the
 //!    lease expires, and a later run picks them up.
@@ -40,7 +40,8 @@ const FIRST_RUN_REACH: Duration = Duration::from_secs(300);
 /// A delivery with the result of its post; `None` if it was not tried.
 type DeliveryResult = (Rc<Delivery>, Option<Result<(), PostError>>);
 
-/// Step 1: leases due deliveries for the endpoints whose indexes are in `asked`. Returns `None` if the database failed.
+/// Step 1: leases up to `rows_max` due deliveries for each of the given endpoints. Returns `None` if the database
+/// failed.
 async fn lease<W: World>(
     world: &W,
     config: &Config,
@@ -54,14 +55,17 @@ async fn lease<W: World>(
     let request = LeaseRequest {
         endpoints: &names,
         asked,
+        // The apps whose events must never go to the shared endpoint.
         kept_apart: &config.apps_kept_apart(),
         apps: &Vec::from_iter(config.producers.names()),
         rows_max,
         token,
         now,
         until,
+        // Another run's lease that expires before this was taken over a second ago, so its endpoint has a backlog.
         fresh_from: until.minus(connections::QUICK_TIME_MAX),
         first_since: now.minus(FIRST_RUN_REACH),
+        // Older events are past their retention.
         kept_since: now.minus(config.timing.retention),
     };
     let leased = deliveries::lease(world.database(), &request).await;
@@ -126,10 +130,12 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<DeliveryResult>) 
                 continue;
             }
             Some(Err(error)) => {
+                // The next retry, with back-off; `None` gives the delivery up.
                 let at = next_try(*since, tries.saturating_add(1), now, random_number(world.random()));
                 log_failure(world, &event.outbox_id, error, at);
                 (at.map(Millis::get), Some(error.to_string()))
             }
+            // Not posted in this run. A due time of 0 marks a delivery that has never been attempted.
             None => (Some(if *tries == 0 { 0 } else { now.get() }), None),
         };
         put_off.push(PutOff {

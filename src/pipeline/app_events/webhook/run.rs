@@ -27,8 +27,8 @@ use crate::ports::{Clock as _, World, random_number};
 
 /// For how long a run starts new posts. The platform ends the invocation after 30 s.
 const RUN_TIME_MAX: Duration = Duration::from_secs(15);
-/// The most successors of one run. The platform allows 32 invocations for each request; the relay's next tick continues
-/// the work.
+/// The most successors of one run. The platform allows 32 invocations for each request. The run that is scheduled every
+/// minute continues the work.
 const RUNS_MAX: usize = 16;
 /// The most connections that earlier runs keep when they start the next.
 const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
@@ -49,6 +49,8 @@ pub async fn deliver_events<W: World>(
 ) {
     let clock = world.clock();
     let mut run = Run::new(world, config, before);
+    // Post until nothing is left. Once the limits are reached, stop early if only slow endpoints are being awaited
+    // while a faster one has events for the successor.
     while !run.is_spent() || run.database.is_some() || !connections::must_hand_over(&run.states, clock.now()) {
         run.use_connections();
         if run.posts.is_empty() && run.database.is_none() {
@@ -60,6 +62,7 @@ pub async fn deliver_events<W: World>(
     let not_tried = run.states.iter_mut().flat_map(|state| state.leased.drain(..));
     run.results.extend(not_tried.map(|delivery| (delivery, None)));
     let (token, results, has_failed) = (run.token.clone(), core::mem::take(&mut run.results), run.has_failed);
+    // This runs while the last responses are awaited. Settling first frees the unposted deliveries for the successor.
     let hand_over = async {
         let is_settled = settle(world, &token, results).await;
         if is_settled && !has_failed && next.runs_before <= RUNS_MAX && (has_more || !next.slow.is_empty()) {
@@ -78,6 +81,7 @@ pub async fn deliver_events<W: World>(
         }
     };
     join(hand_over, last_responses).await;
+    // Store the results that arrived during the handover.
     settle(world, &token, run.results).await;
 }
 
@@ -129,6 +133,7 @@ impl<'a, W: World> Run<'a, W> {
             results: Vec::new(),
             has_quick_results: false,
         };
+        // Set aside the subrequests for the final settles and for starting a successor.
         run.subrequests.take(WEBHOOK_END);
         run.expect_more();
         run
@@ -153,6 +158,8 @@ impl<'a, W: World> Run<'a, W> {
         let now = self.world.clock().now();
         let connections = CONNECTIONS_MAX.saturating_sub(self.before.connections).max(1);
         while !self.is_spent() {
+            // A running database step occupies a connection too. If none is free, a hanging post may have to be
+            // aborted.
             if self.posts.len().saturating_add(self.database.iter().len()) >= connections {
                 let hangs = |post: &OpenPost<'_>| {
                     self.states.get(post.endpoint).map(|state| state.speed(now)) == Some(Speed::Hanging)
@@ -178,6 +185,7 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
+    /// Starts a post to the endpoint whose turn it is; `None` if no endpoint may post.
     fn begin_post(&mut self, connections: usize, now: Millis) -> Option<()> {
         let at = connections::next_to_post(&self.states, connections, now)?;
         let endpoint = self.config.app_endpoints.get(at)?;
@@ -192,8 +200,11 @@ impl<'a, W: World> Run<'a, W> {
         Some(())
     }
 
-    /// Begins a lease for the endpoints that have run out of deliveries. It settles first if there is much to settle, or if the
-    /// quick endpoints are done and others are not. Returns whether it has begun anything.
+    /// Starts a database step, and returns whether it did. The step leases deliveries for the endpoints that have none
+    /// left.
+    ///
+    /// It first settles the results so far if there are many, or if the quick endpoints are done and only slower ones
+    /// keep the run going.
     fn begin_database_step(&mut self, now: Millis) -> bool {
         let states = || self.states.iter().enumerate();
         let asked: Vec<usize> = states()
@@ -201,6 +212,7 @@ impl<'a, W: World> Run<'a, W> {
             .map(|(at, _)| at)
             .collect();
         let is_idle = self.has_quick_results && connections::fastest(&self.states, now) > Some(Speed::Quick);
+        // The subrequests must cover the settle with one retry, then a lease and a post.
         let settles =
             (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests.has(REPEATED + 2 * REQUEST);
         if self.database.is_some() || (asked.is_empty() && !settles) {
@@ -208,10 +220,12 @@ impl<'a, W: World> Run<'a, W> {
         }
         self.subrequests
             .take(usize::from(!asked.is_empty()) + usize::from(settles) * REPEATED);
+        // Divide the events evenly among the endpoints that need a lease now, and the quick ones that soon will.
         let sharing =
             states().filter(|(_, state)| state.needs_lease() || (state.has_more && state.speed(now) == Speed::Quick));
         let events_max = LEASE_EVENTS_MAX.min(self.subrequests.left);
         let rows_max = events_max.checked_div(sharing.count()).unwrap_or(0).max(1);
+        // A lease is identified by its expiry, so it must expire at least 1 ms after the previous one.
         self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
         self.has_quick_results &= !settles;
         let results = if settles {
@@ -241,6 +255,7 @@ impl<'a, W: World> Run<'a, W> {
             .filter_map(EndpointState::hangs_at)
             .filter(|at| *at > now)
             .min();
+        // A single endpoint competes with no other, so it needs no timer.
         let wait = hangs_at.filter(|_| self.states.len() > 1).map(|at| at.since(now));
         let mut timer = pin!(clock.sleep(wait.unwrap_or_default()));
         poll_fn(|context| {
@@ -270,6 +285,7 @@ impl<'a, W: World> Run<'a, W> {
         self.results.push((post.delivery, Some(result)));
     }
 
+    /// Distributes the leased deliveries to their endpoints. After a database error (`None`), the run leases no more.
     fn end_database(&mut self, leased: Option<Leased>) {
         self.database = None;
         let Some(leased) = leased else {
@@ -280,8 +296,8 @@ impl<'a, W: World> Run<'a, W> {
             let endpoint = self.config.app_endpoints.get(share.endpoint);
             if let Some((state, endpoint)) = self.states.get_mut(share.endpoint).zip(endpoint) {
                 for delivery in share.deliveries.into_iter().map(Rc::new) {
-                    // The current event filter applies, so removing a type from it also stops that type's pending
-                    // retries.
+                    // An event of a type that the endpoint does not subscribe to is settled as delivered, without a
+                    // post. So unsubscribing from a type also stops its pending retries.
                     match AppEventType::of(&delivery.event.word, delivery.event.is_provider_event) {
                         Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push((delivery, Some(Ok(())))),
                         _ => state.leased.push_back(delivery),
@@ -303,6 +319,7 @@ impl<'a, W: World> Run<'a, W> {
         let mut next = self.before.clone();
         next.runs_before = next.runs_before.saturating_add(1);
         if let Some(newest) = self.posts.last() {
+            // Forget the posts of earlier runs if they have ended by now.
             next = next.at(now);
             next.until = next.until.max(newest.began.plus(POST_TIME_MAX).get());
             let states = self.states.iter().enumerate();

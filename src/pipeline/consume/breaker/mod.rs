@@ -1,9 +1,9 @@
 //! The circuit breaker: turns the provider responses of one consumer's claim (its leased mails) into *pauses* of
 //! sending. It does no IO. The consumer stores the `findings`, and `mail/route/` applies pauses to mails.
 //!
-//! - A pause has a *scope*: all mail (`*`), one family, or one provider.
-//! - When its time is up, one mail is sent as a *probe*. Success ends the pause, and failure renews it. The SQL ensures
-//!   that only one claim probes a pause, unless the pause is partial.
+//! - A pause has a *scope*: all mail (`*`), one family (a kind of mail), or one provider.
+//! - When its time is up, one mail is sent as a *probe*. Success ends the pause, and failure renews it. The transaction
+//!   in `db::consume::open` lets only one claim probe a pause, unless the pause is partial.
 //! - Some refusals do not show whether the recipient or our account is at fault. A *streak* counts them since the
 //!   provider last accepted a mail.
 //! - A long enough streak starts a *partial* pause, which holds back bulk mails and retries. Other first attempts, and
@@ -27,12 +27,13 @@ const STREAK_PEOPLE: usize = 3;
 /// A streak also starts a pause at this many mails, retries included. The number is high because the retries of a few
 /// invalid addresses often come together.
 const STREAK_MAILS: u32 = 20;
-/// For how many runs of the relay health checks may try to detect an account fault, before a real mail has to probe.
+/// For how many ticks (minutes) health checks may try to detect an account fault, before a real mail has to probe.
 const HEALTH_CHECK_TICKS: u32 = 2;
 
 /// The evidence that one response gives about the provider's health.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Signal {
+    /// The response is no evidence either way.
     Nothing,
     Accepted,
     /// The provider refused this particular mail, which shows that the API key and account work.
@@ -133,7 +134,7 @@ impl<'a> Breaker<'a> {
         }
     }
 
-    /// The pauses that a call of this mail probes.
+    /// The pauses that a call of this mail probes: all in its scopes, except a partial pause that lets it pass anyway.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
         let (scopes_of, passes) = (
             scopes_of(mail, provider),
@@ -154,6 +155,7 @@ impl<'a> Breaker<'a> {
     /// wait.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
         let passes = self.conditions.program.passes_partial_pause(mail, provider);
+        // `ProviderRefuses` is the wait of a partial pause.
         let stops = scopes_of(mail, provider).map(|scope| self.stopped.get(&scope).copied());
         stops
             .into_iter()
@@ -196,8 +198,11 @@ impl<'a> Breaker<'a> {
                     outage,
                 ) {
                     _ if !counts => {}
+                    // Many mails to several people, each of which may have been delivered: start the full pause.
                     (true, true, Some(outage)) => self.observe(Signal::Fails(outage), mail, provider, now),
+                    // Several different people were refused: start a partial pause.
                     (true, ..) => self.pause(failure, mail, provider, now),
+                    // Many mails, but few new recipients: a partial pause too, with a reason that raises no alarm.
                     (_, true, _) => {
                         let reason = Cause::ProviderRefuses.as_str();
                         self.pause(Failure { reason, ..failure }, mail, provider, now);
@@ -240,7 +245,9 @@ impl<'a> Breaker<'a> {
     }
 
     /// Adds a refusal to the provider's streak. `person` is the recipient's hash for a first refusal, and `None` for a
-    /// retry, which counts only once in each streak.
+    /// retry.
+    ///
+    /// A retry counts only if its previous refusal was before this streak (`is_overtaken`), so each mail counts once.
     fn lengthen_streak(
         &mut self,
         provider: &'static str,
@@ -276,6 +283,7 @@ impl<'a> Breaker<'a> {
             self.set_streak(provider, None);
         }
         for scope in scopes_of(mail, provider) {
+            // `ProviderRefuses` marks a partial pause.
             let has_begun = matches!(self.stopped.get(&scope), Some((Wait::ProviderRefuses, _)));
             if has_begun {
                 self.stopped.remove(&scope);
@@ -297,6 +305,7 @@ impl<'a> Breaker<'a> {
             .family(&mail.family)
             .is_some_and(|family| family.from.is_some());
         let (scopes, wait) = if self.config.providers.fallback.is_some() {
+            // Pause only the provider, so that its mails can switch to the other one.
             (vec![pause_scope(provider)], Wait::ProviderDown)
         } else if is_partial
             || Code::UnclearDelivery == failure.reason
@@ -305,6 +314,7 @@ impl<'a> Breaker<'a> {
             // The fault may be in what one family sends. Each other family is paused by its own first refusal.
             (vec![mail.family.clone()], Wait::Paused)
         } else {
+            // Pause all the families that use this provider.
             (self.config.paused_with(provider), Wait::Paused)
         };
         // A mail that a partial pause stops is due again at once, so that the next claim can route it.
@@ -318,6 +328,8 @@ impl<'a> Breaker<'a> {
             Some(mail),
             failure.mail_probes_after.map(|time| now.plus(time).get()),
         );
+        // A full pause outranks a partial one, and then a longer pause a shorter one. Drop the weaker pauses, and add
+        // the new one unless a remaining pause covers all its scopes.
         let rank = |pause: &NewPause| (!Code::is_partial_pause(pause.reason), pause.first, pause.mail_probes_at);
         let pauses = &mut self.findings.pauses;
         pauses.retain(|other| other.scopes != new.scopes || rank(other) >= rank(&new));

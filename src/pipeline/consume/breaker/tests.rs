@@ -1,13 +1,15 @@
 //! Tests of the circuit breaker: which responses pause a family, a provider or all mail (`*`), and which end a pause.
 //!
-//! A *streak* is a series of unexplained refusals with no acceptance in between. It leads to a *partial* pause, which
-//! blocks retries but no first attempts. A *probe* is a mail that tests whether a pause can end.
+//! A *streak* is a series of unexplained refusals with no acceptance in between. At 3 different recipients or 20 mails
+//! it starts a *partial* pause, which blocks retries but no first attempts. A *probe* is a mail that tests whether a
+//! pause can end. All mails here belong to the family (kind of mail) `notice`.
 
 use super::*;
 use crate::config::policy::Policy;
 use crate::mail::attempt::Refusal;
 
 const NOW: Millis = Millis::new(100_000);
+/// A failure that pauses sending for 5 s, growing to 9 s.
 const FAILURE: Failure = Failure {
     reason: "why",
     first: Duration::from_secs(5),
@@ -43,7 +45,7 @@ fn mail(to: &str) -> Mail {
     }
 }
 
-/// A pause that ends so many ms from now.
+/// A pause whose time is up in `ends_in` ms. With 0, it is ready for a probe.
 fn pause(scope: &str, ends_in: i64) -> Pause {
     Pause {
         scope: scope.to_owned(),
@@ -110,14 +112,18 @@ fn paused(breaker: &Breaker<'_>) -> String {
 
 #[test]
 fn consecutive_refusals_of_several_mails_start_a_pause() {
+    // The columns are the fallback provider, the responses (see `respond`), and the scopes that end up paused.
     for (fallback, letters, expected) in [
         ("", "ab", ""),
         ("", "abc", "notice"),
         ("smtp", "abcd", "provider:resend"),
+        // An acceptance ends the streak and its partial pause, but not the pause for an outage.
         ("", "ab+cd", ""),
         ("", "abc+", ""),
         ("", "abc!+", "*"),
+        // Only two different recipients.
         ("", "aaaaaab?", ""),
+        // A mail counts once in each streak, and 20 mails start a pause.
         ("", &"-".repeat(20), ""),
         ("", &"<".repeat(19), ""),
         ("", &"<".repeat(20), "notice"),
@@ -128,6 +134,7 @@ fn consecutive_refusals_of_several_mails_start_a_pause() {
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         respond(&mut breaker, letters);
         assert_eq!(paused(&breaker), expected, "{letters}");
+        // The streak is passed on to be stored, and concerns only Resend.
         assert_eq!(breaker.findings.streaks["resend"].as_ref(), breaker.streak("resend"));
         assert_eq!(breaker.streak("smtp"), None);
     }
@@ -159,9 +166,11 @@ fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
 #[test]
 fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
     let (config, mut partial) = (config(""), pause("notice", 0));
+    // This reason makes the pause partial.
     "testing_recipient".clone_into(&mut partial.reason);
     let conditions = conditions(&config, &[partial]);
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+    // The first attempt passes, so only the retry is a probe. Its unrelated failure does not renew a partial pause.
     breaker.admit(&mail("a"), "resend");
     breaker.admit(&refused(0), "resend");
     breaker.observe(Signal::StillFails(FAILURE), &refused(0), "resend", NOW);
@@ -170,6 +179,8 @@ fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
 
 #[test]
 fn a_probe_that_other_mail_has_overtaken_ends_a_partial_pause_only() {
+    // `provider_refuses` is a partial pause, and `timed_out` a full one. With `<`, other mail was accepted since the
+    // probe's last refusal, so the probe itself is at fault.
     for (reason, letters, ends) in [
         ("provider_refuses", "<", true),
         ("provider_refuses", "a-", false),
@@ -186,6 +197,8 @@ fn a_probe_that_other_mail_has_overtaken_ends_a_partial_pause_only() {
 
 #[test]
 fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
+    // The columns are the earlier responses, the response under test, and for each pause that the latter starts,
+    // whether it raises an alarm.
     for (before, letter, alarms) in [
         ("<".repeat(19), "<", vec![false]),
         ("ab".to_owned(), "c", vec![true]),
@@ -209,6 +222,7 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
     let config = config("");
     let conditions = conditions(&config, &[]);
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
+    // After these 18 refusals, the 19th leaves only the family paused, and the 20th also pauses all mail.
     respond(&mut breaker, &"abc".repeat(6));
     let failure = Failure {
         reason: "refusal_unexplained",
@@ -260,6 +274,7 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
         config("smtp"),
         ["notice", "report", "provider:resend", "provider:smtp"].map(|scope| pause(scope, 0)),
     );
+    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change.
     for (signal, ended, renewed, cools_down) in [
         (Signal::Accepted, "notice provider:resend", "", false),
         (Signal::Works, "notice provider:resend", "", false),
@@ -296,8 +311,9 @@ fn a_failed_probe_renews_the_global_pause_but_not_the_family_pause() {
 
 #[test]
 fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
-    // The pause is 100 s old. `first` is the initial wait before a mail may probe, and `expected` the grown wait, in
-    // seconds.
+    // `first` is the initial wait before a mail may probe, and `expected` the grown wait, in seconds. The wait grows to
+    // the age of the pause (100 s), but at most eightfold. In the last three rows a failed probe is certainly not
+    // delivered, so the wait does not grow.
     for (provider, reason, first, expected) in [
         ("resend", "service_unavailable", 200, 200),
         ("resend", "service_unavailable", 30, 100),
@@ -340,6 +356,7 @@ fn a_refused_sender_pauses_one_family_only_if_it_is_that_familys_own() {
         (Some("a@new.example"), "unauthorized", "*"),
         (None, "domain_not_verified", "*"),
     ] {
+        // Configure `from` as the sender of every family.
         let (mut config, mut kinds) = (config(""), Policy::built_in_kinds());
         kinds.iter_mut().for_each(|kind| kind.family.from = from);
         config.policy = Box::leak(Box::new(Policy::of(kinds)));

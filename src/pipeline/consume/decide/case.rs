@@ -1,5 +1,5 @@
 //! The inputs from which `decide` determines a mail's next state after a provider call: the mail's earlier attempts,
-//! its sender and recipients, and the providers that it can use.
+//! its sender and recipients, and the providers that its family (its kind of mail) can use.
 
 use core::time::Duration;
 
@@ -46,7 +46,7 @@ pub(crate) struct Case {
     /// The time until the mail's other provider is available: zero if it is not paused. `None` if there is no other
     /// provider, or it has refused the mail.
     pub(crate) other_provider_in: Option<Duration>,
-    /// Whether `at_least_once` still allows a second copy.
+    /// Whether the mail may be sent again after an unclear result. The setting `at_least_once` allows that once.
     pub(crate) may_go_twice: bool,
 }
 
@@ -58,6 +58,7 @@ pub(crate) enum Role {
     Only,
     /// Its family's provider, in a deployment with a fallback.
     Own,
+    /// The provider that takes over when the primary one fails.
     Fallback,
     /// One that its family used earlier. Its failures pause nothing.
     Former,

@@ -2,9 +2,13 @@
 //! pauses sending. It does no IO, and its result is final. The manual's reference has the same rules as a table.
 //!
 //! The main rule concerns a request that is *in doubt*, meaning that the provider may have accepted an earlier call. It
-//! may only be retried unchanged at the same provider, or the mail could arrive twice. Any other request can be *given
-//! up*, so that the mail is rendered again, possibly for the fallback provider. A *probe* is a mail that tests whether
-//! a pause can end.
+//! may only be retried unchanged at the same provider, or the mail could arrive twice. Any other request can be
+//! discarded (`gives_up`), so that the mail is rendered again, possibly for the fallback provider. A *probe* is a mail
+//! that tests whether a pause can end.
+//!
+//! Among the signals, `Works` means that the provider is healthy although it refused this mail, `Fails` starts a pause,
+//! and `StillFails` only renews one. A back-off grows with `attempt_count` for attempts that count towards the retry
+//! limit, and with `idle_claims` for those that do not.
 
 mod case;
 
@@ -86,7 +90,7 @@ impl Decision {
         }
     }
 
-    /// The request is given up, and the next claim chooses a provider and freezes a new one.
+    /// A decision to discard the request and retry shortly, with a new choice of provider and a new rendering.
     const fn with_new_request(gives_up: DiscardReason, outcome: Outcome, code: &'static str) -> Self {
         let mut decision = Self::new(Next::Waits(SHORT_WAIT), outcome, code);
         decision.gives_up = Some(gives_up);
@@ -132,7 +136,10 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
         ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => {
             (refused(code, case), Signal::Works)
         }
+        // A temporary refusal for which this mail is known to be at fault (`true`).
         ProviderResponse::Declined { code } => (after_temporary_refusal(code, true, case, timing), Signal::Works),
+        // The fault may be the mail's or the account's. Blame the mail only if others were accepted since its last
+        // refusal.
         ProviderResponse::Unexplained { code }
         | ProviderResponse::Misconfigured {
             code: code @ Code::TestingRecipient,
@@ -141,6 +148,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             unexplained(code, None, case, timing),
         ),
         ProviderResponse::Misconfigured { code } => match (code, case.sender) {
+            // The configured sender has changed since the request was stored, so render the mail with the new one.
             (Code::DomainNotVerified, Sender::Former) if !history.is_in_doubt => {
                 let cause = Cause::SenderChanged.as_str();
                 (
@@ -148,7 +156,10 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
                     Signal::Nothing,
                 )
             }
+            // The app chose a sender in an unverified domain, and no other provider can send the mail.
             (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => (refused(code, case), Signal::Works),
+            // Only this mail's sender is affected, so nothing is paused. An operator can still verify the sender, so
+            // the mail is not at fault (`false`).
             (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
                 (after_temporary_refusal(code, false, case, timing), Signal::Nothing)
             }
@@ -194,6 +205,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
                 Signal::Nothing,
             )
         }
+        // The provider has already seen this idempotency key with another body, and may have sent that.
         ProviderResponse::PayloadConflict => (
             ends(Status::Unknown, Outcome::PayloadConflict, Cause::PayloadConflict),
             Signal::Works,
@@ -202,6 +214,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             after_ambiguous_result(code.as_str(), wait.unwrap_or_default(), case, timing)
         }
     };
+    // A provider that is no longer configured for this mail must not start or end pauses.
     let signal = if case.role == Role::Former {
         Signal::Nothing
     } else {
@@ -213,6 +226,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
 /// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
 /// the responses to other mails.
 fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
+    // The pause needs a reason that makes it partial, so that first attempts still pass.
     let reason = if Code::is_partial_pause(code.as_str()) {
         code
     } else {
@@ -233,11 +247,14 @@ fn refused(code: Code, case: &Case) -> Decision {
         |gives_up, cause: Cause| Decision::with_new_request(gives_up, Outcome::Refused, cause.as_str());
     let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counted();
     match (code, case.recipients) {
+        // The database stores this as `unknown` (see `Next::Ends`).
         _ if case.history.is_in_doubt => failed,
+        // Any mail of the batch may be the cause, so each is retried alone.
         _ if case.history.is_a_batch => {
             Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str())
         }
         (Code::RecipientUnknown, _) => failed,
+        // The primary provider may still accept the mail.
         _ if case.role == Role::Fallback => {
             with_new_request(DiscardReason::Outdated, Cause::FallbackRefused).remembering(Refusal::ForGood)
         }
@@ -310,6 +327,7 @@ fn after_provider_failure(outcome: Outcome, failure: &Failure, case: &Case, timi
 fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
     let next = case.history.repeat(asked, timing);
     let is_repeated = matches!(next, Next::Waits(_));
+    // With `at_least_once`, send a second copy if a safe retry is impossible or the other provider is available.
     let decision = if case.may_go_twice && (!is_repeated || case.can_move()) {
         let with_new_request = Decision::with_new_request(DiscardReason::FirstCopy, Outcome::Ambiguous, code);
         with_new_request.because(Cause::SecondCopy)
@@ -337,6 +355,7 @@ fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timi
             ..outage(code, PROBE_PAUSE)
         })
     };
+    // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
     if let Signal::Fails(outage) = signal
         && Code::UnclearDelivery == code
     {

@@ -1,17 +1,25 @@
 //! A table test of `decide`: for each provider response and situation, the mail's next state and the signal to the
 //! circuit breaker.
 //!
-//! Each row is `(situation, expected)`. The situation is a list of keywords, defined in `decided`. The expected text
-//! reads `outcome: next-state cause flags; signal`:
+//! Each row is `(situation, expected)`. The situation is a list of keywords, explained in `describe_decision`. Without
+//! any, it is the first attempt of a single mail at Resend, with no fallback provider.
 //!
-//! - The flags are `try` if the attempt counts towards the retry limit, then why the stored request is discarded
-//!   (`GivesUp`), the refusal that is remembered (`Refusal`), and `rules_out` if earlier calls are proven to have
-//!   failed.
-//! - `Fails 5s..300s` pauses sending for 5 s, growing to 300 s. `hidden` is the time until a real mail must test the
-//!   provider.
-//! - `New` and `Known` are a mail's first and a later unexplained refusal.
+//! For example, `refused: Waits(5s) security_error try Outdated ForNow; Works` consists of:
 //!
-//! The jitter is zero, so back-offs are at their shortest: half of 10 s or of `PAUSE_MS`, doubled with each attempt.
+//! - `refused`: the outcome that is recorded for the attempt.
+//! - `Waits(5s) security_error`: the mail's next state, and its cause.
+//! - `try`, if the attempt counts towards the retry limit.
+//! - `Outdated`, if the stored request is discarded and rendered again. Other reasons for that are `Refused` (a batch
+//!   is split up), `Copies` (`cc` and `bcc` are dropped) and `FirstCopy` (a second copy follows).
+//! - `ForNow`, if a temporary refusal is stored with the mail. Other kinds are `ForGood`, `Deferral` and `RateLimit`.
+//! - `rules_out` (absent here), if the response proves that no earlier call was accepted.
+//! - `Works`: the signal, here that the provider is healthy.
+//!
+//! The signal `Fails 5s..300s` pauses sending for 5 s, growing to 300 s. `StillFails` only renews a pause, and
+//! `SlowDown` is a short rate limit. `New` and `Known` are a mail's first and a later unexplained refusal. `hidden
+//! 180s` means that health checks might miss the fault, so a real mail tests the provider after 180 s.
+//!
+//! The jitter is zero, so back-offs start at 5 s (30 s for a fault of the account) and double with each attempt.
 
 use super::super::breaker::tests::config;
 use super::*;
@@ -26,29 +34,41 @@ fn decided(response: &ProviderResponse, words: &str) -> String {
     let (mut case, mut provider) = (Case::default(), "resend");
     for word in words.split_whitespace() {
         match word {
+            // The provider has no idempotency keys.
             "keyless" => provider = "smtp",
+            // The call went to the primary of two providers, to the fallback, or to one that is no longer configured.
             "own" => (case.role, case.may_fall_back) = (Role::Own, true),
             "fallback" => case.role = Role::Fallback,
             "former" => case.role = Role::Former,
+            // The mail specifies its own sender address, or one in another domain, or the configured one has changed.
             "own_sender" => case.sender = Sender::Own,
             "foreign_sender" => case.sender = Sender::Foreign,
             "former_sender" => case.sender = Sender::Former,
+            // The mail has several `to` recipients, or some in `cc` or `bcc`.
             "several" => case.recipients = Recipients::Several,
             "copies" => case.recipients = Recipients::WithCopies,
+            // The call tested whether a pause can end.
             "probe" => case.is_probe = true,
             "last_try" => case.is_last_try = true,
+            // The provider has refused this mail before. With `overtaken`, it has accepted other mail since.
             "refused" => case.was_refused = true,
             "overtaken" => (case.was_refused, case.was_overtaken) = (true, true),
+            // The mail's other provider is available now, or in 3 s.
             "other_free" => case.other_provider_in = Some(Duration::ZERO),
             "other_paused" => case.other_provider_in = Some(seconds(3)),
+            // The setting `at_least_once` allows a second copy.
             "twice" => case.may_go_twice = true,
+            // An earlier call may have been accepted. With `sign`, there is evidence that it was.
             "doubt" => case.history.is_in_doubt = true,
             "sign" => case.history.shows_acceptance = true,
             "batch" => case.history.is_a_batch = true,
+            // Earlier retries lengthen the back-off. Only those of `tried` counted towards the retry limit.
             "tried" => case.history.attempt_count = 8,
             "idle" => case.history.idle_claims = 8,
             "slowed_thrice" => case.history.idle_claims = 3,
+            // The mail expires in 40 s.
             "expiring" => case.history.not_after = Some(Millis::new(40_000)),
+            // The idempotency key, which is relied on for 23 hours, expires in 3 s.
             "key_ending" => case.history.now = Millis::new(23 * 3_600_000 - 3_000),
             _ => panic!("{word}"),
         }
@@ -71,6 +91,8 @@ fn decided(response: &ProviderResponse, words: &str) -> String {
                      max,
                      mail_probes_after,
                  }| {
+        // The table omits the reason of the pause, so check it here. It is the mail's error, except that most
+        // unexplained refusals share one reason.
         let is_partial = matches!(name, "New" | "Known") && error != Some("testing_recipient");
         assert_eq!(
             Some(reason),
