@@ -1,4 +1,5 @@
-//! Compiles `families.toml` and `templates/` for the native tests, so that a mistake in either stops the build.
+//! Compiles the kinds of mail declared in `families.toml`, and their `templates/`, into JSON that the native tests
+//! embed. A mistake in either stops the build.
 
 fn main() {
     // Without any such line, cargo would compile the library again after a change to any file of the repository.

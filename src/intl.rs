@@ -32,11 +32,13 @@ impl Intl for RuntimeIntl {
         };
         let made = formatter_of(class, locale, &options.to_string()).ok()?;
         let method: Function = Reflect::get(&made, &method.into()).ok()?.dyn_into().ok()?;
+        // The value is passed to JavaScript as a string if it is one, and otherwise as a number.
         let value = value.as_str().map_or_else(|| value.as_f64().into(), JsValue::from);
         method.call1(&made, &value).ok()?.as_string()
     }
 }
 
+/// Returns `new Intl[class](locale, options)`, cached in a `Map` on `globalThis`. `options` is JSON.
 fn formatter_of(class: &str, locale: &str, options: &str) -> Result<JsValue, JsValue> {
     let (global, name) = (js_sys::global(), Symbol::for_("sealpost.formatters"));
     let kept: Map = Reflect::get(&global, &name)?.dyn_into().unwrap_or_default();
@@ -77,6 +79,7 @@ fn formats_of(locale: &str) -> Result<(String, Option<&'static str>), JsValue> {
     } else if is_in(IN_ONE_SCRIPT) {
         (whole, None)
     } else if is_in("nn") {
+        // Norwegian Nynorsk (`nn`) has no data, so the closely related Bokmål (`nb`) replaces it.
         (whole.replacen("nn", "nb", 1), Some("Bokm\u{e5}l"))
     } else {
         ("en".to_owned(), Some("English"))

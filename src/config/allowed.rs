@@ -1,4 +1,5 @@
-//! `ALLOWED_RECIPIENTS` and `REDIRECT_TO`: the only people whom an environment such as staging may mail.
+//! Parses `ALLOWED_RECIPIENTS`, the only addresses and domains that an environment such as staging may mail, and
+//! `REDIRECT_TO`, the mailbox that receives everybody else's mails instead.
 
 use super::read::{self, Lookup, SettingError};
 use crate::mail::message::address;
@@ -6,7 +7,7 @@ use crate::mail::message::recipients::AllowList;
 
 const NAME: &str = "ALLOWED_RECIPIENTS";
 
-/// `None` where neither is set, so that everybody may be mailed. A list that is set and empty allows nobody.
+/// Returns `None` if neither setting is set, so that everybody may be mailed. An empty list allows nobody.
 pub(super) fn read(lookup: &dyn Lookup) -> Result<Option<AllowList>, SettingError> {
     let redirect_to = read::mailbox(lookup, "REDIRECT_TO")?.and_then(|mailbox| address::parse(&mailbox).ok());
     let text = lookup.get(NAME);

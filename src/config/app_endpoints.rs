@@ -15,7 +15,8 @@ const URLS: &str = "APP_WEBHOOK_URL";
 const SECRETS: &str = "APP_WEBHOOK_SECRETS";
 const EVENTS: &str = "APP_WEBHOOK_EVENTS";
 const FORWARD: &str = "APP_WEBHOOK_FORWARD";
-/// Types of Resend's events that are only ever forwarded. Any type may follow a final dot, since Resend adds new ones.
+/// The types of Resend events that Sealpost never creates, but forwards if `APP_WEBHOOK_FORWARD` is on. An entry that
+/// ends in a dot is a prefix, since Resend keeps adding types.
 const FORWARDED_TYPES: [&str; 7] = [
     "email.received",
     "email.scheduled",
@@ -43,7 +44,7 @@ pub struct AppEndpoint {
     pub is_handler: bool,
     /// Each event is signed with all these keys. Without any, a webhook's events wait and raise an alarm.
     pub keys: Option<SigningKeys>,
-    /// The types of events that it wants, each whole or as `email.*`. If there are none, it wants all.
+    /// The subscribed event types, each an exact name or a pattern such as `email.*`. An empty list means all types.
     types: Vec<String>,
     /// Whether it also gets the provider's events that are not about a mail from Sealpost.
     pub gets_forwarded: bool,
@@ -77,6 +78,7 @@ pub(super) struct Written {
     types: Vec<String>,
 }
 
+/// Lists the entries of `APP_WEBHOOK_URL`, and the shared webhook if only its service binding is configured.
 pub(super) fn written(lookup: &dyn Lookup) -> Vec<Written> {
     let [urls, types] = [URLS, EVENTS].map(|name| read::list(lookup, name).unwrap_or_default());
     let mut urls: Vec<_> = entries(&urls).map(|(name, url)| (name, Some(url))).collect();
@@ -106,7 +108,8 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     let handlers = app_handlers::read(lookup, &producers.bound, apps, &addressed)?;
     for one in addressed {
         let (name, url) = (one.name.as_str(), one.url.as_deref().unwrap_or(BINDING_URL));
-        // The URL is validated but kept as written, because a trailing slash matters to many apps.
+        // The closure supplies this one URL as the setting's value. The normalised result is discarded, because a
+        // trailing slash matters to many apps.
         read::hook(&|_: &str| Some(url.to_owned()), URLS)?.ok_or(SettingError::Missing(URLS))?;
         if !(name.is_empty() || is_name(name)) || endpoints.iter().any(|other| other.name == name) {
             return Err(SettingError::invalid(
@@ -154,6 +157,8 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     if endpoints.is_empty() {
         return Ok(endpoints);
     }
+    // Every name in `APP_WEBHOOK_EVENTS` must be an endpoint's. An unnamed entry refers to the shared endpoint only if
+    // it comes first; later ones continue the previous name's list.
     let named = entries(&types)
         .enumerate()
         .filter(|(at, (name, _))| *at == 0 || !name.is_empty());
@@ -165,14 +170,15 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         return Err(SettingError::invalid(EVENTS, rule));
     }
     if forwards {
-        // A forwarded event belongs to no app, so it must not reach an isolated app (`mails=own`).
+        // Forwarded events go to the shared endpoint, or else to the only endpoint. They belong to no app, so they must
+        // not reach an isolated app, which may see only its own mails (`mails=own`).
         let is_isolated = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
         let is_alone = endpoints.len() == 1;
         let takes = |one: &&mut AppEndpoint| one.name.is_empty() || (is_alone && !is_isolated(&one.name));
         let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
         let endpoint = endpoints.iter_mut().find(takes);
         let endpoint = endpoint.ok_or(SettingError::invalid(FORWARD, rule))?;
-        // A name without a token may be a misspelling of an isolated app's.
+        // A name without a token may be a misspelling of an isolated app's name, so it gets nothing.
         endpoint.gets_forwarded = endpoint.name.is_empty() || producers.has_name(&endpoint.name);
     }
     Ok(endpoints)
@@ -196,7 +202,7 @@ fn types_of(list: &str, name: &str) -> Vec<String> {
         .collect()
 }
 
-/// Refuses a misspelt type, since its events would silently stay away.
+/// Rejects an unknown event type, because with a typo the app would silently miss the events.
 fn checked(types: Vec<String>) -> Result<Vec<String>, SettingError> {
     let is_known = |wanted: &String| {
         let is_forwarded = |known: &&str| known == wanted || (known.ends_with('.') && wanted.starts_with(known));
@@ -209,6 +215,7 @@ fn checked(types: Vec<String>) -> Result<Vec<String>, SettingError> {
     Ok(types)
 }
 
+/// Returns the named endpoint's signing keys from the list `secrets`; `None` if it has none.
 fn keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> {
     let own = entries(secrets)
         .filter(|(app, _)| *app == name)
@@ -224,7 +231,7 @@ fn keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> 
     }
 }
 
-/// The entries of a list, each with the name before its colon. The scheme of an address is no name.
+/// Splits a list into `(name, value)` pairs. The name is empty if there is none; `https:` does not count as one.
 fn entries(list: &str) -> impl Iterator<Item = (&str, &str)> {
     let entries = list.split([',', '\n']).map(str::trim).filter(|entry| !entry.is_empty());
     entries.map(|entry| match entry.split_once(':') {
@@ -241,6 +248,7 @@ mod tests {
     #[test]
     fn an_endpoint_wants_its_own_types_and_one_gets_the_forwarded_events() {
         let tokens = format!("shop:{}", "a".repeat(64));
+        // Returns for each endpoint: (gets forwarded events, [wants `email.sent`, wants `sealpost.unknown`]).
         let endpoints = |urls: &str, rules: &str, types: &str| {
             let config = read(&[
                 ("PRODUCER_TOKENS", &tokens),
@@ -271,11 +279,13 @@ mod tests {
             endpoints(own, "", "shop:email.sent, contact.*"),
             Ok(vec![(true, [true, false])])
         );
+        // `shpo` is a typo for the isolated app `shop`, so nothing is forwarded to it.
         assert_eq!(
             endpoints("shpo:https://a.example", "shop: mails=own", ""),
             Ok(vec![(false, [true, true])])
         );
         assert_eq!(endpoints("", "", "email.*"), Ok(vec![]));
+        // Invalid combinations, each with the setting that the error must name.
         for (urls, rules, types, setting) in [
             (own, "shop: mails=own", "", "APP_WEBHOOK_FORWARD"),
             (own, "", "email.sent", "APP_WEBHOOK_EVENTS"),

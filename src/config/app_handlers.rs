@@ -3,8 +3,9 @@
 //! Each event goes to one endpoint: that of the app that submitted the mail, or else the shared one. The binding
 //! `APP_EVENTS_SHOP` is the handler of the app `shop`, which must be bound (listed in `BINDING_APPS`).
 //!
-//! `APP_EVENTS` is the default handler: it serves the shared endpoint and, if only one app is bound, that app, unless
-//! they have an address or handler of their own. An isolated app (`mails=own`) never shares its handler.
+//! `APP_EVENTS` is the default handler. It serves the shared endpoint, and also the bound app if there is only one,
+//! unless they have a webhook URL or handler of their own. An isolated app, which may see only its own mails
+//! (`mails=own`), never shares its handler.
 
 use super::app_endpoints::{Written, binding_of};
 use super::apps::App;
@@ -39,6 +40,7 @@ pub(super) fn read(
     };
     let has_binding = |list: &[Handler], handler: &Handler| list.iter().any(|other| other.binding == handler.binding);
 
+    // First, the apps that have a binding of their own.
     let mut configured = Vec::new();
     for own in bound
         .iter()
@@ -51,6 +53,7 @@ pub(super) fn read(
         configured.push(own);
     }
 
+    // Then the default handler: for the only bound app, and for the shared endpoint, whose name is empty.
     let only_app = bound.first().filter(|_| bound.len() == 1 && configured.is_empty());
     configured.extend(only_app.and_then(|app| handler_if_set(app, BINDING)));
     let is_isolated = apps.iter().any(|app| Some(&app.name) == only_app && app.has_own_mails);
@@ -58,7 +61,7 @@ pub(super) fn read(
         configured.extend(handler_if_set("", BINDING));
     }
 
-    // An endpoint's address takes precedence over its handler.
+    // A webhook URL takes precedence over a handler. If that leaves a binding unused, the settings are a mistake.
     let mut handlers = configured.clone();
     handlers.retain(|handler| webhooks.iter().all(|webhook| webhook.name != handler.name));
     if !configured.iter().all(|handler| has_binding(&handlers, handler)) {

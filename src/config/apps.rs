@@ -1,5 +1,8 @@
-//! Parses `PRODUCER_RULES`, which restricts what each app may do. An app is identified by the name of its token or
-//! service binding. Rules can also be stored in the secret that holds a token.
+//! Parses `PRODUCER_RULES`, which restricts the apps ("producers") that submit mails. For example, `shop:
+//! families=receipt per_day=5000` limits the app `shop` to one family (kind of mail) and a daily quota.
+//!
+//! An app is identified by the name of its token or service binding. Its rules can also be stored in the secret that
+//! holds its token.
 
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
@@ -27,7 +30,7 @@ pub struct App {
     sender_domains: Option<Vec<String>>,
     /// `per_day=`: how many mails it may send on one day.
     pub per_day: Option<u32>,
-    /// `resend=`: the areas of Resend's API that are passed on for it.
+    /// `resend=`: the areas of Resend's API, such as `contacts`, for which Sealpost proxies this app's requests.
     pub resend_areas: Vec<&'static str>,
     /// Its rules as they were written.
     pub rules: String,
@@ -48,6 +51,7 @@ impl App {
 
     /// Returns the restrictions of this app that `other` removes or loosens.
     pub(super) fn dropped_by(&self, other: &Self) -> Vec<String> {
+        // An allow-list is loosened if `other` has no such list, or allows an entry that this app does not.
         let list = |rule: &str, own: Option<&[String]>, others: Option<&[String]>| {
             let own = own?;
             let holds = others.is_some_and(|others| others.iter().all(|one| own.contains(one)));
@@ -91,7 +95,7 @@ const MALFORMED: SettingError = SettingError::invalid(
     "must be like shop: mails=own; blog: families=a,b; with each app once",
 );
 
-/// Reads the apps' tokens, and `BINDING_APPS`.
+/// Reads the ways in which apps authenticate: their tokens, and the service bindings named in `BINDING_APPS`.
 pub(super) fn producers(lookup: &dyn Lookup) -> Result<TokenList, SettingError> {
     const BOUND: &str = "BINDING_APPS";
     let mut producers = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| parse(rules).is_ok())?;
@@ -173,6 +177,7 @@ pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), Settin
 /// Parses the rules of one app. The caller fills in the name.
 pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
     let wrong = |rule| SettingError::invalid(NAME, rule);
+    // Spaces separate rules, so remove those around the commas within a list.
     let rules = rules.split(',').map(str::trim).collect::<Vec<_>>().join(",");
     let mut app = App::default();
     for rule in rules.split_whitespace() {

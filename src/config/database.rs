@@ -17,6 +17,7 @@ pub(super) fn url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
     ) {
         return Err(SettingError::invalid(JURISDICTION, "must be eu or fedramp"));
     }
+    // `DATABASE` is the binding of the Durable Object.
     if read::optional(lookup, "DATABASE_URL").is_none() && lookup.get("DATABASE").is_some() {
         return Ok(None);
     }
@@ -27,7 +28,7 @@ pub(super) fn url(lookup: &dyn Lookup) -> Result<Option<String>, SettingError> {
     Ok(Some(url))
 }
 
-/// `DATABASE_LIMIT_MB` and `DATABASE_ALARM_MB`.
+/// Returns `DATABASE_LIMIT_MB` and `DATABASE_ALARM_MB`. The last arguments of `read::number` are a default and bounds.
 pub(super) fn sizes_mb(lookup: &dyn Lookup) -> Result<(u64, u64), SettingError> {
     let limit = read::number(lookup, "DATABASE_LIMIT_MB", OBJECT_MB_MAX, (1, OBJECT_MB_MAX))?;
     let by_default = limit.saturating_mul(DATABASE_ALARM_PERCENT).div_ceil(100);

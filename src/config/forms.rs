@@ -8,7 +8,7 @@ use crate::render::Sender;
 const ORIGINS_MAX: usize = 16;
 /// Characters of the company's name.
 const COMPANY_CHARS_MAX: usize = 120;
-/// Where the tokens of Turnstile are checked.
+/// The verification URL of Turnstile, Cloudflare's CAPTCHA.
 const TURNSTILE_URL: &str = "https://challenges.cloudflare.com/turnstile/v0/siteverify";
 
 /// The form settings. `Debug` shows no secret.
@@ -19,7 +19,7 @@ pub struct Forms {
     /// `TEAM_MAIL`: the address that is notified of demo requests. The default is the reply address, or else the
     /// sender.
     pub team: String,
-    /// `TURNSTILE_SECRET`: with it, public forms need a token of the widget.
+    /// `TURNSTILE_SECRET`: if set, a public form must include a Turnstile token.
     pub turnstile_secret: Option<String>,
     /// `TURNSTILE_URL`: where the tokens are checked.
     pub turnstile_url: String,
@@ -53,6 +53,8 @@ impl Forms {
         let mut origins = Vec::new();
         for origin in text.split(',').map(str::trim).filter(|origin| !origin.is_empty()) {
             let origin = as_browsers_send(origin);
+            // The closure passes the entry to the URL validator as a setting's value. The only slashes allowed are the
+            // two in `://`, since an origin has no path.
             let is_origin = read::address(&|_: &str| Some(origin.clone()), NAME).is_ok_and(|read| read == origin)
                 && origin.matches('/').count() == 2;
             if !is_origin || origins.len() >= ORIGINS_MAX {

@@ -54,6 +54,7 @@ pub fn check(given: &Given) -> Value {
 
 fn checked(given: &Given) -> Result<Value, SettingError> {
     match Config::read(given) {
+        // `Config::read` checks these two last, so if they are merely hidden, all other settings were valid.
         Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if given.is_hidden(name) => {}
         read => drop(read?),
     }
@@ -85,8 +86,9 @@ fn noted<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) -> Option<T>
 
 /// Parses the structured settings, such as rules and token lists, from a possibly incomplete configuration.
 ///
-/// No setting is required, and family names are not checked. An invalid setting counts as empty, and is reported in
-/// `faults`. `listing` formats the tokens.
+/// No setting is required, and the names of families (kinds of mail) are not checked. An invalid setting counts as
+/// empty, and is reported in `faults`. `listing` builds the member `tokens` from the apps' tokens, their rules, the
+/// names of the event endpoints, and the operators.
 pub fn parse<T: serde::Serialize>(given: &Given, listing: fn(&TokenList, &[App], &[&str], &Operators) -> T) -> Value {
     let faults = &mut Vec::new();
     noted(faults, read::mailbox(given, "MAIL_FROM"));
@@ -99,6 +101,7 @@ pub fn parse<T: serde::Serialize>(given: &Given, listing: fn(&TokenList, &[App],
     let apps = apps.iter().filter(|app| app.is_in_settings).map(
         |app| json!({ "name": app.name, "rules": app.rules, "families": app.families(), "resend": app.resend_areas }),
     );
+    // `Operators::read` above has already reported any error. A rule names a token, an address or an `@domain`.
     let roles = operators::rules(given).unwrap_or_default();
     let roles = roles.iter().map(|(name, role)| json!({ "name": name, "role": role.as_str(), "rank": *role as u8, "isToken": !name.contains('@') }));
     let allowed = noted(faults, allowed::read(given)).flatten().map(|list| {
@@ -153,14 +156,18 @@ mod tests {
             ("AWS_SECRET_ACCESS_KEY", "a"),
             ("SMTP_URL", "smtp://127.0.0.1:1"),
         ];
+        // Set each setting in turn to two values that are often invalid. The check with hidden secrets must report the
+        // same error as the Worker (`read`), which has the secrets.
         for provider in ["resend", "ses", "smtp"] {
             for changed in names::all().flat_map(|name| ["?", "1"].map(|value| (name, value))) {
                 let set = [changed, ("PROVIDER", provider), ("SES_REGION", "eu-west-1")];
                 let plain = REQUIRED.iter().filter(|(name, _)| !names::is_secret(name));
+                // In the map the last duplicate wins, but in `read` the first, hence `rev`.
                 let given = plain
                     .chain(set.iter().rev())
                     .map(|&(name, value)| (name.to_owned(), Some(value.to_owned())));
                 let before_upload = checked(&Given(given.collect())).err();
+                // This is the one malformed setting that the Worker tolerates.
                 if changed.0 == "WEBHOOK_SECRETS" {
                     assert_eq!(before_upload.unwrap().setting(), changed.0);
                 } else {

@@ -1,4 +1,8 @@
-//! Configuration: read from the environment's variables and secrets, and checked as a whole before any work is done.
+//! The Worker's configuration. It is read from the environment's variables and secrets, and validated as a whole before
+//! any work is done.
+//!
+//! An *app* (a "producer" in the names of settings) submits mails, and a *provider*, such as Resend, sends them. A
+//! *family* is a kind of mail, such as a password reset, declared in `families.toml`.
 
 mod allowed;
 mod app_endpoints;
@@ -61,8 +65,8 @@ pub struct Config {
     /// `AWAITED_BACKUP`: during a move to this database, the backup that must be restored before the Worker does any
     /// other work.
     pub awaited_backup: Option<String>,
-    /// `AWAITED_BACKUP` if it begins with `none_`: the deployment abandoned mails in its previous database, so no
-    /// earlier backup is complete.
+    /// The value of `AWAITED_BACKUP` if it begins with `none_`. It then names no backup, but records that `sealpost
+    /// deploy --leave-mails` abandoned mails in the previous database, so no earlier backup is complete.
     pub left_behind: Option<String>,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
@@ -86,11 +90,11 @@ pub struct Config {
     pub events_queue_name: Option<String>,
     /// `KEY_SECRETS`: the secrets with which mails' idempotency keys are hashed.
     pub keys: KeyRing,
-    /// Secret of the recipient hash.
+    /// `RECIPIENT_SECRET`: the secret with which recipients' addresses are hashed.
     pub recipient_secret: Secret,
     /// The tokens and bindings of the apps that may submit mails.
     pub producers: TokenList,
-    /// The apps that have rules.
+    /// The apps that have rules, such as `mails=own`, which confines an app to the mails that it submitted.
     pub apps: Vec<App>,
     /// The limits of the apps that have a `per_day` rule.
     pub daily_limits: Vec<DailyLimit>,
@@ -110,7 +114,7 @@ pub struct Config {
     pub quarantined_alarm_at: u32,
     /// `ALARM_URL`: where alarms are sent to, beside the log.
     pub alarm_url: Option<String>,
-    /// The settings of the flows and public forms.
+    /// The settings of the public form endpoints, such as the demo request.
     pub forms: Forms,
     /// Timeouts, rate limits and retention periods.
     pub timing: Timing,
@@ -132,7 +136,7 @@ pub struct Credentials {
 }
 
 impl Credentials {
-    /// The providers that have a key with which the program can look mails up.
+    /// Returns the providers for which an API key with read access is configured, so that sent mails can be looked up.
     pub fn readable(&self) -> Vec<&'static str> {
         let readable = self.providers.iter().filter(|(_, access)| access.reading_key.is_some());
         readable.map(|(provider, _)| *provider).collect()
@@ -218,7 +222,7 @@ impl Config {
         })
     }
 
-    /// The configuration as it holds for the app with this name: its rules apply, and its mails are recorded under its name.
+    /// Returns the configuration for a request from the named app, with that app and its rules as the `caller`.
     pub fn for_app(&self, name: &str) -> Self {
         let ruled = self.apps.iter().find(|app| app.name == name).cloned();
         let mut app = ruled.unwrap_or_default();
@@ -230,10 +234,11 @@ impl Config {
         }
     }
 
-    /// Whether `PRODUCER_RULES` or `APP_WEBHOOK_URL` has a name that no token and no bound app has.
+    /// Whether `PRODUCER_RULES` or `APP_WEBHOOK_URL` mentions an app that has neither a token nor a service binding.
     pub fn names_an_app_without_token(&self) -> bool {
         let with_endpoint = self.app_endpoints.iter().map(|endpoint| &endpoint.name);
         let mut names = self.apps.iter().map(|app| &app.name).chain(with_endpoint);
+        // The empty name belongs to the endpoint that all apps share.
         names.any(|name| !name.is_empty() && !self.producers.has_name(name))
     }
 
@@ -255,7 +260,7 @@ impl Config {
         apart.flat_map(App::names).collect()
     }
 
-    /// The part of the configuration that `next_step` needs.
+    /// Returns the settings that `next_step` needs to decide whether a mail is sent, delayed or stopped.
     pub fn program(&self) -> Program<'_> {
         Program {
             kinds: self.policy.kinds(),
@@ -277,6 +282,7 @@ impl Config {
             .account(provider)
             .and_then(|account| account.calls_per_second)
         {
+            // `for_families` recomputes the share of the new rate limit that is reserved for urgent mails.
             Some(calls_per_second) => Timing {
                 calls_per_second,
                 ..timing
@@ -286,8 +292,8 @@ impl Config {
         }
     }
 
-    /// The scopes to pause when a provider fails: `*` if it sends every family, and otherwise the names of its
-    /// families.
+    /// Returns which mail to pause when this provider fails: `*` (all mail) if it sends every family, and otherwise the
+    /// names of the families that it sends.
     pub fn paused_with(&self, provider: &str) -> Vec<String> {
         let is_its_own = |family: &&Family| self.providers.of_family(family.name) == provider;
         if self.policy.families().all(|family| is_its_own(&family)) {
@@ -297,7 +303,8 @@ impl Config {
         families.map(|family| family.name.to_owned()).collect()
     }
 
-    /// Whether events can arrive from every provider in use.
+    /// Whether delivery and bounce events can arrive from every provider in use, by webhook or through the events
+    /// queue.
     pub fn gets_events(&self) -> bool {
         let ways = EventChannels {
             has_webhook_secrets: !matches!(self.webhooks, WebhookSecrets::Closed),
@@ -313,6 +320,7 @@ impl Config {
 
     /// JSON array of the families whose mails go out in batch calls.
     pub fn batch_families(&self) -> String {
+        // A mail of an `at_least_once` family may have to move to the fallback provider alone, so it is never batched.
         let goes_in_batch_calls =
             |family: &&Family| family.batch && !family.at_least_once && self.providers.takes_batches_of(family.name);
         let names: Vec<&str> = self
@@ -334,6 +342,7 @@ fn sender(lookup: &dyn Lookup) -> Result<Sender, SettingError> {
             "must be 1 to 64 letters, digits, - or _",
         ));
     }
+    // `read::mailbox` accepts an unset value, so check first that there is one.
     read::required(lookup, "MAIL_FROM")?;
     let from = read::mailbox(lookup, "MAIL_FROM")?.unwrap_or_default();
     Ok(Sender {
@@ -352,6 +361,7 @@ fn keys(lookup: &dyn Lookup) -> Result<Option<KeyRing>, SettingError> {
 }
 
 fn recipient_secret(lookup: &dyn Lookup) -> Result<Option<Secret>, SettingError> {
+    // `Secret::parse` expects `id:base64`, but this setting has only the base64.
     let secret = read::optional(lookup, "RECIPIENT_SECRET").map(|text| Secret::parse(&format!("recipient:{text}")));
     secret
         .transpose()

@@ -22,7 +22,7 @@ pub(super) fn all() -> impl Iterator<Item = &'static str> {
     SECRETS.split(' ').chain(OTHERS.split(' '))
 }
 
-/// Whether this is a setting that does not belong into `wrangler.toml`.
+/// Whether this setting is a secret, and so does not belong in `wrangler.toml`.
 pub(super) fn is_secret(name: &str) -> bool {
     let is_token = name.starts_with("PRODUCER_TOKEN_") || name.starts_with("OPERATOR_TOKEN_");
     is_token || SECRETS.split(' ').any(|secret| secret == name)

@@ -1,5 +1,5 @@
-//! The operators and their roles. An operator authenticates with a token or through Cloudflare Access, and
-//! `OPERATOR_RULES` assigns the roles.
+//! The operators (the people who inspect and manage mails) and their roles. An operator authenticates with a token or
+//! through Cloudflare Access, and `OPERATOR_RULES` assigns the roles.
 
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{Token, TokenList, is_name};
@@ -14,7 +14,7 @@ const AUDIENCE: &str = "ACCESS_AUDIENCE";
 pub enum Role {
     /// Sees states, rates and metrics, but no personal data.
     Viewer,
-    /// Also searches, reads mails, sends them again and lifts suppressions.
+    /// Can also search, read and resend mails, and unblock suppressed recipients.
     Support,
     /// Does everything.
     Admin,
@@ -30,6 +30,7 @@ impl Role {
         }
     }
 
+    /// Parses a rule such as `role=support`.
     fn of_rule(rule: &str) -> Option<Self> {
         let (name, word) = rule.split_once('=')?;
         let mut all = [Self::Viewer, Self::Support, Self::Admin].into_iter();
@@ -107,7 +108,8 @@ impl Operators {
             .map(|(_, role)| *role)
     }
 
-    /// The role of a token: the lower of its own and that of its name. Without either, it is an admin.
+    /// Returns the lower of the roles that the token's secret and `OPERATOR_RULES` give it, or admin if neither gives
+    /// one.
     pub fn role_of(&self, token: &Token) -> Role {
         let given = [Role::of_rule(&token.rules), self.rule_of(&token.name)];
         given.into_iter().flatten().min().unwrap_or(Role::Admin)
@@ -121,6 +123,7 @@ impl Operators {
         // Refuse an address that normalisation changes beyond its case: a lookalike may be another person's account.
         let email = normal(email).filter(|normal| normal.eq_ignore_ascii_case(email))?;
         let domain = email.get(email.rfind('@')?..)?;
+        // `counted_as` removes the `+tag` and dots, so that all variants of an address compare equal.
         let mailbox = |email: &str| Some(address::from_parts(email, None).ok()?.counted_as());
         let own = mailbox(&email);
         let alike = self.rules.iter().filter(|(name, _)| mailbox(name) == own);
@@ -156,6 +159,7 @@ pub(super) fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingE
     Ok(rules)
 }
 
+/// Reads the two Cloudflare Access settings, which must be set together; `None` if neither is set.
 fn access(lookup: &dyn Lookup) -> Result<Option<AccessApplication>, SettingError> {
     let Some(domain) = read::optional(lookup, TEAM_DOMAIN).map(|domain| domain.to_ascii_lowercase()) else {
         let lacks_domain = SettingError::invalid(AUDIENCE, "needs ACCESS_TEAM_DOMAIN");
@@ -166,6 +170,7 @@ fn access(lookup: &dyn Lookup) -> Result<Option<AccessApplication>, SettingError
     } else {
         format!("https://{domain}")
     };
+    // The closure passes the URL to the validator as a setting's value. More than the two slashes of `://` mean a path.
     let issuer = read::address(&|_: &str| Some(url.clone()), TEAM_DOMAIN).ok();
     let issuer = issuer.filter(|url| url.contains('.') && url.matches('/').count() == 2);
     Ok(Some(AccessApplication {

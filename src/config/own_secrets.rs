@@ -44,6 +44,7 @@ mod tests {
             "RESEND_API_KEY" => Some("re_123".to_owned()),
             _ => None,
         });
+        // The two base64 words are the SMTP password as `AUTH LOGIN` and `AUTH PLAIN` send it.
         assert_eq!(
             secrets.hide("mail.example k1 me p@ss,w cEBzcyx3 AG1lAHBAc3Msdw== older re_123"),
             "mail.example k1 me ****** ****** ******== ****** ******"

@@ -1,9 +1,12 @@
 //! Determines the namespaces (*key spaces*) in which a request's idempotency keys are stored and looked up.
 //!
-//! By default, all apps share one space for each family, such as `receipt`. An app with the rule `mails=own` has a
-//! private one, such as `shop/receipt`. An app without a name uses its token's id instead of `shop`. A deployment can
-//! add or remove the name or the rule, and a request that is repeated afterwards must still be recognised. So the
-//! spaces that the app may have used before are checked too.
+//! By default, all apps share one space for each family (kind of mail), such as `receipt`. An app that the rule
+//! `mails=own` confines to its own mails has a private space, such as `shop/receipt`. An unnamed app uses its token's
+//! id (a hash prefix), as in `9f86d081/receipt`.
+//!
+//! Suppose `shop` submits a mail, a deployment adds `mails=own`, and `shop` retries the request. The key is in
+//! `receipt`, so searching only `shop/receipt` would send a duplicate. The spaces that the app may have used under an
+//! earlier name or rule are therefore searched too.
 
 use serde::Serialize;
 
@@ -30,8 +33,8 @@ pub struct KeySpaces {
     /// For an app without `mails=own`, the private spaces that it would have had with that rule. They are only
     /// searched, and a match there takes precedence.
     pub sought: Vec<String>,
-    /// For an app with `mails=own`, the shared space that it used before. A match there counts only if the mail is the
-    /// caller's.
+    /// For an app with `mails=own`, the shared space that it used before. The database look-up ignores a match there
+    /// that belongs to another app, which it recognises by the names in `Owners`.
     pub shared: Option<String>,
 }
 
@@ -59,18 +62,20 @@ impl Owners {
         [family.to_owned()].into_iter().chain(own).collect()
     }
 
-    /// The spaces for `name`, which is a family or the programme id of invitations. The slash is a safe separator,
-    /// since app names have none.
+    /// Returns the spaces for `name`: a family or, for an invitation, the id of the programme that it invites to. The
+    /// slash is a safe separator, since app names have none.
     pub fn key_spaces(&self, name: &str) -> KeySpaces {
         self.spaces(name, self.caller.as_ref().filter(|app| app.has_own_mails), Some(name))
     }
 
-    /// The spaces for idempotency keys of `/emails`. They are always private to the app, and span all families.
+    /// Returns the spaces for the Resend-compatible `/emails`. They are always private to the app, and span all
+    /// families, so the family's name is empty.
     pub fn emails_key_spaces(&self) -> KeySpaces {
         self.spaces("", self.caller.as_ref(), None)
     }
 
-    /// `apart` is the calling app if its keys are private.
+    /// `private_app` is the calling app if its keys are private, and `shared` is the space that it may have used
+    /// before.
     fn spaces(&self, name: &str, apart: Option<&App>, shared: Option<&str>) -> KeySpaces {
         let space = |owner: &String| format!("{owner}/{name}");
         match apart {

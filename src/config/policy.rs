@@ -1,5 +1,8 @@
 //! The catalogue of this deployment's families (kinds of mail) and their template versions, with the JSON lists that
 //! SQL statements take as parameters.
+//!
+//! A family's mode is *live* (mails are sent), *hold* (they wait) or *shadow* (they are only recorded, because another
+//! system sends them).
 
 use std::sync::OnceLock;
 
@@ -22,13 +25,14 @@ pub struct Policy {
 }
 
 impl Policy {
-    /// The policy of the installed or built-in families.
+    /// Returns the policy of the families that the Worker installed at start-up, or in native tests of those compiled
+    /// in.
     pub fn built_in() -> &'static Self {
         static BUILT_IN: OnceLock<Policy> = OnceLock::new();
         BUILT_IN.get_or_init(|| Self::of(Self::built_in_kinds()))
     }
 
-    /// The installed or built-in families, with their template versions.
+    /// Pairs each of the families of `built_in` with its template's version.
     pub fn built_in_kinds() -> Vec<FamilyVersion> {
         families()
             .iter()
@@ -74,7 +78,7 @@ impl Policy {
         &self.kinds
     }
 
-    /// The names of the urgent families.
+    /// The names of the urgent families, whose mails use a reserved share of the rate limit.
     pub fn urgent_families(&self) -> impl Iterator<Item = &'static str> {
         self.families().filter(|family| family.urgent).map(|family| family.name)
     }
@@ -125,7 +129,7 @@ impl Policy {
             .and_then(|kind| kind.version)
     }
 
-    /// JSON array of `{family, template, version}`: the rows that this version can render.
+    /// JSON array of `{family, template, version}` for each family that this deployment can render.
     pub fn known_templates(&self) -> &str {
         &self.known_templates
     }

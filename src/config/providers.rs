@@ -15,7 +15,7 @@ const FALLBACK: &str = "FALLBACK_PROVIDER";
 /// The provider where `PROVIDER` is not set.
 const DEFAULT: &str = "resend";
 
-/// Reads which provider sends which family, without their accounts.
+/// Reads which provider sends which family. The first entry is the default provider. `read` fills in `accounts`.
 pub(super) fn chosen(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
     let wrong = || {
         let rule = "must name a provider (resend, cloudflare, ses or smtp), and may go on with family:provider for families that go out through another, comma separated";
@@ -31,6 +31,7 @@ pub(super) fn chosen(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
         of_families.insert(family.trim().to_owned(), named(provider)?);
     }
     let fallback = read::optional(lookup, FALLBACK).map(|name| {
+        // The fallback is useful only if at least one family normally uses a different provider.
         let is_another = |fallback: &&str| of_families.values().chain([&usual]).any(|own| own != fallback);
         let rule = "must name one provider (resend, cloudflare, ses or smtp), and another one than PROVIDER";
         named(&name)
@@ -46,8 +47,10 @@ pub(super) fn chosen(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
     })
 }
 
-/// Reads the providers with their accounts. A configured provider stays usable even if no family uses it, because
-/// requests that were stored for it may still need retries.
+/// Returns the providers with their capabilities, and the URL and credentials (`Access`) of each configured one.
+///
+/// A configured provider stays usable even if no family uses it, because requests that were stored for it may still
+/// need retries.
 pub(super) fn read(
     lookup: &dyn Lookup,
     policy: &Policy,
@@ -64,6 +67,8 @@ pub(super) fn read(
     for provider in provider::ALL {
         let name = provider.name();
         let is_needed = providers.in_use().any(|other| other == name);
+        // Bad credentials are an error only for a provider in use. A hidden setting is a deployed secret that the check
+        // before a deployment cannot read, and so cannot validate.
         let access = match provider.access(&ProviderSettings(lookup)) {
             Err(BadSetting::Missing(name)) if is_needed => return Err(SettingError::Missing(name)),
             Err(BadSetting::Invalid(name, rule)) if is_needed && !lookup.is_hidden(name) => {
@@ -72,6 +77,7 @@ pub(super) fn read(
             access => access.ok(),
         };
         let rate_limit = provider.rate_limit_setting();
+        // Without a rate limit of its own (`None`), the provider gets the general one. The default of 0 is never used.
         let rate_limit =
             read::optional(lookup, rate_limit).map(|_| read::number(lookup, rate_limit, 0, (0, CALLS_PER_SECOND_MAX)));
         providers.accounts.push(Account {
@@ -88,6 +94,7 @@ pub(super) fn read(
     Ok((providers, ways))
 }
 
+/// Lets a provider's module read its settings without depending on `config`.
 struct ProviderSettings<'a>(&'a dyn Lookup);
 
 impl Settings for ProviderSettings<'_> {

@@ -59,7 +59,7 @@ pub enum SettingError {
 /// Two settings that contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TimingError {
-    /// `LEASE_MS` is shorter than the time for which a consumer holds its mails (`Timing::claim_time`).
+    /// `LEASE_MS` is shorter than a *claim*, the time for which a queue consumer reserves the mails that it is sending.
     #[error("LEASE_MS must be at least {needed_ms}, the length of a claim; or leave it unset")]
     LeaseTooShort {
         /// The smallest valid value.
@@ -90,7 +90,7 @@ impl SettingError {
         }
     }
 
-    /// The code of the response.
+    /// The error code with which requests are refused while the setting is wrong.
     pub const fn refusal(&self) -> RefusalCode {
         match self {
             Self::Missing(_) => RefusalCode::SettingMissing,
@@ -100,7 +100,7 @@ impl SettingError {
         }
     }
 
-    /// The same code as a text, for the log.
+    /// The same code as a string, for the log.
     pub const fn code(&self) -> &'static str {
         self.refusal().as_str()
     }
@@ -159,14 +159,16 @@ pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<Str
         return Ok(None);
     };
     let (before, query) = text.split_once('?').unwrap_or((&text, ""));
+    // Validate the part before the query as a base URL, by passing it as the setting's value.
     let checked = address(&|_: &str| Some(before.to_owned()), name)?;
+    // The dummy host `x/` lets the same check of characters apply to the query, where further `?` are allowed.
     if !is_plain(&format!("x/{}", query.replace('?', ""))) {
         return Err(SettingError::invalid(
             name,
             "must have a query without spaces and quotation marks",
         ));
     }
-    // With a query, a slash before it is part of the path.
+    // Without a query, the trailing slash is removed. With one, the URL is kept as written.
     Ok(Some(if query.is_empty() { checked } else { text }))
 }
 
@@ -198,7 +200,7 @@ pub(super) fn is_reserved_to_fail(address: &str) -> bool {
     labels.is_some_and(|last| last.eq_ignore_ascii_case("invalid"))
 }
 
-/// A mailbox, in the form in which it is sent.
+/// Reads a mailbox such as `Name <mail@example.com>`, normalised for sending.
 pub(super) fn mailbox(lookup: &dyn Lookup, name: &'static str) -> Result<Option<String>, SettingError> {
     optional(lookup, name)
         .map(|text| address::parse(&text).map(|parsed| parsed.mailbox()))

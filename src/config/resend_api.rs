@@ -9,7 +9,7 @@ const URL_DEFAULT: &str = "https://api.resend.com";
 /// The settings of Resend's API. `Debug` shows no key.
 #[derive(Clone, Debug)]
 pub struct ResendApi {
-    /// Whether new mails through `/emails` get UUIDs.
+    /// `RESEND_IDS`: whether mails submitted to `/emails` get UUIDs, as at Resend, instead of ids such as `em_…`.
     pub has_uuids: bool,
     /// The URL and API key for forwarding requests about contacts, domains and the like to Resend.
     pub account: Option<Access>,

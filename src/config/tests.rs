@@ -75,6 +75,7 @@ fn the_documents_name_every_setting_and_no_other() {
     let described: BTreeSet<String> = table().into_keys().collect();
     assert_eq!(described, names_read());
     assert_eq!(described, names::all().map(str::to_owned).collect());
+    // The manual must also mark exactly the secret settings with "Secret."
     for row in include_str!("../../docs/configuration.md").lines() {
         if let Some((name, rest)) = row.strip_prefix("| `").and_then(|row| row.split_once('`')) {
             assert_eq!(names::is_secret(name), rest.contains("| Secret."), "{name}");
@@ -87,6 +88,7 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
     let usual = read(&[]).unwrap().timing;
     let mut numbers = 0;
     for (name, (default, bounds)) in table() {
+        // Only a numeric setting reports -1 as out of bounds, and its error reveals the real bounds.
         let Err(SettingError::OutOfBounds { least, most, .. }) = read(&[(&name, "-1")]) else {
             continue;
         };
@@ -103,7 +105,7 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
         for value in [least_alone, most_alone] {
             assert_eq!(read(&[(&name, &value.to_string())]).err(), None, "{name} = {value}");
         }
-        // The documented default is valid, and setting it changes nothing. It may be another setting.
+        // Setting the documented default must change nothing. If the default names another setting, use that one's.
         let default = table()
             .remove(default.trim_matches('`'))
             .map_or(default, |(theirs, _)| theirs);
@@ -124,7 +126,10 @@ fn the_documents_say_required_where_there_is_no_default() {
 #[test]
 fn a_lease_has_to_cover_only_a_claim() {
     let lease = |changes| read(changes).unwrap().timing.lease.as_secs();
+    // A claim (a consumer's hold on its mails) lasts 53 s by default: 30 s of waiting for the rate limit, 10 s each for
+    // the provider and the database, 2 s of clock skew and 1 s of margin.
     assert!(refused(&[("LEASE_MS", "52999")]).starts_with("LEASE_MS must be at least 53000"));
+    // The default lease is 300 s, or the claim's length if that is longer: 323 s with a wait of 300 s.
     assert_eq!(
         lease(&[
             ("SUBREQUEST_BUDGET", "1000"),
@@ -148,6 +153,7 @@ fn an_app_without_a_token_is_reported_and_its_mails_stay_apart() {
 #[test]
 fn a_misspelt_rule_blocks_only_tokens_that_default_to_admin() {
     let [a, b, c, d] = ["a", "b", "c", "d"].map(|digit| digit.repeat(64));
+    // Four tokens: the first unnamed one, which is never blocked, another unnamed one, `helpdesk` and `ada`.
     let tokens = format!("{a},{b},helpdesk:{c},ada:{d}");
     let in_doubt = |rules| {
         let operators = read(&[("OPERATOR_TOKENS", &tokens), ("OPERATOR_RULES", rules)])
@@ -159,6 +165,7 @@ fn a_misspelt_rule_blocks_only_tokens_that_default_to_admin() {
         in_doubt("ada: role=admin; helpdsk: role=support"),
         [false, true, true, false]
     );
+    // `bo` matches no token either, but an admin rule cannot have been meant as a restriction.
     assert_eq!(in_doubt("bo: role=admin; @a.example: role=viewer"), [false; 4]);
 }
 
@@ -175,6 +182,7 @@ fn a_margin_in_which_a_call_does_not_fit_is_refused() {
 
 #[test]
 fn a_budget_that_the_database_uses_up_is_refused() {
+    // A queue consumer needs 8 subrequests for the database, and one more for each mail.
     assert!(refused(&[("SUBREQUEST_BUDGET", "8")]).starts_with("SUBREQUEST_BUDGET must be a whole number from 9"));
     let smallest = read(&[("SUBREQUEST_BUDGET", "9")]).unwrap();
     assert_eq!(smallest.timing.rows_per_invocation(), 1);
@@ -233,6 +241,7 @@ fn debug_of_the_whole_configuration_shows_no_secret() {
         "re_test",
         "db_private",
         "MfKQ9r8G",
+        // The first bytes of the decoded webhook secret, as `Debug` would print them.
         "49, 242",
         hash,
     ] {
@@ -259,6 +268,7 @@ fn public_url_is_required_and_validated() {
             "{wrong}"
         );
     }
+    // 513 bytes, one more than the limit.
     let long = format!("https://mail.example.com/{}", "x".repeat(488));
     assert!(read(&[("PUBLIC_URL", long.strip_suffix('x').unwrap())]).is_ok());
     assert_eq!(
@@ -279,6 +289,7 @@ fn without_a_family_that_has_links_no_address_is_needed() {
         }
         Policy::of(kinds)
     };
+    // A family (kind of mail) in shadow mode is never sent, whereas one on hold may be sent later.
     assert_eq!(public_url(&none, &policy(Mode::Shadow)), Ok(None));
     for mode in [Mode::Live, Mode::Hold] {
         assert_eq!(
@@ -333,6 +344,8 @@ fn the_placeholder_of_the_shipped_file_is_refused_before_it_is_frozen_into_a_mai
 #[test]
 fn a_short_key_lifetime_gets_a_proportionally_short_margin() {
     let timing = read(&[]).unwrap().timing;
+    // Maps a provider's idempotency key lifetime to the time in which retries are safe, both in minutes. The lifetime
+    // is capped at a day, and the margin is 1/24 of it.
     let minutes = |length: u64| timing.window_of(Duration::from_secs(length * 60)).usable().as_secs() / 60;
     assert_eq!([0, 60, 24 * 60, 48 * 60].map(minutes), [0, 57, 23 * 60, 23 * 60]);
 }

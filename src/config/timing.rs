@@ -1,8 +1,8 @@
 //! The pipeline's timeouts, rate limits and retention periods: their defaults, bounds and consistency checks.
 //!
-//! A *claim* is a consumer's lease on the mails that it is sending. A *slot* is the time at which the rate limit allows
-//! a call, and urgent and ordinary mails have separate *lanes* of slots. The *provider window* is the lifetime of an
-//! idempotency key at the provider.
+//! A *claim* is a queue consumer's lease on the mails that it is sending. A *slot* is the time at which the rate limit
+//! allows a call, and urgent and ordinary mails have separate *lanes* of slots. The *provider window* is the lifetime
+//! of an idempotency key at the provider. The *relay* is the periodic job that queues due mails.
 
 use core::time::Duration;
 
@@ -14,13 +14,13 @@ use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::ProviderWindow;
 use crate::ports::subrequests::{CONSUMER, Subrequests};
 
-/// The platform's limit on messages in a queue batch. It also limits the mails in a claim and in a page of the relay.
+/// Cloudflare's limit on messages in a queue batch. It also limits how many mails are claimed or queued at once.
 pub const BATCH_MAX: usize = 100;
 /// The platform ends a consumer after 15 minutes, so no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
 /// The shortest lease that any other settings allow: one call, two requests to the database and the margin.
 const LEASE_MS_MIN: u64 = 1_300;
-/// The lease where `LEASE_MS` is not set and a claim lasts no longer.
+/// The default of `LEASE_MS`, unless a claim lasts longer.
 const LEASE_MS_DEFAULT: u64 = 300_000;
 /// The platform's limit of requests in one invocation that wait for their response headers at the same time.
 const CONNECTIONS_MAX: usize = 6;
@@ -34,11 +34,11 @@ const CLAIM_MARGIN: Duration = Duration::from_secs(1);
 
 /// The highest configurable rate limit, in calls a second.
 pub(super) const CALLS_PER_SECOND_MAX: u64 = 10_000;
-/// The rate limit divided by this is reserved for urgent mails. By default that is four calls a second, so a sign-in
-/// code waits a quarter of a second.
+/// Half of the rate limit is reserved for urgent mails. By default that is four calls a second, so a sign-in code waits
+/// a quarter of a second.
 const URGENT_SHARE: u32 = 2;
 
-/// The margin of a shorter provider window is its length divided by this, like an hour of a day.
+/// A provider window that is shorter than the configured one gets 1/24 of its length as a safety margin.
 const MARGIN_SHARE: u32 = 24;
 
 /// The minimum of `DELETE_AFTER_DAYS`.
@@ -99,6 +99,7 @@ pub struct Timing {
 impl Timing {
     /// Reads the settings and checks that they are consistent.
     pub(super) fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
+        // Both helpers take a setting's name, its default and its `(minimum, maximum)`.
         let ms = |name, default, bounds| number(lookup, name, default, bounds).map(Duration::from_millis);
         let count =
             |name, default, bounds| number(lookup, name, default, bounds).map(|value| value.saturating_as::<u32>());
@@ -110,6 +111,7 @@ impl Timing {
             urgent_per_second: 0,
             rate_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
             rate_limit_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
+            // These two and `delete_after` depend on other settings, and are computed below.
             claim_time: Duration::ZERO,
             lease: Duration::ZERO,
             skew: ms("CLOCK_SKEW_MS", 2_000, (0, 60_000))?,
@@ -118,6 +120,7 @@ impl Timing {
                 length: ms("PROVIDER_WINDOW_MS", 86_400_000, (0, 604_800_000))?,
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", 3_600_000, (0, 86_400_000))?,
             },
+            // `CONSUMER` is a consumer's fixed overhead in subrequests. One more is needed to send a mail.
             subrequest_budget: count("SUBREQUEST_BUDGET", 50, (CONSUMER.saturating_as::<u64>() + 1, 10_000))?,
             isolated_crashes_max: count("LONE_DEATHS_MAX", 5, (1, 100))?,
             pending_grace: ms("PENDING_GRACE_MS", 30_000, (10, 600_000))?,
@@ -127,6 +130,8 @@ impl Timing {
             delete_after: None,
             pause: ms("PAUSE_MS", 60_000, (10, 3_600_000))?,
         };
+        // A claim covers the wait for a slot (or the database request before the call, if that takes longer), the call,
+        // storing its result, and clock skew.
         let parts = [
             timing.rate_limit_wait.max(timing.database_timeout),
             timing.provider_timeout,
@@ -136,14 +141,15 @@ impl Timing {
         timing.claim_time = parts.into_iter().fold(CLAIM_MARGIN, Duration::saturating_add);
         let lease_default = whole_ms(timing.claim_time).max(LEASE_MS_DEFAULT);
         timing.lease = ms("LEASE_MS", lease_default, (LEASE_MS_MIN, LEASE_MS_MAX))?;
+        // Defaults are not checked against the bounds, so 0 can stand for "never delete".
         let days = count("DELETE_AFTER_DAYS", 0, (DELETE_AFTER_DAYS_MIN, 36_500))?;
         timing.delete_after = (days > 0).then(|| DAY.saturating_mul(days).max(timing.retention));
         timing.check()?;
         Ok(timing)
     }
 
-    /// Reserves part of the rate limit for urgent mails, if a family is urgent and the limit is at least two calls a
-    /// second.
+    /// Reserves part of the rate limit for urgent mails, if any family (kind of mail) is urgent and the limit is at
+    /// least two calls a second.
     ///
     /// Consumers book slots up to half a minute ahead, so without a reserve an urgent mail could wait that long.
     #[must_use]
@@ -204,7 +210,7 @@ impl Timing {
         Subrequests { left }
     }
 
-    /// How many rows one invocation claims at most.
+    /// The most mails that one invocation claims: one for each subrequest that is left after the consumer's overhead.
     pub fn rows_per_invocation(&self) -> usize {
         self.subrequests().beyond(CONSUMER).min(BATCH_MAX)
     }
@@ -220,7 +226,7 @@ impl Timing {
         distance.saturating_add(distance / RATE_LIMIT_MARGIN_SHARE)
     }
 
-    /// The least time between two calls that one worker makes in a lane.
+    /// The minimum time between one Worker's calls in a lane. Unlike the interval of slots, it has no margin.
     pub fn call_distance(&self, lane: Lane) -> Duration {
         Duration::from_millis(interval_ms(1_000, self.per_second(lane)).unsigned_abs())
     }

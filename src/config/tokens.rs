@@ -23,11 +23,11 @@ pub struct TokenList {
     tokens: Vec<Token>,
     /// The names of the secrets that could not be read.
     pub broken: Vec<String>,
-    /// `BINDING_APPS`: the apps whose service binding counts as a token of their name.
+    /// `BINDING_APPS`: the *bound* apps, which authenticate by a service binding instead of a token.
     pub bound: Vec<String>,
 }
 
-/// One token. It has no `Debug`, because its hash goes into signatures.
+/// One token. It has no `Debug`, because its hash is an input to signatures and must not be logged.
 #[derive(Clone)]
 #[allow(missing_debug_implementations, reason = "see above")]
 pub struct Token {
@@ -36,7 +36,7 @@ pub struct Token {
     hash: [u8; 32],
     /// The name of the secret that holds the token's hash.
     pub secret: String,
-    /// The rules after the hash, if the token has a secret of its own.
+    /// The restrictions, such as `role=support`, that follow the hash in a single-token secret; otherwise empty.
     pub(super) rules: String,
 }
 
@@ -75,6 +75,7 @@ impl TokenList {
         are_rules: fn(&str) -> bool,
     ) -> Result<Self, SettingError> {
         let mut list = Self::parse(name, read::list(lookup, name))?;
+        // `OPERATOR_TOKENS` becomes `OPERATOR_TOKEN_`.
         let prefix = format!("{}_", name.trim_end_matches('S'));
         let mut secrets = lookup.names();
         secrets.retain(|secret| secret.starts_with(&prefix));
@@ -135,6 +136,7 @@ impl TokenList {
     /// The names and ids of all usable tokens and bound apps. It skips the placeholders that `sealpost token remove`
     /// leaves, whose hashes have zeros after the id.
     pub fn real_names(&self) -> Vec<String> {
+        // The id is bytes 0 to 3. No real hash has 16 zero bytes after them.
         let real = self
             .tokens
             .iter()
@@ -211,6 +213,7 @@ mod tests {
 
     #[test]
     fn admits_only_whose_hash_it_knows() {
+        // The SHA-256 of the token "test".
         let hash = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
         let list = TokenList::parse("X", Some(format!("{hash}, {}", "0".repeat(64)))).unwrap();
         assert!(list.admits("test"));

@@ -1,4 +1,9 @@
-//! Alarms: conditions that need a person. Whatever recovers by itself raises no alarm.
+//! Alarms: the conditions that need an operator, each with its code and its advice. They are logged, and posted to
+//! `ALARM_URL`. A fault that recovers by itself raises no alarm.
+//!
+//! In the texts, a *family* is a kind of mail, the *relay* is the job that queues due mails every minute, and the
+//! *letterbox* is a table into which apps insert mails by SQL. Each alarm is reported with a count, which "these mails"
+//! and "this many" refer to.
 
 use crate::mail::codes::Trouble;
 use core::time::Duration;
@@ -8,8 +13,8 @@ use serde::Serialize;
 /// How long mail may be overdue before an alarm is raised. It is longer than every intended wait.
 pub const LATE_MAX: Duration = Duration::from_secs(600);
 
-/// The code that `/health` reports when posting to `ALARM_URL` fails. It is not an alarm, which could not be posted
-/// either.
+/// The code that `/health` reports when posting to `ALARM_URL` fails. It is not an `Alarm`, because that alarm could
+/// not be posted either.
 pub const ALARM_URL_FAILS: &str = Trouble::AlarmsNotDelivered.as_str();
 /// The advice for a failing `ALARM_URL`.
 pub const ALARM_URL_FAILS_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not respond within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";

@@ -1,5 +1,8 @@
 //! The events that notify an app about its mails, such as `email.delivered`, and their retry schedule. An app receives
-//! them by webhook or polls them from the feed. The JSON matches Resend's events, so existing handlers keep working.
+//! them by webhook, or polls an endpoint for them (the *feed*). The JSON matches Resend's events, so existing handlers
+//! keep working.
+//!
+//! A mail's *family* is its kind, such as a password reset, and its `secret` holds one-time codes and links.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -13,13 +16,14 @@ use super::status::Status;
 use super::time::Millis;
 use super::time::backoff::backoff;
 
-/// The longest wait after the first failure. It doubles up to an hour.
+/// The upper bound of the randomised wait after the first failure. It doubles with each failure, up to an hour.
 const FIRST_WAIT: Duration = Duration::from_secs(10);
 /// How long the webhook retries an event: a whole day, plus a margin for the last wait.
 pub const RETRY_PERIOD: Duration = Duration::from_secs(26 * 3_600);
 /// How long an undelivered event counts for the alarm: while it is retried, and for a day after that.
 pub const FAILING_FOR: Duration = RETRY_PERIOD.saturating_add(Duration::from_secs(24 * 3_600));
 
+// `codes!` declares an enum whose variants are serialised as the given strings.
 codes! {
     /// What became of a mail. The types that begin with `email.` are Resend's.
     pub enum AppEventType {
@@ -55,13 +59,14 @@ codes! {
 }
 
 impl AppEventType {
-    /// Maps a row of `events` to its type; `None` if apps are not notified of it. `word` is the event type (column
-    /// `news`) if `is_provider_event`, and otherwise the mail's new state.
+    /// Maps a row of the table `events` to its type; `None` if apps are not notified of it. `code` is the provider's
+    /// event type if `is_provider_event`, and otherwise the mail's new state.
     pub fn of(word: &str, is_provider_event: bool) -> Option<Self> {
         if !is_provider_event {
             return Self::of_status(Status::of(word)?);
         }
         Some(match EventKind::of(word) {
+            // An unsubscribe is stored like a provider event, but has no `EventKind`.
             None if word == "unsubscribed" => Self::Unsubscribed,
             // The app already gets `email.sent` when the mail's state changes.
             None | Some(EventKind::Scheduled | EventKind::Sent) => return None,

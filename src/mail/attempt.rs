@@ -78,8 +78,8 @@ pub enum DiscardReason {
     Refused,
     /// The next request leaves out the recipients in `cc` and `bcc`.
     Copies,
-    /// The request may have been accepted, but the family has `at_least_once` and prefers a duplicate to a lost mail.
-    /// In all other cases, the request was certainly not accepted.
+    /// The request may have been accepted, but this kind of mail has `at_least_once` and prefers a duplicate to a lost
+    /// mail. For all other reasons, the request was certainly not accepted.
     FirstCopy,
 }
 
@@ -129,6 +129,7 @@ mod tests {
             .map(|outcome| format!("'{}'", outcome.as_str()))
             .collect();
         let clause = format!("a.outcome IS NULL OR a.outcome IN ({})", doubts.join(", "));
+        // The migration repeats this condition in two places.
         assert_eq!(schema.matches(&clause).count(), 2, "{clause}");
     }
 }

@@ -15,15 +15,16 @@ pub const NEVER: Millis = Millis::new(253_370_764_800_000);
 /// The limit of one app.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DailyLimit {
-    /// The app's name, and then the ids of its tokens.
+    /// All names under which the app's mails may be recorded: its own, and then the ids of its tokens.
     pub names: Vec<String>,
     /// The quota. A mail is sent only while the day's count of recipients is below it.
     pub per_day: u32,
-    /// The urgent families that the app may send. Part of the quota is reserved for them (`daily_ceiling.sql`).
+    /// The urgent kinds of mail, such as sign-in codes, that the app may send. `daily_ceiling.sql` reserves part of the
+    /// quota for them.
     pub urgent: Vec<&'static str>,
 }
 
-/// The share of an app's quota that a consumer has reserved for one mail.
+/// The share of an app's quota that a queue consumer has reserved for a mail that it is about to send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Place {
     /// The app's index in the list of limits.

@@ -111,7 +111,7 @@ impl EventKind {
 /// The kind of a bounce.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BounceKind {
-    /// The address will not take mail.
+    /// The address permanently rejects mail.
     Permanent,
     /// A temporary failure, or an out-of-office reply to a mail that was delivered.
     Transient,
@@ -143,11 +143,11 @@ impl BounceKind {
 pub enum Named {
     /// Exactly one recipient.
     One(Address),
-    /// Several, and it is about each of them.
+    /// Several recipients, and the event applies to each of them.
     Each(Vec<Address>),
     /// Several, and the event does not say which of them it is about.
     Several,
-    /// None that can be read.
+    /// No recipient that can be parsed.
     Nobody,
 }
 
@@ -191,6 +191,7 @@ pub fn details_in(body: &[u8], pointers: &[(&str, &str)]) -> Details {
         let text = event.pointer(pointer)?.as_str()?;
         Some(((*name).to_owned(), text.chars().take(DETAIL_CHARS_MAX).collect()))
     });
+    // `gather` is `collect` with a smaller compiled size.
     found.gather()
 }
 

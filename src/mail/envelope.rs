@@ -12,7 +12,8 @@ pub const VERSION: u32 = 1;
 /// The longest body that is read. An envelope has about 100 bytes; trace ids may add some.
 pub const BODY_BYTES_MAX: usize = 4_096;
 
-/// The prefix of the text that is quarantined in place of a binary body. No JSON begins with it.
+/// A binary body is stored for inspection as text with this prefix, so `read` rejects that text too. No JSON begins
+/// with it.
 pub const NOT_TEXT_MARK: &str = "(not a text) ";
 
 /// A queue message as it is written and read, always as JSON text.
@@ -65,7 +66,8 @@ impl Envelope {
         serde_json::json!({ "kind": self.kind, "version": self.version, "outboxId": self.outbox_id }).to_string()
     }
 
-    /// Reads a body. Unknown keys are ignored: a newer program may add telemetry.
+    /// Parses a message body, which is `None` if it is not text. Unknown keys are ignored: a newer release may add
+    /// some.
     pub fn read(body: Option<&str>) -> Result<Self, EnvelopeError> {
         let text = body
             .filter(|text| !text.starts_with(NOT_TEXT_MARK))
@@ -77,6 +79,7 @@ impl Envelope {
         if !text.trim_start().starts_with('{') {
             return Err(EnvelopeError::Unreadable);
         }
+        // Check the kind and version first, so that a message in a newer format is not reported as unreadable.
         #[derive(Deserialize)]
         struct Loose {
             kind: Option<String>,

@@ -1,9 +1,10 @@
 //! The inputs from which [`next_step`](super::next_step::next_step) decides whether to send a mail: its database row
 //! (`Mail`), and the pauses, suppressions and configuration (`Conditions`).
 //!
-//! A *claim* is a queue consumer's lease on a mail. Before the first attempt, the consumer *freezes* the provider
-//! request by storing its exact bytes. If an attempt is *ambiguous*, as after a timeout, the provider may have accepted
-//! the mail, and only repeating that same request avoids a duplicate.
+//! A *family* is a kind of mail with its sending rules, and a *claim* is a queue consumer's lease on a mail. Before the
+//! first attempt, the consumer *freezes* the provider request by storing its exact bytes. If an attempt is *ambiguous*,
+//! as after a timeout, the provider may have accepted the mail, and only repeating that same request avoids a
+//! duplicate. A family with `at_least_once` accepts a duplicate rather than risk losing the mail.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -53,6 +54,7 @@ pub struct Mail {
     /// When the mail's cancellation was requested.
     pub called_off_at: Option<i64>,
     pub resolved_at: Option<i64>,
+    /// Whether it is mass mail, such as a newsletter, which is queued only as fast as the rate limit allows.
     pub bulk: bool,
     /// Whether it must not be batched, because a batch request with it was refused.
     pub goes_alone: bool,
@@ -77,7 +79,8 @@ pub struct Mail {
     pub provider: Option<String>,
     /// The account that its frozen request is for.
     pub provider_scope: Option<String>,
-    /// Whether it is an operator's resend of an unknown mail, and that mail or an earlier one proved to be sent.
+    /// Whether an operator resent a mail whose outcome was unknown, this is the copy, and the original or an earlier
+    /// copy has since proved to be sent.
     pub earlier_was_sent: bool,
     /// The number of recipients to whom an operator has sent a copy that went out or still may. Older releases left the
     /// original as a dead letter, so retrying it could reach them twice.
@@ -99,7 +102,7 @@ pub struct Recipient {
 /// whether the fault is gone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
-    /// A family, a provider's scope, or `*` for everything.
+    /// The mails that are blocked: a family's name, `provider:NAME`, or `*` for all.
     pub scope: String,
     /// The code of the reason for pausing.
     pub reason: String,
@@ -111,8 +114,8 @@ pub struct Pause {
     pub until: i64,
     /// Whether a probe is running, so that the pause may end at any moment.
     pub probing: bool,
-    /// Set if a health check may miss the fault. From this time on (Unix ms), a real mail is used as the probe, even
-    /// one that could use another provider. 0 means that an operator lifted the pause.
+    /// Set if a health check, which sends no mail, may miss the fault. From this time on (Unix ms), a real mail is used
+    /// as the probe, even one that could use another provider. 0 means that an operator lifted the pause.
     pub mail_probes_at: Option<i64>,
 }
 
@@ -145,8 +148,8 @@ pub struct Suppression {
     pub until: Option<i64>,
     /// When a person lifted it (Unix ms).
     pub lifted_at: Option<i64>,
-    /// The time from which the suppression rests only on spam complaints (Unix ms); `None` for never. From then on, it
-    /// exempts `requested` families, such as password resets.
+    /// From this time on (Unix ms), spam complaints are the only remaining reason for the suppression, so mail that the
+    /// person asks for (a `requested` family, such as password resets) is exempt. `None` for never.
     pub spares_from: Option<i64>,
     /// The comma-separated families that the recipient complained about. These are never exempt.
     pub complained_about: Option<String>,
@@ -178,7 +181,7 @@ pub struct Program<'a> {
     pub providers: &'a Providers,
     /// `PROVIDER_SCOPE`: the name of the provider account in use.
     pub provider_scope: &'a str,
-    /// How many crashes in isolation make a mail a dead letter.
+    /// How often a mail may crash a Worker that is processing nothing else, before it is set aside as a dead letter.
     pub isolated_crashes_max: u32,
     /// `PAUSE_MS`: the base length of an automatic pause.
     pub pause: Duration,
@@ -204,6 +207,7 @@ impl Mail {
     /// Only repeating the whole batch reveals the result. Stopping it would leave the other mails unknown, and perhaps
     /// unsent. Bulk mails are stopped anyway, because honouring an unsubscribe matters more for them.
     pub fn must_be_repeated_for_others(&self) -> bool {
+        // A request for a single mail has that mail's idempotency key as its id, so any other id is a batch's.
         let is_shared = self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key);
         is_shared && !self.bulk && self.may_have_been_accepted()
     }
@@ -287,8 +291,10 @@ impl Program<'_> {
         is_open && mail.provider_scope.as_deref() == Some(self.provider_scope)
     }
 
-    /// Whether a partial pause lets this mail through. A first attempt passes, because it risks nothing and is the best
-    /// test of the provider. An urgent mail passes, because somebody is waiting for it. Bulk mail never passes.
+    /// Whether a partial pause (`Pause::is_partial`) lets this mail through.
+    ///
+    /// A mail that this provider has not refused passes, because it risks nothing and is the best test of the provider.
+    /// An urgent mail passes, because somebody is waiting for it. Bulk mail never passes.
     pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
         let is_urgent = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.urgent;
         !mail.bulk && (mail.plain_refusals_by(provider) == 0 || self.kinds.iter().any(is_urgent))
@@ -339,7 +345,7 @@ impl Conditions<'_> {
     /// been accepted.
     pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
         let of = |recipient: &Recipient| self.suppression_of_one(&recipient.hash, mail, now);
-        // For a single recipient the list is empty, so this condition is true.
+        // For a single recipient the list is empty, so this condition is true. `recipient_hash` is the first in `to`.
         if mail
             .recipients
             .iter()

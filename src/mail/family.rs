@@ -52,7 +52,7 @@ pub struct Family {
     /// 3 to 8 lower-case letters; an outbox id is this prefix, `_` and random characters.
     #[serde(deserialize_with = "static_strings::text")]
     pub prefix: &'static str,
-    /// The folder of the template; `None` where callers bring ready content.
+    /// The template's folder; `None` if apps supply the finished text or HTML.
     #[serde(deserialize_with = "static_strings::maybe_text")]
     pub template: Option<&'static str>,
     /// The fields, such as `orderId`, by which a repeated request is recognised, in the order in which they are hashed.
@@ -74,7 +74,8 @@ pub struct Family {
     /// The IANA name of the zone for recipients whose own is unknown.
     #[serde(deserialize_with = "static_strings::text")]
     pub time_zone: &'static str,
-    /// The start and end of the period in which a mail may be sent, in hours relative to the request's `businessAt`.
+    /// The start and end of the period in which a mail may be sent, in hours relative to the request's `businessAt`
+    /// (the time of the event that the mail is about).
     pub window_hours: Option<(i32, i32)>,
     /// For how many seconds a mail without a deadline of its own may still go out once it is due.
     pub expires_after_s: Option<u32>,
@@ -103,15 +104,15 @@ pub struct Family {
     /// Whether its mails are sent at once, using a reserved share of the rate limit.
     #[serde(default)]
     pub urgent: bool,
-    /// Whether a mail that the provider may have accepted is also sent through the fallback, once, at the risk of a
-    /// duplicate.
+    /// Whether a mail that the provider may have accepted, as after a timeout, is also sent through the fallback
+    /// provider, once, at the risk of a duplicate.
     #[serde(default)]
     pub at_least_once: bool,
     /// Whether the whole content is hidden from operators. Use `Policy::is_sensitive`, which also covers removed
     /// families.
     #[serde(default)]
     pub sensitive: bool,
-    /// The language of its mails where an intent names none, or one that the template lacks.
+    /// The language to use if a request names none, or one that the template lacks.
     #[serde(default, deserialize_with = "static_strings::maybe_text")]
     pub locale: Option<&'static str>,
     /// The name of these mails on the unsubscribe page.
@@ -133,7 +134,7 @@ impl Family {
 /// name.
 pub const EMAILS: Family = Family {
     name: "emails",
-    // A project's own prefixes have at least three letters.
+    // This cannot collide with a project's prefixes, which have at least three letters.
     prefix: "em",
     template: None,
     key_fields: &[],
@@ -201,6 +202,7 @@ pub fn install(text: &str) -> Result<(), String> {
 /// # Errors
 /// A message if the JSON, or an address or locale in it, is invalid.
 pub fn parse(text: &str) -> Result<Vec<Family>, String> {
+    // The text is leaked because a `Family` has `'static` strings.
     let mut families: Vec<Family> = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
     for family in &mut families {
         if let Some(text) = family.locale {
@@ -240,8 +242,7 @@ pub fn by_prefix(prefix: &str) -> Option<&'static Family> {
     families().iter().find(|family| family.prefix == prefix)
 }
 
-/// Finds the family of an outbox id by its prefix alone, because old rows may have ids of another shape. A row whose id
-/// has no family here becomes a dead letter and is never dropped.
+/// Finds a mail's family by the prefix of its id. The rest is not checked, because old ids may have another shape.
 pub fn of_outbox_id(outbox_id: &str) -> Option<&'static Family> {
     let (prefix, _random) = outbox_id.split_once('_')?;
     by_prefix(prefix)

@@ -1,7 +1,8 @@
-//! The changes that the circuit breaker derives from providers' responses, which the next transaction writes.
+//! The output of the circuit breaker, which watches providers' responses and stops sending when they keep failing. The
+//! queue consumer writes these changes in its next transaction.
 //!
-//! A *pause* stops sending in a *scope*: a family, a provider, or all mail. When it expires, one call, the *probe*,
-//! tests whether the fault is gone.
+//! A *pause* stops sending in a *scope*: one family (kind of mail), one provider, or all mail. When it expires, one
+//! call, the *probe*, tests whether the fault is gone.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,7 +25,7 @@ pub struct Findings {
 /// A pause to begin or renew.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NewPause {
-    /// Families, a provider's scope, or `*` for everything.
+    /// The scopes to pause: names of families, `provider:NAME`, or `*` for all mail.
     pub scopes: Vec<String>,
     /// The code of the reason for pausing.
     pub reason: &'static str,
@@ -34,7 +35,8 @@ pub struct NewPause {
     pub max: Duration,
     /// The id of the mail whose failure caused the pause.
     pub mail: Option<String>,
-    /// See [`Pause::mail_probes_at`](super::facts::Pause::mail_probes_at).
+    /// Set if a health check, which sends no mail, may miss the fault: from this time on (Unix ms), a real mail is used
+    /// as the probe.
     pub mail_probes_at: Option<i64>,
 }
 
@@ -45,7 +47,8 @@ impl NewPause {
     }
 }
 
-/// A provider's unexplained refusals since it last accepted a mail.
+/// A provider's unexplained refusals since it last accepted a mail. Refusals for several recipients suggest that the
+/// account is at fault rather than the addresses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Streak {
     /// The provider's name.

@@ -10,7 +10,8 @@ pub trait Random {
     fn fill(&self, buffer: &mut [u8]);
 }
 
-/// The size of an outbox id before encoding. 88 bits are random, so ids neither collide nor can be guessed.
+/// The size of an outbox id before encoding: 4 bytes of time and 11 random ones, so ids neither collide nor can be
+/// guessed.
 const OUTBOX_BYTES: usize = 15;
 /// Bytes of a claim token or an attempt id.
 const TOKEN_RANDOM_BYTES: usize = 16;
@@ -23,13 +24,13 @@ pub const MESSAGE_ID_CHARS_MAX: usize = 128;
 /// Lower-case Crockford-like digits: legal in a provider tag, in a URL and in an e-mail header, and no two look alike.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// Pass this as the prefix to get a UUID, as Resend's API returns. No family has an empty prefix.
+/// Pass this as the prefix to get a UUID, as Resend's API returns. No real prefix is empty.
 pub const UUID: &str = "";
 
 /// The digits in each group of a UUID.
 const UUID_GROUPS: [usize; 5] = [8, 4, 4, 4, 12];
 
-/// A new mail's id: the family's prefix, the current second, then a random part.
+/// Generates a mail's id from the prefix for its kind of mail (such as `inv`), the current second and a random part.
 pub fn outbox_id(prefix: &str, now: Millis, random: &impl Random) -> String {
     if prefix == UUID {
         return uuid(now, random);
@@ -42,7 +43,7 @@ pub fn is_uuid(id: &str) -> bool {
     id.split('-').map(str::len).eq(UUID_GROUPS) && id.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit())
 }
 
-/// Whether an id has one of the two shapes that [`outbox_id`] gives.
+/// Whether [`outbox_id`] could have generated this id: a prefix with 24 base-32 digits, or a UUID of version 7.
 pub fn has_our_shape(id: &str) -> bool {
     let is_ours =
         |(_, rest): (&str, &str)| rest.len() == OUTBOX_BYTES * 8 / 5 && rest.bytes().all(|byte| DIGITS.contains(&byte));
@@ -64,6 +65,7 @@ fn uuid(now: Millis, random: &impl Random) -> String {
     let mut bytes = [0; 10];
     random.fill(&mut bytes);
     let [a, b, c, d, last @ ..] = bytes;
+    // The timestamp's low six bytes fill the first two groups. `0x70` sets the version, and `0x80` the variant.
     let [_, _, high @ .., t, u] = now.get().to_be_bytes();
     let groups: [&[u8]; 5] = [&high, &[t, u], &[a & 0x0f | 0x70, b], &[c & 0x3f | 0x80, d], &last];
     groups.map(hex::encode).join("-")
@@ -200,6 +202,7 @@ mod tests {
             assert!(is_outbox_id(&id), "{id}");
         }
         let others = [claim_token, batch_id, request_id].map(|name| name(&Fixed(0xff)));
+        // 128 one-bits are 25 full digits (`z`) and three bits that are padded to `w`.
         assert_eq!(
             others,
             ["clm", "bat", "req"].map(|prefix| format!("{prefix}_{}w", "z".repeat(25)))

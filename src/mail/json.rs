@@ -18,7 +18,8 @@ pub const DATA_DEPTH_MAX: usize = 32;
 /// a Worker has 128 MB.
 pub const VALUES_MAX: usize = 50_000;
 
-/// The nesting levels above a mail's data in `{"intents": [{"data": …}]}`: the document, the list and the entry.
+/// The nesting levels above a mail's template data in a request, `{"intents": [{"data": …}]}`: the document, the list
+/// of mails (intents) and the entry.
 const LEVELS_AROUND_DATA: usize = 3;
 
 /// An error's path stops at this depth (`/intents/3/data`), because deeper names are the caller's own data.
@@ -79,6 +80,7 @@ pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
 pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
     let bytes = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes);
     match read_as_written(bytes) {
+        // Serde reports an unpaired surrogate as a syntax error, so retry with those replaced.
         Err(ReadError::Syntax { line, column }) => match replace_lone_surrogates(bytes) {
             Some(normalised) => read_as_written(&normalised),
             None => Err(ReadError::Syntax { line, column }),
@@ -90,6 +92,7 @@ pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
 /// Replaces each escaped unpaired surrogate with U+FFFD; `None` if there is none.
 fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
     const ESCAPE_BYTES: usize = 6;
+    // Returns the UTF-16 code unit of a `\uXXXX` escape at this offset.
     let unit = |at: usize| {
         let escape = bytes.get(at..at.saturating_add(ESCAPE_BYTES))?;
         let digits = core::str::from_utf8(escape.strip_prefix(b"\\u")?).ok()?;
@@ -99,6 +102,7 @@ fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
     while let Some(byte) = bytes.get(at) {
         let next = at.saturating_add(ESCAPE_BYTES);
         at = match (*byte, unit(at), unit(next)) {
+            // A valid pair of a high and a low surrogate is kept.
             (b'\\', Some(0xd800..=0xdbff), Some(0xdc00..=0xdfff)) => next.saturating_add(ESCAPE_BYTES),
             (b'\\', Some(0xd800..=0xdfff), _) => {
                 let text = normalised.get_or_insert_with(|| bytes.to_vec());
@@ -107,6 +111,7 @@ fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
                 }
                 next
             }
+            // Skip the escaped character too, so that the second backslash of `\\` starts no escape.
             (b'\\', _, _) => at.saturating_add(2),
             _ => at.saturating_add(1),
         };
@@ -142,7 +147,7 @@ struct State {
     refused: RefCell<Option<FieldError>>,
 }
 
-/// The value that is about to be read.
+/// A Serde visitor that builds one value while enforcing the limits. `place` is the JSON pointer for its errors.
 #[derive(Clone, Copy)]
 struct Node<'a> {
     state: &'a State,
@@ -174,6 +179,7 @@ impl Node<'_> {
         Ok(())
     }
 
+    /// Returns a child's JSON pointer. `step` appends its name or index, unless the path has its maximum depth.
     fn child_place(&self, step: impl FnOnce(&Pointer) -> Pointer) -> Cow<'_, Pointer> {
         if self.depth < PATH_LEVELS_MAX {
             Cow::Owned(step(self.place))

@@ -32,6 +32,7 @@ pub(crate) fn written(currency: &str, amount: &str) -> String {
     }
     let fraction = fraction.trim_end_matches('0');
     if digits > 0 || !fraction.is_empty() {
+        // Pad the fraction with zeros to `digits` places.
         text.push_str(&format!(".{fraction:0<digits$}"));
     }
     text

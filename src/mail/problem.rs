@@ -31,7 +31,8 @@ impl Problem {
         }
     }
 
-    /// Creates a problem from field errors. If one violates a rule of the app's token, `not_allowed` replaces `code`.
+    /// Creates a problem from field errors. If the app used a kind of mail or a sender that its token forbids,
+    /// `not_allowed` replaces `code`.
     pub(crate) fn of_fields(code: RefusalCode, errors: Vec<FieldError>) -> Self {
         let is_forbidden =
             |error: &FieldError| matches!(error.code, FieldCode::FamilyNotAllowed | FieldCode::SenderNotAllowed);
@@ -123,7 +124,7 @@ impl Problems {
         self.add(fault.at(place));
     }
 
-    /// Adds an error that has a detail of its own.
+    /// Adds an error whose message was built at run time, which a `Fault` cannot hold.
     pub(crate) fn add(&mut self, error: FieldError) {
         self.found = self.found.saturating_add(1);
         self.mention(error);
@@ -189,6 +190,7 @@ mod tests {
         let place = Pointer::default().field("intents").index(3);
         assert_eq!(FAULT.at(&place.field("a/b~c")).path, "/intents/3/a~1b~0c");
         assert_eq!(FAULT.at(&place.field("b\u{e4}r\r\n")).path, "/intents/3/b?r??");
+        // The slash and 64 characters.
         assert_eq!(FAULT.at(&Pointer::default().field(&"x".repeat(70))).path.len(), 65);
     }
 

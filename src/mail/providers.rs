@@ -8,8 +8,8 @@ use super::codes::provider::{ProviderCode, ends_by_itself};
 use super::facts::Pause;
 use super::time::window::ProviderWindow;
 
-/// The prefix of the scope under which one provider is paused, as in `provider:resend`. Only a deployment with a
-/// fallback pauses single providers.
+/// A *pause* stops sending after failures, and its *scope* says for which mails. This prefix makes the scope one
+/// provider, as in `provider:resend`, and is used only if there is a fallback.
 pub const PAUSE_PREFIX: &str = "provider:";
 
 /// The scope of a provider's own pause.
@@ -24,7 +24,7 @@ pub struct Account {
     pub provider: &'static str,
     /// Whether it is configured, so that mails can go out through it.
     pub is_open: bool,
-    /// How long it recognises a repeated request.
+    /// How long the provider remembers an idempotency key, and so deduplicates a retry.
     pub window: ProviderWindow,
     /// Whether it takes batch requests of up to a hundred mails.
     pub takes_batches: bool,
@@ -33,7 +33,7 @@ pub struct Account {
     /// Whether it is an SMTP server. An outage then shows before the mail is transmitted, so the mail was certainly not
     /// sent.
     pub has_dialogue: bool,
-    /// Its own rate limit, if it has one.
+    /// The provider's own rate limit; `None` if the general one applies.
     pub calls_per_second: Option<u32>,
 }
 
@@ -67,13 +67,13 @@ impl Providers {
         self.candidates_for(family).nth(1) == Some(provider)
     }
 
-    /// Whether a provider has events about deliveries.
+    /// Whether a provider reports deliveries as events. This is assumed for an unknown provider.
     pub fn reports_delivery(&self, provider: &str) -> bool {
         self.account(provider).is_none_or(|account| account.reports_delivery)
     }
 
-    /// Returns `frozen_for`, the provider of the mail's stored request, even if it is not configured. Without one,
-    /// returns the family's provider.
+    /// Returns a mail's provider: the one that its stored request was built for, even if that is not configured, or
+    /// else its family's.
     pub fn of_mail(&self, family: &str, frozen_for: Option<&str>) -> &'static str {
         let known = frozen_for.and_then(|provider| self.account(provider));
         known.map_or_else(|| self.of_family(family), |account| account.provider)
@@ -93,7 +93,7 @@ impl Providers {
         self.in_use().any(|provider| provider != self.usual)
     }
 
-    /// The fallback, if it is no family's own provider.
+    /// Returns the fallback if it is used for nothing else, and so occurs only once in `in_use`.
     pub fn standby(&self) -> Option<&'static str> {
         self.fallback
             .filter(|fallback| self.in_use().filter(|used| used == fallback).count() == 1)
@@ -135,6 +135,8 @@ impl Providers {
             .strip_prefix(PAUSE_PREFIX)
             .and_then(|name| self.account(name));
         let is_down = ProviderCode::Unreachable == reason || ProviderCode::ServiceUnavailable == reason;
+        // `ends_by_itself` is true for transient failures, and false for those that need an operator, such as a bad
+        // key.
         ends_by_itself(reason)
             && Cause::ProviderRateLimited != reason
             && account.is_some_and(|account| !(account.has_dialogue && is_down))

@@ -1,5 +1,6 @@
-//! Delivery statistics, and the bounce and complaint rates at which Sealpost raises an alarm or pauses a family.
-//! Providers suspend accounts with high rates, so these thresholds lie below theirs. Rates are per 10,000 sent mails.
+//! Delivery statistics, and the bounce and complaint rates at which Sealpost raises an alarm. A family (kind of mail)
+//! with the option `pause_on_bounces` is also paused at those rates. Providers suspend accounts with high rates, so
+//! these thresholds lie below theirs. Rates are per 10,000 sent mails.
 
 use serde::Serialize;
 
@@ -27,7 +28,7 @@ pub struct Tolerance {
 }
 
 impl Tolerance {
-    /// The sentence that follows the text of an alarm about a rate.
+    /// Returns a sentence with the provider's limit, to append to a bounce or complaint alarm; `None` for other alarms.
     pub fn warning(self, alarm: Alarm) -> Option<String> {
         let limits = [(BOUNCES.alarm, self.bounces), (COMPLAINTS.alarm, self.complaints)];
         let (_, limit) = limits.into_iter().find(|(of, _)| *of == alarm)?;
@@ -150,7 +151,7 @@ pub struct Counts {
     /// The number of mails whose time until acceptance was measured. `waited_ms` is the sum of those times.
     pub timed: i64,
     pub waited_ms: i64,
-    /// How many were accepted within each of [`WAIT_BOUNDS_MS`].
+    /// The cumulative histogram: how many mails were accepted within each of [`WAIT_BOUNDS_MS`].
     pub within: [i64; WAIT_BOUNDS_MS.len()],
 }
 

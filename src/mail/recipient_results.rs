@@ -21,7 +21,8 @@ pub struct Reach {
     pub hashes: Vec<String>,
     /// The positions of the recipients that were omitted from the provider request, or that the mail server refused.
     pub left_out: Vec<usize>,
-    /// The hashes of the recipients that were omitted because of `max_per_recipient`.
+    /// The hashes of the recipients that were omitted because they had already had too many mails
+    /// (`max_per_recipient`).
     pub limited: Vec<String>,
     /// Whether the mail went by SMTP, which has no events, so that a bounce can only concern a recipient in `left_out`.
     /// It is `None` in lists of mails, which do not load it.
@@ -36,6 +37,7 @@ pub struct RecipientEvent {
     hash: String,
     #[serde(rename = "news")]
     event_type: String,
+    /// For a bounce: `permanent`, `transient` or `undetermined`.
     detail: Option<String>,
     /// For a bounce: 1 if the mail was refused, and 0 if the bounce may be an out-of-office reply.
     is_refusal: u8,
@@ -64,7 +66,8 @@ impl Reach {
     pub fn each(&self) -> impl Iterator<Item = Reached<'_>> {
         let is_left_out = |position: &usize| self.left_out.contains(position);
         let sent_to = (0..self.hashes.len()).filter(|position| !is_left_out(position)).count();
-        // The mail's overall result is the default for all recipients, unless it can be traced to a particular one.
+        // The mail's overall result is the default for all recipients, unless it can be traced to a particular one: by
+        // that recipient's own events (an equal `rank` means an equal result), or because an SMTP server refused them.
         let common = self.delivery.filter(|delivery| {
             let mut own = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
             self.has_only_refusals != Some(true) && !own.any(|own| own.rank() == delivery.rank())
@@ -75,6 +78,7 @@ impl Reach {
         let (is_unclear, common) = (common.iter().any(is_personal), common.filter(|one| !is_personal(one)));
         self.hashes.iter().enumerate().map(move |(position, hash)| {
             let (is_left_out, own) = (is_left_out(&position), self.delivery_to(hash));
+            // A left-out recipient with a bounce was refused by the server. Without one, Sealpost withheld the mail.
             let is_kept_back = is_left_out && own != Some(EventKind::Bounced);
             Reached {
                 hash,
@@ -116,26 +120,30 @@ impl Reach {
         let mail_has_no_failure = self.delivery.is_some_and(|delivery| !delivery.is_failure());
         let is_superseded = |one: &RecipientEvent| match one.detail.as_deref().and_then(BounceKind::of) {
             Some(BounceKind::Transient | BounceKind::Undetermined) if mail_has_no_failure => true,
+            // This bounce may be an out-of-office reply, so a delivery disproves it. Otherwise only an open or click
+            // does.
             Some(BounceKind::Transient) if one.is_refusal == 0 => was_read || has(EventKind::Delivered),
             Some(BounceKind::Transient | BounceKind::Undetermined) => was_read,
             Some(BounceKind::Permanent) | None => false,
         };
         let counted = own.clone().filter(|(_, one)| !is_superseded(one));
+        // A higher `rank` is a worse failure. Other events have `None` there, so they lose to any failure.
         let (kind, _) =
             counted.max_by_key(|(kind, one)| (kind.is_failure().then_some(kind.rank()), one.at, kind.rank()))?;
-        // `scheduled` and `sent` add nothing to the mail's status.
+        // `delivery()` maps `opened` and `clicked` to `delivered`. `scheduled` and `sent` add nothing to the mail's
+        // status.
         EventKind::of(kind.delivery()).filter(|kind| ![EventKind::Scheduled, EventKind::Sent].contains(kind))
     }
 }
 
 impl Reached<'_> {
-    /// The mail's state for this recipient: one of `STATES`.
+    /// The state that operators see for this recipient, such as `waiting` or `bounced`.
     pub fn state(&self) -> &'static str {
         state_of(self.status.as_str(), self.delivery.map_or("", EventKind::as_str))
     }
 
-    /// Returns the cause to show for this recipient. `max_per_recipient` is the only stored reason for omitting
-    /// somebody, so all other reasons get a general cause.
+    /// Returns the cause (reason code) to show for this recipient. `max_per_recipient` is the only stored reason for
+    /// omitting somebody, so all other reasons get a general cause.
     pub fn cause<'a>(&self, of_mail: &'a str) -> &'a str {
         if self.is_limited {
             Cause::RecipientLimit.as_str()

@@ -1,7 +1,9 @@
 //! The mail's state machine as a table, [`ALL`]. It is a specification, and does not drive the Worker: `docs/states.md`
 //! is generated from it, and the simulation checks every observed transition against it.
 //!
-//! Each entry has the event, the states before, the state after, and the *causes* (reason codes) that may be stored.
+//! Each entry has the event, the states before, the state after, and the *causes* (reason codes) that may be stored. In
+//! the descriptions, "it" is the mail. A *dead letter* is an unsent mail that waits for an operator, and `Unknown`
+//! means that the provider may or may not have accepted the mail.
 
 use super::codes::Cause;
 use super::status::Status::{
@@ -22,7 +24,7 @@ pub struct StateChange {
     pub causes: Causes,
 }
 
-/// The causes of a change.
+/// The causes that a transition may store. Each variant lists fixed causes, and some allow further codes.
 #[derive(Clone, Copy, Debug)]
 pub enum Causes {
     /// One of these.
@@ -47,15 +49,19 @@ const WITHOUT_ID: &[Status] = &[
 ];
 /// The causes of a cancellation.
 const CALLED_OFF: &[Cause] = &[Cause::CanceledByProducer, Cause::CanceledByOperator];
-/// Why a mail must not be sent any more.
+/// The reasons for giving up on a mail before its next attempt.
 const STOPPED: &[Cause] = &[
+    // The provider may have forgotten the idempotency key, so a retry could be a duplicate.
     Cause::ProviderWindowClosed,
     Cause::FirstWasSent,
     Cause::CanceledByProducer,
     Cause::RecipientSuppressed,
     Cause::RecipientNotAllowed,
+    // The deadline has passed.
     Cause::WindowMissed,
+    // The mail has crashed the Worker too often.
     Cause::ClaimsExhausted,
+    // The deployed version cannot render the mail.
     Cause::OutboxIdUnclaimed,
     Cause::BatchStopped,
 ];
@@ -68,6 +74,7 @@ pub const ALL: &[StateChange] = &[
         Pending,
         Causes::Of(&[Cause::Recorded, Cause::Held]),
     ),
+    // In shadow mode, mails are recorded but never sent.
     change(
         "It is recorded in shadow mode",
         &[],
@@ -104,6 +111,7 @@ pub const ALL: &[StateChange] = &[
         Enqueued,
         Causes::Of(&[Cause::Published]),
     ),
+    // To claim a mail is to lease it for sending.
     change("A Worker claims it", OPEN, Processing, Causes::Of(&[Cause::Claimed])),
     change(
         "It has to wait, or is to be retried",
@@ -192,6 +200,7 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::Unsubscribed]),
     ),
     change("It is canceled", OPEN_OR_DEAD, Canceled, Causes::Of(CALLED_OFF)),
+    // An unsubscribe or a cancellation after an attempt with no clear result, such as a timeout.
     change(
         "The same, where it may have been accepted",
         OPEN,
@@ -208,6 +217,7 @@ pub const ALL: &[StateChange] = &[
         Unknown,
         Causes::Of(&[Cause::Restored]),
     ),
+    // To purge is to cancel waiting mails in bulk.
     change(
         "An operator purges it",
         &[Pending, Enqueued, Retry, DeadLetter],
@@ -250,6 +260,7 @@ pub const ALL: &[StateChange] = &[
         Unknown,
         Causes::Of(&[Cause::MessageIdConflict]),
     ),
+    // A look-up through the provider's API finds the mail.
     change(
         "The provider's list has it",
         &[Unknown, Failed],
@@ -262,6 +273,7 @@ pub const ALL: &[StateChange] = &[
         Sent,
         Causes::Of(&[Cause::VerdictSent]),
     ),
+    // A provider event contradicts the operator's verdict that the mail went out.
     change(
         "An event disproves that",
         &[Sent],

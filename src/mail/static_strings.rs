@@ -1,5 +1,5 @@
-//! Deserializers that leak their values as `'static`. Families are read once at start-up and used like constants
-//! afterwards.
+//! Serde deserializers that leak their strings to make them `'static`. They are for the declarations in
+//! `families.toml`, which are read once at start-up and then used like constants.
 
 use serde::{Deserialize, Deserializer};
 

@@ -28,7 +28,7 @@ pub enum Status {
     Canceled,
     /// Another system sent it.
     External,
-    /// Its family ran in shadow mode: recorded, counted, never sent.
+    /// Recorded and counted but never sent, because its family (kind of mail) was in shadow mode.
     Shadowed,
     /// Needs an operator: it cannot go on by itself, and nothing went out.
     DeadLetter,
@@ -108,7 +108,7 @@ impl Status {
         }
     }
 
-    /// Whether it ended, and is known not to have gone out.
+    /// Whether the mail is finished and certainly was not sent.
     pub const fn reached_nobody(self) -> bool {
         matches!(self, Self::Failed | Self::Suppressed | Self::Expired | Self::Canceled)
     }

@@ -1,5 +1,6 @@
-//! The table of reasons why a mail that is due is held back, such as a pause or a rate limit. Each entry defines the
-//! stored cause, what ends the wait, whether the mail counts as late, and the texts for operators.
+//! The table of reasons why a mail that is due is held back, such as a pause (a stop ordered by an operator or a
+//! circuit breaker) or a rate limit. Each entry defines the *cause* (the code stored with the mail), what ends the
+//! wait, whether the mail counts as late, and the texts for operators. A *family* is a kind of mail.
 //!
 //! SQL queries receive their lists of causes from this table. The schema has to repeat the causes that do not count as
 //! late, so a test compares the two.
@@ -20,7 +21,8 @@ pub enum Ends {
     Provider,
     /// The pauses that block the mail end (`operate/wake.sql`).
     Pause,
-    /// The relay, which runs every minute, finds that the reason is gone (`relay/release.sql`, `daily/release.sql`).
+    /// The *relay*, a job that runs every minute, finds that the reason is gone (`relay/release.sql`,
+    /// `daily/release.sql`).
     Relay,
 }
 
@@ -190,6 +192,7 @@ mod tests {
     fn the_schema_counts_the_same_waits_as_late() {
         let schema = include_str!("../../migrations/schema.sql");
         let on_purpose = Wait::causes(|entry| !entry.is_late);
+        // Find the `IN (…)` lists by one cause that they all have: one in an index, two in a trigger and one in a view.
         let lists = Vec::from_iter(schema.split(['(', ')']).filter(|list| list.contains("'outside_hours'")));
         assert_eq!(lists.len(), 4);
         for list in lists {

@@ -1,5 +1,8 @@
 //! Explains to an operator why a mail is in its state, what happens next, and which operations apply. For an unfinished
-//! mail it calls `next_step`, as the queue consumer does, so the explanation matches what will happen.
+//! mail it calls `next_step`, which also decides for the queue consumer whether to send, delay or stop a mail, so the
+//! explanation matches what will happen.
+//!
+//! A *pause* blocks sending for all mail, a provider or a *family* (kind of mail). A *suppression* blocks a recipient.
 
 mod why;
 
@@ -86,7 +89,7 @@ pub const INVALID_DATA_CAUSES: [&str; 7] = [
     "tags_invalid",
 ];
 
-/// Explains a mail.
+/// Explains a mail. `conditions` holds the current pauses, suppressions and settings.
 pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
     let ended = |why, may: &[May]| Explanation {
         why,
@@ -108,6 +111,7 @@ pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> 
             Some(EventKind::Failed | EventKind::Suppressed | EventKind::Bounced) => {
                 ended(Why::NotDelivered, suppressed)
             }
+            // SMTP reports no deliveries, so acceptance (`Taken`) is the last thing that will be known.
             None if !conditions
                 .program
                 .providers
@@ -121,14 +125,17 @@ pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> 
         Status::Suppressed if mail.cause == "recipient_limit" => ended(Why::RecipientLimit, suppressed),
         Status::Suppressed => ended(Why::Suppressed, suppressed),
         Status::Expired => ended(Why::Expired, &[]),
+        // Both causes come from an operator's resend: the copy proved unnecessary, or it replaced this mail.
         Status::Canceled if mail.cause == "first_was_sent" => ended(Why::FirstWasSent, &[]),
         Status::Canceled if mail.cause == "replaced_by_copy" => ended(Why::Replaced, &[]),
         Status::Canceled => ended(Why::Canceled, &[]),
+        // Sealpost only recorded these mails, and sending them is up to another system.
         Status::External | Status::Shadowed => ended(Why::NotOurs, &[]),
         Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => {
             ended(Why::Incomplete, &[May::Cancel])
         }
         Status::DeadLetter => ended(Why::Dead, &[May::RetryDead, May::Cancel]),
+        // An operator's verdict changes the status, so a resolved mail that is still unknown was resent.
         Status::Unknown if mail.resolved_at.is_some() => ended(Why::SentAgain, &[]),
         Status::Unknown => ended(Why::Unknown, &[May::LookUp, May::Resolve]),
     }
@@ -147,6 +154,8 @@ fn open<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explana
             pause = waiting.pause;
             (waiting.wait.entry().why, waiting.until)
         }
+        // Nothing blocks the mail, so its status shows how far it has got. If it is `Processing`, its Worker's lease
+        // (claim) has expired; otherwise the step would be `NotDue`.
         NextStep::Send(_) | NextStep::Nothing if mail.status == Status::Processing => (Why::ClaimLost, None),
         NextStep::Send(_) | NextStep::Nothing if mail.status == Status::Enqueued => (Why::Queued, None),
         NextStep::Send(_) | NextStep::Nothing => (Why::ToBePublished, None),
@@ -193,7 +202,9 @@ fn outlook<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Next
     } else {
         mail.due_at()
     };
+    // Look 1 ms before the due time, so that a pause that ends exactly then still counts as the reason.
     let last_moment = if_future(due, now).map_or(now, |due| due.minus(Duration::from_millis(1)));
+    // `route` chooses a provider, or returns what blocks the mail as its error. Only the error matters here.
     route(mail, conditions, last_moment).err().map_or(step, NextStep::Wait)
 }
 

@@ -1,4 +1,8 @@
 //! Tests the explanation that operators get for a mail in each state: the reason, its end, and the offered operations.
+//!
+//! The fixtures: `mail()` is a new mail to `ada` of the family (kind of mail) `news`, and `conditions()` has no pauses
+//! or suppressed recipients. `frozen` adds a stored provider request, and `maybe_accepted` also an attempt that the
+//! provider may have accepted. `*` means all families.
 
 use super::super::next_step::tests::mail;
 use super::super::next_step::tests::{NOW, conditions, frozen, maybe_accepted, pause, suppression};
@@ -29,17 +33,20 @@ fn may(mail: &Mail, conditions: &Conditions<'_>) -> Vec<May> {
 #[test]
 fn the_most_important_reason_for_waiting_is_reported() {
     let mut row = maybe_accepted(in_state(Status::Retry));
+    // The mail is due and about to be queued. Each step below adds a reason that outranks the previous ones.
     assert_eq!(why(&row, &conditions()), (Why::ToBePublished, None));
     row.next_attempt_at = Some(NOW + 5);
     assert_eq!(why(&row, &conditions()), (Why::WaitsForTry, Some(NOW + 5)));
     row.not_before = Some(NOW + 9);
     assert_eq!(why(&row, &conditions()), (Why::TooEarly, Some(NOW + 9)));
+    // The stored request belongs to a provider account that is not the configured one.
     row.provider_scope = Some("other".to_owned());
     assert_eq!(why(&row, &conditions()), (Why::OtherAccount, None));
     row.family = "held".to_owned();
     assert_eq!(why(&row, &conditions()), (Why::OnHold, None));
     // The pause lasts until the mail is due, so it is reported as the reason.
     assert_eq!(why(&row, &paused_until(NOW + 9)), (Why::Paused, Some(NOW + 9)));
+    // The deadline has passed.
     row.not_after = Some(NOW);
     assert_eq!(why(&row, &paused_until(NOW + 9)), (Why::Stopped, None));
 }
@@ -77,6 +84,7 @@ fn past_times_cause_no_wait() {
 
 #[test]
 fn cancel_is_offered_only_after_the_claim_expires() {
+    // A claim is a Worker's lease on the mail that it is sending.
     let mut row = Mail {
         claim_expires_at: Some(NOW + 1),
         ..in_state(Status::Processing)
@@ -86,6 +94,8 @@ fn cancel_is_offered_only_after_the_claim_expires() {
     row.claim_expires_at = Some(NOW);
     assert_eq!(why(&row, &conditions()), (Why::ClaimLost, None));
     assert_eq!(may(&row, &conditions()), [May::Cancel]);
+    // A request id other than the mail's own key puts it in a batch. It can leave the batch only until the provider may
+    // have accepted it.
     row.request_id = Some("a list".to_owned());
     assert_eq!(may(&row, &conditions()), [May::Cancel]);
     row.ambiguous_attempts = 1;
@@ -115,6 +125,7 @@ fn an_undelivered_mail_is_never_explained_as_delivered() {
         };
         (why(&row, &conditions).0, may(&row, &conditions))
     };
+    // `Taken` means accepted by the provider, with no delivery result yet.
     assert_eq!(after(Status::Sent, None, None), (Why::Taken, vec![]));
     assert_eq!(
         after(Status::Sent, Some(EventKind::Opened), None),

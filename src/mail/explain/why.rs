@@ -1,4 +1,12 @@
 //! The reasons that `sealpost explain` and the dashboard give for a mail's state, with their texts for operators.
+//!
+//! In the texts, "it" is the mail, and:
+//!
+//! - A *family* is a kind of mail. It is *live* unless its mails are on hold or only recorded (*shadow mode*).
+//! - The *relay* is the job that queues due mails every minute.
+//! - A *claim* is a Worker's lease on a mail.
+//! - A *frozen* request is the stored provider request, which retries repeat exactly.
+//! - The *revision* is a number that an app raises to send another mail under the same idempotency key.
 
 use serde::Serialize;
 

@@ -1,5 +1,6 @@
 //! Decides whether a mail is sent now, waits, or is stopped for good. [`next_step`] is a pure function of the mail's
-//! row, the pauses, the suppressions and the configuration. The queue consumer, dry runs and `explain` all call it.
+//! row and the `Conditions`: pauses of sending, suppressed recipients and the configuration. The queue consumer, dry
+//! runs and `explain` all call it.
 //!
 //! Before its first attempt, a mail's provider request is *frozen*: stored byte for byte. If an attempt ends without a
 //! clear result, the provider may have accepted the mail. It is then retried with exactly that request, which the
@@ -39,7 +40,8 @@ pub enum Payload {
     Frozen,
     /// A request that has to be made and frozen first.
     New,
-    /// A new request, although the frozen one may have been accepted. Only `at_least_once` allows this.
+    /// A new request, although the frozen one may have been accepted. This needs `at_least_once`, an option by which a
+    /// family (kind of mail) prefers a duplicate to a lost mail.
     SecondCopy,
 }
 
@@ -108,6 +110,7 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
         return NextStep::NotDue(Why::BeingSent, Some(end));
     }
     if let Some(cause) = stop_cause(mail, conditions, now) {
+        // `first_copy_provider` is set if a request that a `SecondCopy` replaced may have been accepted.
         let state = if mail.may_have_been_accepted() || mail.first_copy_provider.is_some() {
             Status::Unknown
         } else {
@@ -120,6 +123,7 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
         return NextStep::Wait(Waiting::open_ended(Wait::AppLimit));
     }
     if let Some(due) = if_future(mail.due_at(), now) {
+        // The later time is the reason: the mail's scheduled start, or its next retry.
         let why = if mail.not_before >= mail.next_attempt_at {
             Why::TooEarly
         } else {
@@ -130,10 +134,13 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     if needs_second_copy(mail, conditions, now) {
         return NextStep::Send(Payload::SecondCopy);
     }
+    // `route` fails if a pause, a hold or a changed account blocks every provider. Which provider it chooses does not
+    // matter here.
     if let Err(waiting) = route(mail, conditions, now) {
         return NextStep::Wait(waiting);
     }
-    // Bulk mail enters the queue gradually, as fast as the rate limit allows.
+    // Bulk mail is admitted to the queue only as fast as the rate limit allows, so it is not due until it arrives from
+    // the queue.
     if mail.needs_admission() && !conditions.is_dequeued {
         return NextStep::NotDue(Why::WaitsForRateLimit, None);
     }
@@ -155,7 +162,9 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
     // An outdated frozen request is replaced only when the mail is due, so no template is needed before then.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !program.keeps_request_of(mail));
 
+    // A mail in a batch that may have been accepted must stay in it, so that the batch can be retried unchanged.
     let can_be_stopped = !mail.must_be_repeated_for_others();
+    // `copied_recipients` counts the recipients to whom an operator has resent this mail.
     let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
     if program.repeated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
@@ -185,6 +194,7 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
 /// idempotency key has expired, or its provider is paused while another one is not.
 fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> bool {
     let program = &conditions.program;
+    // A partial pause blocks only bulk mail and refused mails, so it does not count as an outage.
     let is_paused = |provider: &str| {
         conditions
             .pause(&pause_scope(provider))

@@ -1,5 +1,9 @@
 //! Tests the decision to send, delay or stop a mail: example cases for each result, and a property test of the safety
 //! rules. The tests of `route` and `explain` share the fixtures.
+//!
+//! A mail's provider request is *frozen* (stored) before the first attempt. `Payload::Frozen` repeats that request,
+//! which the provider deduplicates, and `Payload::New` builds another. A *family* is a kind of mail, and a pause or
+//! suppression for `*` covers all families.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -18,11 +22,14 @@ use crate::mail::providers::Providers;
 use crate::mail::time::window::ProviderWindow;
 
 pub(crate) const NOW: i64 = 1_000_000;
+/// A time equal to now counts as passed.
 const PAST: Option<i64> = Some(NOW);
 const SOON: Option<i64> = Some(NOW + 5);
+/// How long the provider remembers an idempotency key.
 const WINDOW: Duration = Duration::from_millis(1_000);
 
-/// The configured families: `news` is live, `code` is live and urgent, and `held` is on hold.
+/// The configured families: `news` is live (being sent), `code` is live and urgent, and `held` is on hold. The tests
+/// use `gone` for a family that is not configured.
 static KINDS: LazyLock<[FamilyVersion; 3]> = LazyLock::new(|| {
     [("news", Mode::Live), ("code", Mode::Live), ("held", Mode::Hold)].map(|(name, mode)| FamilyVersion {
         family: Family {
@@ -30,6 +37,7 @@ static KINDS: LazyLock<[FamilyVersion; 3]> = LazyLock::new(|| {
             mode,
             urgent: name == "code",
             template: Some("letter"),
+            // The remaining fields do not matter, so take them from any built-in family.
             ..families()[0]
         },
         version: Some("1"),
@@ -182,8 +190,8 @@ fn a_mail_that_is_due_is_sent() {
         vec![
             ("a new one", mail(), Send(Payload::New)),
             ("a frozen one", frozen(mail()), Send(Payload::Frozen)),
-            ("a try that is due", frozen(waits("timed_out", PAST)), Send(Payload::Frozen)),
-            ("its worker died", claimed(PAST), Send(Payload::New)),
+            ("a retry that is due", frozen(waits("timed_out", PAST)), Send(Payload::Frozen)),
+            ("its Worker crashed", claimed(PAST), Send(Payload::New)),
             ("frozen for another account", for_another_account(frozen(mail())), Send(Payload::New)),
             ("repeated, of an unknown family", of_family("gone", maybe_accepted(mail())), Send(Payload::Frozen)),
         ],
@@ -207,7 +215,7 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
         vec![
             ("a worker has it", claimed(SOON), NotDue(Why::BeingSent, soon)),
             ("its window opens soon", opens_soon, NotDue(Why::TooEarly, soon)),
-            ("its try comes soon", waits("timed_out", SOON), NotDue(Why::WaitsForTry, soon)),
+            ("its retry is soon", waits("timed_out", SOON), NotDue(Why::WaitsForTry, soon)),
             ("it is night", waits("outside_hours", SOON), NotDue(Why::WaitsForTry, soon)),
             ("its family is on hold", of_family("held", mail()), held(Wait::OnHold)),
             ("unknown family", of_family("gone", frozen(mail())), held(Wait::OnHold)),
@@ -215,6 +223,7 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
             ("bulk mail", bulk.clone(), NotDue(Why::WaitsForRateLimit, None)),
         ],
     );
+    // A bulk mail that arrives from the queue has already had its turn under the rate limit.
     let admitted = Conditions {
         is_dequeued: true,
         ..conditions()
@@ -270,10 +279,12 @@ fn what_must_not_be_sent_any_more_is_stopped() {
         ..waits("timed_out", SOON)
     };
     let deadly = Mail {
+        // This reaches `isolated_crashes_max`.
         isolated_crashes: 3,
         ..claimed(PAST)
     };
     let forgotten = Mail {
+        // The attempt was a whole `WINDOW` ago.
         window_anchor_at: Some(NOW - 1_000),
         ..maybe_accepted(mail())
     };
@@ -283,12 +294,12 @@ fn what_must_not_be_sent_any_more_is_stopped() {
         &conditions,
         vec![
             ("first sent", repeats_a_sent_one, stopped(Status::Canceled, StopCause::FirstWasSent)),
-            ("called off", called_off, stopped(Status::Canceled, StopCause::CanceledByProducer)),
+            ("canceled", called_off, stopped(Status::Canceled, StopCause::CanceledByProducer)),
             ("suppressed", to("eve", mail()), stopped(Status::Suppressed, StopCause::RecipientSuppressed)),
             ("suppressed for another family", to("kim", mail()), sent),
             ("a lifted suppression", to("bob", mail()), sent),
             ("too late", too_late, stopped(Status::Expired, StopCause::WindowMissed)),
-            ("killed its worker", deadly, stopped(Status::DeadLetter, StopCause::ClaimsExhausted)),
+            ("crashes Workers", deadly, stopped(Status::DeadLetter, StopCause::ClaimsExhausted)),
             ("unknown", of_family("gone", mail()), stopped(Status::DeadLetter, StopCause::OutboxIdUnclaimed)),
             ("key forgotten", forgotten, stopped(Status::Unknown, StopCause::ProviderWindowClosed)),
             ("suppressed too late", maybe_sent_to_eve, stopped(Status::Unknown, StopCause::RecipientSuppressed)),
@@ -349,7 +360,7 @@ proptest! {
         let now = Millis::new(NOW);
         let is_open = mail.status.phase() == Phase::Open;
         let step = next_step(&mail, &conditions, now);
-        prop_assert_eq!(step == NextStep::Nothing, !is_open, "an open mail always goes on, and no other");
+        prop_assert_eq!(step == NextStep::Nothing, !is_open, "exactly the unfinished mails have a next step");
         match step {
             NextStep::Stop(state, _) if mail.may_have_been_accepted() => prop_assert_eq!(state, Status::Unknown),
             NextStep::Stop(state, _) => prop_assert!(state.reached_nobody() || state == Status::DeadLetter),
@@ -363,8 +374,8 @@ proptest! {
                 prop_assert!(conditions.pauses.iter().all(|pause| pause.until <= NOW || is_another(&pause.scope)));
                 prop_assert!(mail.family != "held");
                 if mail.may_have_been_accepted() {
-                    prop_assert_eq!(request, Payload::Frozen, "only the same request makes no second mail");
-                    prop_assert_eq!(mail.provider_scope.as_deref(), Some("main"), "at the account that knows it");
+                    prop_assert_eq!(request, Payload::Frozen, "only the same request avoids a duplicate");
+                    prop_assert_eq!(mail.provider_scope.as_deref(), Some("main"), "and only the same account");
                 }
             }
             NextStep::Nothing => {}

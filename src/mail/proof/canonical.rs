@@ -10,8 +10,8 @@ use serde_json::{Map, Number, Value};
 ///
 /// Integers and floating-point numbers stay apart: `1` is not `1.0`.
 ///
-/// Fingerprints are made of this text, so it must never change. The function recurses once per level; the parser bounds
-/// the depth of outside data.
+/// Stored hashes depend on this text, so the format must never change. The function recurses once per level, which is
+/// safe because `mail::json` limits the depth of requests.
 pub fn canonical(value: &Value) -> String {
     let mut text = String::new();
     write_value(&mut text, value);

@@ -76,6 +76,7 @@ mod tests {
                     ..line.clone()
                 },
             ),
+            // Moving a character from one field to the next must change the hash too.
             link(
                 BEGINNING,
                 &Line {

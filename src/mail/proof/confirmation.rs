@@ -59,6 +59,7 @@ pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, given: &str
             .is_ok()
 }
 
+/// Feeds the signed values into an HMAC. `Parts` prefixes each with its length, so that they cannot run together.
 fn parts(secret: &Secret, request: &ConfirmedRequest<'_>, ends: i64) -> Parts {
     let mut parts = Parts::new(secret, LABEL);
     parts.text(request.operator);
@@ -102,6 +103,7 @@ mod tests {
         }
         assert!(!good(&request, &proof, now.plus(GOOD_FOR)));
         let (ends, text) = proof.split_once('.').unwrap();
+        // Missing parts, a changed expiry, other spellings of the expiry, and a proof that is too short or too long.
         for wrong in [
             String::new(),
             ".".to_owned(),

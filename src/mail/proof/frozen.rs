@@ -190,12 +190,14 @@ mod tests {
             bytes: bytes.len(),
             sha256: bytes.sha256_hex(),
         });
+        // For a stored file, `base64()` returns its reference. User text that imitates one must be left alone.
         let lookalike = serde_json::json!({ "content": FileContent::Stored(stored[0].clone()).base64() }).to_string();
         let body = |[one, other]: [FileContent; 2]| {
             serde_json::json!({ "a": one.base64(), "b": lookalike, "c": other.base64() }).to_string()
         };
         let frozen = freeze(body(stored.clone().map(FileContent::Stored)));
         assert_eq!(frozen.files(), stored);
+        // The hash of a body with references has a prefix, so it is not the plain SHA-256.
         assert_ne!(frozen.sha256_hex(), hex::encode(Sha256::digest(frozen.body())));
         let assembled = Assembled::new(frozen.body(), &bytes);
         assert!(assembled.whole() == body(bytes.clone().map(FileContent::Bytes)));

@@ -1,5 +1,6 @@
-//! Parses the *identity* of an intent (an app's request for one mail), by which a repeated request is recognised. It is
-//! either a tuple of the family's key fields, such as `key: {"orderId": 7}`, or a free-form `idempotencyKey`.
+//! Parses the *identity* of a requested mail, by which a repeated request is recognised. It is either a free-form
+//! `idempotencyKey`, or a *business key* such as `key: {"orderId": 7}`: a tuple of the key fields that the mail's
+//! family (kind of mail) declares.
 
 use core::fmt;
 
@@ -83,6 +84,7 @@ impl Identity {
             Self::Tuple(_) | Self::Caller(_) => return Vec::new(),
         };
         let mut orders = vec![Vec::new()];
+        // Insert each field at every position of every permutation so far.
         for field in fields {
             for order in core::mem::take(&mut orders) {
                 for at in 0..=order.len() {
@@ -114,6 +116,8 @@ impl fmt::Debug for KeyValue {
     }
 }
 
+// `request!` turns each field into a `Member`: unvalidated JSON with its path (`place`). The types written here only
+// describe the fields in OpenAPI.
 request! {
     struct IdentityRequest<'a> {
         /// The business key: a value for each key field of the family.
@@ -124,6 +128,7 @@ request! {
     }
 }
 
+// Gives `KeyValue` the OpenAPI schema of this enum.
 documented!(KeyValue as
     /// One field of a business key. "7" and 7 are two values.
     #[schemars(untagged)]
@@ -133,6 +138,8 @@ documented!(KeyValue as
 impl IdentityRequest<'_> {
     /// Validates that exactly one kind of key was sent. `key_fields` is `None` for an unknown family, whose tuple
     /// cannot be checked.
+    ///
+    /// On an error, `keep`, `optional` and `required` add it to `problems` and return `None`.
     pub(crate) fn check(&self, key_fields: Option<&[String]>, problems: &mut Problems) -> Option<Identity> {
         match (self.key.is_sent(), self.idempotency_key.is_sent()) {
             (true, true) | (false, false) => problems.keep(&self.key.place, Err(ONE_OF_TWO)),
@@ -150,6 +157,7 @@ fn tuple(key: &Member<'_>, key_fields: &[String], problems: &mut Problems) -> Op
         // With an empty tuple, all mails of the family would be duplicates of each other.
         return problems.keep(&key.place, Err(NOT_DECLARED));
     }
+    // `open` reads the key as a JSON object, and reports every member that is not taken as unknown.
     let parts: Vec<Member<'_>> = key.open(problems, |key| key_fields.iter().map(|field| key.take(field)).collect())?;
     // Every field is checked first, so that all errors are reported.
     let values: Vec<_> = key_fields

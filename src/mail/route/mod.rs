@@ -1,9 +1,11 @@
 //! Chooses the provider for a mail that is due, or returns why the mail has to wait. The queue consumer, the queueing
 //! of bulk mail and `explain` all use this module, so they cannot disagree. It does no IO.
 //!
-//! A mail has its family's provider and, if configured, a fallback. Three *pauses* (circuit breakers) can block a call:
-//! that of all mail, that of the family, and that of the provider. An expired pause is half-open: it lets one mail
-//! through, the *probe*, and the provider's response ends or renews the pause.
+//! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. Three *pauses* (circuit
+//! breakers) can block a call, each with its *scope*: all mail (`*`), the family, or the provider. An expired pause is
+//! half-open: it lets one mail through, the *probe*, and the provider's response ends or renews the pause. A *partial*
+//! pause follows refusals that a few bad addresses could explain, and blocks only bulk mail and retries of refused
+//! mails that are not urgent.
 //!
 //! Probing is risky for the mail: after a timeout it is *in doubt* (the provider may have accepted it), and normally
 //! cannot switch providers any more. So a provider is tested with health checks, which send no mail, where possible.
@@ -55,6 +57,7 @@ pub struct Route<'m, 'a> {
 /// # Errors
 /// The reason for waiting, if no provider is available.
 pub fn route<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Result<&'static str, Waiting<'a>> {
+    // A mail in doubt may not switch providers, since the other one could not deduplicate it.
     Route {
         mail,
         conditions,
@@ -92,8 +95,8 @@ pub fn probe_interval(first: Duration, age: Duration) -> Duration {
 }
 
 impl<'a> Route<'_, 'a> {
-    /// Returns the first provider that nothing blocks. If `may_move` is false, the only candidate is the provider of
-    /// the mail's stored request, or else that of its family.
+    /// Returns the first provider that nothing blocks. Without `may_switch`, or if the family is unknown, the only
+    /// candidate is the provider of the mail's stored request, or else that of its family.
     ///
     /// # Errors
     /// The wait that ends first, if every provider is blocked.
@@ -128,6 +131,7 @@ impl<'a> Route<'_, 'a> {
         let mut all = providers.candidates_for(&self.mail.family);
         let other = all.find(|other| *other != provider && !has_refused(self.mail, other))?;
         let until = self.conditions.pause(&pause_scope(other)).and_then(|pause| {
+            // If the pause has expired but followed a failure such as a timeout, allow time for a health check first.
             let checked_at = providers.is_unclear(pause).then(|| self.now.plus(HEALTH_CHECK_POLL));
             self.for_pause(Wait::ProviderDown, pause, other)
                 .map_or(checked_at, |waiting| waiting.until)
@@ -141,18 +145,20 @@ impl<'a> Route<'_, 'a> {
         let (mail, program) = (self.mail, &self.conditions.program);
         let waits =
             ["*", &mail.family].map(|scope| self.for_pause(Wait::Paused, self.conditions.pause(scope)?, provider));
+        // `max_by_key` returns the last of equals, so `rev` makes the pause of all mail win a tie.
         if let Some(longest) = waits.into_iter().flatten().rev().max_by_key(|waiting| waiting.until) {
             return Some(longest);
         }
         let (mode, keeps_its_request) = (program.mode_of(&mail.family), program.keeps_request_of(mail));
-        // If this version does not have the family (`mode` is `None`), its quiet hours and rate limit are unknown, so
-        // the mail is held. A mail in doubt is retried anyway: that cannot create a duplicate, and must happen before
-        // the provider forgets the idempotency key.
+        // A family that is not `Live` holds its mails. If this version lacks the family (`mode` is `None`), its quiet
+        // hours and rate limit are unknown, so a mail with a stored request is held too. A mail in doubt is retried
+        // anyway: that cannot create a duplicate, and must happen before the provider forgets the idempotency key.
         if mode.map_or(keeps_its_request && !mail.may_have_been_accepted(), |mode| {
             mode != Mode::Live
         }) {
             return Some(Waiting::open_ended(Wait::OnHold));
         }
+        // A stored request can be repeated only through the provider account for which it was built.
         (keeps_its_request && !program.has_account_of(mail)).then_some(Waiting::open_ended(Wait::OtherAccount))
     }
 
@@ -171,8 +177,8 @@ impl<'a> Route<'_, 'a> {
             return Some(Waiting::for_pause(wait, pause, until));
         }
         // The pause has expired. A mail that was refused before may itself be at fault, for example by a bad address,
-        // and as a probe would renew the pause wrongly. So it waits `PAUSE_MS` longer for each refusal, which lets
-        // other mails probe first.
+        // and as a probe would renew the pause wrongly. So it waits `PAUSE_MS` (`program.pause`) longer for each
+        // refusal, which lets other mails probe first. It does not wait if an operator has lifted the pause.
         let is_suspect = pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
         let yielded = program
             .pause
@@ -193,8 +199,10 @@ impl<'a> Route<'_, 'a> {
         if let Some(waiting) = self.for_pause(Wait::ProviderDown, pause, provider) {
             return Some(waiting);
         }
-        // The pause would let this mail through. The rest decides whether the mail should risk being the probe. A real
-        // mail is needed from `mail_probes_at` on, or else once health checks have been failing for too long.
+        // The pause would let this mail through. The rest decides whether the mail should risk being the probe. If
+        // health checks cannot detect the fault, `mail_probes_at` says when a real mail is needed. Otherwise one is
+        // needed when `trusted_for` has passed since a real mail last failed; that time grows with the length of the
+        // outage.
         let failed_at = Millis::new(pause.mail_failed_at);
         let trusted_for = probe_interval(
             self.conditions.program.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
@@ -208,8 +216,9 @@ impl<'a> Route<'_, 'a> {
             // before them, so a mail that was chosen as the probe in every claim might never be sent.
             return (!needs_real_probe || mail.claim_count > 1).then(|| waits(Millis::new(i64::MAX)));
         }
-        // No provider is safer. If the probe could leave the mail in doubt, the mail still relies on its other
-        // provider: as long as health checks fail, or for its first few claims if they cannot detect the fault.
+        // No provider is safer. If the pause followed a failure such as a timeout, probing could leave the mail in
+        // doubt, so a mail that has another provider still avoids this one: as long as health checks fail, or for its
+        // first few claims if they cannot detect the fault.
         let avoids_probing =
             !needs_real_probe && (pause.mail_probes_at.is_none() || mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE);
         (avoids_probing && providers.len() > 1 && self.conditions.program.providers.is_unclear(pause))
@@ -223,6 +232,7 @@ impl<'a> Route<'_, 'a> {
         match self.conditions.pause(&pause_scope(provider)) {
             None => i64::MIN,
             Some(pause) if self.for_pause(Wait::ProviderDown, pause, provider).is_some() => i64::MAX,
+            // -1 sorts before the timestamps of the next case.
             Some(pause) if pause.is_partial() => -1,
             Some(pause) => pause.mail_probes_at.unwrap_or(i64::MAX),
         }
@@ -231,6 +241,7 @@ impl<'a> Route<'_, 'a> {
     /// Returns when a mail that this pause blocks should check again, or `None` if the pause has expired and has no
     /// probe yet.
     fn in_force_until(&self, pause: &Pause) -> Option<Millis> {
+        // The tuple is: not expired yet, a probe is running, the caller has chosen another mail as the probe.
         match (
             pause.until > self.now.get(),
             pause.probing,
@@ -244,7 +255,8 @@ impl<'a> Route<'_, 'a> {
     }
 }
 
-/// Whether the provider has refused the mail, or left it in doubt so that `at_least_once` sends a second copy.
+/// Whether the provider has refused the mail, or left its first copy in doubt. A second copy exists only in a family
+/// with `at_least_once`, which prefers a duplicate to a lost mail.
 fn has_failed(mail: &Mail, provider: &str) -> bool {
     has_refused(mail, provider) || mail.first_copy_provider.as_deref() == Some(provider)
 }

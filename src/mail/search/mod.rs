@@ -12,7 +12,8 @@ use super::message::invisible::is_hidden;
 /// each search.
 const STORED_BYTES_MAX: usize = 2_048;
 
-/// The first character of a stored text records whether the family was sensitive. `has_search_text.sql` reads it.
+/// The first character of a stored text records whether the mail was *sensitive* (its content hidden from operators)
+/// when the text was built. `has_search_text.sql` reads it.
 const SENSITIVE_MARK: char = '\u{1e}';
 const ORDINARY_MARK: char = '\u{1f}';
 
@@ -69,6 +70,7 @@ impl SearchText {
         for Address { email, name } in recipients {
             parts.extend(name.clone());
             parts.push(email.clone());
+            // An international domain is stored as Punycode, so add the Unicode spelling that people type.
             if let Some((local, domain)) = email.rsplit_once('@').filter(|(_, domain)| domain.contains("xn--")) {
                 parts.push(format!("{local}@{}", idna::domain_to_unicode(domain).0));
             }
@@ -80,7 +82,7 @@ impl SearchText {
         }
     }
 
-    /// A mail of a sensitive family is found by its recipients alone.
+    /// Builds the text of a sensitive mail, which has only the recipients.
     pub(crate) fn of_sensitive<'a>(recipients: impl Iterator<Item = &'a Address>) -> Self {
         let Self { text, .. } = Self::of(recipients, None);
         Self {
@@ -89,7 +91,8 @@ impl SearchText {
         }
     }
 
-    /// Whether the text contains every word, in either of the word's two spellings.
+    /// Whether the text contains every word. Each word has two spellings, such as `muller` and `mueller`, and either
+    /// matches.
     pub(crate) fn has_all(&self, words: &[[String; 2]]) -> bool {
         words
             .iter()

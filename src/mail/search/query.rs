@@ -34,9 +34,10 @@ fn trimmed(text: &str) -> &str {
 }
 
 fn is_label(text: &str) -> bool {
-    // Some programs count the replies: Re[2].
+    // `fold` removes case and accents.
     let name = fold(text.trim_matches(|one: char| !one.is_alphabetic()));
     let is_short = (1..=SHORT_LABEL_CHARS_MAX).contains(&name.chars().count());
+    // A label has no digits, except for one in brackets, with which some programs count replies: `Re[2]`.
     text.matches(char::is_numeric).count() <= usize::from(text.ends_with([']', ')']))
         && (is_short || LABELS.split('|').any(|label| label == name))
 }
@@ -46,8 +47,8 @@ fn is_label(text: &str) -> bool {
 fn after_label(text: &str) -> Option<&str> {
     fn after_colon(text: &str) -> Option<&str> {
         let (label, rest) = text.split_once([':', '：'])?;
-        // A label needs a space after its colon, because `inv:4711` may be a key. A full-width colon includes the
-        // space.
+        // A label needs a space after its colon, because `inv:4711` may be an idempotency key. A full-width colon
+        // includes the space.
         let is_apart = rest.starts_with(' ') || text.strip_suffix(rest)?.ends_with('：');
         (is_apart && is_label(label)).then_some(rest)
     }
@@ -68,8 +69,8 @@ fn without_labels(text: &str) -> String {
     rest.to_owned()
 }
 
-/// The words of a text as they are written, without a possessive. Of a `mailto:` link or a bounce's `rfc822;`, only
-/// the address is left.
+/// Splits a query into words, without labels, punctuation or a possessive `'s`. A `mailto:` link, or `rfc822;` and an
+/// address from a bounce report, is reduced to the address.
 fn pieces(text: &str) -> Vec<String> {
     let unlinked = |piece: &str| match trimmed(piece).split_once(':') {
         Some((scheme, link)) if scheme.eq_ignore_ascii_case("mailto") => {
@@ -122,6 +123,7 @@ pub fn recipient_in(query: &str) -> Option<Address> {
 
 /// The words that a mail's search text must all contain, each in one of its two spellings.
 pub fn words_of(query: &str) -> Vec<[String; 2]> {
+    // Split `order#4711` into two words.
     let mut pieces = pieces(&query.replace('#', " #"));
     if pieces.is_empty() {
         // The query has only symbols, such as `%` or an emoji, so search for them literally.
@@ -134,6 +136,7 @@ pub fn words_of(query: &str) -> Vec<[String; 2]> {
 /// Returns the folded word and an alternative spelling, so that `Müller` and `mueller` find each other.
 fn spellings(piece: &str) -> [String; 2] {
     let word = fold(piece);
+    // `longer` spells `ü` as `ue`, and `shorter` reduces `ue` to `u`.
     let (mut longer, mut shorter) = (piece.to_lowercase(), word.clone());
     for (letter, pair) in [("ä", "ae"), ("ö", "oe"), ("ø", "oe"), ("ü", "ue"), ("å", "aa")] {
         longer = longer.replace(letter, pair);

@@ -9,7 +9,7 @@ pub const BACKOFF_CAP: Duration = Duration::from_secs(3_600);
 /// Doublings after which the cap has long been reached; keeps the shift in range.
 const DOUBLINGS_MAX: u32 = 16;
 
-/// `base` doubled so many times, and at most `cap`. Retries, republications and pauses all grow by this rule.
+/// Returns `base` doubled `doublings` times, but at most `cap`.
 pub fn doubled(base: Duration, doublings: u32, cap: Duration) -> Duration {
     base.saturating_mul(2_u32.saturating_pow(doublings)).min(cap)
 }
@@ -51,6 +51,7 @@ mod tests {
             (u32::MAX, 3_600),
         ] {
             assert_eq!(backoff(base, tries, 0), Duration::from_secs(full) / 2, "{tries}");
+            // The jitter is largest when `random` equals half of the full wait in ms.
             let most = backoff(base, tries, full * 500);
             assert_eq!(most, Duration::from_secs(full), "{tries}");
         }
@@ -59,6 +60,7 @@ mod tests {
     #[test]
     fn five_hundred_rows_do_not_return_together() {
         let mut waits: Vec<u128> = (0..500u64)
+            // Multiplying by a large odd constant turns the index into a pseudo-random number.
             .map(|row| backoff(Duration::from_secs(10), 1, row.wrapping_mul(0x9e37_79b9_7f4a_7c15)).as_millis())
             .collect();
         waits.sort_unstable();

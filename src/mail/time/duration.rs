@@ -1,5 +1,5 @@
 //! Parses signed ISO 8601 durations of days, hours, minutes and seconds. Apps use them to schedule a mail relative to
-//! an event: `-PT72H` is three days before `businessAt`.
+//! an event: `-PT72H` is three days before the event's time, the request's `businessAt`.
 
 /// The longest duration, in days: about ten years.
 pub const DURATION_DAYS_MAX: i64 = 3_660;

@@ -123,6 +123,7 @@ fn split_offset(text: &str) -> Option<(&str, Offset)> {
     let rest = match rest.strip_prefix('.') {
         Some(fraction) => {
             let after = fraction.trim_start_matches(|digit: char| digit.is_ascii_digit());
+            // A decimal point needs at least one digit.
             if after.len() == fraction.len() {
                 return None;
             }
@@ -147,6 +148,7 @@ fn offset_of(text: &str) -> Offset {
         _ => return Offset::Wrong,
     };
     let number = |[tens, ones]: [&u8; 2]| match (tens, ones) {
+        // The low four bits of an ASCII digit are its value.
         (b'0'..=b'9', b'0'..=b'9') => Some(10 * i64::from(tens & 0xf) + i64::from(ones & 0xf)),
         _ => None,
     };

@@ -1,5 +1,5 @@
-//! Computes when each provider call may start, given that several rate limits can apply to it: the provider's, the
-//! family's and the recipient domain's.
+//! Computes when each provider call may start, given that several rate limits can apply to it: one for the provider,
+//! one for the kind of mail, and one for the recipient's domain.
 //!
 //! Each limit is a *bucket*, which is just the time at which it is free again. A call starts when all its buckets are
 //! free, and then blocks each for some time: 100 ms under a limit of ten calls a second.
@@ -52,7 +52,7 @@ impl Buckets {
     pub fn moments(&self, calls: &[Takes]) -> Vec<i64> {
         let mut free_at = self.free_at.clone();
         let mut moments = vec![0; calls.len()];
-        // Among calls that use the same buckets, the most urgent goes first.
+        // Group the calls that have the same cost. Only the first of each group, its most urgent, can go next.
         let mut alike: BTreeMap<&Takes, VecDeque<usize>> = BTreeMap::new();
         for (call, takes) in calls.iter().enumerate() {
             alike.entry(takes).or_default().push_back(call);
@@ -65,6 +65,7 @@ impl Buckets {
             let next = alike
                 .iter()
                 .filter_map(|(takes, waiting)| Some((earliest_start(takes), *waiting.front()?, *takes)));
+            // The earliest start wins, and on a tie the lower index, which is the more urgent call.
             let Some((at, call, takes)) = next.min() else {
                 return moments;
             };

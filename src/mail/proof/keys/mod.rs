@@ -38,8 +38,8 @@ const DOMAIN_LABEL: &str = "sealpost/domain/1";
 
 /// Returns the business key of the normalised identity, followed by that of the original spelling if it differs.
 ///
-/// The second key finds a mail that was recorded without normalisation. `family` is the namespace of the keys: the
-/// family's name, or a namespace from `Owners::key_spaces`.
+/// Normalising trims texts and converts them to Unicode NFC. The second key finds a mail that was recorded without
+/// that. `family` is the namespace of the keys: the name of the kind of mail, or one that is private to an app.
 pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
     let respelled = identity.respelled();
     let spellings = respelled.iter().chain([identity]);
@@ -50,7 +50,8 @@ pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revisio
 
 /// Returns the key that is equal for two intents exactly if they are the same mail, as 64 hexadecimal digits.
 ///
-/// A caller's own key and a family's tuple have different labels, so they never collide.
+/// An app raises `revision` to send another mail with the same identity. The identity is a tuple of fields such as
+/// `orderId`, or the caller's free-form key. The two have different labels, so they never collide.
 pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> String {
     let label = match identity {
         Identity::Tuple(_) => TUPLE_LABEL,
@@ -65,17 +66,21 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
 
 /// Hashes an intent's recipients, content, tags, sending window and attachments to 64 hexadecimal digits.
 ///
-/// Two intents with the same key and different fingerprints conflict. The address is hashed as [`Address::hash_input`].
+/// Two intents with the same key and different fingerprints conflict. The address is hashed in lower case.
 pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     if let Some(request) = &intent.emails_request {
         return emails_fingerprint(secret, request);
     }
+    // Every field is named, so that a new one fails to compile until it is hashed or ignored here.
     let MailContent {
         recipients,
+        // The sender, reply addresses and headers.
         head,
+        // Hashed at the end, with the other optional members.
         subject: _in_further,
         body,
         tags,
+        // This is only their number. The files are hashed below.
         attachments: _,
         // A repeated request may differ in the following fields.
         tag_spelling: _,
@@ -90,6 +95,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         Some(name) => parts.text(name),
         None => parts.absent(),
     }
+    // If the body has values that depend on the recipient, such as a local date, a substitute without them is hashed.
     let body = intent.meant.as_ref().unwrap_or(body);
     parts.text(body.kind());
     parts.text(&canonical(&body.to_value(head)));
@@ -117,6 +123,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
                 None => parts.absent(),
             }
             match content {
+                // A large file is represented by its SHA-256, which avoids encoding it as base64.
                 FileContent::Bytes(bytes) if bytes.len() > DATABASE_BYTES_MAX => {
                     parts.text(&format!("sha256 {}", bytes.sha256_hex()))
                 }
@@ -126,11 +133,14 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
                 }
             }
             if let Some(id) = content_id {
+                // A count marks the id, so that it cannot be mistaken for the next file's name.
                 parts.count(1);
                 parts.text(id);
             }
         }
     }
+    // The optional members, such as `cc` and `subject`, as canonical JSON. `absent` separates them from the parts
+    // above.
     if let Some(further) = &intent.further {
         parts.absent();
         parts.text(further);
@@ -138,7 +148,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     parts.finish()
 }
 
-/// The fingerprint of a mail submitted through the Resend-compatible API. `request` is [`Intent::emails_request`].
+/// The fingerprint of a mail submitted through the Resend-compatible API. `request` is the hash of the whole request.
 pub fn emails_fingerprint(secret: &Secret, request: &str) -> String {
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
     parts.text(request);

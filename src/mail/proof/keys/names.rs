@@ -1,4 +1,6 @@
-//! Keyed hashes for three look-ups: all revisions of one mail, a waiting mail by its collapse key, and an invitation.
+//! HMACs for three look-ups: all revisions of one mail, a waiting mail by its collapse key, and an invitation.
+//!
+//! `Parts` feeds a label and length-prefixed values into an HMAC-SHA256. A *family* is a kind of mail.
 
 use super::{KeyRing, Parts, Secret};
 use crate::mail::message::address::Address;
@@ -12,9 +14,11 @@ const INVITATION_LABEL: &str = "sealpost/invitation/1";
 /// The length of an invitation's id in hexadecimal digits: 128 bits, unguessable yet short enough for a link.
 const INVITATION_DIGITS: usize = 32;
 
-/// Hashes a mail's key without its revision (a *fact*) under every active secret, to 64 hexadecimal digits each.
+/// Hashes a mail's deduplication key (`identity`) without its revision, under every active secret. Each result, called
+/// a *fact*, has 64 hexadecimal digits.
 ///
-/// All revisions share these hashes, so a later revision can find and reuse the one-time codes of an earlier one.
+/// An app raises the *revision* to send a mail again under the same key. All revisions share these hashes, so a later
+/// one can find and reuse the one-time codes of an earlier one.
 pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
     let label = match identity {
         Identity::Tuple(_) => FACT_TUPLE_LABEL,
@@ -26,6 +30,7 @@ pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<Strin
         parts.identity(identity);
         parts.finish()
     };
+    // Hash the normalised key (trimmed, Unicode NFC), and also the original spelling if it differs.
     let respelled = identity.respelled();
     let spellings = || respelled.iter().chain([identity]);
     ring.accepted()
@@ -33,7 +38,7 @@ pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<Strin
         .collect()
 }
 
-/// Hashes a request's collapse key (`id`) within its family, to 64 hexadecimal digits.
+/// Hashes a request's `id`, which collapses several requests into one waiting mail, to 64 hexadecimal digits.
 ///
 /// While a mail with this hash waits, another request with the same `id` records nothing. `secret` is that of the
 /// recipient hash, which is never rotated, so every deployed version computes the same value.

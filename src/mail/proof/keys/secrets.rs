@@ -25,7 +25,7 @@ pub const SECRET_ID_BYTES_MAX: usize = 32;
 pub struct Secret {
     id: String,
     mac: Hmac<Sha256>,
-    /// The raw bytes, to detect a secret that a ring has twice.
+    /// The raw bytes, to detect a secret that is listed twice.
     bytes: Vec<u8>,
 }
 
@@ -50,7 +50,7 @@ pub enum SecretError {
     /// Two entries have the same id.
     #[error("secret_id_twice")]
     IdTwice,
-    /// Two entries have the same bytes: their keys would be equal, and an intent would collide with itself.
+    /// Two entries have the same bytes, so a mail's key would be stored twice and collide with itself.
     #[error("secret_twice")]
     SecretTwice,
 }

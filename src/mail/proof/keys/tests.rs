@@ -1,5 +1,9 @@
 //! Tests the hashes by which a repeated request is recognised: the key (which mail it is) and the fingerprint (what the
 //! mail contains). They are stored for years, so the encodings are pinned to independently computed values.
+//!
+//! An *intent* is an app's request for one mail. Its key covers the *family* (kind of mail), the *identity* (a tuple of
+//! named fields, or the caller's own string) and the *revision*, a number that the app raises to send the mail again.
+//! The revision is the last argument of `business_key`.
 
 use base64::prelude::*;
 use serde_json::json;
@@ -164,6 +168,7 @@ fn every_part_of_the_content_changes_the_fingerprint() {
             intent.content.body = MailContent::from_json(stored).unwrap().body;
         },
         |intent| intent.content.tags.clear(),
+        // The same characters as `plan` and `pro`, split differently.
         |intent| intent.content.tags = [("planp".to_owned(), "ro".to_owned())].into(),
         |intent| intent.not_before = None,
         |intent| intent.not_after = Some(Millis::new(1_900_000_000_000)),
@@ -213,10 +218,12 @@ fn an_intent_has_keys_under_every_accepted_secret() {
     assert_eq!(ring.accepted().map(Secret::id).collect::<Vec<_>>(), ["b", "a"]);
     assert_ne!(keys[0].0, keys[1].0);
     assert_ne!(keys[0].1, keys[1].1);
+    // Adding the secret `b` must not change the hashes under `a`.
     let alone = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
     assert_eq!(keys[1], key_and_fingerprint(alone.mint(), &intent()));
 }
 
+/// A *fact* is the hash of family and identity without the revision. Index 0 is the one under the secret `a`.
 #[test]
 fn the_encoding_of_a_fact_is_fixed_and_knows_no_revision() {
     let ring = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==,b:YmJiYmJiYmJiYmJiYmJiYg==").unwrap();
@@ -234,6 +241,7 @@ fn the_encoding_of_a_fact_is_fixed_and_knows_no_revision() {
     assert_ne!(facts[0], facts[1]);
 }
 
+/// A *send id* collapses several requests into one waiting mail.
 #[test]
 fn the_encoding_of_a_send_id_is_fixed_and_belongs_to_the_family() {
     assert_eq!(
@@ -257,8 +265,9 @@ fn sending_options_do_not_change_the_key() {
     assert_eq!(
         key_and_fingerprint(ring.mint(), &again),
         key_and_fingerprint(ring.mint(), &first),
-        "neither key nor meaning"
+        "neither the key nor the fingerprint changes"
     );
+    // These changes do alter the fingerprint, so only the key (`.0`) is compared.
     again.not_before = None;
     again.not_after = Some(Millis::new(1_900_000_000_000));
     again.content.tags.clear();
@@ -280,11 +289,12 @@ fn keys_ignore_outer_spaces_and_unicode_normalisation() {
         let identity = Identity::Tuple(vec![("id".to_owned(), KeyValue::Text(text.to_owned()))]);
         business_keys(ring.mint(), "invitation", &identity, 0)
     };
+    // An unnormalised spelling has two keys: the normalised one first, and then its own.
     for (usual, other) in [("A-1", " A-1 "), ("K\u{f6}ln", "Ko\u{308}ln")] {
         assert_eq!(keys(usual).len(), 1);
         assert_eq!(keys(other).len(), 2);
         assert_eq!(keys(other)[0], keys(usual)[0]);
     }
-    assert_eq!(keys(" ").len(), 1, "nothing else is left of it");
+    assert_eq!(keys(" ").len(), 1, "a blank key is not trimmed");
     assert_ne!(keys("a-1"), keys("A-1"));
 }

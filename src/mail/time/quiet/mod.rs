@@ -60,12 +60,13 @@ pub fn next_permitted(hours: (u16, u16), at: Millis, offset: &dyn Fn(Millis) -> 
 /// Returns the milliseconds of quiet left at this local time if the offset does not change; 0 outside the quiet hours.
 fn quiet_left((from, until): (u16, u16), local_ms: i64) -> i64 {
     let [from, until] = [from, until].map(|minutes| i64::from(minutes).saturating_mul(MINUTE_MS));
+    // Working modulo one day also handles quiet hours that span midnight.
     let length = until.saturating_sub(from).rem_euclid(DAY_MS);
     let gone = local_ms.saturating_sub(from).rem_euclid(DAY_MS);
     length.saturating_sub(gone).max(0)
 }
 
-/// Bisects for the first millisecond after `before` at which the offset differs from `ahead`. It must differ at
+/// Bisects for the first millisecond after `before` at which the offset differs from `offset_s`. It must differ at
 /// `after`.
 fn first_change(before: i64, after: i64, offset_s: i32, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<i64> {
     let (mut before, mut after) = (before, after);

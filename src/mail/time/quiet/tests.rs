@@ -6,6 +6,7 @@ use proptest::prelude::*;
 
 use super::*;
 
+/// Quiet hours are `(from, until)` in minutes since local midnight: here 21:00 to 07:00.
 const NIGHT: (u16, u16) = (21 * 60, 7 * 60);
 
 fn zone(name: &str) -> TimeZone {
@@ -218,6 +219,7 @@ proptest! {
     #[test]
     fn the_next_permitted_instant_is_the_first_one_of_the_library(
         pick in any::<prop::sample::Index>(),
+        // Unix ms up to the year 2049, or up to the year 9000.
         base in prop_oneof![0i64..2_500_000_000_000, 0i64..221_845_392_000_000],
         near in any::<bool>(),
         distance in -36_000_000i64..36_000_000,
