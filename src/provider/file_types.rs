@@ -62,19 +62,21 @@ pub(super) fn type_with_charset(file: &Attachment) -> String {
 /// Detects a text file's charset, but only if it is certain. Without a charset mail clients guess, which is better than
 /// a wrong one.
 pub(super) fn charset_of(bytes: &Bytes) -> Option<&'static str> {
+    // The bytes are held in chunks (pieces). Look for a byte order mark at the start of the first.
     match bytes.pieces().next()? {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Some("utf-32"),
         [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => return Some("utf-16"),
-        // UTF-16 without a byte order mark, and ISO 2022, could be mistaken for UTF-8.
+        // A NUL suggests UTF-16 without a byte order mark, and `ESC $` suggests ISO 2022. Both could pass as UTF-8.
         start if start.windows(2).any(|pair| matches!(pair, [0, _] | [0x1b, b'$'])) => return None,
         _ => {}
     }
-    // A character may lie across two pieces.
+    // Validate as UTF-8. A character may span two chunks, so an incomplete one is carried over.
     let mut left = Vec::new();
     for piece in bytes.pieces() {
         left.extend_from_slice(piece);
         let valid = match str::from_utf8(&left) {
             Ok(text) => text.len(),
+            // An error without a length means that the chunk ends within a character. Any other rules out UTF-8.
             Err(error) => error.error_len().is_none().then(|| error.valid_up_to())?,
         };
         left.drain(..valid);

@@ -1,8 +1,8 @@
 //! Searches a provider's error text for keywords, to decide whether the mail is at fault ("message too large") or our
 //! account is ("sending quota exceeded").
 //!
-//! A text makes a mail fail only through a phrase listed here or in the provider's module. A gap in the lists therefore
-//! keeps a mail waiting, and never loses one.
+//! An error text can fail a mail permanently only through a phrase listed here or in the provider's module. If a phrase
+//! is missing from the lists, the mail is retried instead of lost.
 
 use core::net::Ipv4Addr;
 
@@ -11,7 +11,9 @@ pub(super) const LIMIT: &str = "limit|quota|exceed|too many|rate |hour|daily|day
 /// Keywords for a problem on our side: the account, sender or IP address.
 const ACCOUNT: &str =
     "account|sender|sending|ip |client|auth|api key|plan |suspend|verif|reputation|listed|blacklist|blocklist";
+/// Keywords for a mail that is too large.
 const SIZE: &str = "too large|too big|message size|mail size|message length|message too long|message is too long";
+/// Keywords for a fault in the mail's content, headers or addresses.
 const CONTENT: &str = "virus|malware|infected|phishing|content |attachment|field|header|tag |tags |line too long|\
     illegal address|illegal char|missing final|invalid email address|invalid domain name|address contains|domain contains";
 
@@ -40,6 +42,8 @@ impl Words {
             if token.parse::<Ipv4Addr>().is_ok() {
                 token = "ip";
             }
+            // A dotted token with capitals is probably an error name, such as `RESOLVER.RST.AuthRequired`, so it is
+            // kept.
             let is_host = token.contains('.') && !token.contains(char::is_uppercase);
             if !is_host && !token.contains('@') && !token.contains("://") {
                 let parts = token.split(|found: char| !found.is_alphanumeric());
@@ -69,6 +73,7 @@ impl Words {
 
     /// Whether the text shows that the mail is too large.
     pub(super) fn blame_the_size(&self) -> bool {
+        // "Message size limit exceeded" must not be mistaken for an exceeded account limit.
         self.contains_any(SIZE) && !self.without("limit|exceed").may_blame_our_account()
     }
 

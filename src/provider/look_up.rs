@@ -38,13 +38,13 @@ pub struct ProviderRecord {
     pub subject: Option<String>,
     /// When the provider accepted the mail.
     pub created_at: Option<Millis>,
-    /// The tag with the outbox id.
+    /// The tag in which Sealpost sent its own id of the mail.
     pub outbox_id: Option<String>,
-    /// The tag with the environment.
+    /// The tag in which Sealpost sent the name of its deployment, such as `production`.
     pub environment: Option<String>,
     /// The `Message-ID` header.
     pub message_id: Option<String>,
-    /// Whether tags were there at all.
+    /// Whether the record has any tags, Sealpost's or others.
     pub has_tags: bool,
 }
 
@@ -53,7 +53,7 @@ pub struct ProviderRecord {
 pub struct Page {
     /// Its mails that have a usable id; without tags, and perhaps without a time.
     pub mails: Vec<ProviderRecord>,
-    /// Items that have no usable id or no time that can be read.
+    /// The number of entries without a usable id or a readable time.
     pub unreadable: usize,
     /// Whether the provider says that older ones follow.
     pub has_more: bool,
@@ -76,6 +76,7 @@ impl ProviderRecord {
     /// Sealpost's tags decide if there are any; otherwise the Message-ID does. Recipient and subject prove nothing,
     /// because another mail may share both. Use this only on a full record, since list entries have no tags.
     pub fn is_of(&self, outbox_id: &str, environment: &str) -> IsOurs {
+        // Tag values are sent escaped, and `restore` unescapes them.
         let named =
             |tag: &Option<String>, wanted: &str| tag.as_deref().and_then(restore).is_some_and(|is| is == wanted);
         let is_tagged = self.outbox_id.is_some() || self.environment.is_some();
@@ -95,13 +96,13 @@ impl ProviderRecord {
 
     /// Whether the Message-ID names the mail and its environment.
     ///
-    /// In a list that is only a reason to read the record in full: anybody who got the mail, or a copy of the database,
-    /// could write the same header.
+    /// For a list entry, a match is only a reason to fetch the full record: anybody who has the mail, or a copy of the
+    /// database, could send the same header.
     pub fn is_named(&self, outbox_id: &str, environment: &str) -> bool {
         self.message_id.as_deref().and_then(parse_message_id) == Some((outbox_id, environment))
     }
 
-    /// Whether recipient and subject are those of a request.
+    /// Whether the record has this recipient and subject. Display names and the case of addresses are ignored.
     pub fn looks_like(&self, to: &str, subject: &str) -> bool {
         let person = |text: &str| address::parse(text).map_or_else(|_| text.to_owned(), |parsed| parsed.hash_input());
         let wanted = person(to);

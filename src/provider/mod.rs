@@ -114,8 +114,7 @@ pub trait Provider: Debug + Sync {
     /// Whether the deployment is set up to receive this provider's events.
     fn has_events_configured(&self, access: &Access, channels: EventChannels) -> bool;
 
-    /// Whether every event identifies which of several recipients it is about. Otherwise that depends on the mail
-    /// (`fragments/event_is_about_one.sql`).
+    /// Whether every event identifies which of a mail's recipients it is about.
     fn events_name_their_recipient(&self) -> bool {
         false
     }
@@ -136,8 +135,9 @@ pub trait Provider: Debug + Sync {
     /// after [`summary::SUMMARY_CHARS_MAX`] characters.
     fn summarize(&self, body: &str) -> Vec<MailSummary>;
 
-    /// The body of a health check: a request from this address without any recipient, which a working provider refuses. The
-    /// emulators of SES and of the binding accept it instead.
+    /// Builds a health check: a request without any recipient, which tests the credentials and sends no mail.
+    ///
+    /// A working provider refuses it, but the emulators of SES and Cloudflare accept it.
     fn health_check(&self, from: &str) -> String {
         serde_json::json!({ "from": from, "to": [], "subject": "Health check", "text": "Health check" }).to_string()
     }
@@ -170,6 +170,7 @@ pub trait Provider: Debug + Sync {
         else {
             return None;
         };
+        // `details_in` maps names to the texts at JSON pointers. Both spellings are stored under one dummy name.
         details_in(body, &[("", "/message"), ("", "/Message")]).remove("")
     }
 
@@ -281,8 +282,8 @@ pub enum Call<'a> {
     Smtp(smtp::Server, Box<mime::Mime<'a>>),
     /// A call of `send` on the Worker binding with this name.
     ///
-    /// The argument is the frozen JSON, with each attachment's `content` decoded from base64. A result is reported as
-    /// status 200 with `{"messageId"}`, and an exception as status 400 with `{"code", "message"}`.
+    /// The argument is the frozen JSON, with each attachment's `content` decoded from base64. The Worker reports a
+    /// result as status 200 with `{"messageId"}`, and an exception as status 400 with `{"code", "message"}`.
     Binding(&'static str),
 }
 
@@ -291,15 +292,17 @@ pub fn named(name: &str) -> Option<&'static dyn Provider> {
     ALL.into_iter().find(|provider| provider.name() == name)
 }
 
-/// The limits of the strictest of these providers, if any has known ones.
+/// Returns the bounce and complaint limits of the strictest of these providers, if any has published limits.
 pub fn lowest_tolerance(names: impl Iterator<Item = &'static str>) -> Option<Tolerance> {
     names
         .filter_map(|name| named(name)?.tolerance())
         .min_by_key(|tolerance| tolerance.bounces)
 }
 
-/// Finds the provider that sent a quarantined event: the first that recognises its format, or else Resend.
+/// Finds the provider of an event that was stored because it could not be processed: the first that recognises its
+/// format, or else Resend.
 pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
+    // A provider's parser returns one of these two results for an event in another provider's format.
     let foreign = [Reading::NotAboutAMail, Reading::NotUnderstood("receipt_unreadable")];
     let is_its_own = |provider: &&dyn Provider| !foreign.contains(&provider.event(event, environment));
     ALL.into_iter().find(is_its_own).unwrap_or(&resend::Resend)
@@ -325,9 +328,10 @@ pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>
     body.map_or_else(|| checked_body(provider, &message, draft), Ok)
 }
 
+/// Encodes a message, unless it exceeds the provider's limits or the maximum request size.
 fn checked_body(provider: &dyn Provider, message: &Message<'_>, draft: &Draft<'_>) -> Result<String, RenderError> {
-    // Check the limits again, because the family's provider may have changed since the mail was recorded. Headers are
-    // not checked, because the provider's own error names the header that it rejects.
+    // The limits were checked when the app submitted the mail, but the provider may have changed since. Headers are not
+    // checked again, because the provider's own error names the header that it rejects.
     let outline = Outline {
         head: &Head {
             headers: Default::default(),

@@ -6,9 +6,10 @@ use crate::mail::message::attachment::Attachment;
 use crate::mail::message::head::Head;
 use crate::mail::problem::{Fault, FieldError, Pointer};
 
+/// The error for an attachment given as a URL (`path`). A family is a kind of mail, and selects the provider.
 const NO_PATH: Fault = Fault::new(
     FieldCode::NotCarried,
-    "Send the file itself as content: the provider of this family fetches none.",
+    "Send the file itself as content: the provider of this family cannot download it.",
 );
 
 /// The parts of a mail for which providers have different limits. Each has passed the rules that hold for all providers.
@@ -18,7 +19,7 @@ pub struct Outline<'a> {
     pub head: &'a Head,
     /// Whether Sealpost will add its two `List-Unsubscribe` headers.
     pub has_unsubscribe_link: bool,
-    /// The number of reply addresses, which may be the family's.
+    /// The number of reply addresses, whether given by the app or configured as a default.
     pub reply_addresses: usize,
     /// The HTML part and the plain part; `None` where a template has not been rendered yet.
     pub parts: Option<[&'a str; 2]>,

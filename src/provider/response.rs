@@ -30,7 +30,7 @@ pub enum ThrottleKind {
 }
 
 impl ThrottleKind {
-    /// The code under which it is recorded.
+    /// The cause that is stored with a mail that this limit has delayed.
     pub const fn cause(self) -> Cause {
         match self {
             Self::Rate => Cause::ProviderRateLimited,
@@ -65,8 +65,8 @@ pub enum ProviderResponse {
         /// Why.
         code: ProviderCode,
     },
-    /// Rejected without evidence of whether the mail or our account is at fault. The mail is kept, and the responses to
-    /// other mails decide.
+    /// Rejected without evidence of whether the mail or our account is at fault. The mail is kept; whether the provider
+    /// accepts other mails then shows which of the two it is.
     Unexplained {
         /// The best guess.
         code: ProviderCode,

@@ -47,7 +47,7 @@ pub struct Access {
 }
 
 impl Access {
-    /// One of the further settings.
+    /// Returns a provider-specific setting.
     pub fn other(&self, name: &str) -> Option<&str> {
         self.others.get(name).map(String::as_str)
     }

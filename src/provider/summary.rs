@@ -41,7 +41,7 @@ impl MailSummary {
     }
 }
 
-/// The summary of a mail whose members `from`, `to`, `cc`, `bcc` and `subject` are texts, or lists of them.
+/// Summarises a mail from its JSON members. Members that are missing or have another type are left empty.
 pub(super) fn of_members(mail: &Map<String, Json>) -> MailSummary {
     let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
     let headers = mail.get("headers").and_then(Json::as_object).into_iter().flatten();
@@ -129,6 +129,7 @@ mod tests {
         let batching = Resend.batching().unwrap();
         let body = batching.join(&[r#"{"subject":"a"}"#, "{}"]);
         assert_eq!(body, r#"[{"subject":"a"},{}]"#);
+        // Three bodies of two bytes each, plus the brackets and commas.
         assert_eq!(batching.join(&["{}"; 3]).len(), 3 * 2 + batching.overhead_bytes(3));
         let subjects: Vec<_> = Resend.summarize(&body).into_iter().map(|mail| mail.subject).collect();
         assert_eq!(subjects, [Some("a".to_owned()), None]);

@@ -1,4 +1,5 @@
-//! Contract tests that every provider in [`ALL`] must pass.
+//! Contract tests that every provider in [`ALL`] must pass. A *frozen* request is a mail encoded in the provider's
+//! format, as it is stored for retries.
 
 use serde_json::json;
 
@@ -39,7 +40,8 @@ pub(super) fn access(provider: &dyn Provider) -> Access {
     provider.access(&Table(&SETTINGS)).unwrap()
 }
 
-/// The request for a mail to three people, whose text has a line with only a dot.
+/// Encodes the test mail, which has one recipient each in `to`, `cc` and `bcc`. Its text has a line with only a dot,
+/// which SMTP must escape.
 pub(super) fn frozen(provider: &dyn Provider) -> String {
     frozen_with(provider, "a\n.\nb", &[])
 }
@@ -126,6 +128,7 @@ fn a_stored_file_is_a_reference_in_a_request_that_can_be_sent() {
         content: FileContent::Stored(file.clone()),
     };
     for provider in ALL {
+        // `freeze` finds the body's references to files in R2. `Assembled` supplies their bytes at send time.
         let frozen = freeze(frozen_with(provider, "Hi", core::slice::from_ref(&attachment)));
         assert_eq!(frozen.files(), core::slice::from_ref(&file), "{provider:?}");
         let request = MailRequest {
@@ -141,6 +144,7 @@ fn a_stored_file_is_a_reference_in_a_request_that_can_be_sent() {
     }
 }
 
+/// Ambiguous means that the provider may have accepted the mail.
 #[test]
 fn a_response_that_is_lost_or_says_nothing_is_ambiguous() {
     let response = |status, body: Option<&str>| CallResult::Response {
@@ -171,6 +175,8 @@ fn a_response_that_is_lost_or_says_nothing_is_ambiguous() {
 
 #[test]
 fn a_text_that_is_too_long_in_mime_is_refused_before_it_is_recorded() {
+    // Each mail has two parts of 1.8 MB. As ASCII they fit the limit of 4.7 MB, but Cyrillic grows by a third in
+    // base64.
     let is_refused = |content: &str| {
         let (part, head) = (content.repeat(1_800_000 / content.len()), Head::default());
         let mail = Outline {

@@ -10,7 +10,7 @@ use sealpost::mail::time::Millis;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage, consume};
 use sealpost::ports::{Clock as _, QueueMessage, World};
 
-/// A message that waits.
+/// A message in the queue.
 #[derive(Clone, Debug)]
 pub struct Message {
     /// Its text.
@@ -71,7 +71,8 @@ impl Queue {
         }
     }
 
-    /// Has the consumer run the next batch. Returns the number of its messages, and the decisions.
+    /// Passes the next batch to the Worker's queue consumer, and requeues the retries. Returns the batch size, and the
+    /// consumer's decision for each message.
     pub async fn deliver(&self, world: &impl World, config: &Config) -> (usize, Vec<AckOrRetry>) {
         let batch = self.take_due(world.clock().now());
         let messages = batch.len();

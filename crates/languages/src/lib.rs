@@ -37,16 +37,18 @@ pub struct IsOwn(pub bool);
 
 /// Returns the keys of the translations to look for, best match first.
 ///
-/// The list always contains the empty key. Keys after it matter only if there are no default files.
+/// For example, Nynorsk (`nn`) prefers `nn`, then the related `nb` and `no`, then the default files. The list may have
+/// duplicates, and always contains the empty key. Keys after it matter only if there are no default files.
 pub fn keys(tag: &str, IsOwn(is_own): IsOwn) -> Vec<String> {
     let mut keys = spellings(tag);
     let row = RELATED_LANGUAGES
         .iter()
         .find(|(of, _)| keys.iter().any(|key| key == of));
     let neighbours = row.into_iter().flat_map(|(_, neighbours)| *neighbours);
+    // Default files in the recipient's own language (the empty key) rank above related languages.
     keys.extend(is_own.then(String::new));
     keys.extend(neighbours.map(|key| (*key).to_owned()));
-    // A plain `zh` file may be in either script.
+    // The bare language is a last resort: a plain `zh` file may be in either script.
     keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
     keys.push(String::new());
     keys
@@ -63,6 +65,7 @@ fn spellings(tag: &str) -> Vec<String> {
     let tag = tag.to_ascii_lowercase();
     let mut parts = tag.split('-').peekable();
     let language = parts.next().unwrap_or_default();
+    // A script is a subtag of four letters, such as `hant`.
     let script = parts.next_if(|part| part.len() == 4 && part.starts_with(char::is_alphabetic));
     let rest = Vec::from_iter(parts);
     let region = rest.first().copied().unwrap_or_default();
@@ -79,6 +82,7 @@ fn spellings(tag: &str) -> Vec<String> {
         .copied();
     let mut keys = Vec::new();
     for code in [language].into_iter().chain(same.filter(|code| *code != language)) {
+        // Drop the subtags after the script one by one from the end. Each step gives a key with and without the script.
         for narrower in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
             let key = |start: &[&str]| [start, narrower].concat().join("-");
             keys.extend(script.map(|script| key(&[code, script])));

@@ -48,6 +48,7 @@ impl Clock for Machine {
     }
 }
 
+// These calls are not recursive: `self.read` and the others resolve to the JavaScript methods declared above.
 impl Host for Machine {
     fn variable(&self, name: &str) -> Option<String> {
         self.variable(name)

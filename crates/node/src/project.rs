@@ -1,5 +1,6 @@
-//! Compiles a project's `families.toml` and templates for the Node.js tools. Each template's sample data is then
-//! rendered with the Worker's own engine, which produces the previews and finds errors before a deployment.
+//! Compiles a project's templates and its `families.toml`, which defines the kinds of mail (families), for the Node.js
+//! tools. Each template's sample data is then rendered with the Worker's own engine, which produces the previews and
+//! finds errors before a deployment.
 
 use js_sys::{Function, Uint8Array};
 use serde_json::{Value as Json, json};
@@ -37,12 +38,14 @@ pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, Js
         read: &bytes,
         templates: &files,
     };
+    // The callback lets the compiler reject filters and functions that the Worker's engine lacks.
     let mut compiled = compile(&folder, &|callable, name| match callable {
         Callable::Filter => callables::has_filter(name),
         Callable::Test => callables::has_test(name),
         Callable::Function => callables::has_function(name),
         Callable::Method => callables::has_method(name),
     })?;
+    // Warn about missing plural forms, and about languages that the Worker formats by another language's rules.
     compiled.warn_of_languages(&substitute, &plural_forms);
     let templates = Templates::parse(&compiled.templates, Some(&RuntimeIntl))?;
     let (mut previews, mut mistakes) = (Vec::new(), Vec::new());
@@ -99,6 +102,7 @@ fn previews_of(
         .collect();
     let preview = |sample: &Json, lang: &str| {
         let mut data = sample.get("data").cloned().unwrap_or_default();
+        // A template reads the sample's one-time code or link as the variable `secret`.
         if let Some((members, secret)) = data.as_object_mut().zip(sample.get("secret")) {
             members.insert("secret".to_owned(), secret.clone());
         }

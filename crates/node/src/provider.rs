@@ -25,6 +25,8 @@ impl Provider {
     /// Starts a mock with a rate limit per second (0 for none) and a minimum latency for each request.
     #[wasm_bindgen(constructor)]
     pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
+        // `feed` collects the accepted mails and events for the local inbox page. The future posts the events, and
+        // never ends.
         let (app, feed, rounds) = server(Options {
             settings: Settings {
                 per_second,
@@ -37,7 +39,7 @@ impl Provider {
         Self(app, feed)
     }
 
-    /// The next mail or event that the inbox does not have yet, as JSON.
+    /// Returns the next new mail or event for the local inbox page, as JSON.
     #[wasm_bindgen(js_name = takeChange)]
     pub fn take_change(&self) -> Option<String> {
         self.1.take()
@@ -54,7 +56,7 @@ impl Provider {
         headers: Vec<String>,
         body: Vec<u8>,
     ) -> Result<ModelResponse, JsValue> {
-        let wrong = || JsValue::from_str("this is no request of HTTP");
+        let wrong = || JsValue::from_str("invalid HTTP method or URL");
         // A handler sets this flag to simulate a connection that closes without a response.
         let cut = Cut::default();
         let mut request = Request::new(Body::from(body));

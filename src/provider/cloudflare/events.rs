@@ -17,7 +17,7 @@ const PREFIX: &str = "cf.email.sending.message.";
 /// Longest body that is read, in bytes. A real one has about a thousand.
 const BODY_BYTES_MAX: usize = 128 * 1024;
 
-/// Parses one event.
+/// Parses one event. The `receipt_…` strings are the error codes under which an unusable event is stored.
 pub(super) fn read(body: &[u8]) -> Reading {
     let event = (body.len() <= BODY_BYTES_MAX)
         .then(|| serde_json::from_slice::<Json>(body).ok())
@@ -42,6 +42,7 @@ pub(super) fn read(body: &[u8]) -> Reading {
     let Some(at) = text("/metadata/eventTimestamp").and_then(|time| Millis::parse_rfc3339(time).ok()) else {
         return Reading::NotUnderstood("receipt_time_invalid");
     };
+    // Normalise the id as it was when the mail was sent: `<a@b.example>` becomes `a_b.example`.
     let Some(message_id) = text("/payload/messageId").and_then(stored_message_id) else {
         return Reading::NotUnderstood("receipt_without_mail");
     };
@@ -56,6 +57,7 @@ pub(super) fn read(body: &[u8]) -> Reading {
         is_refusal: event_type == EventKind::Bounced,
         at,
         message_id,
+        // Cloudflare has no tags that could carry Sealpost's mail id.
         tagged_id: None,
         named: text("/payload/recipient")
             .and_then(|to| address::parse(to).ok())

@@ -1,5 +1,5 @@
 //! Checks a mail against the limits of Cloudflare Email Service, so that an app gets an error when it submits the mail,
-//! instead of a failed mail later.
+//! instead of a failed mail later. In the messages, a *family* is a kind of mail, which selects the provider.
 //!
 //! Sources: <https://developers.cloudflare.com/email-service/reference/headers/> and
 //! <https://developers.cloudflare.com/email-service/platform/limits/>.
@@ -63,55 +63,55 @@ const VALUES_ALLOWED: [(&str, [&str; 3], Fault); 5] = [
         "auto-submitted",
         ["auto-generated", "auto-replied", "auto-notified"],
         value_not_taken(
-            "Send auto-generated, auto-replied or auto-notified: the provider of this family takes no other value.",
+            "Send auto-generated, auto-replied or auto-notified: the provider of this family allows no other value.",
         ),
     ),
     (
         "importance",
         ["high", "normal", "low"],
-        value_not_taken("Send high, normal or low: the provider of this family takes no other value."),
+        value_not_taken("Send high, normal or low: the provider of this family allows no other value."),
     ),
     (
         "precedence",
         ["bulk", "list", "junk"],
-        value_not_taken("Send bulk, list or junk: the provider of this family takes no other value."),
+        value_not_taken("Send bulk, list or junk: the provider of this family allows no other value."),
     ),
     (
         "priority",
         ["normal", "non-urgent", "urgent"],
-        value_not_taken("Send normal, non-urgent or urgent: the provider of this family takes no other value."),
+        value_not_taken("Send normal, non-urgent or urgent: the provider of this family allows no other value."),
     ),
     (
         "sensitivity",
         ["personal", "private", "company-confidential"],
         value_not_taken(
-            "Send personal, private or company-confidential: the provider of this family takes no other value.",
+            "Send personal, private or company-confidential: the provider of this family allows no other value.",
         ),
     ),
 ];
 
 const NOT_TAKEN: Fault = Fault::new(
     FieldCode::HeaderNotTaken,
-    "Remove this header: the provider of this family takes no such one. Names that begin with X- are taken.",
+    "Remove this header: the provider of this family does not support it. Names that begin with X- are allowed.",
 );
 const TOO_LARGE: Fault = Fault::new(
     FieldCode::HeaderNotTaken,
-    "Send fewer or shorter headers: the provider of this family takes 16 KB of them, of which Sealpost's own may need 850 bytes.",
+    "Send fewer or shorter headers: the provider of this family allows 16 KB of them, of which Sealpost's own may need 850 bytes.",
 );
 const TOO_MANY: Fault = Fault::new(
     FieldCode::HeaderNotTaken,
-    "Send at most 18 headers that do not begin with X-: the provider of this family takes 20, and the unsubscribe link needs two.",
+    "Send at most 18 headers that do not begin with X-: the provider of this family allows 20, and the unsubscribe link needs two.",
 );
 
 const VALUE_TOO_LONG: Fault =
-    value_not_taken("Send at most 2048 bytes: the provider of this family takes no longer value.");
+    value_not_taken("Send at most 2048 bytes: the provider of this family allows no longer value.");
 const ONE_REPLY_ADDRESS: Fault = Fault::new(
     FieldCode::NotCarried,
-    "Send one reply address: the provider of this family takes no more.",
+    "Send one reply address: the provider of this family allows no more.",
 );
 const MESSAGE_TOO_LARGE: Fault = Fault::new(
     FieldCode::NotCarried,
-    "Send less, or a link: the provider of this family takes 5 MiB for an encoded message, which is about 3.6 MiB of files.",
+    "Send less, or a link: the provider of this family allows 5 MiB for an encoded message, which is about 3.6 MiB of files.",
 );
 
 const fn value_not_taken(detail: &'static str) -> Fault {
@@ -127,6 +127,7 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
     if mail.reply_addresses > 1 {
         return Some(ONE_REPLY_ADDRESS.at(&field("replyTo")));
     }
+    // The service cannot download an attachment that is given as a URL.
     if let Some(error) = mail.file_to_fetch() {
         return Some(error);
     }
@@ -150,6 +151,7 @@ const fn in_base64_lines(bytes: usize) -> usize {
 
 /// The service does not say how it encodes a text, so this is the longer of base64 and quoted-printable.
 fn encoded_text_bytes(text: &str) -> usize {
+    // Quoted-printable writes such a byte as `=XX`, two bytes more, and ends every 75 characters with `=` and CRLF.
     let escaped = text.bytes().filter(|byte| !byte.is_ascii() || *byte == b'=').count();
     let quoted = text.len().saturating_add(escaped.saturating_mul(2));
     in_base64_lines(text.len()).max(quoted.div_ceil(75).saturating_mul(78))
@@ -157,6 +159,7 @@ fn encoded_text_bytes(text: &str) -> usize {
 
 /// Returns the first header that the service would refuse, or that takes the total size or count over its limit.
 fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
+    // Start with the headers that Sealpost adds. An unsubscribe link needs two, which count as non-`X-` headers.
     let (mut bytes, mut listed): (usize, usize) = if mail.has_unsubscribe_link {
         (ID_HEADER_BYTES + LINK_HEADERS_BYTES, 2)
     } else {
@@ -168,6 +171,7 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
         reply_to: _,
         headers,
     } = mail.head;
+    // `Message-ID` is dropped when the request is encoded, so it is not checked.
     let mut sent = headers
         .iter()
         .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));

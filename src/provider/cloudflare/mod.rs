@@ -85,6 +85,7 @@ struct Attached<'a> {
 }
 
 impl<'a> Attached<'a> {
+    /// `is_shown` means that the HTML embeds the file through a `cid:` link.
     fn of((attachment, is_shown): (&'a Attachment, bool)) -> Self {
         let Attachment {
             file_name,
@@ -144,6 +145,7 @@ impl Provider for Cloudflare {
         true
     }
 
+    /// Advice for the operator when a configuration error has paused sending.
     fn remedy(&self, code: &str) -> Option<&'static str> {
         Some(match code {
             "domain_not_verified" => {
@@ -187,6 +189,7 @@ impl Provider for Cloudflare {
             .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
         let has_own_id = taken.clone().count() < headers.len();
         let mut headers: BTreeMap<&str, String> = taken.map(|(name, value)| (*name, value.to_string())).gather();
+        // Wherever the mail would have had a `Message-ID`, ours or the app's, identify it by our own header instead.
         if message_id.is_some() || has_own_id {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }
@@ -208,6 +211,7 @@ impl Provider for Cloudflare {
     }
 
     fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        // The body may be truncated, so only its complete members are read. `from` is a string or `{ email, name }`.
         let mail = leading_members(body);
         let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
         let named_sender = || mail.get("from")?.get("email")?.as_str().map(str::to_owned);

@@ -15,7 +15,8 @@ use crate::provider::response::{ProviderResponse, QUOTA_WAIT, ThrottleKind};
 /// The wait after a rate limit error, for which Cloudflare gives no retry time.
 const RATE_WAIT: Duration = Duration::from_secs(5);
 
-/// Classifies one response.
+/// Classifies one call. The Worker passes a result as JSON with `messageId`, and an exception as JSON with `code` and
+/// `message`.
 pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     let body = match response {
         CallResult::TimedOut => return ambiguous(Code::TimedOut),
@@ -28,13 +29,15 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     let words = Words::of(text("message").unwrap_or_default());
     match (text("messageId").and_then(stored_message_id), code) {
         (Some(message_id), _) => ProviderResponse::Accepted { message_id },
-        // This code is generic, so only its message shows whether our account is at fault rather than the mail.
+        // This code is generic. If its message has keywords such as "account" or "quota", the mail may not be at fault,
+        // so it is kept for a retry (`Unexplained`) instead of failed.
         (None, Some("E_VALIDATION_ERROR")) if words.may_blame_our_account() && !words.blame_the_size() => {
             ProviderResponse::Unexplained {
                 code: Code::RefusalUnexplained,
             }
         }
         (None, Some(code)) => thrown(code),
+        // An exception without a code, such as "Network connection lost".
         (None, None) if text("message").is_some() => ambiguous(Code::Disconnected),
         (None, None) => ambiguous(Code::ResponseWithoutId),
     }
@@ -42,8 +45,8 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
 
 /// Derives a code for an error without one, if its message proves that nothing was sent.
 ///
-/// Miniflare throws "… not allowed" for addresses outside the binding's allow lists. The runtime throws the last
-/// message if the binding is a service binding without `send`.
+/// Miniflare, the local runtime, throws "… not allowed" for addresses outside the binding's allow lists. "Does not
+/// implement the method" means that `EMAIL` is a service binding instead of a mail binding.
 fn code_of(message: &str) -> Option<&'static str> {
     let is_not_allowed = |beginning| message.starts_with(beginning) && message.ends_with(" not allowed");
     if is_not_allowed("email to ") {
@@ -57,8 +60,8 @@ fn code_of(message: &str) -> Option<&'static str> {
     }
 }
 
-/// Classifies an error code. Source: "Error codes" on the page that the parent module cites. Five codes that older
-/// copies of the page lack come from public projects.
+/// Classifies an error code. The codes come from Cloudflare's Workers API documentation, except for five that older
+/// copies of it lack, which were seen in public projects.
 fn thrown(code: &str) -> ProviderResponse {
     let refused = |code| ProviderResponse::Refused { code };
     let misconfigured = |code| ProviderResponse::Misconfigured { code };

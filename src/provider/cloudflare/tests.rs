@@ -90,11 +90,14 @@ fn the_header_size_limit_includes_our_own_headers() {
         .collect();
     headers.insert("X-26".to_owned(), "a".repeat(230));
     assert_eq!(refused(&headers, false), None);
+    // An unsubscribe link reserves 700 more bytes, so the sixteenth header already exceeds the limit.
     assert_eq!(refused(&headers, true).as_deref(), Some("/headers/X-25"));
     headers.insert("X-26".to_owned(), "a".repeat(231));
     assert_eq!(refused(&headers, false).as_deref(), Some("/headers/X-26"));
 }
 
+/// Classifies a result (`messageId`) or an exception (`code`, `message`) of the binding. `Ambiguous` means that the
+/// mail may have been sent.
 fn responded(body: &Json) -> ProviderResponse {
     let response = CallResult::Response {
         status: 200,
@@ -110,6 +113,7 @@ fn a_response_is_an_acceptance_only_with_an_id() {
         message_id: id.to_owned(),
     };
     assert_eq!(responded(&json!({ "messageId": "0101-msg" })), accepted("0101-msg"));
+    // The id is normalised to the characters that the database stores.
     assert_eq!(
         responded(&json!({ "messageId": "<a+b@x.example>" })),
         accepted("a_b_x.example")
@@ -141,6 +145,7 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
     ] {
         assert!(matches!(thrown(code), ProviderResponse::Refused { .. }), "{code}");
     }
+    // This error may be our account's fault, so it must not fail the mail.
     let about_us = json!({ "code": "E_VALIDATION_ERROR", "message": "This account has no such sender" });
     assert!(matches!(responded(&about_us), ProviderResponse::Unexplained { .. }));
     for code in ["E_DELIVERY_FAILED", "E_INTERNAL_SERVER_ERROR", "E_NEW", ""] {
@@ -214,6 +219,7 @@ fn events_are_read() {
         }
     };
     let plain = json!({});
+    // (Cloudflare's event name, extra payload, expected event type, expected bounce kind)
     for (kind, more, event_type, bounce) in [
         ("delivered", &plain, EventKind::Delivered, None),
         ("deferred", &plain, EventKind::Delayed, None),

@@ -49,6 +49,7 @@ impl FileMetadata {
         let given = if is_mail { "message/rfc822" } else { type_of(file) };
         let (media_type, mut rest) = given.split_once(';').unwrap_or((given, ""));
         let mut parameters: Vec<(String, String)> = Vec::new();
+        // Each iteration consumes one `key=value` or `key="value"`. A quoted value may contain a semicolon.
         while let Some((before, after)) = rest.split_once('=') {
             let key = before
                 .rsplit(';')
@@ -81,8 +82,8 @@ impl FileMetadata {
         self.is("text/") || self.is("message/")
     }
 
-    /// Writes the headers of a base64 attachment and the empty line after them. `found` has detected parameters, which
-    /// are added unless the app gave them.
+    /// Writes the headers of a base64 attachment and the empty line after them. `detected` has parameters derived from
+    /// the bytes, which are added unless the app gave them.
     pub(super) fn head(&self, found: &[(&str, Option<&str>)]) -> String {
         // Composite types must not be base64-encoded (RFC 2045, section 6.4), so they are sent as a generic binary
         // file.
@@ -118,6 +119,7 @@ impl FileMetadata {
         self.media_type.starts_with(kind)
     }
 
+    /// Writes `Content-Disposition` and `Content-Type`. The app's parameters take precedence over detected ones.
     fn headers(&self, name: &str, media_type: &str, found: &[(&str, Option<&str>)]) -> String {
         let mut line = media_type.to_owned();
         line.extend(self.parameters.iter().map(|(key, value)| parameter(key, value)));
@@ -142,7 +144,9 @@ impl<'a> Segment<'a> {
                 Box::new((0..).map_while(move |at| Some(in_lines(&STANDARD.encode(bytes.pieces().nth(at)?)))))
             }
             Self::Mail(bytes) => {
-                // Each piece begins with a line break, so that SMTP sees every dot at the start of a line.
+                // Convert line endings to CRLF. The last line of each chunk is held back, so that every output chunk
+                // begins with a line break and the SMTP client can find each dot at the start of a line. The range has
+                // one extra index, which flushes the last line.
                 let mut left = "\n".to_owned();
                 Box::new((0..=bytes.pieces().count()).map(move |at| {
                     let piece = bytes.pieces().nth(at);
@@ -155,6 +159,7 @@ impl<'a> Segment<'a> {
     }
 }
 
+/// Breaks base64 into lines that end with CRLF.
 pub(super) fn in_lines(base64: &str) -> String {
     let lines = base64.as_bytes().chunks(LINE_DIGITS);
     let lines = lines.map(|line| str::from_utf8(line).unwrap_or_default());
@@ -170,6 +175,7 @@ fn is_7bit_mail(bytes: &Bytes) -> bool {
     let mut head = start.lines().take_while(|line| !line.is_empty());
     let has_head =
         head.next().is_some_and(is_header) && head.all(|line| line.starts_with([' ', '\t']) || is_header(line));
+    // The state is (line length, previous byte). A bare CR, a NUL, a non-ASCII byte or an overlong line gives `None`.
     let step = |(column, last), &byte| match byte {
         b'\n' => Some((0, byte)),
         _ if last == b'\r' => None,
@@ -185,6 +191,7 @@ fn is_7bit_mail(bytes: &Bytes) -> bool {
             .is_some_and(|(_, last)| last != b'\r')
 }
 
+/// Reads an iCalendar file's `METHOD:` line, such as `REQUEST` for an invitation.
 fn calendar_method(bytes: &Bytes) -> Option<String> {
     let start = String::from_utf8_lossy(bytes.pieces().next()?).to_ascii_uppercase();
     let method = start.lines().find_map(|line| line.strip_prefix("METHOD:"))?.trim();

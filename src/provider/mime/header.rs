@@ -25,6 +25,7 @@ const ESCAPED_IN_PARAMETER: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'
 /// Writes the subject or a custom header, choosing the encoding by the header's name.
 pub(super) fn given(name: &str, value: &str) -> String {
     let lower = name.to_ascii_lowercase();
+    // For example `Disposition-Notification-To`.
     let is_of_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
     let ascii = if lower == MESSAGE_ID && !value.contains('<') {
         structured(name, &format!("<{}>", value.trim()))
@@ -46,19 +47,20 @@ pub(super) fn given(name: &str, value: &str) -> String {
     folded(name, &ascii)
 }
 
-/// A mailbox for the header of this name, on one line.
+/// Formats `Name <address>` on one line. The header's name only determines how long an encoded word may be.
 pub(super) fn mailbox(header: &str, address: &Address) -> String {
     let is_special = |character| "()<>[]:;@\\,.\"".contains(character);
     match &address.name {
         Some(name) if !needs_no_encoding(name) => format!("{} <{}>", encoded(header, name), address.email),
-        // Strict readers decode nothing in quotation marks.
+        // The app has already encoded this name. Leave it unquoted, because strict clients decode nothing in quotes.
         Some(name) if name.contains("=?") && !name.contains(is_special) => format!("{name} <{}>", address.email),
         Some(_) => address.mailbox(),
         None => format!("<{}>", address.email),
     }
 }
 
-/// `; key="value"`, or the form of RFC 2231 for a value that would be misread in quotation marks.
+/// Formats `; key="value"`. A value that needs encoding becomes `; key*=utf-8''…`, split into numbered sections if it
+/// is long (RFC 2231).
 pub(super) fn parameter(key: &str, value: &str) -> String {
     if needs_no_encoding(value) {
         return format!("; {key}=\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\""));
@@ -75,11 +77,11 @@ pub(super) fn parameter(key: &str, value: &str) -> String {
     sections.collect()
 }
 
-/// A whole header with its line break, from a value in ASCII.
+/// Writes `Name: value` and CRLF, folding the ASCII value into short lines.
 pub(super) fn folded(name: &str, value: &str) -> String {
     let (mut header, mut line_start) = (format!("{name}:"), 0);
     let mut push = |word: &str| {
-        // Some readers keep the space of a fold that stands before the first word.
+        // Never fold directly after the colon, because some clients would keep the space as part of the value.
         let is_first = header.len() == name.len() + 1;
         if !is_first && header.len() - line_start + word.len() >= FOLD_BYTES {
             header.push_str("\r\n");
@@ -91,7 +93,8 @@ pub(super) fn folded(name: &str, value: &str) -> String {
         if word.len() <= capacity(name) {
             push(word);
         } else {
-            // Readers ignore spaces between ids, and within a link (RFC 2369, section 2).
+            // The word exceeds the hard line limit, so it must be split. Clients ignore spaces between ids, and within
+            // a link (RFC 2369, section 2).
             let items = word.split_inclusive('>').flat_map(str::split_ascii_whitespace);
             items.flat_map(|item| chunks(item, capacity(name))).for_each(&mut push);
         }
@@ -106,6 +109,7 @@ const fn capacity(name: &str) -> usize {
 
 /// Splits at single spaces between words, the only places where all mail clients unfold a line in the same way.
 fn words(text: &str) -> impl Iterator<Item = &str> {
+    // Find each space between two visible bytes. Counting from 1 gives the index of a window's middle byte.
     let triples = text.as_bytes().windows(3).zip(1..);
     let gaps = triples.filter(|(bytes, _)| matches!(bytes, [b'!'..=u8::MAX, b' ', b'!'..=u8::MAX]));
     let ends = gaps.map(|(_, at)| at).chain([text.len()]);
@@ -121,9 +125,10 @@ fn chunks(mut text: &str, bytes: usize) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Encoded words, each of which fits a line with the header's name.
+/// Encodes a text as encoded words, each short enough to share a line with the header's name.
 fn encoded(header: &str, text: &str) -> String {
     let digits = (FOLD_BYTES - ": =?utf-8?B??=".len()).saturating_sub(header.len());
+    // Four base64 digits hold three bytes.
     let chunks = chunks(text, (digits / 4 * 3).max(ENCODED_BYTES_MIN));
     Vec::from_iter(chunks.map(|chunk| format!("=?utf-8?B?{}?=", STANDARD.encode(chunk)))).join(" ")
 }
@@ -163,6 +168,7 @@ fn unstructured(name: &str, text: &str) -> String {
     let is_encoded = text.contains("=?") && needs_no_encoding(text);
     let words = Vec::from_iter(words(if is_encoded { text.trim() } else { text }));
     let fits = |word: &str| word.is_ascii() && word.len() <= capacity(name) && word.trim() == word;
+    // A stray `=?` is harmless unless a `?=` could close it, which would make it look like an encoded word.
     if words.iter().copied().all(fits) && (needs_no_encoding(text) || !text.contains("?=")) {
         return words.join(" ");
     }
@@ -195,6 +201,7 @@ fn structured(name: &str, text: &str) -> String {
         } else if let Ok(bare) = address::from_parts(token, None) {
             format!(" {}", bare.email)
         } else {
+            // This is a display name. Its encoded words need one space on each side.
             let unquoted = token.strip_prefix('"').and_then(address::unquote);
             let phrase = unquoted.as_ref().map_or(token.trim_matches(' '), |(phrase, _)| phrase);
             rest = rest.trim_start_matches(' ');

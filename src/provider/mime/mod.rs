@@ -35,7 +35,7 @@ pub(super) const HEALTH_CHECK_ID: &str = "health-check";
 
 const TOO_LARGE: Fault = Fault::new(
     FieldCode::NotCarried,
-    "Send less text: the provider of this family takes 4.7 MB for the encoded parts and the files up to 2 MiB together.",
+    "Send less text: the provider of this family allows 4.7 MB for the encoded parts and the files up to 2 MiB together.",
 );
 
 /// The frozen body, in the order in which its members are written. It has no `Debug`, because it is personal data.
@@ -56,10 +56,11 @@ pub(super) struct Frozen {
     #[serde(default)]
     headers: Map<String, Json>,
     parts: Vec<Part>,
-    /// One entry for each file; `Some` if the file's MIME headers depend on its bytes.
+    /// One entry for each file; `Some` if its MIME headers depend on its bytes, as the charset of a text file does.
     ///
-    /// At send time, those headers are regenerated from the label and replace the text part before the file. The parts
-    /// form a complete message without labels too, so older bodies and older Worker versions still work.
+    /// A file in R2 is loaded only at send time, so `parts` has provisional headers, in the text part before the file.
+    /// `Mime::of` replaces them with headers written from this metadata and the bytes. The provisional headers are
+    /// valid too, so bodies without this member and older Worker versions still work.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     labels: Vec<Option<FileMetadata>>,
 }
@@ -159,6 +160,8 @@ pub(super) fn sender_or_sandbox(
     }
 }
 
+/// Whether an SES error names the sender of the frozen `body`, either as `…identity/example.com` or in a list of
+/// addresses that are "not verified".
 fn names_sender(response: &CallResult, body: &str) -> bool {
     let (
         CallResult::Response {
@@ -169,6 +172,7 @@ fn names_sender(response: &CallResult, body: &str) -> bool {
     else {
         return false;
     };
+    // The error is raw JSON, in which the `<` and `>` around an address may be escaped.
     let error_text = String::from_utf8_lossy(error_text)
         .replace("\\u003c", " ")
         .replace("\\u003e", " ");
@@ -202,6 +206,7 @@ pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
 /// Reads the custom headers from the MIME text, where they may be encoded. Bodies frozen by 0.4.0 have no `headers`
 /// member.
 fn written_headers(members: &Map<String, Json>) -> Option<Vec<(String, String)>> {
+    // Custom headers are written between `Subject` and `MIME-Version`. The skipped line is the subject's value.
     let start = members.get("parts")?.pointer("/0/text")?.as_str()?;
     let (head, _) = start.split_once("\r\nMIME-Version:")?;
     let unfolded = head.split_once("\r\nSubject:")?.1.replace("\r\n ", " ");
@@ -234,13 +239,15 @@ impl<'a> Mime<'a> {
                 None
             };
             if let Some(Some(label)) = labels.next() {
+                // Replace the file's provisional headers, which are the previous segment, with headers based on its
+                // bytes.
                 segments.pop();
                 segments.extend(label.with(stored.or_else(|| from_base64(&content).map(Cow::Owned))?));
             } else {
                 segments.push(stored.map_or_else(|| Segment::Text(file::in_lines(&content)), Segment::Base64));
             }
         }
-        // Each piece costs a write to the socket, so texts that follow each other become one.
+        // Merge adjacent text segments, because each segment costs a write to the socket.
         segments.dedup_by(|next, last| {
             let (Segment::Text(next), Segment::Text(last)) = (next, last) else {
                 return false;

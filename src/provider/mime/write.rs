@@ -1,5 +1,7 @@
 //! Builds a message's MIME structure for SES and SMTP. It uses no clock or randomness, so the same mail always gives
 //! the same bytes. The crate `mail-builder` encodes the text parts.
+//!
+//! The full nesting is `mixed(alternative(text, related(html, embedded files)), other files)`.
 
 use std::borrow::Cow;
 
@@ -15,8 +17,10 @@ use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
 use crate::render::{Message, inline};
 
-/// Returns the message as MIME text with the files' base64 in between. The second list has, for each file, the metadata
-/// for headers that must be rewritten at send time.
+/// Returns the message as MIME text with the files' base64 in between.
+///
+/// The second list has an entry for each file. It is `Some` for text files and attached mails, whose headers depend on
+/// their bytes and are rewritten at send time.
 pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<FileMetadata>>) {
     let Message {
         from,
@@ -56,12 +60,15 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<FileMetadat
     let texts = [html.as_deref(), text.as_deref(), Some(*outbox_id)];
     let hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
     let label = |file, is_shown| Some(FileMetadata::of(file, is_shown)).filter(FileMetadata::needs_bytes);
+    // An attached mail may be sent unencoded, so it is hashed too. Whether a file is inline (`false`) is irrelevant
+    // here.
     let contents = attachments
         .iter()
         .filter_map(|file| label(file, false).and_then(|_| file.content.base64()));
     let hash = contents.fold(hash, Sha256::chain_update).finalize();
     let boundary = hex::encode(hash.first_chunk::<16>().unwrap_or(&[0; 16]));
 
+    // A file is "shown" if the HTML embeds it through a `cid:` link.
     let files = inline::with_shown(html.as_deref(), attachments);
     let (shown, attached): (Vec<_>, Vec<_>) = files.partition(|(_, is_shown)| *is_shown);
     let with = |first, files: &[_]| {
@@ -107,7 +114,7 @@ fn multipart(kind: &str, boundary: &str, mut children: Vec<Vec<Part>>) -> Vec<Pa
     if children.len() < 2 {
         return children.pop().unwrap_or_default();
     }
-    // RFC 2387, section 3.1.
+    // `multipart/related` must name the type of its main part (RFC 2387, section 3.1).
     let root = if kind == "related" { "; type=\"text/html\"" } else { "" };
     let content_type = format!("multipart/{kind}{root}; boundary=\"{kind}_{boundary}\"");
     let mut parts = vec![Part::Text(folded("Content-Type", &content_type))];
@@ -131,6 +138,7 @@ fn text_part(content_type: &'static str, text: &str) -> Vec<Part> {
     vec![Part::Text(String::from_utf8_lossy(&bytes).into_owned())]
 }
 
+/// Returns a file's `Content-ID` header (or an empty text), its other headers, and its content.
 fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
     // Outlook treats any part with a `Content-ID` as inline, and hides it from the list of attachments.
     let id = inline::id_of(file).filter(|_| is_shown);

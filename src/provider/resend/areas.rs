@@ -1,7 +1,7 @@
 //! Decides which requests to the rest of Resend's API (contacts, domains and so on) Sealpost may proxy for an app.
 //!
 //! Proxied requests use the account's API key, so the API is divided into *areas*, and an app may use only those listed
-//! after `resend=` in its rule. Paths that could escape their area are rejected.
+//! after `resend=` in its settings. Paths that could escape their area, like `/contacts/../api-keys`, are rejected.
 
 /// The areas that an app can be granted. Each is the first segment of its paths, except `receiving`, which is below
 /// `/emails`.
@@ -62,6 +62,7 @@ impl<'a> Target<'a> {
         let area = match (segments.next()?, segments.next()) {
             (first, _) if CLOSED.contains(&first) => return Some(Self::Closed),
             ("emails", Some("receiving")) => "receiving",
+            // This area exists only below `/emails`.
             ("receiving", _) => return None,
             (first, _) => named(first)?,
         };

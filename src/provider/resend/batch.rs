@@ -22,6 +22,7 @@ impl Batching for JsonArray {
     }
 
     fn overhead_bytes(&self, mails: usize) -> usize {
+        // Two brackets, and one comma fewer than there are mails.
         mails.saturating_add(1)
     }
 }

@@ -9,8 +9,9 @@ use crate::mail::message::address::{self, Address};
 /// The maximum number of recipients read from an event, which is Resend's limit for one mail.
 pub(super) const RECIPIENTS_MAX: usize = 50;
 
-/// Returns the only recipient in `to`. If there are several, returns the only one that the event's details mention, if
-/// any.
+/// Returns the only recipient in `to` or, if there are several, the only one that the event's details mention.
+///
+/// `Named::Several` means that the recipient cannot be determined, and `Named::Nobody` that `to` has no valid address.
 pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
     let mut list = Recipients::default();
     match data.get("to") {
@@ -57,6 +58,7 @@ impl Recipients {
         match entry {
             Json::String(text) => match address::parse(text) {
                 Ok(address) => {
+                    // Compare the addresses in lower case, without display names.
                     let person = address.hash_input();
                     if self.readable.iter().all(|other| other.hash_input() != person) {
                         self.readable.push(address);

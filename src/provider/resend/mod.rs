@@ -116,6 +116,7 @@ impl Provider for Resend {
         })
     }
 
+    /// The bounce and complaint rates at which Resend may suspend an account.
     fn tolerance(&self) -> Option<Tolerance> {
         Some(Tolerance {
             provider: "Resend",
@@ -145,6 +146,7 @@ impl Provider for Resend {
         Some(&batch::JsonArray)
     }
 
+    /// Advice for the operator when a configuration error has paused sending.
     fn remedy(&self, code: &str) -> Option<&'static str> {
         Some(match code {
             "missing_api_key" | "invalid_api_key" | "suspended_api_key" | "unauthorized" => {
@@ -202,6 +204,8 @@ impl Provider for Resend {
         })
     }
 
+    /// Reads sender, recipients and subject from a stored request: an array for a batch, or else one mail, which may be
+    /// truncated.
     fn summarize(&self, body: &str) -> Vec<MailSummary> {
         match serde_json::from_str::<Vec<Map<String, Json>>>(body) {
             Ok(batch) => batch.iter().map(of_members).collect(),
@@ -270,10 +274,12 @@ impl Provider for Resend {
         })
     }
 
+    /// Parses the response to a look-up of one sent mail.
     fn mail(&self, response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
         look_up::mail(response, now)
     }
 
+    /// Parses the response to a look-up of a page of sent mails.
     fn page(&self, response: &CallResult, now: Millis) -> LookUpResult<Page> {
         look_up::page(response, now)
     }

@@ -60,6 +60,7 @@ fn the_bytes_are_exactly_these() {
         "content": { "subject": "Hello", "text": "Hi \"Ada\"", "headers": { "X-Second": "2", "X-First": "1" } },
         "tags": { "user": "ada@example.com", "plan": "v1.2" },
     }));
+    // Resend allows few characters in tags, so the others are escaped as `--` and their hex code.
     assert_eq!(
         body.unwrap(),
         r#"{"from":"Northwind <post@example.com>","to":"ada@example.com","subject":"Hello","text":"Hi \"Ada\"","headers":{"Message-ID":"<ntc_01.staging@example.com>","X-First":"1","X-Second":"2"},"tags":[{"name":"sealpost_env","value":"staging"},{"name":"sealpost_id","value":"ntc_01"},{"name":"plan","value":"v1--2e2"},{"name":"user","value":"ada--40example--2ecom"}]}"#
@@ -88,6 +89,7 @@ fn a_template_fills_subject_html_and_text() {
 
 #[test]
 fn our_headers_and_custom_headers_are_sorted_together() {
+    // The display name contains `@`, but the `Message-ID` must use the domain of the sender's address.
     let none = content(
         json!({ "content": { "subject": "Hi", "text": "x", "from": { "name": "a@b <c>", "email": "news@news.example.net" } } }),
     );
@@ -118,6 +120,7 @@ fn our_headers_and_custom_headers_are_sorted_together() {
     assert_eq!(headers(body), r#"{"A":"1","X":"2"}"#);
     let body = build_request(&Resend, &quiet, &draft(&none, None)).unwrap();
     assert!(!body.contains("\"headers\""), "{body}");
+    // An unsubscribe link cannot inject a header.
     assert_eq!(
         build_request(
             &Resend,
@@ -189,6 +192,7 @@ fn a_header_cannot_start_another() {
 
 #[test]
 fn a_bad_tag_is_an_error_and_not_a_changed_tag() {
+    // A reserved name, an empty value, and a value over 256 characters.
     for (name, value) in [("sealpost_id", "x"), ("a", ""), ("a", &"x".repeat(257))] {
         assert_eq!(
             build(json!({ "tags": { name: value } })),
@@ -248,6 +252,7 @@ proptest! {
         let json: Json = serde_json::from_str(&body).unwrap();
         prop_assert_eq!(json["subject"].as_str(), Some(subject.as_str()));
         prop_assert_eq!(json["text"].as_str(), Some(text.as_str()));
+        // Skip Sealpost's own two tags, and unescape the rest.
         let sent: BTreeMap<String, String> = json["tags"].as_array().unwrap().iter().skip(2)
             .map(|tag| (
                 tags::restore(tag["name"].as_str().unwrap()).unwrap(),

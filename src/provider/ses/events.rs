@@ -21,9 +21,10 @@ fn message(body: &[u8]) -> Option<String> {
 
 /// Parses an event. `environment` is this deployment's, so that events of other environments are recognised.
 pub(super) fn read(body: &[u8], environment: &str) -> Reading {
-    // The notices about the topic itself are plain text.
+    // SNS's notices about the topic itself are plain text. They become `null` here, and are ignored below.
     let event: Json = serde_json::from_str(&message(body).unwrap_or_default()).unwrap_or_default();
     let text = |path: &str| event.pointer(path)?.as_str();
+    // SES gives each tag as a list of values. Sealpost sends the values escaped, and `tags::restore` unescapes them.
     let tag = |name: &str| text(&format!("/mail/tags/{name}/0"));
     let Some(kind) = text("/eventType").or_else(|| text("/notificationType")) else {
         return Reading::NotAboutAMail;
@@ -39,7 +40,9 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         "DeliveryDelay" => (EventKind::Delayed, "deliveryDelay", "delayedRecipients"),
         "Bounce" if subtype.contains("Suppress") => (EventKind::Suppressed, "bounce", "bouncedRecipients"),
         "Bounce" => (EventKind::Bounced, "bounce", "bouncedRecipients"),
+        // The recipient marked the mail as not spam, so this is no complaint.
         "Complaint" if text("/complaint/complaintFeedbackType") == Some("not-spam") => return Reading::NotAboutAMail,
+        // A subtype means that SES did not send the mail, because the address is on a suppression list.
         "Complaint" if text("/complaint/complaintSubType").is_some() => {
             (EventKind::Suppressed, "complaint", "complainedRecipients")
         }
@@ -77,6 +80,8 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         at,
         message_id: message_id.to_owned(),
         tagged_id: tag(OUTBOX_ID_TAG).and_then(tags::restore).filter(|id| is_outbox_id(id)),
+        // Match on (valid addresses, number of entries). `Each` applies the event to every address, while `Several`
+        // means that the affected recipient is unknown.
         named: match (each.as_slice(), listed.len()) {
             ([], 0) => Named::Nobody,
             ([one], 1) => Named::One(one.clone()),

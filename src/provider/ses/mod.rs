@@ -46,6 +46,7 @@ impl Provider for Ses {
 
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
         let names = [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL];
+        // A missing secret key is reported last, after any error in the other settings.
         let key = settings.required("AWS_SECRET_ACCESS_KEY");
         let mut access = Access::default();
         access.others.extend(
@@ -94,6 +95,7 @@ impl Provider for Ses {
         Ok(Access { key: key?, ..access })
     }
 
+    /// The bounce and complaint rates at which AWS reviews an account.
     fn tolerance(&self) -> Option<Tolerance> {
         Some(Tolerance {
             provider: "Amazon SES",
@@ -127,6 +129,7 @@ impl Provider for Ses {
         true
     }
 
+    /// Advice for the operator when a configuration error has paused sending.
     fn remedy(&self, code: &str) -> Option<&'static str> {
         Some(match code {
             "unauthorized" => {
@@ -185,6 +188,8 @@ impl Provider for Ses {
         _batch_size: Option<usize>,
         _now: Millis,
     ) -> Vec<ProviderResponse> {
+        // SES uses one error for an unverified sender and an unverified recipient, so compare it with the mail's
+        // sender.
         vec![mime::sender_or_sandbox(responses::classify(response), response, body)]
     }
 
@@ -217,6 +222,7 @@ impl Provider for Ses {
 /// Generates the request's JSON in chunks. SES replaces the message's `From` with `FromEmailAddress`, so that field
 /// includes the display name.
 fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = String> + use<'a>> {
+    // `frozen` is the stored request, with the mail's envelope, id and environment.
     let frozen = &mail.frozen;
     let tag = |name: &str, value: &str| Some(json!({ "Name": name, "Value": tags::clean(value).ok()? }));
     let mut head = json!({
@@ -228,6 +234,8 @@ fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = Str
         .other(CONFIGURATION_SET)
         .map(|name| ("ConfigurationSetName".to_owned(), name.into()));
     head.as_object_mut()?.extend(set);
+    // Reopen the JSON object, to stream the message's base64 into `Content.Raw.Data`. The `None` after the last chunk
+    // flushes the remaining bytes and closes the JSON.
     let start = format!(
         r#"{},"Content":{{"Raw":{{"Data":""#,
         head.to_string().strip_suffix('}')?
@@ -237,7 +245,7 @@ fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = Str
         let Some(piece) = piece else {
             return STANDARD.encode(&left) + r#""}}}"#;
         };
-        // Only whole groups of three bytes can be encoded by themselves.
+        // Base64 encodes groups of three bytes, so carry the remainder over to the next chunk.
         left.extend_from_slice(piece.as_bytes());
         let whole = left.len() / 3 * 3;
         STANDARD.encode(left.drain(..whole).as_slice())

@@ -35,6 +35,8 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         |code| ProviderResponse::Misconfigured { code },
         |code| ProviderResponse::Refused { code },
     );
+    // A mail fails permanently only on keywords such as "virus" or "too large". Other rejections are `Unexplained`,
+    // which keeps the mail for a retry.
     let is_mail_at_fault = Words::of(&message).blame_the_mail();
     match (status, name.unwrap_or_default()) {
         (200..=299, _) => match text("MessageId").filter(|id| is_message_id(id)) {
@@ -57,6 +59,8 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         }
         (_, "AccountSuspendedException" | "SendingPausedException") => misconfigured(Code::AccountSuspended),
         (_, "MailFromDomainNotVerifiedException") => misconfigured(Code::DomainNotVerified),
+        // `TestingRecipient` means that the account may mail only certain recipients, as in the SES sandbox. The caller
+        // changes the code if the error names the sender instead.
         (_, "MessageRejected") if message.contains("not verified") => misconfigured(Code::TestingRecipient),
         // A policy may allow some senders or recipients only.
         (_, "AccessDeniedException") if message.contains("identity/") => misconfigured(Code::TestingRecipient),

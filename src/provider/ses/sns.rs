@@ -34,6 +34,7 @@ const INVALID: WebhookRefusal = WebhookRefusal {
     detail: "The message is not signed by SNS for the topic in SES_TOPIC_ARN.",
 };
 
+/// The JSON body of an SNS request. `message` contains the SES event.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Envelope<'a> {
@@ -60,6 +61,7 @@ impl<'a> Envelope<'a> {
             .ok_or(CLOSED)?;
         let envelope: Self = serde_json::from_slice(body).map_err(|_| MALFORMED)?;
         let sns = format!("https://sns.{}.amazonaws.com", access.other(REGION).unwrap_or_default());
+        // Returns a URL's path, or `None` if its origin is not allowed.
         let path_of = |url: &'_ str| {
             let mut hosts = [Some(sns.as_str()), access.other(URL).map(|_| access.url.as_str())]
                 .into_iter()
@@ -101,6 +103,7 @@ impl<'a> Envelope<'a> {
         lines.flatten().collect()
     }
 
+    /// Returns `Some` if the signature matches the public key in this PEM certificate.
     fn is_signed_by(&self, certificate: &[u8]) -> Option<()> {
         let certificate = Certificate::from_pem(certificate.trim_ascii()).ok()?;
         let key = &certificate
@@ -117,6 +120,7 @@ impl<'a> Envelope<'a> {
     }
 }
 
+/// Returns the validated URL from which the caller must fetch the certificate for `verify`.
 pub(super) fn certificate_url(access: Option<&Access>, body: &[u8]) -> Result<String, WebhookRefusal> {
     Envelope::of(access, body).map(|envelope| envelope.signing_cert_url)
 }

@@ -22,6 +22,8 @@ fn error(status: u16, name: &str, message: &str) -> CallResult {
 
 #[test]
 fn denied_access_is_about_the_sender_only_if_it_names_their_identity() {
+    // Only the sender's exact address or domain blames the sender (`DomainNotVerified`). Any other identity may be a
+    // recipient's (`TestingRecipient`).
     for (identity, code) in [
         ("no.reply@mail.example.org", Code::DomainNotVerified),
         ("Mail.example.org", Code::DomainNotVerified),
@@ -71,6 +73,7 @@ fn what_each_error_means() {
             matches!(classification(400, "ThrottlingException", message), ProviderResponse::Throttled { kind, .. } if kind == wanted)
         );
     }
+    // A mail is refused permanently only if the message blames it. An `Unexplained` rejection keeps it for a retry.
     let (refused, unexplained) = (
         |code| ProviderResponse::Refused { code },
         || ProviderResponse::Unexplained {
@@ -89,6 +92,7 @@ fn what_each_error_means() {
     for (name, message, wanted) in table {
         assert_eq!(classification(400, name, message), wanted, "{message}");
     }
+    // Without an error name, the response may be a proxy's, so the mail may have been sent.
     assert!(matches!(
         classification(400, "", ""),
         ProviderResponse::Ambiguous { .. }
@@ -97,6 +101,7 @@ fn what_each_error_means() {
 
 #[test]
 fn not_verified_blames_the_sender_only_if_it_names_the_sender() {
+    // `frozen` encodes the test mail, which is from `post@example.com` to `ada@example.net`.
     let blames_sender = |identities: &str| {
         let message = format!(
             "Email address is not verified. The following identities failed the check in region EU-WEST-1: {identities}"
@@ -113,6 +118,7 @@ fn not_verified_blames_the_sender_only_if_it_names_the_sender() {
     assert!(!blames_sender("ada@example.net, outpost@example.com"));
 }
 
+/// Tags an event with `environment`, wraps it in an SNS message, and parses it as the environment `test`.
 fn reading(mut event: Json, environment: &str) -> Reading {
     let tags = json!({ "sealpost_id": ["ntc_01234567"], "sealpost_env": [environment] });
     event["mail"] = json!({ "messageId": "0102-ab", "timestamp": "2026-01-01T00:00:00.000Z", "tags": tags });
@@ -138,6 +144,7 @@ fn an_event_applies_to_each_listed_recipient_except_for_complaints() {
         about(bounce("OnAccountSuppressionList")).event_type,
         EventKind::Suppressed
     );
+    // `Several` means that it is unknown which of the two complained.
     assert_eq!(
         about(json!({ "eventType": "Complaint", "complaint": { "complainedRecipients": both } })).named,
         Named::Several

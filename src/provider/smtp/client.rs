@@ -35,7 +35,8 @@ pub struct Client<S: Sockets> {
 /// A connection in use by one mail, with its pool slot.
 type Held<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
 
-/// A `Handover` that records nothing and always proceeds. The duration is the timeout for the final reply.
+/// A `Handover` that records nothing, reports no earlier retries, and always proceeds. The duration is the timeout for
+/// the final reply.
 struct Unrecorded(Duration);
 
 impl Handover for Unrecorded {
@@ -74,21 +75,28 @@ impl<S: Sockets> Client<S> {
         timeout: Duration,
         handover: &impl Handover,
     ) -> CallResult {
+        // The report tracks the step reached and the last reply. It is returned as the result, for `responses.rs` to
+        // classify.
         let mut report = Report {
             id: mail.frozen.id.clone(),
             ..Report::default()
         };
         let mut held = None;
+        // Send everything but the last chunk with the final dot, which is returned. How long the mail has been retried
+        // (`waited`) decides whether refused recipients are left out.
         let offer = async {
             let (_, connection) = held.insert(self.begin(server, mail, clock, &mut report).await?);
             connection.offer(mail, handover.waited(), &mut report).await
         };
+        // The outcome is `None` after a timeout.
         let ended = match before(clock.sleep(timeout), offer).await {
             Some(Ok(end)) => match (handover.begin().await, &mut held) {
                 (Some(wait), Some((_, connection))) => {
                     report.step = Step::End;
                     before(clock.sleep(wait), connection.finish(&end)).await
                 }
+                // The handover canceled the attempt. The connection is dropped below, so the server discards the
+                // message.
                 _ => Some(Err(Stop::Broken)),
             },
             Some(Err(stop)) => Some(Err(stop)),
@@ -104,6 +112,8 @@ impl<S: Sockets> Client<S> {
             Some(Err(Stop::Broken)) => {}
             None => report.has_timed_out = true,
         }
+        // After "too many connections", lower the pool's limit. Otherwise return the connection to the pool, or drop
+        // it.
         match held {
             Some((slot, _)) if limits_connections(&report.reply) => slot.give_up(),
             Some((slot, connection)) if report.is_connection_reusable() => slot.keep(connection),
@@ -140,6 +150,8 @@ impl<S: Sockets> Client<S> {
                 report.step = Step::Sender;
                 connection.mail_from(mail).await.map(|_| connection)
             };
+            // Some servers let excess connections hang. Abandon this one if it is slow and another connection has
+            // meanwhile been returned to the pool.
             let returns = pool.returns();
             let another_works = async {
                 clock.sleep(SLOW_CONNECT_WAIT).await;
@@ -147,7 +159,8 @@ impl<S: Sockets> Client<S> {
             };
             let stop = match before(another_works, open).await {
                 Some(Ok(connection)) => return Ok((slot, connection)),
-                // The server rejects this mail's sender or size, so another connection would not help.
+                // The server rejects this mail's sender or size, so another connection would not help. (421 only means
+                // that this connection is closing.)
                 Some(Err(Stop::Reply(reply)))
                     if report.step == Step::Sender && reply.code != 421 && !limits_connections(&reply) =>
                 {
@@ -156,6 +169,7 @@ impl<S: Sockets> Client<S> {
                 Some(Err(stop)) => stop,
                 None => Stop::Broken,
             };
+            // Lower the pool's limit. Retry once any connection has logged in, or fail if no connection is left.
             slot.give_up();
             report.has_waited = true;
             pool.until(|| self.has_connected.get() || pool.size() == 0).await;

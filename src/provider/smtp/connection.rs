@@ -30,7 +30,9 @@ pub(super) struct Connection<S> {
 
 /// Why a dialogue stopped early.
 pub(super) enum Stop {
+    /// The server sent this reply instead of the expected one.
     Reply(Reply),
+    /// The connection failed, or can no longer be used.
     Broken,
     /// The server is reachable, but TLS is not offered or has failed.
     Insecure,
@@ -71,6 +73,7 @@ impl<S: Socket> Connection<S> {
         };
         // Here and in `command`, the number is the expected first digit of the reply code.
         expect(connection.reply().await?, 2)?;
+        // A Worker has no host name, so it greets with the sender's domain.
         let hello = format!("EHLO {}", mail.frozen.from.rsplit('@').next().unwrap_or_default());
         let mut offer = connection.command(&hello, 2).await?;
         if server.security == Security::StartTls {
@@ -121,19 +124,24 @@ impl<S: Socket> Connection<S> {
             self.socket.write((group.join("\r\n") + "\r\n").as_bytes()).await?;
             self.pipelined = group.len();
         }
+        // If the command was pipelined above, this only reads its reply.
         self.command(&sender, 2).await
     }
 
     /// Sends `RCPT TO`, `DATA` and the message, but holds back the last chunk with the final dot, and returns it for
-    /// `finish`. A health check has no recipients, and stops at once.
+    /// `finish`.
+    ///
+    /// `waited` is how long the mail has been retried. Accepted and refused recipients are noted in `report`.
     pub(super) async fn offer(&mut self, mail: &Mime<'_>, waited: Waited, report: &mut Report) -> Result<String, Stop> {
         let mut all = recipients::of(&mail.frozen);
+        // Only a health check has no recipients. It ends here, with the reply to `RSET`.
         if all.is_empty() {
             return Err(Stop::Reply(self.reset().await?));
         }
         report.step = Step::Recipient;
         for one in &mut all {
             match self.command(&rcpt(one.email), 2).await {
+                // Note whether anybody in `to` was accepted, as opposed to `cc` and `bcc`.
                 Ok(_) => report.reaches_to |= !one.is_copy,
                 Err(Stop::Reply(reply)) => {
                     report.refused.push((one.email.to_owned(), reply.clone()));
@@ -145,6 +153,7 @@ impl<S: Socket> Connection<S> {
                 Err(stop) => return Err(stop),
             }
         }
+        // Decide whether to send without the refused recipients, or to stop this attempt for all of them.
         if let Some(reply) = recipients::blocking_refusal(&all, waited) {
             return Err(Stop::Reply(reply.clone()));
         }
@@ -178,6 +187,7 @@ impl<S: Socket> Connection<S> {
         self.socket.close_after(b"QUIT\r\n");
     }
 
+    /// Aborts the current mail with `RSET`, after reading the outstanding replies to pipelined commands.
     async fn reset(&mut self) -> Result<Reply, Stop> {
         for _ in 0..core::mem::take(&mut self.pipelined) {
             // The server accepted a pipelined DATA, which can only be aborted by disconnecting.

@@ -40,6 +40,7 @@ impl Provider for Smtp {
     }
 
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+        // The URL contains the password, so all of it is kept as the secret key. It is parsed here only to validate it.
         let key = settings.required(URL)?;
         Server::parse(&key).map_err(|rule| BadSetting::Invalid(URL, rule))?;
         Ok(Access {
@@ -52,6 +53,7 @@ impl Provider for Smtp {
         "SMTP_PACE_PER_SECOND"
     }
 
+    /// A send has several steps, and a crash before the last one cannot have sent the mail.
     fn has_dialogue(&self) -> bool {
         true
     }
@@ -69,10 +71,12 @@ impl Provider for Smtp {
         true
     }
 
+    /// A server may allow one sender of a domain and refuse another.
     fn authorises_each_sender(&self) -> bool {
         true
     }
 
+    /// Advice for the operator when a configuration error has paused sending.
     fn remedy(&self, code: &str) -> Option<&'static str> {
         Some(match code {
             "unauthorized" => {
@@ -120,6 +124,8 @@ impl Provider for Smtp {
         _batch_size: Option<usize>,
         _now: Millis,
     ) -> Vec<ProviderResponse> {
+        // SES's SMTP server uses one error for an unverified sender and recipient, so compare it with the mail's
+        // sender.
         vec![mime::sender_or_sandbox(responses::classify(response), response, body)]
     }
 

@@ -19,6 +19,7 @@ pub(super) struct Pool<C> {
     returns: Cell<usize>,
     /// The callers waiting for a slot, in order of arrival. An entry's `Rc` is dropped when its caller stops waiting.
     queue: RefCell<Vec<Weak<()>>>,
+    /// The tasks to wake when a slot is released.
     waiting: RefCell<Vec<Waker>>,
 }
 
@@ -44,6 +45,7 @@ impl<C> Pool<C> {
 
     /// Whether the next mail would have to wait for a slot.
     pub(super) fn is_full(&self) -> bool {
+        // An empty `Weak` matches no entry, so every queued caller counts as ahead of it.
         self.is_full_before(&Weak::new())
     }
 
@@ -63,6 +65,7 @@ impl<C> Pool<C> {
         self.idle.borrow_mut().pop()
     }
 
+    /// Waits for a free slot, first come first served.
     pub(super) async fn slot(&self) -> Slot<'_, C> {
         let place = Rc::new(());
         self.queue.borrow_mut().push(Rc::downgrade(&place));
@@ -94,6 +97,7 @@ impl<C> Slot<'_, C> {
     /// Releases the slot of a connection that the server refused, and lowers the limit to the number of other
     /// connections.
     pub(super) fn give_up(self) {
+        // The size still includes this slot, hence the subtraction. One connection is always allowed.
         let others = self.0.size().min(self.0.limit.get()).saturating_sub(1);
         self.0.limit.set(others.max(1));
     }

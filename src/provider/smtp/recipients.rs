@@ -1,7 +1,15 @@
 //! Decides whether to send a mail anyway when the SMTP server has refused some of its recipients.
 //!
 //! A recipient who is left out never gets the mail, because a later attempt would send the others a duplicate. So if a
-//! refusal may be temporary, the whole mail is retried for a while first.
+//! refusal may be temporary, the whole mail is retried for a while first. For example, if `to` is accepted but a `bcc`
+//! gets "450 Domain not found", nobody gets the mail for three attempts, and the fourth is sent without the `bcc`.
+//!
+//! `Waited` grades how long a mail has been retried. In ascending order, and with the default settings:
+//!
+//! - `Briefly`: fewer than three attempts.
+//! - `Tries`: at least three attempts.
+//! - `Minutes`: 8 minutes, which outlasts most greylisting.
+//! - `ToTheEnd`: 80 minutes, which outlasts an hourly limit, or until just before the mail's deadline.
 
 use super::refusal::{account_or_server_fault, is_final_for_the_recipient, may_be_account_or_server_fault};
 use super::reply::Reply;
@@ -18,7 +26,7 @@ pub(super) struct Recipient<'a> {
     pub(super) refusal: Option<Reply>,
 }
 
-/// Lists a mail's recipients without duplicates, those in `to` first.
+/// Lists the recipients of a stored request without duplicates, those in `to` first.
 pub(super) fn of(mail: &Frozen) -> Vec<Recipient<'_>> {
     let mut all: Vec<Recipient<'_>> = Vec::new();
     for (place, email) in mail.to.iter().chain(&mail.cc).chain(&mail.bcc).enumerate() {
@@ -47,6 +55,7 @@ pub(super) fn blocking_refusal<'a>(all: &'a [Recipient<'_>], waited: Waited) -> 
     let last_accepted = all.iter().rposition(|one| one.refusal.is_none());
     let reaches_to = all.iter().any(|one| !one.is_copy && one.refusal.is_none());
     let holding = all.iter().enumerate().find_map(|(place, one)| {
+        // A recipient who can never get the mail, such as an unknown user, is not worth waiting for.
         let reply = one
             .refusal
             .as_ref()
@@ -55,9 +64,9 @@ pub(super) fn blocking_refusal<'a>(all: &'a [Recipient<'_>], waited: Waited) -> 
         // copy, and longer if our account may be the cause. Other accepted recipients do not rule that out: a sending
         // limit may exempt local addresses, or be reached between two recipients.
         let needed = match (one.is_copy, may_be_account_or_server_fault(reply)) {
-            // Nobody was accepted, or this recipient is in `to` and only copies were accepted.
+            // Always stop if nobody was accepted, or if this recipient is in `to` and only copies were accepted.
             _ if last_accepted.is_none() || !(one.is_copy || reaches_to) => return Some(reply),
-            // A permanent refusal followed by an accepted recipient is specific to this address.
+            // A permanent refusal followed by an accepted recipient is specific to this address, so do not wait.
             (_, false) if reply.is_permanent() && last_accepted > Some(place) => Waited::Briefly,
             (true, false) => Waited::Tries,
             (true, true) | (false, false) => Waited::Minutes,
@@ -65,5 +74,6 @@ pub(super) fn blocking_refusal<'a>(all: &'a [Recipient<'_>], waited: Waited) -> 
         };
         (waited < needed).then_some(reply)
     });
+    // If every recipient was refused for good, there is nobody to send to. Report the last refusal.
     holding.or_else(|| all.last()?.refusal.as_ref().filter(|_| last_accepted.is_none()))
 }

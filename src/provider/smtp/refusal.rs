@@ -2,7 +2,16 @@
 //! permanently only if the recipient or the mail is clearly at fault.
 //!
 //! Codes alone are unreliable: servers also use 552 for sending quotas, and 5.2.2 (mailbox full) for the sender's
-//! mailbox. So the reply's text is searched for keywords too, which are written here as `|`-separated lists.
+//! mailbox. So the reply's text is searched for keywords too. They are written as `|`-separated word prefixes; a
+//! trailing space requires the whole word. `Words::without` removes words that are harmless in a given context.
+//!
+//! The results are:
+//!
+//! - `Refused`: the mail fails, as for "550 User unknown".
+//! - `Declined`: only this mail is retried, as for "450 Greylisted".
+//! - `Unexplained`: the cause is unclear and the mail is kept, as for "550 Rejected".
+//! - `Misconfigured`, `Unavailable` and `Throttled`: our settings, the server or a limit are the cause, so sending
+//!   waits.
 
 use core::time::Duration;
 
@@ -40,6 +49,7 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
                 code: Code::DeferredByServer,
             }
         } else if reply.status().is_some_and(|status| status.starts_with("4.3.")) && !words.contains_any(LIMIT) {
+            // The enhanced status codes 4.3.x report a problem in the mail system itself.
             unexplained(Code::ServiceUnavailable)
         } else {
             unexplained(Code::RefusalUnexplained)
@@ -52,7 +62,7 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
     } else if words.blame_the_size() {
         refused(Code::RequestTooLarge)
     } else if step == Step::End && words.blame_the_mail() && !may_have_other_cause {
-        // Before the dot, the server has seen no content to judge.
+        // The content can be at fault only at `Step::End`, when the server has received the whole message.
         refused(Code::RefusedByServer)
     } else {
         unexplained(Code::RefusalUnexplained)
@@ -67,12 +77,14 @@ pub(super) fn account_or_server_fault(step: Step, reply: &Reply) -> Option<Provi
     let unavailable = ProviderResponse::Unavailable {
         code: Code::ServiceUnavailable,
     };
+    // Gmail reports its daily limit as 5.4.5. The enhanced codes x.1.7 and x.1.8 mean a bad sender address.
     let is_days_quota = status == "5.4.5" || words.contains_any("submissionquota|daily message quota|daily sending");
     let denies_relay = words.contains_any("relay") && words.contains_any("denied|not permitted|not allowed|unable");
     let names_sender = status.ends_with(".1.7") || status.ends_with(".1.8") || words.contains_any(SENDER);
     Some(match (step, reply.code) {
         _ if limits_connections(reply) || words.contains_any("maximum sending rate") => BUSY,
         (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
+        // 530 is "authentication required", and 535 is "invalid credentials".
         (Step::Login, 500..) | (_, 530 | 535) => misconfigured(Code::Unauthorized),
         (Step::Greeting | Step::Login, _) => unavailable,
         _ if is_days_quota => ProviderResponse::Throttled {
@@ -81,9 +93,14 @@ pub(super) fn account_or_server_fault(step: Step, reply: &Reply) -> Option<Provi
         },
         // A temporary error at MAIL FROM affects all mails, unless it concerns this mail's sender or its size (452).
         (Step::Sender, code @ ..500) if code != 452 && !names_sender => unavailable,
+        // 421 means that the server is closing the connection.
         (_, 421) => unexplained(Code::ServiceUnavailable),
+        // It is unclear whom any other limit applies to. Stop here, so that "Sender address is over its limit"
+        // is not mistaken for a configuration error below.
         _ if words.contains_any(LIMIT) => return None,
+        // `TestingRecipient` means that our account may mail only certain recipients.
         (Step::Recipient, _) if denies_relay => misconfigured(Code::TestingRecipient),
+        // The remaining rules apply only to permanent refusals.
         (_, ..500) => return None,
         // The next three match the wording of Amazon SES.
         _ if words.contains_any("identities failed") || reply.text.contains("identity/") => {
@@ -128,6 +145,7 @@ fn is_about_the_recipient(reply: &Reply) -> bool {
         // RFC 7504: the recipient's domain accepts no mail.
         _ if reply.code == 556 => true,
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.contains_any(NO_SUCH_USER) => {
+            // "User unknown, check your spelling" does not blame us, despite the "your".
             is_clear(&words.without("you|account|verif"))
         }
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => is_clear(&words),
@@ -168,7 +186,9 @@ pub(super) fn is_final_for_the_recipient(reply: &Reply) -> bool {
 pub(super) fn is_unknown_recipient(reply: &Reply) -> bool {
     is_final_for_the_recipient(reply)
         && match reply.status() {
+            // These codes mean an unknown mailbox or domain, a moved mailbox, or a domain that accepts no mail.
             Some("5.1.1" | "5.1.2" | "5.1.6" | "5.1.10") => !reply.words().contains_any("full |overquota"),
+            // With a generic code or none, the text must say so.
             None | Some("5.0.0" | "5.1.0" | "5.5.0") => reply.words().contains_any(NO_SUCH_USER),
             Some(_) => false,
         }

@@ -39,6 +39,7 @@ pub(super) fn read(bytes: &[u8]) -> Read {
             return Read::Garbled;
         };
         let code = digits.iter().fold(0, |code, digit| code * 10 + u16::from(digit - b'0'));
+        // `250-text` continues the reply, and `250 text` or a bare `250` ends it. All lines must have the same code.
         let (separator, text) = rest.split_first().unwrap_or((&b' ', &[]));
         if !b" -".contains(separator) || (reply.code != 0 && reply.code != code) {
             return Read::Garbled;
@@ -60,6 +61,7 @@ impl Reply {
 
     /// Looks up an extension in a reply to EHLO. Returns its parameters in upper case, or `None` if it is not offered.
     pub(super) fn extension(&self, name: &str) -> Option<String> {
+        // The first line is the server's greeting. Old servers write `AUTH=LOGIN` instead of `AUTH LOGIN`.
         let mut lines = self
             .text
             .lines()
@@ -76,6 +78,7 @@ impl Reply {
         (word.split('.').count() == 3 && word.split('.').all(is_number)).then_some(word)
     }
 
+    /// Returns the text, normalised for keyword searches.
     pub(super) fn words(&self) -> Words {
         Words::of(&self.text)
     }

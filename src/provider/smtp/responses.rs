@@ -2,6 +2,9 @@
 //!
 //! A server can accept a mail only after the final dot that ends the message. So a lost reply to that dot is ambiguous
 //! (the mail may have been sent), while any earlier failure means that it was not sent.
+//!
+//! Of the failures, `Refused` is permanent, `Declined` retries only this mail, and `Unavailable` means that the server
+//! is down. `Unexplained` keeps the mail, because it is unclear whether the mail or our account is at fault.
 
 use serde::{Deserialize, Serialize};
 
@@ -92,6 +95,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         return ambiguous(Code::Disconnected);
     };
     let each_refusal = |holds: fn(&Reply) -> bool| !refused.is_empty() && refused.iter().all(|(_, reply)| holds(reply));
+    // Code 0 means that no reply arrived, so `..400` covers both a lost connection and an out-of-sequence reply.
     let response = match (step, reply.code) {
         (Step::End, 200..=299) => ProviderResponse::Accepted {
             message_id: message_id(&id, &reply),
@@ -99,8 +103,10 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         (Step::End, 0) if has_timed_out => ambiguous(Code::TimedOut),
         (Step::End, 0) => ambiguous(Code::Disconnected),
         (Step::End, ..400) => ambiguous(Code::StatusUnexpected),
+        // The mail spent part of its timeout waiting behind our other mails, so treat this like a rate limit.
         _ if has_timed_out && has_waited => BUSY,
         (Step::Tls, _) => ProviderResponse::Misconfigured { code: Code::TlsFailed },
+        // The login stopped without an error reply, for example because the server offers no AUTH.
         (Step::Login, 200..=399) => ProviderResponse::Misconfigured {
             code: Code::Unauthorized,
         },

@@ -62,8 +62,9 @@ impl Memory {
         Ok(Self { world, config, sending })
     }
 
-    /// Handles a request, and returns JSON with `status`, `headers` and `body`. `headers` alternates lower-case names
-    /// and values.
+    /// Handles a request, and returns JSON with `status`, `headers` and `body`.
+    ///
+    /// `headers` alternates lower-case names and values. `bound_app` names an app that calls through a service binding.
     pub async fn respond(
         &self,
         method: String,
@@ -89,6 +90,7 @@ impl Memory {
             ..Request::default()
         };
         let mut response = respond_whole(&self.world, &self.config, &request).await;
+        // Queue or send the mails that this request recorded. The world is passed twice, because it is also the queue.
         publish_and_send(&self.world, &self.world, &self.sending, &response.to_publish).await;
         response
             .headers
@@ -101,6 +103,7 @@ impl Memory {
     /// Queues and sends the due mails until none is left.
     pub async fn deliver(&self) {
         loop {
+            // `sweep` publishes the database's due mails to the queue; `deliver` sends one batch of them.
             sweep(&self.world, &self.world, &self.sending).await;
             let (messages, _) = self.world.queue.deliver(&self.world, &self.sending).await;
             if messages == 0 {

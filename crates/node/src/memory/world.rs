@@ -64,6 +64,7 @@ impl Zones for Host {
     }
 }
 
+/// Runs SQL in the JavaScript database. The request and response are in Hrana, the HTTP protocol of `libSQL`.
 impl Transport for Host {
     async fn post(&self, _base_url: Option<&str>, _path: &str, body: String) -> Result<Reply, TransportError> {
         let response = self
@@ -78,6 +79,7 @@ impl Transport for Host {
     }
 }
 
+/// Plays a provider that accepts every mail, and puts it into the test inbox.
 impl Mailer for Host {
     async fn send(&self, request: MailRequest<'_>) -> CallResult {
         CallResult::Response {
@@ -109,6 +111,7 @@ impl Gate for Host {
     }
 }
 
+/// The attachment store: the host, for its clock, and the stored files.
 struct HostBucket(Host, RefCell<Objects>);
 
 impl Bucket for HostBucket {
@@ -121,6 +124,7 @@ impl Bucket for HostBucket {
     }
 }
 
+/// All IO services of one in-memory instance. It has a file store only if the project has the `FILES` binding.
 pub(super) struct MemoryWorld {
     host: Host,
     database: Hrana<Host, Host>,

@@ -79,7 +79,7 @@ impl<'a> ErrorBody<'a> {
             return Self::default();
         };
         let text = |field: &str| object.get(field).and_then(Json::as_str).unwrap_or_default();
-        // Bytes are compared, so the cut may fall within a character.
+        // The cut may split a character, which is harmless because the rules match only ASCII text.
         let message = text("message").bytes().take(MESSAGE_BYTES_MAX).collect::<Vec<u8>>();
         Self {
             is_object: true,
@@ -104,12 +104,16 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
     matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
 }
 
+/// Combines a rule's result with the keywords in the error's message. If it stays unclear whether the mail or our
+/// account is at fault, the result is `Unexplained`, which keeps the mail for a retry.
 fn apply(classification: Classification, words: &Words, requested_wait: Option<Duration>) -> ProviderResponse {
     match classification {
+        // The error's name blames the mail. "Limit exceeded" then refers to a limit on the mail, not on our account.
         Classification::Refuse(code) if !words.without("limit|exceed").may_blame_our_account() => {
             ProviderResponse::Refused { code }
         }
-        // A sender can be invalid for this account only.
+        // Only the message can blame the mail here. An invalid `from` does not count, because our account's
+        // configuration may be the cause.
         Classification::NotAccepted(code) if words.blame_the_mail() && !words.contains_any("from field") => {
             ProviderResponse::Refused { code }
         }

@@ -33,6 +33,7 @@ const RECEIVED: &str = "email.received";
 /// The header with a mail's unique id (RFC 5322, section 3.6.4). Ours contains the mail's id and environment.
 const MESSAGE_ID_HEADER: &str = "message-id";
 
+// The results for unusable events, each with the error code under which the event is stored for an operator.
 const UNREADABLE: Reading = Reading::NotUnderstood("receipt_unreadable");
 const TYPE_UNKNOWN: Reading = Reading::NotUnderstood("receipt_type_unknown");
 const TIME_INVALID: Reading = Reading::NotUnderstood("receipt_time_invalid");
@@ -56,7 +57,9 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     let nothing = Map::new();
     let data = event.get("data").and_then(Json::as_object).unwrap_or(&nothing);
     let header = header(data, MESSAGE_ID_HEADER).and_then(parse_message_id);
-    // This comes before the other checks, so that only the other environment reports faults in its events.
+    // Sealpost labels each mail with its id and environment twice: in tags (escaped, hence `restore`), and in the
+    // `Message-ID` as a fallback. The environment is checked first, so that a faulty event is reported only by the
+    // deployment that sent the mail.
     let is_elsewhere = match tag(data, ENVIRONMENT_TAG) {
         Some(value) => tags::restore(value).as_deref() != Some(environment),
         None => header.is_some_and(|(_, other)| other != environment),
@@ -70,7 +73,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         .or_else(|| header.map(|(id, _)| id.to_owned()));
     let is_ours = tagged_id.is_some() || tag(data, ENVIRONMENT_TAG).is_some();
     let Some(event_type) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
-        // Ignore an unknown event type about another program's mail, so that such events do not fill the quarantine.
+        // Ignore an unknown event type about another program's mail, instead of storing it for an operator.
         return if is_ours { TYPE_UNKNOWN } else { Reading::NotAboutAMail };
     };
     let Some(at) = event.get("created_at").and_then(Json::as_str).and_then(event_time) else {
@@ -104,13 +107,16 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         message_id,
         tagged_id,
         named: named(data, event_type),
+        // Only providers without tags need the subject to find the mail. The event's id is in the webhook's headers.
         subject: None,
         event_id: None,
     })
 }
 
-/// Parses an event that has no Sealpost tag or `Message-ID`; returns `None` for the others. An inbound mail's headers
-/// are not checked, because its sender controls them.
+/// Parses an event that has no Sealpost tag or `Message-ID`, so that it can be forwarded to an app. Returns `None` for
+/// any other event.
+///
+/// An inbound mail's headers are not checked, because its sender controls them.
 pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
     let event: Json = serde_json::from_slice(body).ok()?;
     let event_type = event.get("type")?.as_str()?;
@@ -119,6 +125,7 @@ pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
     if data.is_some_and(has_label) {
         return None;
     }
+    // Keep the fields that could still match the event to one of our mails. A Resend broadcast is never one of ours.
     let mail = data
         .filter(|data| data.get("broadcast_id").is_none_or(Json::is_null))
         .and_then(|data| {

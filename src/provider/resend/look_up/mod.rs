@@ -31,6 +31,7 @@ pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
         };
         for item in items.iter().take(PAGE_MAILS) {
             let read = read_mail(item).filter(|mail| !mail.id.is_empty());
+            // An entry without an id is dropped. One without a time is kept, but also counts as unreadable.
             if read.as_ref().is_none_or(|mail| mail.created_at.is_none()) {
                 page.unreadable = page.unreadable.saturating_add(1);
             }
@@ -40,6 +41,8 @@ pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
     })
 }
 
+/// Parses a successful response's JSON with the given function, or classifies the error. `NotNow` means that the
+/// look-up failed and may be retried; `Restricted` that the API key may not read mails.
 fn read<T>(response: &CallResult, now: Millis, found: impl FnOnce(&Json) -> Option<T>) -> LookUpResult<T> {
     let (status, body) = match response {
         CallResult::Response { status, body, .. } => (*status, body.as_deref()),

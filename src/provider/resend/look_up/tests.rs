@@ -10,6 +10,7 @@ use crate::provider::look_up::IsOurs;
 
 const ID: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 
+/// Builds a response with `Retry-After: 7`.
 fn response_of(status: u16, body: &str) -> CallResult {
     CallResult::Response {
         status,
@@ -70,6 +71,8 @@ fn only_our_tags_or_our_message_id_make_a_mail_ours() {
     };
     let named = |header: &str| json!({ "id": ID, "message_id": header });
     let headed = |tags: &Json| json!({ "id": ID, "message_id": "<ntc_10000.test@x.example>", "tags": tags });
+    // We look for the mail `ntc_10000` of the environment `test`. Without tags, a Message-ID that does not match is
+    // inconclusive, because Resend may have replaced ours.
     let cases = [
         (tagged("ntc_10000", "test"), IsOurs::Yes),
         (tagged("ntc_20000", "test"), IsOurs::No),
@@ -121,6 +124,7 @@ fn a_page_counts_what_it_cannot_read() {
     let LookUpResult::Found(read) = page(&response_of(200, &body.to_string()), Millis::new(0)) else {
         panic!("a page")
     };
+    // The first two entries have valid ids and are kept. The last three lack a valid time or id.
     assert_eq!((read.mails.len(), read.unreadable, read.has_more), (2, 3, true));
     assert_eq!(read.mails[1].created_at, None, "it can still be read whole");
 }
@@ -128,6 +132,7 @@ fn a_page_counts_what_it_cannot_read() {
 #[test]
 fn errors_and_unreadable_responses_give_no_record() {
     let wait = LookUpResult::Throttled(Duration::from_secs(7));
+    // `Restricted` means that the API key may not read mails, and `NotNow` that the look-up may be retried.
     let cases = [
         (404, r#"{"statusCode":404,"name":"not_found"}"#, LookUpResult::NotFound),
         (401, r#"{"name":"restricted_api_key"}"#, LookUpResult::Restricted),

@@ -351,6 +351,7 @@ fn debug_shows_no_secret() {
 
 #[test]
 fn the_text_of_an_error_is_its_code_and_says_who_must_act() {
+    // (error, its public code, whether our configuration is at fault rather than the sender)
     for (error, code, ours) in [
         (SignatureError::EndpointClosed, "receipt_door_closed", true),
         (SignatureError::SecretInvalid, "receipt_secret_invalid", true),

@@ -1,5 +1,9 @@
-//! Tests the SMTP protocol on a single connection: buffering, extensions, login, reply parsing and TLS failures. The
-//! scripted server and its default replies are in `mod.rs`.
+//! Tests the SMTP protocol on a single connection: buffering, extensions, login, reply parsing and TLS failures.
+//!
+//! `send` and `converse` send a number of mails to a mock server that plays back the given replies, and return the
+//! results and a transcript of the client's writes. In it, `[connect]` marks a new connection, and `[handover]` the
+//! callback that records the attempt before the final dot. `SUCCESS_REPLIES` is the script of a successful send; tests
+//! replace its entry 3, the reply to EHLO that lists the server's extensions.
 
 use core::cell::Cell;
 
@@ -16,6 +20,7 @@ fn written(message: &str, extensions: &str) -> String {
 
 #[test]
 fn only_a_long_message_is_written_apart_from_its_dot() {
+    // 8 kB stay in the client's 16 KiB buffer until the final dot, and 32 kB do not. DSN is an irrelevant extension.
     let [short, long] = [2_000, 8_000].map(|lines| "ab\r\n".repeat(lines));
     assert!(written(&short, "DSN").contains(&format!("DATA\r\n[handover]{short}.\r\n")));
     assert!(written(&long, "DSN").contains(&format!("DATA\r\n{long}[handover].\r\n")));
@@ -31,11 +36,14 @@ fn a_server_without_plain_gets_user_and_password_in_turn() {
     let login = ["250-hi\r\n250 AUTH=LOGIN", "334 user", "334 password"];
     let (responses, written) = send(&[&SUCCESS_REPLIES[..3], &login, &SUCCESS_REPLIES[4..]].concat(), 1);
     assert_eq!(classification(&responses[0]), "Accepted");
+    // The user `ada` and the password `p@ss`, in base64.
     assert!(written.contains("AUTH LOGIN\r\nYWRh\r\ncEBzcw==\r\nMAIL"), "{written}");
 }
 
 #[test]
 fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
+    // The server refuses the first mail's only recipient, but accepts its pipelined DATA. It would read any further
+    // command as message text, so the second mail must open a new connection.
     let rest = [
         "250-hi\r\n250-PIPELINING\r\n250 AUTH PLAIN",
         "235 ok",
@@ -56,6 +64,7 @@ fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
 
 #[test]
 fn a_reply_may_be_long_but_not_endless() {
+    // The limit for one reply is 32 KiB.
     for (bytes, wanted) in [(30_000, "Accepted"), (40_000, "Unavailable Unreachable")] {
         let start = format!("220-{}", "a".repeat(bytes));
         let (responses, _) = send(&[&[&*start], &SUCCESS_REPLIES[..]].concat(), 1);
@@ -82,7 +91,7 @@ fn a_status_is_three_numbers() {
     }
 }
 
-/// A server to which only plain connections succeed, or none at all. It counts the attempts.
+/// A server that accepts only plain connections, or none if the script is `None`. The cell counts the attempts.
 struct PlainOnly(Option<Script>, Cell<usize>);
 
 impl Sockets for PlainOnly {
@@ -110,5 +119,6 @@ fn a_bad_certificate_is_distinguished_from_a_server_that_is_down() {
             .now_or_never();
         assert_eq!(classification(&response.unwrap()), wanted, "{url}");
     }
+    // Nothing was written to the unencrypted connection.
     assert_eq!(script.0.take().1, "");
 }

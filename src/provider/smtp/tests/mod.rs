@@ -111,11 +111,16 @@ const CC: usize = 7;
 const DATA: usize = 9;
 const END: usize = 10;
 
-/// Sends the test mail `mails` times. Returns the responses and the transcript.
+/// Sends the test mail, which has one recipient each in `to`, `cc` and `bcc`, `mails` times. Returns the responses and
+/// the transcript.
 fn send(replies: &[&str], mails: usize) -> (Vec<CallResult>, String) {
     converse(replies, &frozen(&Smtp), mails, Waited::Briefly, Some(TIMEOUT))
 }
 
+/// Sends the request `body` `mails` times against the scripted replies. Returns the responses and the transcript.
+///
+/// `waited` is how long the mail has been retried (`Briefly` for a new mail). The last argument is the timeout for the
+/// final reply; `None` cancels the mail before the final dot.
 fn converse(
     replies: &[&str],
     body: &str,
@@ -180,11 +185,13 @@ fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
         written.starts_with(start) && written.ends_with("\r\n.\r\nQUIT\r\n"),
         "{written}"
     );
+    // There is one connection. Each mail names its `bcc` only in `RCPT TO`, and has one line with an escaped dot.
     assert_eq!(
         ["[connect]", "hidden@", "\r\n..\r\n"].map(|text| written.matches(text).count()),
         [1, 2, 2]
     );
 
+    // If the reply to the first EHLO offers no STARTTLS, the client does not log in.
     let (response, written) = send_with_reply(1, "250-hi\r\n250 AUTH PLAIN");
     assert_eq!(
         (classification(&response).as_str(), written.contains("AUTH")),
@@ -214,6 +221,8 @@ fn a_connection_that_has_ended_between_two_mails_is_replaced() {
 
 #[test]
 fn a_disconnect_is_ambiguous_only_after_the_final_dot() {
+    // The server disconnects at each step in turn. From `RCPT TO` on, the mail could be the cause (`Unexplained`);
+    // before that, the server counts as down (`Unavailable`).
     for step in 0..=END {
         let (responses, written) = send(&SUCCESS_REPLIES[..step], 1);
         let wanted = if step == END {
@@ -264,6 +273,7 @@ fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
             Vec::from_iter(responses.iter().map(classification)),
             ["Refused RecipientUnknown", "Accepted"]
         );
+        // Both mails pipeline DATA, but only the second writes a message and its final dot.
         assert_eq!(
             ["[connect]", "DATA\r\n", "\r\n.\r\n"].map(|text| written.matches(text).count()),
             [connections, 2, 1]
@@ -275,8 +285,10 @@ fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
 fn a_health_check_ends_after_the_sender() {
     let body = Smtp.health_check("Northwind <post@example.com>");
     let (responses, written) = converse(&SUCCESS_REPLIES, &body, 1, Waited::Briefly, None);
+    // A health check has no recipient, so this refusal is its successful result.
     assert_eq!(classification(&responses[0]), "Refused MissingRequiredField");
     assert!(written.ends_with("MAIL FROM:<post@example.com>\r\nRSET\r\nQUIT\r\n"));
+    // If the server rejects the sender, the check fails.
     let (responses, _) = converse(
         &[&SUCCESS_REPLIES[..SENDER], &["550 no"]].concat(),
         &body,

@@ -1,5 +1,9 @@
 //! Tests the SMTP connection pool by sending mails concurrently to a mock server that limits connections. Time is
 //! simulated.
+//!
+//! The pool opens at most five connections. A mail has 10 s (`TIMEOUT`) to get a connection and write its message.
+//! Results are named by class and code: `Throttled Rate` means that the server was busy with our other mails,
+//! `Unavailable` that it is down, and `Ambiguous` that the mail may have been sent.
 
 use core::cell::Cell;
 use core::future::poll_fn;
@@ -21,9 +25,11 @@ struct Host {
     allows: usize,
     /// The greeting of each further connection.
     further: &'static str,
+    /// The delay of the reply to the final dot, which ends a message.
     last_reply_after: Duration,
     /// Overrides one reply: ((connection index, reply index), text, delay in seconds).
     overridden_reply: Option<((usize, usize), &'static str, u64)>,
+    /// The number of connection attempts so far.
     connections: Cell<usize>,
     now: Cell<Duration>,
     sleepers: RefCell<Vec<Waker>>,
@@ -66,6 +72,8 @@ impl<'a> Sockets for &'a Host {
 
 impl Socket for MockConnection<'_> {
     async fn read(&mut self) -> Result<Vec<u8>, Broken> {
+        // Use the override if it is for this connection and reply. Then count the reply, wait for its delay, and return
+        // it.
         if let Some((_, reply, seconds)) = self
             .0
             .overridden_reply
@@ -78,6 +86,7 @@ impl Socket for MockConnection<'_> {
         Ok(format!("{}\r\n", self.1).into_bytes())
     }
 
+    /// Chooses the next reply and its delay from what the client wrote.
     async fn write(&mut self, bytes: &[u8]) -> Result<(), Broken> {
         (self.1, self.2) = match bytes {
             b"DATA\r\n" => ("354 go on", ROUND_TRIP),
@@ -102,6 +111,7 @@ fn classifications(host: &Host, mails: usize) -> String {
         frozen(&Smtp),
     );
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
+    // This callback lets every mail proceed, and allows 30 s for the final reply.
     let consumer = Consumer(Script::default(), Waited::Briefly, Some(3 * TIMEOUT));
     let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &consumer));
     let all = calls.buffer_unordered(6).map(|response| classification(&response));
@@ -122,14 +132,19 @@ fn run<T>(host: &Host, work: impl Future<Output = T>) -> T {
 
 #[test]
 fn a_server_gets_as_many_connections_as_it_allows() {
+    // (connections allowed, greeting of excess connections, seconds until the final reply, mails, distinct results)
     for (allows, further, last_reply_s, mails, wanted) in [
         (9, HANGS, 0, 40, "Accepted"),
         (1, "421 busy", 0, 40, "Accepted"),
         (2, "554 go away", 0, 40, "Accepted"),
         (1, HANGS, 0, 40, "Accepted"),
+        // The final reply may take longer than 10 s.
         (9, HANGS, 12, 5, "Accepted"),
+        // The sixth mail times out, after waiting for one of the five connections.
         (9, HANGS, 9, 6, "Accepted, Throttled Rate"),
+        // The final reply misses its 30 s.
         (9, HANGS, 31, 5, "Ambiguous TimedOut"),
+        // The first mail occupies the only connection until the others time out.
         (1, "421 busy", 12, 5, "Accepted, Throttled Rate"),
         (1, HANGS, 12, 5, "Accepted, Throttled Rate"),
         (0, "421 busy", 0, 5, "Unavailable ServiceUnavailable"),
@@ -141,6 +156,7 @@ fn a_server_gets_as_many_connections_as_it_allows() {
             last_reply_after: Duration::from_secs(last_reply_s),
             ..Host::default()
         };
+        // The client always makes five connection attempts, and never repeats a failed one.
         assert_eq!(
             (&*classifications(&host, mails), host.connections.get()),
             (wanted, 5),
@@ -151,7 +167,9 @@ fn a_server_gets_as_many_connections_as_it_allows() {
 
 #[test]
 fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
+    // The indexes of the greeting and of the reply to MAIL FROM.
     let (greeting, sender) = (0, 2);
+    // (mails, ((connection, reply index), reply, delay in seconds), distinct results). Each mail opens one connection.
     for (mails, overridden_reply, wanted) in [
         (1, ((0, greeting), "220 slow", 3), "Accepted"),
         (1, ((0, sender), "250 too slow", 11), "Unavailable Unreachable"),
@@ -178,6 +196,8 @@ fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
 
 #[test]
 fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
+    // Reply 7 follows the greeting, EHLO, MAIL, three RCPT and DATA. It makes the first mail close the only connection,
+    // and the second mail's new connection then hangs.
     let final_dot = 7;
     let host = Host {
         allows: 1,

@@ -1,5 +1,13 @@
 //! Tests how SMTP replies are classified, and which recipients are left out of a mail. Many replies come from public
-//! reports; the expected results are model-labelled.
+//! reports; the expected results were labelled by a language model.
+//!
+//! `send` and `converse` send a mail to a mock server that plays back the given replies. `SUCCESS_REPLIES` is the
+//! script of a successful send. `SENDER`, `TO`, `CC`, `DATA` and `END` index its replies to MAIL FROM, the first two
+//! RCPT TO, DATA and the final dot.
+//!
+//! A result is a class and a code. `Refused` fails the mail, `Declined` retries it, `Unexplained` keeps it because the
+//! cause is unclear, and `Ambiguous` means that it may have been sent. `TestingRecipient` means that our account may
+//! mail only certain recipients.
 
 use super::*;
 
@@ -88,6 +96,7 @@ fn what_each_reply_means() {
     for (step, reply, wanted) in table {
         // Repeat the reply, because the mail has three recipients.
         let (responses, written) = send(&[&SUCCESS_REPLIES[..step], &[reply; 3]].concat(), 1);
+        // After an earlier failure, the final dot must not be written.
         assert_eq!(
             (classification(&responses[0]).as_str(), written.contains("\r\n.\r\n")),
             (wanted, step == END),
@@ -98,6 +107,9 @@ fn what_each_reply_means() {
 
 #[test]
 fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
+    // How long the mail has been retried: under three attempts (`Briefly`), at least three (`Tries`), 8 minutes
+    // (`Minutes`) or 80 (`ToTheEnd`). A recipient who can never get the mail is left out at once. Otherwise the mail
+    // usually waits: longer for `to` than for `bcc`, and longer if the reply suggests that our account is the cause.
     use Waited::{Briefly, Minutes, ToTheEnd, Tries};
     let [ok, no, gone, later] = [
         "250 ok",
@@ -207,6 +219,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
     ] {
         let mut script = SUCCESS_REPLIES;
         script[CC] = reply;
+        // After minutes of retries, the mail is sent without the refused `cc`, whatever the reason.
         let (mut responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Minutes, Some(TIMEOUT));
         let response = responses.remove(0);
         let refused = Smtp

@@ -1,5 +1,9 @@
 //! Tests what the SMTP provider reports to its callers: capabilities, advice, quoted refusals, message ids and refused
-//! recipients. The replies are made up, and model-labelled.
+//! recipients. The replies are made up, and were labelled by a language model.
+//!
+//! The helpers send one mail to a mock server that plays back `SUCCESS_REPLIES`, with some replies replaced. `SENDER`,
+//! `TO`, `CC`, `DATA` and `END` index the replies to MAIL FROM, the first two RCPT TO, DATA and the final dot. A result
+//! is a class and a code; `Unexplained` keeps the mail, because it is unclear whether it or our account is at fault.
 
 use super::*;
 use crate::mail::message::attachment::{Attachment, FileContent};
@@ -48,6 +52,7 @@ fn each_mistake_in_the_set_up_has_its_remedy() {
 fn each_refusal_is_quoted_once_and_that_of_the_login_never() {
     for (step, reply, wanted) in [
         (END, "250 ok", None),
+        // Reply 4 is the one to AUTH, which may quote the password.
         (4, "535 p@ss is wrong", None),
         (END, "554 spam", Some("554 spam")),
         (CC, "450 later", Some("bo@example.net: 450 later")),
@@ -58,6 +63,7 @@ fn each_refusal_is_quoted_once_and_that_of_the_login_never() {
 
 #[test]
 fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
+    // The server's queue id is appended to our mail id, if it has at most 60 safe characters.
     for (word, suffix) in [("1a-B_2", ".1a-B_2"), ("<a@b>", ""), (&"a".repeat(61), "")] {
         let (response, _) = send_with_reply(END, &format!("250 OK id={word}"));
         let message_id = format!("ntc_01234567{suffix}");
@@ -70,6 +76,8 @@ fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
 
 #[test]
 fn a_deferred_copy_is_left_out_only_if_the_mail_goes() {
+    // (reply for the `cc`, reply to the final dot, result, number of recipients reported as refused). The mail has had
+    // three attempts (`Waited::Tries`), which is enough to stop waiting for this `cc`.
     for (copy, end, wanted, left_out) in [
         ("400 no", "250 ok", "Accepted", 1),
         ("400 no", "400 no", "Unexplained RefusalUnexplained", 0),
@@ -111,6 +119,7 @@ fn one_keyword_or_status_can_decide_the_classification() {
         (END, "554 Message rejected as spam: SPF failed", unexplained),
         (END, "554 Not identity/a.example", "Misconfigured TestingRecipient"),
     ] {
+        // Repeat the reply, because the mail has three recipients.
         let (responses, _) = send(&[&SUCCESS_REPLIES[..step], &[reply; 3]].concat(), 1);
         assert_eq!(classification(&responses[0]), wanted, "{reply}");
     }
@@ -121,6 +130,7 @@ fn nobody_is_left_out_for_a_fault_of_ours_however_long_the_mail_has_waited() {
     for reply in ["452 Too many recipients", "550 Relay denied"] {
         let mut script = SUCCESS_REPLIES;
         script[CC] = reply;
+        // Even after the longest wait, the client quits at the refused `cc` instead of sending to the others.
         let (_, written) = converse(&script, &frozen(&Smtp), 1, Waited::ToTheEnd, Some(TIMEOUT));
         assert!(written.ends_with("RCPT TO:<bo@example.net>\r\nQUIT\r\n"), "{written}");
     }

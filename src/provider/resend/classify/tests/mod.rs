@@ -13,13 +13,19 @@ use crate::mail::id::MESSAGE_ID_CHARS_MAX;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Want {
     Accepted,
+    /// The mail fails permanently.
     Refused(Code),
+    /// This mail was rejected, but a retry may succeed.
     Declined(Code),
+    /// Rejected, and it is unclear whether the mail or our account is at fault.
     Unexplained(Code),
     Throttled(ThrottleKind),
     Misconfigured(Code),
+    /// An earlier request with the same idempotency key is still running.
     InProgress,
+    /// The idempotency key was already used with a different body.
     PayloadConflict,
+    /// The mail may have been accepted.
     Ambiguous(Code),
 }
 use Want::{Accepted, Ambiguous, Declined, InProgress, Misconfigured, PayloadConflict, Refused, Throttled};
@@ -113,7 +119,7 @@ const TABLE: &[(u16, Body, Want)] = &[
     (405, Error("method_not_allowed", ""),                       Misconfigured(Code::EndpointWrong)),
     (407, HTML,                                                  Misconfigured(Code::EndpointWrong)),
     (408, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
-    // 409: never "sent".
+    // 409: a conflict never proves that the mail was sent.
     (409, Error("concurrent_idempotent_requests", ""),           InProgress),
     (409, Error("resource_locked", ""),                          Throttled(ThrottleKind::Rate)),
     (423, Error("resource_locked", ""),                          Throttled(ThrottleKind::Rate)),
@@ -155,7 +161,7 @@ const TABLE: &[(u16, Body, Want)] = &[
     (418, Error("something_new", ""),                            UNEXPLAINED),
     (431, HTML,                                                  Ambiguous(Code::ResponseUnreadable)),
     (431, Lost,                                                  Ambiguous(Code::ResponseUnreadable)),
-    // The message decides.
+    // Keywords in the message decide whether the mail is at fault.
     (400, Error("something_new", "A header is invalid."),        Refused(Code::BadRequest)),
     (418, Error("something_new", "It has a virus."),             Refused(Code::RequestRefused)),
     (422, Error("something_new", "The mail is too large."),      Refused(Code::Unprocessable)),
@@ -317,6 +323,7 @@ fn messages_are_matched_ignoring_case_up_to_the_length_limit() {
         None,
     );
     assert_eq!(shape(&upper), Misconfigured(Code::TestingRecipient));
+    // The padding pushes the known phrase beyond the limit, so only the general rule for 403 matches.
     let far = format!("{}{TESTING}", "é".repeat(MESSAGE_BYTES_MAX));
     let body = Some(
         serde_json::json!({"name": "validation_error", "message": far})

@@ -22,7 +22,9 @@ fn waits() {
     let day = Error("daily_quota_exceeded", "");
     let month = Error("monthly_quota_exceeded", "");
     let running = Error("concurrent_idempotent_requests", "");
-    // (status, body, Retry-After, seconds)
+    // (status, body, Retry-After, expected wait in seconds). The clock is at 23:30:00, and `HTML` is a proxy's error
+    // page. The defaults are 1 s for the rate limit and 5 s for a running request; waits are clamped to between 1 s and
+    // a day.
     let cases = [
         (429, rate, None, Some(1)),
         (429, rate, Some("17"), Some(17)),

@@ -8,7 +8,9 @@ use crate::mail::delivery::Named;
 
 mod recipients;
 
+/// Sealpost's id of the test mail.
 const OURS: &str = "inv_0123456789";
+/// Resend's id of the test mail.
 const MAIL: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 /// 2026-01-01T00:00:00Z.
 const AT: Millis = Millis::new(1_767_225_600_000);
@@ -93,6 +95,7 @@ fn event_names_and_ranks_agree_with_the_schema() {
             )
         })
         .collect();
+    // (event type, resulting delivery state, precedence among events with the same timestamp, is a failure)
     let expected = [
         ("scheduled", "scheduled", 0, false),
         ("sent", "sent", 1, false),
@@ -106,6 +109,7 @@ fn event_names_and_ranks_agree_with_the_schema() {
         ("complained", "complained", 7, true),
     ];
     assert_eq!(words, expected);
+    // The schema's CHECK constraints must list the same values. The column `news` holds the event type.
     let schema = include_str!("../../../../../migrations/0002_hearing_back.sql");
     let list = |words: &[&str]| {
         let quoted: Vec<String> = words.iter().map(|word| format!("'{word}'")).collect();
@@ -303,6 +307,7 @@ fn events_of_another_environment_are_recognised() {
 
 #[test]
 fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
+    // Returns (Resend's id, Sealpost's id) as parsed from the event, or two `None` if the event is rejected.
     let ids = |changes: Value| match read_value(&event("email.sent", &changes)) {
         Reading::About(provider_event) => (Some(provider_event.message_id), provider_event.tagged_id),
         other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
@@ -317,10 +322,12 @@ fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
     for id in [json!(null), json!(5), json!(""), json!("a b"), json!("a".repeat(129))] {
         assert_eq!(ids(json!({ "email_id": id })), (None, None));
     }
+    // A tag that is not a valid Sealpost id is ignored.
     for tag in ["short", "has--20space-and-more", "x.y.z.0123456789", ""] {
         let tags = json!({ "sealpost_id": tag });
         assert_eq!(ids(json!({ "tags": tags })), (mail.clone(), None), "{tag}");
     }
+    // Without tags, our id is read from the `Message-ID` header.
     let message_id = format!("<{OURS}.production@mail.example.com>");
     let of_staging = format!("<{OURS}.staging@mail.example.com>");
     for headers in [
@@ -341,6 +348,7 @@ fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
     // Another environment may use a copy of our database, and so have the same mail ids.
     let copied = json!({ "tags": null, "headers": { "Message-ID": of_staging } });
     assert_eq!(read_value(&event("email.sent", &copied)), Reading::OtherEnvironment);
+    // A header in any other format than `<id.environment@domain>` is ignored.
     for value in [
         OURS.to_owned(),
         format!("<{OURS}>"),

@@ -3,7 +3,8 @@
 use super::super::super::event_recipient::RECIPIENTS_MAX;
 use super::*;
 
-/// Returns the address that a bounce is attributed to, or `None` if it could be any of several.
+/// Parses a bounce whose `data` has these members. Returns the address that it is attributed to, `None` if it could be
+/// any of several, or "nobody" if it has no valid address.
 fn bounced(changes: &Value) -> Option<String> {
     match about("email.bounced", changes).named {
         Named::One(address) => Some(address.hash_input()),
@@ -100,6 +101,7 @@ fn an_unparsable_entry_still_counts_as_a_recipient() {
 
 #[test]
 fn an_event_over_the_recipient_limit_is_not_attributed() {
+    // All entries are the same address, but one beyond the limit is not read, and so could be somebody else.
     let to = |count: usize, entry: &str| json!({ "to": vec![entry; count] });
     let one = "a@example.com";
     assert_eq!(bounced(&to(RECIPIENTS_MAX, one)).as_deref(), Some(one));
