@@ -27,12 +27,14 @@ use crate::ports::{Clock as _, World};
 
 const DECISION_INVALID: Fault = Fault::new(FieldCode::DecisionInvalid, "Send accepted, declined or waitlisted.");
 
-/// The family of the mail that announces the decision.
+/// The family (the configured kind of mail) that announces the decision.
 const FAMILY: &str = "application_decision";
 
 /// How often a decision reads the application again after a concurrent change.
 const READS_MAX: u32 = 3;
 
+// The request bodies. Each field's type names its validation rule, which `parse` applies. `..form` adds the fields that
+// all forms have: id, name and email.
 flow_request! {
     /// Somebody applies for a programme.
     #[schemars(example = json!({ "id": "application-0001", "name": "Ada", "email": "ada@example.org", "programme": "Tea" }))]
@@ -55,6 +57,7 @@ flow_request! {
     }
 }
 
+// The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
 kinds! {
     Verdict(Decision) -> Decision = |member, problems| member.required(problems, decision);
     MailId(String) -> String = |member, problems| member.required(problems, text::id);
@@ -65,6 +68,7 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
     let now = world.clock().now();
     let request = ApplicationRequest::parse(form)?;
     let (Form { id, name, email, .. }, programme, message) = (request.form, request.programme, request.message);
+    // These normalised values are stored, and compared if the same form id is submitted again.
     let fields = json!({
         "name": text::compared(&name),
         "email": email.email,
@@ -95,7 +99,7 @@ pub enum Outcome {
         decision: Decision,
         /// Its mail, with `duplicate` set if the same decision was made before.
         mail: OwedMail,
-        /// To be published after the response.
+        /// The mail to put into the queue after the response.
         to_publish: Vec<Reservation>,
     },
     /// There is no such application.
@@ -104,8 +108,10 @@ pub enum Outcome {
     Otherwise(Decision, Option<String>),
 }
 
-/// Decides about an application and records the mail that says so. Repeating a decision changes and sends nothing, unless its
-/// mail is known to have reached nobody and the request names that mail in `replaces`.
+/// Records a decision and the mail that announces it.
+///
+/// Repeating a decision changes and sends nothing. The exception is a mail that never went out (it failed, expired, or
+/// was suppressed or canceled): naming it in `replaces` sends a new one.
 ///
 /// # Errors
 /// [`IntakeError`]; after an ambiguous database error the same request may be repeated.
@@ -120,6 +126,7 @@ pub async fn decide_application<W: World>(
         let Some(seen) = application(world.database(), id).await? else {
             return Ok(Outcome::Unknown);
         };
+        // Match on the current decision, and on its mail as `(id, sequence number, status)`.
         match (seen.decision, seen.mail()) {
             // The earlier mail never reached the applicant and the caller asks to replace it, so a new mail is sent.
             (Some(before), Some((mail, _, status)))
@@ -127,9 +134,11 @@ pub async fn decide_application<W: World>(
                     && status.reached_nobody()
                     && request.replaces.as_ref() == Some(&mail) => {}
             (Some(before), Some(mail)) if before == request.decision => return Ok(repeated_decision(before, mail)),
+            // Changing a decision requires the id of its mail (`outbox_id`) in `replaces`.
             (Some(before), _) if request.replaces != seen.outbox_id => {
                 return Ok(Outcome::Otherwise(before, seen.outbox_id));
             }
+            // The first decision, or a valid replacement.
             (_, _) => {}
         }
         if let Some(outcome) = decide_once(world, config, &seen, &request).await? {
@@ -176,7 +185,8 @@ async fn decide_once<W: World>(
     let draft = json!({
         "family": FAMILY,
         "key": { "applicationId": seen.id, "decision": request.decision.as_str() },
-        // A decision that is made again after another one needs a new mail.
+        // `round` rises with each decision. Without it, the second "accepted" in accepted, declined, accepted would be
+        // dropped as a duplicate of the first.
         "revision": seen.round,
         "to": { "email": seen.email, "name": seen.name },
         "data": without_nulls(json!({
@@ -189,6 +199,7 @@ async fn decide_once<W: World>(
     });
     let intents = intents_of(world, config, &[draft])?;
     let new = new_intents(world, config, &intents, now);
+    // Fail if the current settings reject the mail, unless it is already recorded.
     refuse_unless_known(world, &intents, &new).await?;
     let Some(intent) = new.first() else {
         return Err(IntakeError::Database(DatabaseError::Shape));

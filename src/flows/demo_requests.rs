@@ -17,6 +17,8 @@ use crate::ports::{Clock as _, World};
 /// The response time that the confirmation promises.
 const REPLY_WITHIN: &str = "one working day";
 
+// The request body. Each field's type names its validation rule, which `parse` applies. `..form` adds the fields that
+// all forms have: id, name and email.
 flow_request! {
     /// Somebody asks for a demo.
     #[schemars(example = json!({ "id": "demo-0001", "name": "Ada", "email": "ada@example.org" }))]
@@ -34,6 +36,8 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
     let now = world.clock().now();
     let request = DemoRequest::parse(form)?;
     let Form { id, name, email, .. } = request.form;
+    // The form's values are needed twice: normalised and without a time, to compare with a repeated submission, and as
+    // entered, for the team's mail.
     let values = |line: fn(&str) -> String, submitted_at: Option<String>| {
         without_nulls(json!({
             "name": line(&name),
@@ -45,6 +49,8 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         }))
     };
     let fields = values(text::compared, None).to_string();
+    // The two mails, written as an app would request them. `family` selects the template, and `key` prevents
+    // duplicates.
     let drafts = [
         json!({
             "family": "demo_request_visitor",
@@ -72,7 +78,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
     };
     let mut intents = intents_of(world, config, &drafts)?;
     if let Some(to_team) = intents.last_mut() {
-        // The team's reply goes to the form user.
+        // The team's reply goes to the visitor.
         to_team.content.head.reply_to.push(Address {
             name: Some(name.clone()),
             ..email.clone()
@@ -84,6 +90,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
 /// The moment as the team reads it: `17 December 2026, 09:30 UTC`.
 fn submitted_at(now: crate::mail::time::Millis) -> String {
     let clock = now.to_string();
+    // The `09:30` of `2026-12-17T09:30:00Z`.
     let minute = clock.get(11..16).unwrap_or_default();
     format!("{}, {minute} UTC", text::day(now))
 }

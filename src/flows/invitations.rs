@@ -1,8 +1,8 @@
 //! The invitation flow: an app invites up to a hundred colleagues to a programme, and gets a result for each.
 //!
 //! An invitation's id is a hash of the programme and the address, so inviting somebody twice sends one mail. The hash
-//! also depends on the app's namespace (its *key space*), which changes with its name or rules. Ids from former key
-//! spaces are therefore checked too.
+//! also depends on the app's namespace (its *key space*), which changes if the app is renamed or its access rules
+//! change. So that nobody is invited again after such a change, the ids from former key spaces are checked too.
 
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -35,9 +35,9 @@ const PLACE_MISSING: Fault = Fault::new(
 );
 const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 100.");
 
-/// The family of the invitation mail.
+/// The family (the configured kind of mail) of invitations.
 const FAMILY: &str = "invitation";
-/// The only field of its key.
+/// The only field of the key by which duplicates of that mail are recognised.
 const KEY_FIELD: &str = "invitationId";
 /// The placeholder in `acceptUrl` for the invitation's id.
 const ID_PLACEHOLDER: &str = "{invitation}";
@@ -83,10 +83,11 @@ pub struct Invitation {
 pub struct Done {
     /// One for each colleague, in the order of the request.
     pub items: Vec<Item>,
-    /// To be published after the response.
+    /// The mails to put into the queue after the response.
     pub to_publish: Vec<Reservation>,
 }
 
+// The request body. Each field's type names its validation rule, which `parse` applies.
 flow_request! {
     /// Colleagues who are invited to one programme.
     #[schemars(example = json!({
@@ -108,6 +109,7 @@ flow_request! {
     }
 }
 
+// The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
 kinds! {
     AcceptUrl(String) -> String = |member, problems| member.required(problems, accept_url);
     #[schemars(range(max = REVISION_MAX))]
@@ -122,13 +124,17 @@ struct Colleague {
     invitation_id: String,
     email: String,
     name: Option<String>,
+    /// The ids and mail keys that this invitation would have had in former key spaces.
     former: Vec<FormerInvitation>,
 }
 
 /// The data to record. Each list has one entry for each colleague, in the same order.
 struct Rows {
+    /// The validated mail requests.
     intents: Vec<Intent>,
+    /// The same mails as database rows.
     new: Vec<NewIntent>,
+    /// The invitations' rows.
     invited: Vec<Invited>,
 }
 
@@ -163,6 +169,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     let now = world.clock().now();
     let request = InvitationsRequest::parse(request)?;
     let owners = Owners::of_caller(config);
+    // The programme's id within the app's current key space.
     let own_id = owners.key_spaces(&request.programme_id).current;
     let mut colleagues: Vec<Colleague> = Vec::new();
     // For each entry, the colleague's position and whether it is their first mention, or the error.
@@ -195,8 +202,10 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     };
     let database = world.database();
     let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
-    // First attempt the write with the current ids. It returns `None` if a colleague was invited under a former id.
+    // `recorded` is `None` until the write has succeeded. Without any valid address, there is nothing to write.
     let mut recorded = rows.new.is_empty().then(Vec::new);
+    // The usual case: the settings reject no mail, so write with the current ids. `invite` returns `None` if a
+    // colleague was invited under a former id.
     if recorded.is_none() && rows.intents.iter().all(|intent| intent.refusal.is_none()) {
         recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
     }
@@ -208,9 +217,11 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
             .zip(ids)
             .for_each(|(colleague, id)| colleague.invitation_id = id);
         rows = Rows::of(world, config, &request, &colleagues, now)?;
+        // Fail if the current settings reject a mail that is not already recorded.
         refuse_unless_known(world, &rows.intents, &rows.new).await?;
         recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
     }
+    // Still `None`: a concurrent request has changed the ids in use. The caller may retry.
     let recorded = recorded.ok_or(IntakeError::Database(DatabaseError::Busy))?;
     let (mails, to_publish) = mails_of(&rows.new, &recorded, config, now)?;
     let items = named
@@ -239,7 +250,8 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     Ok(Done { items, to_publish })
 }
 
-/// The id of a colleague's invitation in each former key space, with the keys of its first mail and of the requested one.
+/// Returns the id that a colleague's invitation would have in each former key space, with the deduplication keys of its
+/// first mail (revision 0) and of the requested reminder.
 fn former_invitations(
     config: &Config,
     owners: &Owners,
@@ -276,7 +288,7 @@ fn reminder(value: &Value) -> Result<u32, Fault> {
         .ok_or(REVISION_INVALID)
 }
 
-/// One entry of the list, or the first thing that is wrong with it.
+/// Validates one entry of `colleagues`, and returns its address or its first error.
 fn address(entry: Member<'_>) -> Result<Address, FieldError> {
     let mut problems = Problems::default();
     let address = entry.address(&mut problems);
@@ -285,6 +297,7 @@ fn address(entry: Member<'_>) -> Result<Address, FieldError> {
     address.map_err(|problem| first(problem).unwrap_or_else(|| COLLEAGUES_EXPECTED.at(&entry.place)))
 }
 
+/// Builds the request for a colleague's mail, as an app would submit it.
 fn draft(request: &InvitationsRequest, colleague: &Colleague) -> Value {
     json!({
         "family": FAMILY,

@@ -31,7 +31,7 @@ const ADDRESS_NUMBERS: usize = 4;
 
 /// Whether the text has a web or mail address in it.
 pub(super) fn has_link(text: &str) -> bool {
-    // Domains are read without invisible characters, and with the dots of Chinese and Japanese as dots.
+    // Mail clients ignore invisible characters in a domain, and accept the Chinese and Japanese full stops as dots.
     let text = text
         .replace(is_hidden, "")
         .replace(['\u{3002}', '\u{ff0e}', '\u{ff61}'], ".");
@@ -44,7 +44,7 @@ pub(super) fn has_link(text: &str) -> bool {
             .any(is_host)
 }
 
-/// Whether a character can be part of a label. A letter may consist of several characters, and a domain may hold emoji.
+/// Whether a character can be part of a label (the text between two dots). That includes combining marks and emoji.
 fn is_word(c: char) -> bool {
     c.is_alphanumeric() || (!c.is_ascii() && !c.is_whitespace())
 }
@@ -59,6 +59,8 @@ fn is_host(run: &str) -> bool {
     {
         return true;
     }
+    // This stays true while all labels so far are initials or titles, as in `Prof.Dr.Green`. A slash, as in `T.Me/x`,
+    // rules out a name.
     let mut is_name = !run.ends_with('/');
     labels.iter().zip(labels.iter().skip(1)).any(|(before, after)| {
         is_name &= is_shortened(before);
@@ -71,16 +73,18 @@ fn is_host(run: &str) -> bool {
     })
 }
 
-/// An initial (the second of `H.-J.`, too), or an abbreviation that begins with a capital.
+/// Whether a label is an initial (including the `-J` of `H.-J.`) or a capitalised abbreviation.
 fn is_shortened(label: &str) -> bool {
     let label = label.trim_start_matches('-');
     let is_known = ABBREVIATIONS.iter().any(|known| known.eq_ignore_ascii_case(label));
     label.starts_with(char::is_uppercase) && (label.chars().count() == 1 || is_known)
 }
 
-/// Returns each prefix of a label that a mail program may take for the top-level domain, as IANA's list spells it. Programs
-/// differ in where it ends: at a sign, an emoji, a digit or a letter of another script.
+/// Returns, in punycode, each prefix of a label that a mail client may read as the top-level domain: `shop-now` gives
+/// `shop-now` and `shop`.
 fn endings(label: &str) -> impl Iterator<Item = String> {
+    // Clients differ in where a domain ends. From lenient to strict, it consists of: word characters and hyphens; word
+    // characters; letters and digits; Latin letters only.
     let within: [fn(char) -> bool; 4] = [
         |c| is_word(c) || c == '-',
         is_word,

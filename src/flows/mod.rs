@@ -4,10 +4,10 @@
 //! IO steps of every flow, and what a crash right after each leaves behind:
 //!
 //! 1. *Record* (one transaction): the business rows and the mails. After a crash the page submits the same form again,
-//!    which changes nothing and gets the same response. The relay queues the mails.
+//!    which changes nothing and gets the same response. The cron job finds the mails and queues them.
 //! 2. *Respond*, then *publish* the mails to the queue (see [`crate::pipeline::publish`]).
 //!
-//! Only a decision about an application reads first, because the application holds its mail's recipient.
+//! Deciding an application has an additional read before these steps, to find the mail's recipient.
 //!
 //! Anybody can enter any address into a public form. Text that is mailed to such an address must therefore be short, on
 //! one line and without links, so that the form cannot be used for spam.
@@ -57,7 +57,7 @@ pub struct Done {
     pub duplicate: bool,
     /// The mails that were recorded for it.
     pub mails: Vec<OwedMail>,
-    /// To be published after the response.
+    /// The mails to put into the queue after the response.
     pub to_publish: Vec<Reservation>,
 }
 
@@ -82,6 +82,8 @@ fn mails_of(
     config: &Config,
     now: Millis,
 ) -> Result<(Vec<OwedMail>, Vec<Reservation>), IntakeError> {
+    // `build_response` takes all intents, the distinct ones, and a mapping from the former to the latter. Here both
+    // lists are the same, so each intent maps to itself.
     let first_of: Vec<usize> = (0..new.len()).collect();
     let accepted = build_response(new, new, &first_of, recorded, config, now).ok_or(DatabaseError::Shape)?;
     let families = new.iter().map(|intent| intent.family.clone());
@@ -95,7 +97,8 @@ fn mails_of(
     Ok((mails, accepted.to_publish))
 }
 
-/// The key hashes that this mail would have if any app or public page had submitted it.
+/// Returns the deduplication keys that this mail would have if any app or public page had submitted it. Apps can have
+/// separate namespaces for keys, and each active secret gives another hash.
 fn other_submitters_keys(config: &Config, intent: &Intent) -> Vec<String> {
     let mut keys = Vec::new();
     for space in Owners::all_key_spaces(config, &intent.family) {
@@ -106,7 +109,7 @@ fn other_submitters_keys(config: &Config, intent: &Intent) -> Vec<String> {
     keys
 }
 
-/// Records a form with its mails.
+/// Records a form, the business record that it creates (such as a sales lead), and its mails.
 ///
 /// Form ids are global, so a known id is a duplicate whoever submits it, even if the current settings would refuse its
 /// mails.
@@ -118,6 +121,7 @@ async fn record_form<W: World>(
     intents: &[Intent],
     now: Millis,
 ) -> Result<Done, IntakeError> {
+    // `refusal` is set on a mail that the current settings reject. That is an error only for a new form.
     if let Some(problem) = joined(intents.iter().filter_map(|intent| intent.refusal.as_ref()))
         && !is_recorded(world.database(), submission.id).await?
     {
@@ -140,6 +144,7 @@ async fn record_form<W: World>(
             })
         }
         Submitted::TooMany => Err(Problem::new(RefusalCode::TooManyForAddress).into()),
+        // The form's id was submitted before with different field values.
         Submitted::OtherFingerprint => Err(Problem::new(RefusalCode::FormKnownWithOtherWords).into()),
     }
 }

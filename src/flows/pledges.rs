@@ -34,6 +34,8 @@ const CURRENCY_INVALID: Fault = Fault::new(
     "Send a currency as three capital letters, such as EUR.",
 );
 
+// The request body. Each field's type names its validation rule, which `parse` applies. `..form` adds the fields that
+// all forms have: id, name and email.
 flow_request! {
     /// Somebody pledges money.
     #[schemars(example = json!({
@@ -49,6 +51,7 @@ flow_request! {
     }
 }
 
+// The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
 kinds! {
     ClearAmount(String) -> String = clear_amount;
     Currency(String) -> String = |member, problems| member.required(problems, currency);
@@ -64,6 +67,7 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         beneficiary,
     } = PledgeRequest::parse(form)?;
     let Form { id, name, email, .. } = form;
+    // These normalised values are stored, and compared if the same form id is submitted again.
     let fields = json!({
         "name": text::compared(&name),
         "email": email.email,
@@ -73,6 +77,7 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
     })
     .to_string();
     let request = request_id(world.random());
+    // The mail, written as an app would request it. `family` selects the template, and `key` prevents duplicates.
     let draft = json!({
         "family": "pledge_receipt",
         "key": { "pledgeId": id },
@@ -102,6 +107,7 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
     record_form(world, config, &submission, &fact, &intents, now).await
 }
 
+/// Validates the field `amount`. An ambiguous amount is an error that suggests both readings.
 fn clear_amount(member: &Member<'_>, problems: &mut Problems) -> Option<String> {
     match member.required(problems, |value| value.as_str().and_then(amount).ok_or(AMOUNT_INVALID))? {
         Amount::Clear(amount) => Some(amount),
@@ -135,6 +141,7 @@ fn amount(text: &str) -> Option<Amount> {
         (whole, rest.get(1..))
     });
     let mark = last.and_then(|at| text.get(at..=at));
+    // Whether the digits are grouped by thousands: one to three, and then groups of exactly three.
     let groups = |text: &str| {
         let mut parts = text.split(['.', ',']);
         let first = parts.next().is_some_and(|first| (1..=3).contains(&first.len()));
@@ -147,15 +154,18 @@ fn amount(text: &str) -> Option<Amount> {
             let one_mark = text.matches(['.', ',']).all(|other| other == mark);
             (one_mark && groups(&text)).then(|| clear(&text.replace(mark, ""), None))?
         }
+        // Two different separators, as in `1.250,50`: the last one is the decimal mark.
         (Some(fraction), _) if whole.contains(['.', ',']) => {
             groups(whole).then(|| clear(&whole.replace(['.', ','], ""), Some(fraction)))?
         }
+        // One separator before three digits, as in `1.250`, is ambiguous.
         (Some(fraction), _) if fraction.len() == 3 && (1..=3).contains(&whole.len()) && !whole.starts_with('0') => {
             match (
                 clear(&format!("{whole}{fraction}"), None)?,
                 clear(whole, Some(fraction))?,
             ) {
                 (Amount::Clear(thousands), Amount::Clear(fraction)) => {
+                    // The suggestion must not have three decimals again, so drop a zero (`1.25`) or add one (`1.0050`).
                     let short = fraction.strip_suffix('0').map(str::to_owned);
                     Some(Amount::Ambiguous([thousands, short.unwrap_or(format!("{fraction}0"))]))
                 }
@@ -216,6 +226,7 @@ mod tests {
             ("1,250.50", "1250.50"),
             ("1.250,50", "1250.50"),
             ("1.250.000", "1250000"),
+            // The empty string stands for a rejected amount.
             ("12,34,567", ""),
             ("0.125", "0.125"),
             ("1250.125", "1250.125"),

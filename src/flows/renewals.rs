@@ -1,9 +1,9 @@
-//! The renewal flow: records notices that announce a subscription's next charge, to be sent within the family's window
-//! before it.
+//! The renewal flow: records notices that announce a subscription's next charge. Each becomes an *intent* (a request
+//! for one mail), which is sent within a configured period before the charge.
 //!
-//! An app corrects a notice by submitting a higher *revision*, which cancels lower ones that are still waiting. Those
-//! are found by two kinds of hash: a *business key* identifies one revision, and a *fact key* identifies the notice
-//! across all revisions.
+//! An app corrects a notice by submitting it with a higher *revision*. If revision 0 says EUR 12 and is still waiting,
+//! revision 1 with EUR 15 cancels it. Earlier revisions are found by two kinds of hash: a *business key* identifies one
+//! revision, and a *fact key* identifies the notice across all revisions.
 
 use serde_json::{Value, json};
 
@@ -32,12 +32,13 @@ const KIND: &str = "renewal";
 /// The template variable for the date of the charge.
 const RENEWS_ON: &str = "renewsOn";
 
-/// How many lower revisions a correction looks for by their business keys, beside revision 0. That finds notices without a fact
-/// key: those of `/v1/intents` and of earlier versions.
+/// How many lower revisions, besides revision 0, a correction looks up by business key. This finds notices that have no
+/// fact key, because `/v1/intents` or an earlier release recorded them.
 const REVISIONS_BELOW_MAX: u32 = 16;
 
 const NOTICES_EXPECTED: Fault = Fault::new(FieldCode::NoticesExpected, "Send a list of 1 to 100 notices.");
 
+// The request bodies. Each field's type names its validation rule, which `parse` applies.
 flow_request! {
     /// Renewal notices that are recorded together, all or none.
     #[schemars(example = json!({ "notices": [{
@@ -70,6 +71,8 @@ flow_request! {
     }
 }
 
+// The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`. `WrittenTime` keeps the
+// original text beside the instant, for the sake of its UTC offset.
 kinds! {
     #[schemars(length(min = 1, max = NOTICES_MAX))]
     Notices(Vec<Notice>) -> Vec<Notice> = |member, problems| {
@@ -94,6 +97,7 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
         let read = intents_of(world, config, &[draft(notice)]);
         let read = read.map_err(|problem| with_paths_of_notices(problem, Some(index)))?;
         for mut intent in read {
+            // `refusal` is an error that is reported later, and only if the notice is not a duplicate.
             intent.refusal = intent
                 .refusal
                 .map(|problem| with_paths_of_notices(problem, Some(index)));
@@ -106,8 +110,10 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
     }
 }
 
-/// All hashes under which revisions of these notices may be stored: for each secret, and each namespace (key space)
-/// that the app has had.
+/// Returns all hashes under which revisions of these notices may be stored.
+///
+/// A hash depends on a secret, which can be rotated, and on the app's namespace (key space), which can change. So every
+/// combination is listed.
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
@@ -124,8 +130,11 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
         // Revisions of the same notice share a number: the position of the first in the request.
         let fact = seen.iter().position(|other| *other == name).unwrap_or(seen.len());
         seen.push(name);
+        // The range starts at 1 or above, because revision 0 is always added below.
         let nearest = revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=*revision;
         for space in spaces.former().chain([spaces.current.as_str()]) {
+            // Fact keys are written to some spaces, and only looked up in the others. The shared space is the one that
+            // the app used before it got a private one.
             let is_stored = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
             let is_shared = spaces.shared.as_deref() == Some(space);
             let key_of = |key, secret_id| RevisionKey {
@@ -134,7 +143,8 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
                 secret_id,
                 is_shared,
             };
-            // There is one fact key for each secret and spelling, in the order of the business keys.
+            // Add the business key of revision 0, and the fact key. Both lists have the same order: by secret, and then
+            // the normalised spelling before the original one. A `secret_id` marks a fact key that is to be stored.
             let mut fact_keys = facts_for(&config.keys, space, identity).into_iter();
             for secret in config.keys.accepted() {
                 for (first, fact_key) in business_keys(secret, space, identity, 0)
@@ -173,8 +183,8 @@ fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem 
 
 /// Sets the date that the mail shows to the recipient's local date.
 ///
-/// Duplicates are detected from `meant`, which keeps the UTC date and normalised texts. A repeat with another UTC
-/// offset or other invisible characters therefore still matches.
+/// Duplicates are compared by a separate copy of the data, which keeps the UTC date and has normalised texts. A repeat
+/// with another UTC offset or other invisible characters therefore still matches.
 fn on_day(mut intent: Intent, day: &str) -> Intent {
     if let Body::Data(data) = &mut intent.content.body {
         let mut meant = data.clone();
@@ -222,7 +232,7 @@ fn draft(notice: &Notice) -> Value {
             "cancelBy": notice.cancel_by,
             "paymentMethod": notice.payment_method,
         })),
-        // A signed link that a corrected notice must repeat.
+        // The cancellation link is signed, so it is passed as a secret, which operators cannot see.
         "secret": notice.cancel_url.as_ref().map(|url| json!({ "cancelUrl": url })),
     })
 }

@@ -1,6 +1,9 @@
 //! Macros that declare the request bodies of the form endpoints (flows). One declaration, such as `struct Form { name:
 //! Name, }`, yields the struct, its validation and its OpenAPI schema. Each member's type is a `Kind`, which names a
 //! validation rule.
+//!
+//! A `Member` is an unvalidated JSON field with its path. Validators add their errors to `Problems`, so that one
+//! response can list them all.
 
 use serde_json::Value;
 
@@ -34,6 +37,7 @@ impl<K: Kind> Kind for Option<K> {
     fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked> {
         let is_blank = |value: &Value| K::BLANK_IS_ABSENT && value.as_str().is_some_and(|text| text.trim().is_empty());
         let sent = member.get().filter(|value| !is_blank(value));
+        // An invalid value also gives `Some(None)`, but its error in `problems` fails the request.
         Some(sent.and_then(|_| K::check(member, problems)))
     }
 }
@@ -52,6 +56,7 @@ macro_rules! kinds {
         $(#[$meta:meta])*
         $name:ident($sent:ty) -> $checked:ty = $check:expr $(, BLANK_IS_ABSENT = $blank:literal)?;
     )*) => {$(
+        // The type only names the rule, and has no values.
         pub(crate) enum $name {}
 
         impl $crate::flows::request::Kind for $name {
@@ -64,14 +69,16 @@ macro_rules! kinds {
             }
         }
 
+        // Give the rule the OpenAPI schema of its JSON type.
         $crate::mail::message::fields::documented!(self::$name as #[schemars(inline)] struct $name($(#[$meta])* $sent););
     )*};
 }
 pub(super) use kinds;
 
-/// Declares requests whose members are [`Kind`]s, and are checked in their order. Comments and `schemars` attributes go into the
-/// OpenAPI document. `..name: Type` stands for all members of another such struct. A member is sent in camel case, or by the
-/// name in quotation marks.
+/// Declares request structs whose members are validated in order, each by its [`Kind`].
+///
+/// Comments and `schemars` attributes go into the OpenAPI document. `..name: Type` flattens another such struct into
+/// this one. A member's JSON name is its Rust name in camel case, unless a string literal follows the name.
 macro_rules! flow_request {
     ($(
         $(#[$meta:meta])*
@@ -86,9 +93,11 @@ macro_rules! flow_request {
         }
 
         impl $name {
+            /// Reads and validates every member before it fails, so that all errors are collected.
             pub(crate) fn take(object: &mut fields::Object<'_>, problems: &mut Problems) -> Option<Self> {
                 $(let $group = $group_type::take(object, problems);)*
                 $(
+                    // The explicit JSON name if there is one, and otherwise the Rust name in camel case.
                     let name = None$(.or(Some($sent_as.to_owned())))?.unwrap_or_else(|| fields::camel_case(stringify!($member)));
                     let $member = <$kind>::check(&object.take(&name), problems);
                 )*
@@ -100,7 +109,8 @@ macro_rules! flow_request {
             type Checked = Self;
 
             fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self> {
-                // Unknown members are reported first.
+                // `open` reports the members that `take` did not read as unknown. Those errors should come first, so
+                // the others are collected separately and appended.
                 let mut of_members = Problems::default();
                 let checked = member.open(problems, |object| Self::take(object, &mut of_members));
                 problems.append(of_members);
@@ -108,6 +118,7 @@ macro_rules! flow_request {
             }
         }
 
+        // Generate the OpenAPI schema from the same declaration.
         fields::documented!(self::$name as #[schemars(rename_all = "camelCase", deny_unknown_fields)] $(#[$meta])* struct $name {
             $(#[schemars(flatten)] $group: $group_type,)*
             $($(#[$member_meta])* $(#[schemars(rename = $sent_as)])? $member: $kind,)*
@@ -116,6 +127,8 @@ macro_rules! flow_request {
 }
 pub(super) use flow_request;
 
+// The rules that the flows share. `Line` is any single line, `Person` must also be a valid display name, and `Name`
+// must also be free of links and telephone numbers. `TextOrIgnored` never reports an error.
 kinds! {
     #[schemars(length(min = text::ID_CHARS_MIN, max = text::ID_CHARS_MAX), pattern("^[A-Za-z0-9_-]+$"))]
     Id(String) -> String = |member, problems| member.required(problems, text::id);
@@ -159,6 +172,7 @@ impl PageMembers {
     /// Reads the members that `api::forms` uses for spam protection and redirects. Invalid values are ignored.
     pub(crate) fn of(form: &Value) -> Option<Self> {
         let form = Member::<()>::root(form);
+        // `|_| false`: no value is to be treated as absent.
         Self::take(&mut form.members(|_| false), &mut Problems::default())
     }
 }

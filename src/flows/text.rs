@@ -11,11 +11,11 @@ use crate::mail::problem::Fault;
 use crate::mail::time::Millis;
 use crate::render::filters::link_to;
 
-/// Characters of a name, of a person or a thing: the longest real ones fit.
+/// The maximum length of a name or other single line. The longest real names fit.
 pub(super) const NAME_CHARS_MAX: usize = 120;
-/// Characters of a message.
+/// The maximum length of a message.
 pub(super) const MESSAGE_CHARS_MAX: usize = 4_000;
-/// Characters of an id that a page gives: a UUID has 36.
+/// The maximum length of an id that the caller chooses. A UUID has 36 characters.
 pub(super) const ID_CHARS_MAX: usize = 64;
 /// Shorter ids would collide by accident.
 pub(super) const ID_CHARS_MIN: usize = 8;
@@ -69,10 +69,12 @@ pub(super) fn person(value: &Value) -> Result<String, Fault> {
     Ok(text)
 }
 
-/// Checks one line, and cleans up what copying leaves in it: needless invisible characters and no-break spaces.
+/// Validates a single line, and removes the artefacts of copy and paste: invisible characters that no script needs, and
+/// no-break spaces.
 pub(super) fn line(value: &Value) -> Result<String, Fault> {
     let is_space = |c: char| c.is_whitespace() && !breaks_a_header(c);
     let mut text = without_needless(fields::text(value)?).replace(is_space, " ");
+    // Direction marks are needed only beside right-to-left script.
     if !text.contains(is_right_to_left) {
         text.retain(|c| !is_direction_mark(c));
     }
@@ -93,8 +95,8 @@ pub(super) fn line(value: &Value) -> Result<String, Fault> {
     Ok(text.to_owned())
 }
 
-/// Normalises a line for keys, fingerprints and the comparison of repeated forms, by removing invisible marks. Stored values
-/// depend on this, so it must never change.
+/// Normalises a line for duplicate detection, by removing invisible marks. Stored hashes depend on the result, so it
+/// must never change.
 pub(super) fn compared(line: &str) -> String {
     line.replace(is_invisible, "").trim().to_owned()
 }
@@ -157,6 +159,7 @@ pub(super) fn day(at: Millis) -> String {
         "November",
         "December",
     ];
+    // The text is in RFC 3339, such as `2026-12-17T09:30:00Z`.
     let text = at.to_string();
     let mut parts = text.split(['-', 'T']);
     let year = parts.next().unwrap_or_default();
@@ -204,6 +207,7 @@ mod tests {
             ("I\u{2764}.example", "text_with_link"),
             ("call 1 888 555 0100", "text_with_number"),
             ("5-5-5 O1OO or 55-12", "text_with_number"),
+            // Seven digits each: Arabic, then circled and full-width, then Chinese.
             ("\u{661}\u{668}\u{668}\u{668} \u{665}\u{665}\u{665}", "text_with_number"),
             (
                 "\u{2460}\u{2467}\u{2467}\u{2467} \u{ff15}\u{ff15}\u{ff15}",
@@ -213,6 +217,7 @@ mod tests {
                 "\u{4e00}\u{4e09}\u{516b}\u{96f6}\u{96f6}\u{4e00}\u{4e09}",
                 "text_with_number",
             ),
+            // Five accents on one letter, and then the blank Braille pattern.
             ("Z\u{300}\u{301}\u{302}\u{303}\u{304}", "text_control_character"),
             ("\u{2800}", "text_empty"),
             ("Ada\nBcc: x", "text_control_character"),
@@ -220,6 +225,7 @@ mod tests {
         ] {
             assert_eq!(name(&json!(wrong)).unwrap_err().code, code, "{wrong}");
         }
+        // Direction marks are removed from Latin text, but kept in Hebrew.
         assert_eq!(
             name(&json!("\u{200f}Ad\u{ad}a\u{a0}Lovelace\u{200e}")).unwrap(),
             "Ada Lovelace"
@@ -227,6 +233,7 @@ mod tests {
         let hebrew = "\u{200f} \u{5d3}\u{5df} C++\u{200e}";
         assert_eq!(name(&json!(hebrew)).unwrap(), hebrew);
         assert_eq!(compared(hebrew), "\u{5d3}\u{5df} C++");
+        // The limit counts characters, although a Thai letter has three bytes.
         let thai = "\u{e01}".repeat(NAME_CHARS_MAX);
         assert_eq!(name(&json!(thai)).unwrap(), thai);
         assert_eq!(name(&json!("x".repeat(121))).unwrap_err().code, "text_too_long");

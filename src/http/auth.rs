@@ -34,6 +34,7 @@ pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result
     let Some(name) = request.bound_app else {
         return Ok(&require(producers, request)?.name);
     };
+    // `bound` is the setting `BINDING_APPS`: the apps that may call without a token.
     let known = producers.bound.iter().find(|known| *known == name);
     known.map(String::as_str).ok_or_else(|| {
         let detail = if is_name(name) {
@@ -45,7 +46,7 @@ pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result
     })
 }
 
-/// An authenticated operator.
+/// An authenticated operator: a person who administers the outbox.
 pub(crate) struct Operator {
     /// The name in the operator log: the token's name, the beginning of its hash, or an email address.
     pub(crate) name: String,
@@ -85,13 +86,15 @@ impl Operator {
 /// Requires an operator token, and returns its holder.
 pub(crate) fn operator(operators: &Operators, request: &Request<'_>) -> Result<Operator, Response> {
     let token = require(&operators.tokens, request)?;
+    // A token without a role is an admin. So the typo `helpdsk: role=support` would give the token `helpdesk` full
+    // access, and such a token is refused until the rule is corrected.
     if operators.is_in_doubt(token) {
         return Err(Response::problem(RefusalCode::SettingInvalid, STRAY_RULE));
     }
     Ok(Operator::of(operators, token))
 }
 
-/// Returns the request's bearer token. It is ignored on requests through `SealpostBinding`, where only the binding
+/// Returns the request's bearer token. It is ignored on requests through a service binding, where only the binding
 /// identifies the caller.
 pub(crate) fn bearer<'a>(request: &Request<'a>) -> Option<&'a str> {
     let (scheme, token) = request

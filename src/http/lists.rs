@@ -1,4 +1,4 @@
-//! Paging of operators' lists, and the checks that several operations share.
+//! Helpers for the admin endpoints: cursor paging of lists, and validation of filters and of operators' notes.
 
 use az::SaturatingAs;
 use serde_json::Value;
@@ -14,7 +14,7 @@ use crate::mail::codes::RefusalCode;
 const LIMIT_DEFAULT: usize = 50;
 /// The largest page size, which bounds the response and the database's work.
 const LIMIT_MAX: usize = 100;
-/// Bytes of a cursor at most; ours have far fewer.
+/// The maximum length of a cursor. Those that Sealpost issues are far shorter.
 const CURSOR_BYTES_MAX: usize = 200;
 /// The length of a [`mark`]. Two different sets of rows collide with a chance of one in four billion.
 const MARK_BYTES: usize = 4;
@@ -25,7 +25,7 @@ const HASH_DIGITS: usize = 64;
 pub(crate) struct Page {
     /// The cursor of the page before; `None` for the first page.
     pub(crate) after: Option<String>,
-    /// Entries at most, 1 to [`LIMIT_MAX`].
+    /// The page size, from 1 to [`LIMIT_MAX`].
     pub(crate) limit: usize,
 }
 
@@ -55,12 +55,14 @@ impl Page {
         Ok(Self { after, limit })
     }
 
-    /// Returns the sequence number after which this page begins; `None` where the cursor is no number.
+    /// Parses the cursor as the sequence number after which this page begins: 0 for the first page, `None` if it is
+    /// malformed.
     pub(crate) fn after_seq(&self) -> Option<i64> {
         self.after.as_deref().map_or(Some(0), |cursor| cursor.parse().ok())
     }
 
-    /// Returns the time and sequence number after which this page begins: `first` for the first page, `None` for a malformed cursor.
+    /// Parses a cursor of the form `time.sequence`. Returns `first` for the first page, and `None` if the cursor is
+    /// malformed.
     pub(crate) fn after_place(&self, first: (i64, i64)) -> Option<(i64, i64)> {
         match self.after.as_deref() {
             None => Some(first),
@@ -99,8 +101,8 @@ pub(crate) fn query_invalid() -> Response {
     )
 }
 
-/// Refuses a family that this version does not know and of which no rows were found. Otherwise a misspelt name would look like a
-/// family without mails.
+/// Rejects a filter on a family (a kind of mail) that is not configured and matched no rows. Otherwise a misspelt name
+/// would look like a family without mails.
 pub(crate) fn refuse_unknown_family(config: &Config, family: Option<&str>, rows_found: usize) -> Result<(), Response> {
     if rows_found > 0 || family.is_none_or(|family| config.policy.family(family).is_some()) {
         return Ok(());
@@ -120,7 +122,7 @@ pub(crate) fn is_sha256(text: &str) -> bool {
 /// kept for ever and must hold no personal data.
 ///
 /// # Errors
-/// The response to give where it is too long, or names somebody.
+/// The error response if the note is too long or contains an `@`.
 pub(crate) fn note(text: Option<String>) -> Result<Option<String>, Response> {
     match text.filter(|note| !note.trim().is_empty()) {
         Some(note) if note.chars().count() > NOTE_CHARS_MAX => Err(Response::problem(
@@ -138,7 +140,7 @@ pub(crate) fn note(text: Option<String>) -> Result<Option<String>, Response> {
 /// Checks the note of an operation that discards something, where a note is required.
 ///
 /// # Errors
-/// As [`note`], and where there is none.
+/// As [`note`], and also if the note is missing.
 pub(crate) fn required_note(text: Option<String>) -> Result<String, Response> {
     note(text)?.ok_or_else(|| {
         Response::problem(
@@ -180,6 +182,7 @@ mod tests {
 
     #[test]
     fn reads_a_page_within_its_bounds() {
+        // Each result is `(cursor, page size)`. Of a repeated parameter, the first value counts.
         assert_eq!(page(""), Some((None, 50)));
         assert_eq!(
             page("limit=100&after=ab.%2A&after=x"),

@@ -113,25 +113,26 @@ pub struct Response {
     pub headers: Vec<(&'static str, String)>,
     /// `application/json`, `application/problem+json` or `text/html; charset=utf-8`.
     pub content_type: &'static str,
-    /// The JSON body. Where `content` is set, it holds what a page reports and is not sent.
+    /// The JSON body. If `content` is set, this is not sent, and only describes the result that the HTML page shows.
     pub body: Value,
     /// For an error response, the document from which `body` was serialised, so that other code need not parse the
     /// JSON.
     pub(crate) problem: Option<Box<ProblemDocument>>,
     /// If set, this is sent instead of `body`.
     pub content: Option<Box<RawBody>>,
-    /// Rows to publish after the response.
+    /// The new mails to put into the queue after the response.
     pub to_publish: Vec<Reservation>,
-    /// Whether the request made mails due. The relay's sweep then runs after the response, without waiting for a tick.
+    /// Whether the request made existing mails due. A *sweep* then queues them after the response, instead of leaving
+    /// them to the next cron run.
     pub sweeps: bool,
 }
 
 /// A body that is not our own JSON.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RawBody {
-    /// A page, or a response of Resend.
+    /// An HTML page, or a response that is passed through from Resend.
     Text(String),
-    /// A download. The platform streams one that is in the file store.
+    /// The download of an attachment.
     File(Attachment),
 }
 
@@ -155,8 +156,8 @@ impl Response {
         }
     }
 
-    /// A constant page for a person. It runs and loads nothing, is not cached, and sends no referrer, because its URL holds the
-    /// token that opened it.
+    /// A static HTML page for a recipient. It runs and loads nothing, is not cached, and sends no referrer, because its
+    /// URL contains an access token.
     pub(crate) fn page(status: u16, page: &'static str) -> Self {
         Self::json(status, Value::Null).with_page(page)
     }
@@ -179,7 +180,7 @@ impl Response {
         }
     }
 
-    /// The bytes that go out.
+    /// Serialises the body.
     pub fn bytes(&self) -> Vec<u8> {
         match self.content.as_deref() {
             Some(RawBody::Text(text)) => text.as_bytes().to_vec(),
@@ -187,6 +188,7 @@ impl Response {
                 content: FileContent::Bytes(bytes),
                 ..
             })) => Vec::from_iter(bytes.pieces()).concat(),
+            // The file is not in memory. The Worker's fetch handler streams it from R2.
             Some(RawBody::File(_)) => Vec::new(),
             None => self.body.to_string().into_bytes(),
         }

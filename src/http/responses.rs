@@ -25,6 +25,7 @@ macro_rules! responses {
 }
 pub(crate) use responses;
 
+// An instant that is serialised in RFC 3339.
 #[derive(Clone, Copy, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(inline, extend("format" = "date-time")))]
 pub(crate) struct Time(

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::net::{headers_with, post, time_limit};
 use sealpost::ports::AlarmSink;
 
-/// How long the receiver may take. It is short, because the relay's other work waits meanwhile.
+/// How long the receiver may take. It is short, because the cron run that raises the alarm waits for the post.
 const POST_TIME_MAX: Duration = Duration::from_secs(5);
 
 /// Posts with the Worker's `fetch`.

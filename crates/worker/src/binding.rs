@@ -15,13 +15,14 @@ use worker::{Delay, Env};
 use sealpost::ports::CallResult;
 use sealpost::provider::BINDING_MISSING;
 
-/// A binding has no HTTP status, so these stand for a returned value and a thrown error. See `provider::Call::Binding`.
+/// A binding has no HTTP status, but the core expects one. So a returned value is reported as 200, and a thrown error
+/// as 400.
 const RETURNED: u16 = 200;
 const THROWN: u16 = 400;
 /// The class of a queue's binding. It has a `send`, too, which would put the mail into that queue.
 const QUEUE_CLASS: &str = "WorkerQueue";
 
-/// Calls `send` of the binding once, with this JSON as an object.
+/// Parses the JSON `body`, and passes it once to the method `send` of the binding `name`.
 pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -> CallResult {
     // If the call never begins, the mail has certainly not gone out, so the failure is reported as a clear refusal.
     let Some(message) = message(body) else {
@@ -30,6 +31,7 @@ pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -
     let promise = match begin(env, name, &message) {
         Ok(promise) => promise,
         Err(thrown) => {
+            // An error without a code means that the binding is missing or of the wrong kind.
             let code = text(&thrown, "code").unwrap_or_else(|| BINDING_MISSING.to_owned());
             return response_of(THROWN, json!({ "code": code }).to_string());
         }

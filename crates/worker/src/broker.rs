@@ -30,7 +30,7 @@ fn whole(number: f64) -> i64 {
 impl Broker for QueueBroker {
     async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError> {
         let queue = self.0.as_ref().ok_or(BrokerError::NotConfigured)?;
-        // As text: typed bodies are mangled on their way through the platform's serialisers.
+        // Send the bodies as text, because the platform's serialisers mangle typed ones.
         let batch: Vec<SendMessage<JsValue>> = messages
             .into_iter()
             .map(|message| {
@@ -55,6 +55,7 @@ impl Broker for QueueBroker {
         let promise = method.call0(queue).ok()?.dyn_into::<Promise>().ok()?;
         let metrics = JsFuture::from(promise).await.ok()?;
         let number = |name: &str| Reflect::get(&metrics, &name.into()).ok();
+        // Accept both a `Date` and Unix milliseconds. A time of 0 counts as absent.
         let oldest = number("oldestMessageTimestamp").and_then(|value| match value.dyn_ref::<Date>() {
             Some(date) => Some(date.get_time()),
             None => value.as_f64(),

@@ -24,6 +24,7 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
         let is_charset = name.trim().eq_ignore_ascii_case("charset");
         is_charset.then(|| value.trim().trim_matches('"').to_owned())
     });
+    // Split the form into `[name, value]` pairs of raw bytes, since their character set is still unknown.
     let fields: Vec<[Vec<u8>; 2]> = body
         .split(|byte| *byte == b'&')
         .map(|field| {

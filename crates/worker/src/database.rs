@@ -24,10 +24,11 @@ use sealpost::ports::{Clock as _, Field, Level, Log as _};
 
 /// The status for a request of which nothing ran, and that may be sent again.
 const TRY_AGAIN: u16 = 429;
-/// The status for a database that will not serve this program.
+/// The status for a database that this release must not use, because its recorded migrations differ from ours.
 const REFUSED: u16 = 409;
 
 pub(super) enum DatabaseTransport {
+    /// A Turso server.
     Server(DatabaseServer),
     /// The object, which is migrated when its schema is behind.
     Object(Rc<Object>),
@@ -41,9 +42,12 @@ pub(super) struct Object {
     target: JsValue,
     timeout: Duration,
     limit_bytes: u64,
-    /// The mail that the object may send right after the next transaction: its id, and whether it is urgent.
+    /// A mail that the next transaction records, as `(id, is_urgent)`. The Worker offers it to the object, which may
+    /// send it itself right after the commit.
     offered: RefCell<Option<(String, bool)>>,
+    /// Whether the object has accepted that offer, so that the Worker need not send the mail.
     has_taken: Cell<bool>,
+    /// How full the object was at its last response.
     space: Cell<SpaceReport>,
 }
 
@@ -55,13 +59,16 @@ impl Transport for DatabaseTransport {
         }
     }
 
+    /// `kind` determines how much space must still be free after the transaction; `Kind::Other` requires none.
     async fn post_transaction(&self, body: String, kind: Kind) -> Result<Reply, TransportError> {
         let responded = match self {
             Self::Server(server) => return server.post_transaction(body, kind).await,
+            // Version 0 accepts any schema, and no mail is offered.
             Self::Unmigrated(object) => object.call(&body, kind, 0, None).await?,
             Self::Object(object) => {
                 let offered = object.offered.borrow().clone();
                 let mut responded = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
+                // No response means that the schema is too old: migrate, and call again.
                 if responded.is_none() {
                     if let Err(status) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
                         return Ok(Reply {
@@ -71,6 +78,7 @@ impl Transport for DatabaseTransport {
                     }
                     responded = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
                 }
+                // An offer applies to one transaction only, so clear it.
                 object.offered.take();
                 responded
             }
@@ -125,6 +133,7 @@ impl Object {
     ) -> Result<Option<Vec<u8>>, TransportError> {
         let (id, is_urgent) = offered.map_or((None, false), |(id, is_urgent)| (Some(id.as_str()), *is_urgent));
         let timeout_ms = self.timeout.as_secs_f64() * 1_000.0;
+        // The positional arguments of the JavaScript function `callObject`.
         let arguments = [
             self.target.clone(),
             body.into(),

@@ -38,9 +38,11 @@ impl FileStore for EdgeFileStore {
         let put = with_stream(bytes.len(), bytes.pieces(), async |stream| {
             in_time(self.0.put(key, stream).execute()).await
         });
+        // `None` means that the stream could not be created.
         put.await.ok_or(StoreError)?.map(drop)
     }
 
+    /// Stops reading once the file exceeds `bytes_max`, so the caller can recognise an oversized file by its length.
     async fn get(&self, key: &str, bytes_max: usize) -> Result<Option<Bytes>, StoreError> {
         in_time(async {
             let Some(object) = self.0.get(key).execute().await? else {

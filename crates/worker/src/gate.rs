@@ -1,4 +1,4 @@
-//! Protects public forms with the platform's rate limiter and with Turnstile.
+//! Protects public forms from spam with the platform's rate limiter and with Turnstile, Cloudflare's captcha.
 
 use core::time::Duration;
 
@@ -9,9 +9,9 @@ use sealpost::ports::{Gate, Proof};
 
 /// The binding of the rate limiter. Without it, forms have no limit.
 const LIMITER: &str = "FORM_LIMITER";
-/// How long a form user waits for the check.
+/// How long a visitor waits for the Turnstile check.
 const CHECK_TIME_MAX: Duration = Duration::from_secs(5);
-/// Bytes of its response that are read; a real one has a few hundred.
+/// The size limit for Turnstile's response. A real one has a few hundred bytes.
 const CHECK_BYTES_MAX: usize = 16 * 1024;
 
 /// The rate limiter and the Turnstile check.
@@ -29,7 +29,8 @@ impl EdgeGate {
 }
 
 impl Gate for EdgeGate {
-    /// If the rate limiter fails, the form is let through: it only guards against floods.
+    /// Whether this IP address is within its rate limit. If the limiter fails, the form is let through, since the limit
+    /// only guards against floods.
     async fn has_room(&self, visitor: &str) -> bool {
         match &self.limiter {
             Some(limiter) => match limiter.limit(visitor.to_owned()).await {
@@ -40,6 +41,7 @@ impl Gate for EdgeGate {
         }
     }
 
+    /// Verifies the visitor's captcha token. Returns `None` if Turnstile is unreachable or gives no verdict.
     async fn is_person(&self, proof: Proof<'_>) -> Option<bool> {
         let headers = Headers::new();
         headers.set("content-type", "application/json").ok()?;
@@ -55,7 +57,7 @@ impl Gate for EdgeGate {
         let result: serde_json::Value = serde_json::from_slice(&result).ok()?;
         let passed = result.get("success")?.as_bool()?;
         let codes = result.get("error-codes").and_then(serde_json::Value::as_array);
-        // An error in our own request says nothing about the visitor.
+        // These errors are our fault or Turnstile's, so they are no verdict on the visitor.
         let ours = [
             "missing-input-secret",
             "invalid-input-secret",

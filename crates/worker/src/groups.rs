@@ -41,6 +41,7 @@ pub(super) fn of(env: &Env) -> Option<Rc<Groups>> {
     CACHED.with_borrow_mut(|kept| {
         if kept.as_ref().is_none_or(|(known, _)| *known != database) {
             let member = |object: JsValue, name: &str| Reflect::get(&object, &name.into()).unwrap_or_default();
+            // Follow the path `FLAG` from `globalThis`.
             let can_wake = FLAG.into_iter().fold(js_sys::global().into(), member).is_truthy();
             *kept = can_wake.then(|| (database, Rc::new(Groups::new(signal))));
         }

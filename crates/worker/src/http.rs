@@ -35,6 +35,7 @@ pub(super) async fn handle(
         .next()
         .and_then(|url| url.split_once('?'))
         .map(|(_, query)| query);
+    // The body is read later. Until then it is empty, because `None` would mean that it is too large.
     let plain = Request {
         method: &method,
         path: &path,
@@ -56,13 +57,17 @@ pub(super) async fn handle(
         Ok(config) => config,
         Err(error) => return to_platform(&not_configured(&error, &settings::of(&env), &plain)),
     };
+    // A second handle to the context, which the background tasks below can own.
     let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
+    // The Worker calls itself at an internal URL to deliver events to the app's webhook in a separate invocation.
     if let Some(run_state) = webhook::run_state(&url).filter(|_| bound_app.is_none()) {
         context.wait_until(async move { webhook::run(&config, &env, &own, run_state).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }
+    // The world bundles the database, providers and clock for the core.
     let world = EdgeWorld::with_form_users(&config, &env).sharing(&env);
     // Backups and restores transfer their files as streams, so those requests are handled before the body is read.
+    // `file_key` authorises such a request and returns the file's key in R2; for any other request it returns `None`.
     match file_key(&world, &config, &plain).await {
         Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
         Some(Err(refusal)) => return to_platform(&refusal),
@@ -78,7 +83,9 @@ pub(super) async fn handle(
         };
         respond(&world, &config, &whole).await
     };
+    // Read the body, extracting attachments into `uploads`, and then call `handle`.
     let mut response = with_body(&world, &config, &plain, parts, handle).await;
+    // The response is the download of an attachment in R2: stream it from there.
     if let Some(RawBody::File(file)) = response.content.as_deref()
         && let FileContent::Stored(file) = &file.content
     {
@@ -90,6 +97,8 @@ pub(super) async fn handle(
         }
         return Ok(download.into());
     }
+    // The work after the response: queue or send the new mails, deliver events to the app, and queue the existing mails
+    // that this request made due (a sweep).
     let (starts_webhook, sweeps) = (response.starts_webhook(&method), response.sweeps);
     let to_publish = core::mem::take(&mut response.to_publish);
     if sweeps || starts_webhook || !to_publish.is_empty() {
@@ -124,7 +133,7 @@ fn to_platform(response: &Response) -> worker::Result<HttpResponse> {
             headers.set(name, value)?
         }
     }
-    // The platform refuses a body with these statuses, which a response of Resend may have.
+    // The platform refuses a body with these statuses. They occur when a response of Resend is passed through.
     let converted = match response.status {
         204 | 205 | 304 => HttpResponse::empty()?,
         _ => HttpResponse::from_bytes(response.bytes())?,

@@ -55,6 +55,7 @@ fn start() {
 
 #[event(fetch)]
 async fn fetch(request: worker::Request, env: Env, context: Context) -> worker::Result<worker::Response> {
+    // `None`: this is a public request, so no service binding identifies the app.
     http::handle(request, None, env, context).await
 }
 
@@ -79,8 +80,8 @@ pub async fn fetch_bound(
 #[wasm_bindgen]
 pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::Context) {
     match settings::config(&env).await {
-        // The database is still waiting for a restore. The relay would find no mail for the files in R2, and delete
-        // them.
+        // The outbox is moving to a new database, and its backup is not restored yet. The relay would find no mail for
+        // the files in R2, and delete them.
         Ok(config) if config.awaited_backup.is_some() => {}
         Ok(config) => {
             let broker = broker::QueueBroker::of(&env);
@@ -97,7 +98,8 @@ pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::C
     }
 }
 
-/// Sends a mail from within the Durable Object, which has just recorded it. `object/index.ts` calls this.
+/// Sends a mail from within the Durable Object, which has just recorded it. The Worker *offers* the object this job
+/// together with the write, and `object/index.ts` calls this if the object accepts.
 #[wasm_bindgen(js_name = sendOffered)]
 pub async fn send_offered(
     object: JsValue,
@@ -106,6 +108,7 @@ pub async fn send_offered(
     env: Env,
     context: worker::worker_sys::Context,
 ) {
+    // `as_set` reads the configuration without querying the database.
     if let Ok(config) = settings::as_set(&env) {
         let world = world::EdgeWorld::with_object(&config, &env, &object);
         after_intake::send_offered(&world, &broker::QueueBroker::of(&env), &config, id, is_urgent).await;

@@ -25,7 +25,8 @@ use sealpost::provider::{self, Access, Call, smtp};
 const PROVIDER_RESPONSE_BYTES_MAX: usize = 64 * 1024;
 /// The size limit for a status query at the provider, which returns 100 mails or one mail with all its text.
 const LOOK_UP_RESPONSE_BYTES_MAX: usize = 6 * 1024 * 1024;
-/// The size limit for a database response. A claim returns 4 MiB of content, which escaping can more than double.
+/// The size limit for a database response. One batch of mails to send has up to 4 MiB of content, which escaping can
+/// more than double.
 const DATABASE_RESPONSE_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// The size limit for a Resend response that is passed on to an app, such as a long list of contacts.
 const PASSED_RESPONSE_BYTES_MAX: usize = 8 * 1024 * 1024;
@@ -40,8 +41,9 @@ pub(super) struct DatabaseServer {
     pub(super) timeout: Duration,
 }
 
-/// The providers: over HTTP, by SMTP, or as bindings of this Worker.
+/// Calls the mail providers: over HTTP, by SMTP, or through a binding of this Worker.
 pub(super) struct ProviderMailer {
+    /// Each provider's credentials, by its name.
     pub(super) access: BTreeMap<&'static str, Access>,
     pub(super) bindings: Env,
     pub(super) smtp: smtp::Client<EdgeSockets>,
@@ -77,6 +79,7 @@ impl Mailer for ProviderMailer {
             .await
     }
 
+    /// Sends by SMTP. The client calls `handover` just before the final dot, which commits the server to the mail.
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
         let Some(Call::Smtp(server, mail)) = self.sending(&request) else {
             return CallResult::Disconnected;
@@ -86,6 +89,7 @@ impl Mailer for ProviderMailer {
             .await
     }
 
+    /// Queries the provider's records of sent mails.
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult {
         let call = provider::named(provider)
             .zip(self.access.get(provider))
@@ -105,11 +109,15 @@ impl Mailer for ProviderMailer {
 }
 
 impl ProviderMailer {
+    /// Builds the provider's call for sending this mail; `None` if the provider is unknown or not configured.
     fn sending<'a>(&self, request: &MailRequest<'a>) -> Option<Call<'a>> {
         provider::named(request.provider)?.sending(self.access.get(request.provider)?, request, EdgeClock.now())
     }
 
-    /// Makes a call once, without retries. A call that cannot be built is reported as `Disconnected`.
+    /// Makes a call once, without retries. A call that could not be built (`None`) is reported as `Disconnected`.
+    ///
+    /// `body` is the mail's stored request together with its files. `Call::Http` sends it unchanged, whereas
+    /// `Call::Post` brings a body that the provider's adapter has derived from it.
     async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
         let (method, url, further, own_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
@@ -134,8 +142,8 @@ impl ProviderMailer {
         let signal = time_limit(self.timeout);
         let call =
             async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
-        // `own_body` is a body that the provider has derived from the stored one. Either is streamed only if the mail
-        // has files.
+        // Without files, the body is sent as one string (the first two arms). With files it may be large, so it is
+        // streamed piece by piece. A derived body takes precedence over the stored one.
         let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) = match (own_body, body.filter(Assembled::has_files))
         {
             (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
@@ -149,6 +157,7 @@ impl ProviderMailer {
 }
 
 impl Proxy for ProviderMailer {
+    /// Forwards an app's request to Resend, for an endpoint that Sealpost does not implement.
     async fn pass(&self, request: Passed<'_>) -> Option<Returned> {
         let (headers, signal) = (headers_with(request.headers).ok()?, time_limit(self.timeout));
         let body = (!request.body.is_empty()).then(|| js_sys::Uint8Array::from(request.body).into());
@@ -161,7 +170,7 @@ impl Proxy for ProviderMailer {
     }
 }
 
-/// These headers, and `User-Agent`.
+/// Builds the given headers plus `User-Agent`.
 pub(super) fn headers_with(further: &[(&str, String)]) -> worker::Result<Headers> {
     let headers = Headers::new();
     headers.set("user-agent", USER_AGENT)?;
@@ -186,7 +195,7 @@ async fn call_result(response: worker::Result<Response>, signal: &AbortSignal, b
     }
 }
 
-/// One limit for the whole exchange: the signal also ends the reading of the body.
+/// Returns a signal that aborts the request after `timeout`, including the reading of its response body.
 pub(super) fn time_limit(timeout: Duration) -> AbortSignal {
     let ms = timeout.as_millis().saturating_as::<u32>();
     AbortSignal::from(web_sys::AbortSignal::timeout_with_u32(ms))
@@ -217,7 +226,7 @@ async fn fetch(
     body: Option<JsValue>,
     signal: &AbortSignal,
 ) -> worker::Result<Response> {
-    // With an address and options: the library's own function makes a request and then copies it.
+    // Call the global `fetch` directly, because the `worker` crate's function builds a request and then copies it.
     let global: WorkerGlobalScope = js_sys::global().unchecked_into();
     let response =
         JsFuture::from(global.fetch_with_str_and_init(url, &options(method, headers, body, Some(signal)))).await?;
@@ -231,7 +240,7 @@ pub(super) fn options(
     body: Option<JsValue>,
     signal: Option<&AbortSignal>,
 ) -> RequestInit {
-    // The platform's own types: those of the library carry its caching and image options along.
+    // Use the `web_sys` type, because the `worker` crate's also pulls in its caching and image options.
     let init = RequestInit::new();
     init.set_method(method);
     init.set_headers(&headers.0);

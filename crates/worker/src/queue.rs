@@ -40,7 +40,7 @@ pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<Js
 
 async fn route_batch(name: &str, env: &Env, context: &Context, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     let config = match settings::config(env).await {
-        // The database is still waiting for the restore that brings these messages' mails.
+        // The outbox is moving to a new database, and the backup with these messages' mails is not restored yet.
         Ok(config) if config.awaited_backup.is_some() => return retry_all(received),
         Ok(config) => config,
         Err(error) => {
@@ -67,6 +67,7 @@ async fn route_batch(name: &str, env: &Env, context: &Context, received: &[Recei
         EdgeLog.write(Level::Alarm, LogCode::QueueUnknown, &[]);
         retry_all(received)
     };
+    // The batch may have produced events for the app's webhook, so start their delivery.
     webhook::start(&config, env, context).await;
     decisions
 }
@@ -89,7 +90,8 @@ fn read_message(message: &Message) -> ReceivedMessage {
     }
 }
 
-/// Returns a text body unchanged. Any other body becomes marked hex or JSON, so that it is readable in the quarantine.
+/// Returns a text body unchanged. Any other body is invalid, and will be stored for an operator to inspect, so it
+/// becomes hex or JSON behind the prefix `NOT_TEXT_MARK`.
 fn text_of(body: &JsValue) -> String {
     if let Some(text) = body.as_string() {
         return text;

@@ -19,8 +19,10 @@ use sealpost::ports::World as _;
 /// compared and never used.
 static CACHED: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
 
-/// Returns the configuration. During a move, `AWAITED_BACKUP` names a backup that must be restored before the Worker
-/// does any work; once the database has it, `awaited_backup` is cleared.
+/// Returns the configuration.
+///
+/// While the outbox moves to a new database, `AWAITED_BACKUP` names a backup that must be restored before the Worker
+/// does any work. Once the database reports that restore, `awaited_backup` is cleared in the cached configuration.
 pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
     let config = as_set(env)?;
     let Some(awaited) = &config.awaited_backup else {

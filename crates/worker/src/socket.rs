@@ -29,12 +29,14 @@ impl Sockets for EdgeSockets {
             connection: connection.map_err(|_| Broken)?,
             last: Vec::new(),
         };
+        // Wait until the connection is established.
         socket.call("opened", &[]).await?;
         Ok(socket)
     }
 }
 
 impl EdgeSocket {
+    /// Starts a method of the JavaScript connection, without awaiting it.
     fn begin(&self, method: &str, bytes: &[u8]) -> Result<Promise, JsValue> {
         let function: Function = Reflect::get(&self.connection, &method.into())?.dyn_into()?;
         let promise = function.apply(&self.connection, &Array::of1(&Uint8Array::from(bytes)))?;
@@ -62,6 +64,7 @@ impl Socket for EdgeSocket {
         self.call("startTls", &[]).await.map(drop)
     }
 
+    /// Consumes the socket, so `drop` runs next: it writes these bytes and closes the connection.
     fn close_after(mut self, bytes: &[u8]) {
         self.last = bytes.to_vec();
     }

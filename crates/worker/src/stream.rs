@@ -1,4 +1,4 @@
-//! Passes bodies to and from the platform piece by piece, so that megabytes never exist twice.
+//! Streams bodies to and from the platform piece by piece, so that a large body is never in memory twice.
 
 use core::future::pending;
 use core::pin::pin;
@@ -12,8 +12,8 @@ use worker::worker_sys::FixedLengthStream;
 
 use sealpost::ports::{BodyParts, BrokeOff};
 
-/// Runs `reader` with a stream of these pieces, which have `length` bytes together. Both R2 and the provider need to know the length.
-/// `None` if the stream cannot be made.
+/// Runs `reader` with a stream of these pieces, which total `length` bytes. R2 and the providers need the length in
+/// advance. Returns `None` if the stream cannot be created.
 pub(super) async fn with_stream<T>(
     length: usize,
     pieces: impl Iterator<Item = impl AsRef<[u8]>>,
@@ -21,9 +21,10 @@ pub(super) async fn with_stream<T>(
 ) -> Option<T> {
     let stream = FixedLengthStream::new(u32::try_from(length).ok()?).ok()?;
     let writer = stream.writable().get_writer().ok()?;
+    // This future never completes, so that the `select` below always returns the reader's result.
     let write = async {
         for piece in pieces {
-            // It fails if the reader has given up, and the reader's own result then says why.
+            // The write fails if the reader has given up. The reader's own result then has the reason.
             if JsFuture::from(writer.write_with_chunk(&Uint8Array::from(piece.as_ref())))
                 .await
                 .is_err()
@@ -57,6 +58,7 @@ impl Chunks {
     /// The next chunk; `None` at the end.
     pub(super) async fn next(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
         let read = JsFuture::from(self.reader.read()).await;
+        // If the read failed, the next line returns early, and `drop` must not cancel the broken stream.
         self.has_ended = true;
         let read: ReadableStreamReadResult = read?.unchecked_into();
         let chunk = read.get_value().dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
@@ -78,7 +80,7 @@ impl BodyParts for RequestBody {
 }
 
 impl Drop for Chunks {
-    /// A body that is not read to its end would hold its connection.
+    /// Cancels a body that was not read to its end, which would otherwise keep its connection open.
     fn drop(&mut self) {
         if !self.has_ended {
             // `JsFuture` handles a rejection, which would otherwise be logged as uncaught.

@@ -1,8 +1,8 @@
 //! Runs the busiest paths once at start-up, as far as their first request to the database.
 //!
-//! V8 compiles each function of the Wasm at its first call. That would cost an isolate's first invocation more CPU time than the
-//! free plan allows, while the start-up has a second of its own. V8 keeps that code for the isolate. A Wasm instance that
-//! replaces a broken one starts within an invocation, and skips this.
+//! V8 compiles each Wasm function at its first call. That would cost the first request more CPU time than the free plan
+//! allows, whereas start-up has a separate budget of one second. V8 keeps the compiled code for the whole isolate, so a
+//! Wasm instance that replaces a crashed one skips the warm-up.
 
 use core::hint::black_box;
 
@@ -27,6 +27,7 @@ use sealpost::render::template::templates;
 /// The global that is set once this isolate has been warmed up.
 const MARK: &str = "sealpostIsWarm";
 
+// Sample bodies for the two sending endpoints, and a sample response of the database.
 const INTENTS: &str = r#"{"intents":[{"family":"emails","idempotencyKey":"a","to":{"email":"a@example.com","name":"A"},
     "content":{"subject":"a","html":"<p>a</p>","text":"a"}}]}"#;
 const EMAIL: &str = r#"{"from":"A <a@example.com>","to":["a@example.com"],"subject":"a","html":"<p>a</p>"}"#;
@@ -40,6 +41,7 @@ pub(super) fn run() {
     if Reflect::has(&global, &mark).unwrap_or(true) || Reflect::set(&global, &mark, &true.into()).is_err() {
         return;
     }
+    // Prepare the templates of the urgent kinds of mail (families), such as sign-in codes.
     let urgent = families().iter().filter(|family| family.urgent);
     templates().warm_up(&Vec::from_iter(urgent.filter_map(|family| family.template)));
     let Ok(config) = Config::read(&setting) else {
@@ -62,8 +64,11 @@ pub(super) fn run() {
         };
         let mut reader = BodyReader::new(&config, &request);
         reader.push(body.as_bytes());
+        // `now_or_never` runs a future until it first has to wait, and `black_box` keeps the optimiser from removing
+        // it.
         black_box((reader.finish(), respond(&world, &config, &request).now_or_never()));
     }
+    // The same for the queue consumer, the cron handler, and the parsing of a response to one SQL statement.
     let message = ReceivedMessage {
         body: Some(Envelope::to_row("em_000000000000000000000000").to_body()),
         attempts: 1,
@@ -81,6 +86,7 @@ fn setting(name: &str) -> Option<String> {
         "MAIL_FROM" => "A <a@example.com>".to_owned(),
         "KEY_SECRETS" => format!("a:{}", "A".repeat(24)),
         "RECIPIENT_SECRET" => "A".repeat(24),
+        // The hash of the token in `Bearer a` above.
         "PRODUCER_TOKENS" => hex::encode(Sha256::digest("a")),
         _ => return None,
     })

@@ -19,8 +19,10 @@ use sealpost::config::Config;
 use sealpost::pipeline::app_events::webhook::{RunState, deliver_events};
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
 
-/// The URL at which the Worker calls itself; the previous run's state is appended. No outside request has this host,
-/// and a forged one could only start a run.
+/// The URL at which the Worker calls itself. The previous run's state (its busy connections and slow endpoints) is
+/// appended.
+///
+/// No outside request has this host, and a forged one could only start a run.
 const RUN_URL: &str = "https://sealpost.internal/deliver-events/";
 
 /// Posts with the Worker's `fetch`, or through a service binding.
@@ -83,6 +85,7 @@ impl EdgeWebhookSender {
             call(&Reflect::get(&self.0, &binding.into())?, event.url, &options).await
         };
         let status = status.await;
+        // The request has finished, so disarm the guard.
         open.0.take();
         status.map_err(|_: worker::Error| PostError::Unreachable)
     }
@@ -108,7 +111,7 @@ pub(super) fn run_state(url: &str) -> Option<RunState> {
     RunState::from_text(url.strip_prefix(RUN_URL)?)
 }
 
-/// Runs the webhook in this invocation.
+/// Delivers events in this invocation. `deliver_events` calls `start_next` if another run has to continue its work.
 pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: RunState) {
     let start_next = async |next| {
         start_invocation(context, &next).await;
@@ -116,13 +119,14 @@ pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: R
     deliver_events(&EdgeWorld::new(config, env), config, before, start_next).await;
 }
 
-/// Starts a run without waiting for its end, if there is an endpoint. A project whose compatibility date has no `ctx.exports`
-/// cannot call itself, and runs it after this invocation's own work.
+/// Starts a run without waiting for it, unless no app receives events or the database still awaits a restore.
 pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
     let is_idle = config.app_endpoints.is_empty() || config.awaited_backup.is_some();
     if is_idle || start_invocation(context, &RunState::default()).await {
         return;
     }
+    // The Worker could not call itself, as when its compatibility date is too old for `ctx.exports`. Deliver in the
+    // background of this invocation instead.
     let (config, env) = (config.clone(), env.clone());
     let own: Context = JsValue::from(context).unchecked_into();
     let running = wasm_bindgen_futures::future_to_promise(core::panic::AssertUnwindSafe(async move {

@@ -31,13 +31,18 @@ use sealpost::provider::smtp;
 
 /// The ports of one invocation on Cloudflare.
 pub(super) struct EdgeWorld {
+    /// The database client. Hrana is Turso's protocol, which the Durable Object speaks too.
     database: Hrana<DatabaseTransport, EdgeClock>,
+    /// The Durable Object; `None` if the database is Turso.
     object: Option<Rc<Object>>,
     mailer: ProviderMailer,
     zones: EdgeZones,
+    /// The rate limiter and captcha of public forms.
     gate: EdgeGate,
     file_store: Option<EdgeFileStore>,
+    /// The memory budget for large requests, shared by all invocations of this instance.
     memory: Memory,
+    /// The state of group commit, if it is enabled.
     groups: Option<Rc<Groups>>,
     webhook_sender: EdgeWebhookSender,
 }
@@ -51,7 +56,7 @@ impl EdgeWorld {
         }
     }
 
-    /// The same world, whose transactions may be shared with other invocations.
+    /// Enables group commit, in which concurrent invocations share one database transaction.
     pub(super) fn sharing(self, env: &Env) -> Self {
         Self {
             groups: super::groups::of(env),

@@ -12,7 +12,8 @@ use sealpost::ports::Zones;
 /// The farthest instant that the platform's dates have, in ms from 1970.
 const DATE_MS_MAX: i64 = 8_640_000_000_000_000;
 
-/// The zones of one invocation. Making a formatter costs far more than using it, so each zone's is kept until the end.
+/// Caches a formatter for each zone during one invocation, since creating one is expensive. `None` marks an unknown
+/// zone.
 #[derive(Debug, Default)]
 pub(super) struct EdgeZones(RefCell<BTreeMap<String, Option<Function>>>);
 
@@ -33,7 +34,7 @@ impl Zones for EdgeZones {
     }
 }
 
-/// The function that writes an instant with the zone's offset. It throws where there is no such zone.
+/// Returns a JavaScript function that formats an instant with the zone's offset. Fails if there is no such zone.
 fn formatter(zone: &str) -> Result<Function, JsValue> {
     let options = Object::new();
     Reflect::set(&options, &"timeZone".into(), &zone.into())?;
@@ -44,7 +45,7 @@ fn formatter(zone: &str) -> Result<Function, JsValue> {
     Ok(made.unchecked_into::<Intl::DateTimeFormat>().format())
 }
 
-/// The offset in a text that ends with `GMT`, `GMT+05:30` or `GMT-00:44:30`.
+/// Parses the offset, in seconds, from a text that ends with `GMT`, `GMT+05:30` or `GMT-00:44:30`.
 fn seconds(text: &str) -> Option<i32> {
     let (_, offset) = text.rsplit_once("GMT")?;
     let Some(sign) = offset.chars().next() else {

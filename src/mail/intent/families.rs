@@ -22,8 +22,8 @@ pub struct FamilyShape {
     pub name: String,
     /// The prefix of its intents' ids.
     pub prefix: String,
-    /// The fields of its business key. Their names and order are part of every key: after a change of either, a
-    /// repeated intent is recorded as a new one.
+    /// The fields of the key by which duplicates are recognised, such as `orderId`. Their names and order are hashed,
+    /// so after a change of either, a repeated intent is recorded as a new one.
     pub key_fields: Vec<String>,
     /// Whether a template writes the mail from data; otherwise the caller sends ready content.
     pub has_template: bool,
@@ -50,7 +50,7 @@ pub trait FamilyLookup {
     /// Whether a time zone of this well-formed name exists.
     fn has_zone(&self, name: &str) -> bool;
 
-    /// Whether the family's template prints a secret of this name.
+    /// Whether the family's template uses the secret (a one-time code or link) of this name.
     fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
 
     /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The
@@ -86,6 +86,7 @@ impl AnySettings {
     pub(super) fn of(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
         let name = intent.fact.family.get()?.as_str()?;
         let is_legal = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
+        // The family's key fields are taken to be the names in the request's `key` object.
         let sent = intent.fact.identity.key.get().and_then(Value::as_object);
         let names = sent.into_iter().flat_map(|key| key.keys().cloned());
         let mut key_fields: Vec<String> = names.take(KEY_FIELDS_MAX).collect();
@@ -123,6 +124,7 @@ impl FamilyLookup for AnySettings {
     }
 }
 
+/// A bare list of families serves as a minimal configuration, as in tests.
 impl FamilyLookup for Vec<FamilyShape> {
     fn shapes(&self) -> &[FamilyShape] {
         self

@@ -43,6 +43,7 @@ pub const INTENTS_MAX: usize = 100;
 const JSON_INVALID: Fault = Fault::new(FieldCode::JsonInvalid, "Send one JSON document in UTF-8.");
 const LIST_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of 1 to 100 intents.");
 
+// Declares the body's OpenAPI schema, and a struct of its unvalidated fields.
 request! {
     /// Intents that are recorded together, all or none.
     #[schemars(example = serde_json::json!({ "intents": [example()] }))]
@@ -63,11 +64,12 @@ fn example() -> Value {
 /// A validated and normalised request for one mail. Its `Debug` shows no personal data.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Intent {
-    /// The family's name.
+    /// The name of the mail's family: its configured kind, such as `invitation`.
     pub family: String,
     /// The prefix of the mail's id.
     pub prefix: String,
-    /// The business key or the caller's key. Intents of a family with equal identity and revision are duplicates.
+    /// The deduplication key: the fields of `key`, or the string `idempotencyKey`. Intents of a family with equal
+    /// identity and revision are duplicates.
     pub identity: Identity,
     /// The app raises this number to send another mail under the same key.
     pub revision: u32,
@@ -88,8 +90,8 @@ pub struct Intent {
     pub not_before: Option<Millis>,
     /// The deadline that the app requested.
     pub not_after: Option<Millis>,
-    /// `not_before` and `not_after`, narrowed to the family's window. The row stores it, with the family's default
-    /// deadline if it has no end.
+    /// `not_before` and `not_after`, narrowed to the sending period that the family configures. If it has no end, the
+    /// family's default deadline is added when the mail is recorded.
     pub window: Window,
     /// The least time between its recording and its sending. It is not part of the fingerprint.
     pub delay: Option<Duration>,
@@ -122,6 +124,7 @@ impl fmt::Debug for Intent {
 pub fn parse_intents(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<Vec<Intent>, Problem> {
     let document = read_document(body, BODY_BYTES_MAX)?;
     let (root, mut problems) = (Member::<()>::root(&document), Problems::default());
+    // `open` reads the JSON object into the struct. It and the validators add their errors to `problems`.
     let intents = root.open(&mut problems, IntentsRequest::take).map(|request| {
         let entries = request.intents.entries(INTENTS_MAX, LIST_EXPECTED, &mut problems);
         each(entries, &mut problems, |entry, problems| {

@@ -29,6 +29,7 @@ const MODE_INVALID: Fault = Fault::new(
 );
 const FLAG_EXPECTED: Fault = Fault::new(FieldCode::FlagExpected, "Send true or false, or leave the field out.");
 
+// Declares the body's OpenAPI schema, and a struct of its unvalidated fields.
 request! {
     /// A backlog of intents that is submitted again.
     #[schemars(rename = "ReplayRequest", example = serde_json::json!({ "batch": "january", "intents": [super::example()] }))]
@@ -71,11 +72,11 @@ impl ReplayMode {
 /// An intent without its content: all that is kept of a mail that another system sent.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Fact {
-    /// The family's name.
+    /// The name of the mail's family: its configured kind, such as `invitation`.
     pub family: String,
     /// The prefix of its row's id.
     pub prefix: String,
-    /// The business key or the caller's key.
+    /// The deduplication key: the fields of `key`, or the string `idempotencyKey`.
     pub identity: Identity,
     /// Distinguishes several mails under the same key.
     pub revision: u32,
@@ -116,6 +117,7 @@ pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup
     Ok(request)
 }
 
+/// Validates the body. `open` reads the JSON object into the struct, and every step adds its errors to `problems`.
 fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Option<ReplayRequest> {
     let request = root.open(problems, ReplayBody::take)?;
     let batch = request.batch.required(problems, batch);
@@ -156,6 +158,7 @@ pub(crate) fn is_batch(text: &str) -> bool {
 /// Checks an entry of a backfill. Its content is not checked, because it is not stored.
 fn fact(entry: &Member<'_, IntentRequest<'_>>, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Fact> {
     let request = entry.open(problems, IntentRequest::take)?;
+    // `request.fact` groups the fields that identify a mail. `MANY` is the usual limit of 50 recipients.
     let (family, identity, revision) = request.fact.check(families, problems);
     let recipients = request.recipients.check(recipients::MANY, problems);
     let family = family?;

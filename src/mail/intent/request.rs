@@ -1,5 +1,9 @@
-//! Declares the JSON fields of an intent (an app's request for one mail), and validates them. Errors are collected in
-//! `Problems`, so that the app gets all of them in one response.
+//! Declares the JSON fields of an intent (an app's request for one mail), and validates them against its *family*: the
+//! configured kind of mail, with its template and key fields.
+//!
+//! Each field is a `Member`: an unvalidated JSON value with its path (`place`). Its methods `required` and `optional`
+//! run a validator and add any error to `Problems`, so that the app gets all errors in one response. A request from the
+//! Resend-compatible API has been translated already, and has its nested objects in `Member::ready`.
 
 use serde_json::Value;
 
@@ -54,6 +58,8 @@ const SENDER_NOT_ALLOWED: Fault = Fault::new(
     "Send from a domain that PRODUCER_RULES gives this token.",
 );
 
+// Declares structs of `Member`s; the types only go into the OpenAPI schema. `..name` flattens another struct, and
+// `=> T` is the type of `ready`. The first struct groups the fields that identify a mail.
 request! {
     struct FactRequest<'a> {
         ..identity: IdentityRequest,
@@ -141,7 +147,7 @@ impl<'a> Checks<'a> {
         }
     }
 
-    /// Checks one intent by itself. It may have a [refusal](Intent::refusal).
+    /// Validates an intent that is not part of a list. The result may have a deferred [refusal](Intent::refusal).
     pub(crate) fn alone(self, intent: &Member<'_, IntentRequest<'_>>) -> Result<Intent, Problem> {
         let mut problems = Problems::default();
         let intent = self.check(intent, &mut problems);
@@ -154,6 +160,7 @@ impl<'a> Checks<'a> {
     /// be reported as a duplicate. So it is returned with its errors in `refusal`, and the caller looks up its key.
     pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
         let mut current_errors = Problems::default();
+        // Read the JSON object into its fields. A non-object or an unknown field is an error under any configuration.
         let opened = sent.open(&mut current_errors, IntentRequest::take);
         let (request, is_well_formed) = (sent.ready.as_ref().or(opened.as_ref()), current_errors.found() == 0);
         let intent = request.and_then(|request| self.intent(request, &sent.place, &mut current_errors));
@@ -169,6 +176,7 @@ impl<'a> Checks<'a> {
             refusal.errors.into_iter().for_each(|error| problems.add(error));
             return None;
         };
+        // `mention` lists these errors if the request fails for another reason, but does not fail it.
         refusal.errors.iter().for_each(|error| problems.mention(error.clone()));
         Some(Intent {
             refusal: Some(refusal),
@@ -180,6 +188,7 @@ impl<'a> Checks<'a> {
     fn intent(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
         let (families, is_via_emails) = (self.families, self.emails_request.is_some());
         let (family, identity, revision) = request.fact.check(families, problems);
+        // An unsubscribe link belongs to one person, so such a mail may have only one recipient.
         let has_link = family.is_some_and(|family| family.has_unsubscribe_link);
         let limit = if has_link { recipients::ONE } else { recipients::MANY };
         let recipients = request.recipients.check(limit, problems);
@@ -187,11 +196,13 @@ impl<'a> Checks<'a> {
         let opened = sent_content.and_then(|_| request.content.open(problems, ContentRequest::take));
         let ready = request.content.ready.as_ref().or(opened.as_ref());
         let body = check_body(request, ready, family, problems);
+        // Which custom headers the app may set.
         let allowance = match (is_via_emails, has_link) {
             (true, _) => headers::VIA_EMAILS,
             (false, false) => headers::USUAL,
             (false, true) => headers::BESIDE_LINK,
         };
+        // The head (`from`, `replyTo` and `headers`) may be at the top level or inside `content`.
         let inner_head = ready.map(|ready| &ready.head);
         let head = request.head.check(inner_head, allowance, problems);
         let subject = request.subject.optional(problems, |value| match family {
@@ -209,6 +220,7 @@ impl<'a> Checks<'a> {
             locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
         });
         let send_id = request.send.id.optional(problems, send::id);
+        // One-time codes and links. The Resend-compatible API accepts them in any JSON shape.
         let secret = match self.emails_request {
             Some(_) => request.send.secret.get().map(send::any_secret).unwrap_or_default(),
             None => send::check_secret(request, family, families, problems),
@@ -240,13 +252,16 @@ impl<'a> Checks<'a> {
         if problems.found() > 0 {
             return None;
         }
+        // Report oversized content at `/data` or `/content`, and stop.
         problems.keep(
             &place.field(content.body.kind()),
             check_size(&content, &attachments, rules),
         )?;
+        // Check that the template can render the data and that the provider can carry the mail. Both depend on the
+        // configuration, so an error is deferred in `refusal`.
         let invalid_data = families
             .invalid_data(family, &content, &attachments)
-            // A later revision may reuse the secrets of an earlier one.
+            // A missing secret is no error in a later revision, which may reuse the secrets of an earlier one.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| {
                 // `from`, `replyTo` and `headers` may be at the top level or in `content`. Report the path that the app
@@ -287,6 +302,7 @@ fn check_size(content: &MailContent, attachments: &[Attachment], rules: Rules<'_
         return Err(CONTENT_TOO_LARGE);
     }
     let sizes = attachments.iter().map(|file| file.content.size());
+    // Count only the files that stay in the database: all of them without a file store, and otherwise the small ones.
     let files: usize = sizes
         .filter(|size| !rules.has_store || *size <= SMALL_FILE_BYTES_MAX)
         .map(base64_len)

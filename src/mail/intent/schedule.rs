@@ -1,6 +1,6 @@
-//! Computes the *window* in which a mail may be sent: the app's `notBefore` and `notAfter`, narrowed to the family's
-//! own window. Both can be relative to `businessAt`, the time of the event that the mail is about. A reminder may, for
-//! example, be sent from 72 to 24 hours before a renewal.
+//! Computes the *window* in which a mail may be sent: the app's `notBefore` and `notAfter`, narrowed to the window that
+//! is configured for this kind of mail (its *family*). Both can be relative to `businessAt`, the time of the event that
+//! the mail is about. A reminder may, for example, be sent from 72 to 24 hours before a renewal.
 
 use core::time::Duration;
 
@@ -42,6 +42,8 @@ const TIME_ZONE_UNKNOWN: Fault = Fault::new(
     "Send the IANA name of a zone, such as Europe/Kyiv.",
 );
 
+// Declares the OpenAPI schema, and a struct of unvalidated fields. `=> Millis` lets the Resend-compatible API supply an
+// already parsed time, in `not_before.ready`.
 request! {
     struct ScheduleRequest<'a> {
         /// An RFC 3339 time, or an ISO 8601 duration from `businessAt`.
@@ -77,7 +79,7 @@ pub struct Window {
     pub closes: Option<Millis>,
 }
 
-/// An intent's checked times.
+/// The validated times of a mail request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Schedule {
     /// The window that the app requested, with durations resolved. A repeated request must have the same one.
@@ -88,7 +90,7 @@ pub(super) struct Schedule {
     pub(super) time_zone: Option<String>,
 }
 
-/// Checks an intent's times.
+/// Validates the times of a mail request, and adds any errors to `problems`.
 ///
 /// A window that has closed is not refused: a repeated old request must still find its row, and a new row is recorded
 /// and counted as expired.

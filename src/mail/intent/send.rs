@@ -1,5 +1,6 @@
-//! Validates two fields of a mail request (an *intent*): the collapse key `id`, and `secret`, which holds one-time
-//! codes and links. A repeated request may differ in both and still counts as a duplicate.
+//! Validates two fields of a mail request (an *intent*): `id`, a *collapse key* that drops further requests while a
+//! mail with the same `id` is waiting, and `secret`, which holds one-time codes and links. A repeated request may
+//! differ in both and still counts as a duplicate.
 
 use std::collections::BTreeMap;
 
@@ -45,6 +46,7 @@ const SECRET_IN_DATA: Fault = Fault::new(
     "Rename this member of the data; templates use this name for the field secret.",
 );
 
+// Declares the OpenAPI schema, and a struct of unvalidated fields, each with its JSON path (`place`).
 request! {
     struct SendRequest<'a> {
         /// A collapse key. While a mail of the family with this `id` waits, another intent with it records nothing.
@@ -92,9 +94,11 @@ pub(super) fn check_secret(
             if !fits {
                 return Err(SECRET_INVALID);
             }
+            // The family (the kind of mail) determines the template. An unknown family is reported elsewhere.
             let printed = family.is_none_or(|family| !family.has_template || families.prints_secret(family, name));
             printed.then_some(text).ok_or(SECRET_NOT_PRINTED)
         });
+        // An invalid secret is reported at its path, and skipped.
         if let Some(text) = problems.keep(&place.field(name), checked) {
             secrets.insert(name.clone(), text.to_owned());
         }
@@ -109,6 +113,7 @@ pub(super) fn check_secret(
 pub(super) fn any_secret(secret: &Value) -> BTreeMap<String, String> {
     let is_named =
         |members: &&serde_json::Map<String, Value>| members.values().all(|one| !one.is_object() && !one.is_array());
+    // `values_in` lists the strings and numbers in a JSON value, and `gather` is `collect` for maps.
     if let Some(members) = secret.as_object().filter(is_named) {
         return members
             .iter()

@@ -10,7 +10,8 @@ use crate::mail::problem::{Fault, Problems};
 const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73 tags.");
 const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
 
-/// Returns the valid tags.
+/// Returns the valid tags, and adds an error with its JSON path to `problems` for each invalid one. `spelling` selects
+/// how tags are escaped for the provider, which affects their length.
 pub(super) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Problems) -> BTreeMap<String, String> {
     let Some(members) = sent.optional(problems, fields::object) else {
         return BTreeMap::new();
@@ -30,7 +31,8 @@ pub(super) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Proble
             tags.insert(name.clone(), value.to_owned());
         }
     }
-    // Invalid tags are refused here, so that the provider never refuses a mail for them.
+    // Escape the tags as a trial and discard the result, so that a reserved or overlong tag fails here and not when the
+    // mail is sent.
     if let Err(error) = tags::clean_user(&tags, spelling) {
         problems.refuse(&sent.place, tag_fault(error));
     }

@@ -1,8 +1,12 @@
 //! A small framework for validating JSON requests. Unlike serde, it reports all errors at once, each with its path.
 //!
-//! `request!` declares an object as a struct whose fields are unvalidated `Member`s. A validator fills the struct with
-//! `Member::open`, and then calls `required` or `optional` on each field. The same declaration generates the schema in
-//! `docs/openapi.json`. JSON Schema counts characters, so a limit in bytes is exact there only for ASCII.
+//! `request!` declares an object as a struct whose fields are unvalidated `Member`s. For `struct Person<'a> { name:
+//! String, }`, `member.open(problems, Person::take)` fills the struct from a JSON object, and
+//! `person.name.required(problems, text)` validates the field. An invalid field gives `None`, and its `Fault` (an error
+//! code with advice) is added to `problems`.
+//!
+//! The same declaration generates the schema in `docs/openapi.json`. JSON Schema counts characters, so a limit in bytes
+//! is exact there only for ASCII.
 
 use std::borrow::Cow;
 
@@ -45,6 +49,8 @@ macro_rules! request {
     (foreign $($structs:tt)*) => {
         request!(@ (rename_all = "snake_case") take_in_any_spelling, $($structs)*);
     };
+    // The internal rule, which the other two call with the schema's attributes and the `Object` method that reads a
+    // field.
     (@ $rules:tt $take:ident, $(
         $(#[$meta:meta])*
         struct $name:ident<$life:lifetime> {
@@ -77,7 +83,8 @@ macro_rules! request {
 }
 pub(crate) use request;
 
-/// Gives a type the schema of the struct or enum after `as`, which is not compiled into the Worker.
+/// Implements `JsonSchema` for a type by copying the schema of the stand-in struct or enum after `as`. It is compiled
+/// only for generating the OpenAPI document.
 macro_rules! documented {
     ($type:ty as $(#[$meta:meta])* $keyword:ident $name:ident $($body:tt)*) => {
         #[cfg(feature = "schemas")]
@@ -148,7 +155,8 @@ impl<'a, T> Member<'a, T> {
         self.ready.is_some() || self.get().is_some()
     }
 
-    /// Checks a member that may be left out. `None` where it is absent or was refused.
+    /// Validates an optional member. Returns `None` if it is absent or invalid; in the latter case the error is added
+    /// to `problems`.
     pub(crate) fn optional<'s, V>(
         &'s self,
         problems: &mut Problems,
@@ -157,7 +165,7 @@ impl<'a, T> Member<'a, T> {
         problems.keep(&self.place, check(self.get()?))
     }
 
-    /// Checks a member that must be there.
+    /// Like `optional`, but an absent member is an error too.
     pub(crate) fn required<'s, V>(
         &'s self,
         problems: &mut Problems,
@@ -166,7 +174,8 @@ impl<'a, T> Member<'a, T> {
         problems.keep(&self.place, self.value.as_deref().ok_or(REQUIRED).and_then(check))
     }
 
-    /// The entries of a list that must have 1 to `count_max` of them; none if it was refused.
+    /// Returns the entries of a required list of 1 to `count_max` entries. For any other value, reports `fault` and
+    /// returns none.
     pub(crate) fn entries<'s, E>(
         &'s self,
         count_max: usize,
@@ -181,6 +190,7 @@ impl<'a, T> Member<'a, T> {
 
     /// Reads this value as an object, using `take`. Every member that `take` does not read is reported as unknown.
     pub(crate) fn open<'s, R>(&'s self, problems: &mut Problems, take: impl FnOnce(&mut Object<'s>) -> R) -> Option<R> {
+        // Report a value that is not an object, and stop.
         problems.keep(&self.place, object(self.value.as_deref()?))?;
         let mut object = self.members(|_| false);
         let taken = take(&mut object);
@@ -207,11 +217,12 @@ pub(crate) struct Object<'a> {
     place: &'a Pointer,
     is_left_out: fn(&Value) -> bool,
     taken: Vec<&'a String>,
-    /// The names of all members that it may have, in snake case.
+    /// The names of all declared members in snake case, used to suggest a correction for an unknown name.
     declared: Vec<&'static str>,
 }
 
 impl<'a> Object<'a> {
+    /// Returns the member of exactly this name, and marks it as read.
     pub(crate) fn take<T>(&mut self, name: &str) -> Member<'a, T> {
         let (key, value) = self.members.and_then(|members| members.get_key_value(name)).unzip();
         self.taken.extend(key);
@@ -237,6 +248,7 @@ impl<'a> Object<'a> {
         }
     }
 
+    /// Reports each member that was not read as unknown.
     fn refuse_others(&self, problems: &mut Problems) {
         let names = self.members.into_iter().flat_map(Map::keys);
         for name in names.filter(|name| !self.taken.contains(name)) {

@@ -31,6 +31,7 @@ const HEADER_TWICE: Fault = Fault::new(
     "Send each header once; upper and lower case are the same name.",
 );
 
+// Declares the OpenAPI schema, and a struct of `Member`s: unvalidated JSON fields, each with its path (`place`).
 request! {
     struct HeadRequest<'a> {
         from: Option<Address>,
@@ -40,7 +41,8 @@ request! {
     }
 }
 
-/// The validated head. An absent sender or reply address defaults to the family's, and then to the global setting.
+/// The validated head. An absent sender or reply address defaults to the one configured for this kind of mail, and then
+/// to the global setting.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Head {
     /// The sender.
@@ -95,6 +97,7 @@ impl<'a> HeadRequest<'a> {
         }
         let [from, reply_to, headers] = members;
         Head {
+            // `address` would report an absent field as an error, but the sender is optional.
             from: from.get().and_then(|_| from.address(problems)),
             reply_to: reply_to.addresses(REPLY_TO_MAX, REPLY_TO_TOO_MANY, problems),
             headers: check_headers(headers, allowance, problems),
@@ -111,11 +114,13 @@ impl<'a> HeadRequest<'a> {
     }
 }
 
+/// Validates custom headers against the limits in `allowance`, and adds each error to `problems`.
 fn check_headers(headers: &Member<'_>, allowance: Allowance, problems: &mut Problems) -> BTreeMap<String, String> {
     let Some(members) = headers.optional(problems, fields::object) else {
         return BTreeMap::new();
     };
     let bytes: usize = members.values().filter_map(Value::as_str).map(str::len).sum();
+    // A single oversized header gets the more precise error of `check_value` below.
     if members.len() > allowance.count_max || (members.len() > 1 && bytes > VALUES_BYTES_MAX) {
         problems.refuse(&headers.place, HEADERS_TOO_MANY);
         return BTreeMap::new();

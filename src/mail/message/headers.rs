@@ -16,10 +16,10 @@ pub const HEADER_VALUE_BYTES_MAX: usize = 998;
 /// Headers with a higher limit in bytes, for a signed link and the ids of a long thread. Providers fold such lines.
 const LONG_VALUES: [(&str, usize); 2] = [("list-unsubscribe", 2_048), ("references", 8_192)];
 
-/// The headers of an unsubscribe link. They are reserved where the family has a link of ours.
+/// The headers of an unsubscribe link. They are reserved if Sealpost adds its own link to the mail.
 pub const UNSUBSCRIBE_HEADERS: [&str; 2] = ["list-unsubscribe", "list-unsubscribe-post"];
 
-/// The header that Resend lets a caller set. It is reserved outside of Resend's API.
+/// This header is reserved, except in the Resend-compatible API, because Resend lets callers set it.
 pub const MESSAGE_ID: &str = "message-id";
 
 /// Which headers a caller may add.
@@ -98,7 +98,7 @@ const RESERVED: [&str; 25] = [
     "x-original-to",
 ];
 
-/// Prefixes of reserved headers: MIME, resending, ARC, and those that the provider, its carrier and Sealpost set.
+/// Prefixes of reserved headers: MIME, resending, ARC, and those that Resend, Amazon SES and Sealpost set.
 const RESERVED_PREFIXES: [&str; 8] = [
     "arc-",
     "content-",
@@ -110,7 +110,7 @@ const RESERVED_PREFIXES: [&str; 8] = [
     "x-ses-",
 ];
 
-/// Validates a header's name. It must not be reserved, unless it is in `free`. It must be a token (RFC 9110, section
+/// Validates a header's name. It must not be reserved, unless it is in `exempt`. It must be a token (RFC 9110, section
 /// 5.6.2), because mail servers accept less than RFC 5322 allows.
 pub(crate) fn check_name(name: &str, free: &[&str]) -> Result<(), Fault> {
     let token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
@@ -123,7 +123,7 @@ pub(crate) fn check_name(name: &str, free: &[&str]) -> Result<(), Fault> {
     Ok(())
 }
 
-/// Whether a caller may not set this header. `free` are reserved ones, in lower case, that this caller may set.
+/// Whether a caller may not set this header. `exempt` lists the reserved ones, in lower case, that this caller may set.
 pub(crate) fn is_reserved(name: &str, free: &[&str]) -> bool {
     let name = name.to_ascii_lowercase();
     let is_listed =
@@ -131,13 +131,14 @@ pub(crate) fn is_reserved(name: &str, free: &[&str]) -> bool {
     is_listed && !free.contains(&name.as_str())
 }
 
-/// Whether a header, named in lower case, holds the ids of mails or the id and links of a list. Only mail programs act
-/// on those.
+/// Whether a header, named in lower case, holds message ids or a mailing list's id and links. Those may contain an `@`,
+/// but no mail service reads a recipient from them.
 pub(crate) fn is_of_ids_or_links(name: &str) -> bool {
     name.starts_with("list-") || [MESSAGE_ID, "in-reply-to", "references", "archived-at"].contains(&name)
 }
 
-/// Whether a mail service could read an additional recipient from this header, bypassing the allow list.
+/// Whether a mail service could read an additional recipient from this header. That would bypass a test environment's
+/// list of allowed recipients.
 ///
 /// Every service has its own headers for that, so the value is checked instead of the name: for an at sign, an escape
 /// that could encode one, or JSON, which can refer to a stored mailing list.

@@ -6,7 +6,11 @@ pub(crate) const fn is_hidden(character: char) -> bool {
     matches!(character, '\u{200c}' | '\u{200d}') || is_invisible(character)
 }
 
-/// As [`is_hidden`], but without the two joiners, which Persian, Indic scripts and emoji use anywhere in a word.
+/// As [`is_hidden`], but without the two zero-width joiners, which Persian, Indic scripts and emoji use anywhere in a
+/// word.
+///
+/// The list covers the soft hyphen, zero-width spaces, direction marks and controls, Hangul fillers, the byte order
+/// mark and tag characters.
 pub(crate) const fn is_invisible(character: char) -> bool {
     matches!(
         character,
@@ -54,6 +58,7 @@ pub(crate) fn without_needless(text: &str) -> String {
     let mut kept = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(character) = rest.chars().next() {
+        // A region's flag is spelled with invisible tag characters, so it is copied whole.
         if let Some((flag, after)) = region_flag(rest) {
             kept.push_str(flag);
             rest = after;
@@ -72,6 +77,7 @@ pub(crate) fn has_needless(text: &str) -> bool {
     without_needless(text).len() < text.len()
 }
 
+/// Whether a script needs this invisible character after the character `before`.
 fn is_needed(before: Option<char>, character: char) -> bool {
     match (before, character) {
         // Thai, Lao, Burmese and Khmer have no spaces between words, and their keyboards type a zero-width space.
@@ -91,6 +97,7 @@ const REGION_CHARS_MAX: usize = 7;
 /// tag.
 fn region_flag(text: &str) -> Option<(&str, &str)> {
     let tags = text.strip_prefix('\u{1f3f4}')?;
+    // Skip the tag characters for 0-9 and a-z.
     let closing = tags.trim_start_matches(|tag| matches!(tag, '\u{e0030}'..='\u{e0039}' | '\u{e0061}'..='\u{e007a}'));
     let code = tags.strip_suffix(closing)?;
     let after = closing.strip_prefix('\u{e007f}')?;
@@ -104,6 +111,8 @@ mod tests {
 
     #[test]
     fn what_scripts_and_emoji_are_spelled_with_is_needed() {
+        // In order: Persian, Sinhala, Hebrew with direction marks, Arabic digits, Khmer, Mongolian, Hebrew vowel
+        // points, a kanji variant, a joined emoji and a flag.
         for text in [
             "\u{639}\u{644}\u{6cc}\u{200c}\u{631}\u{636}\u{627}",
             "\u{dc1}\u{dca}\u{200d}\u{dbb}\u{dd3}",
@@ -122,6 +131,8 @@ mod tests {
 
     #[test]
     fn what_only_hides_or_reorders_is_needless() {
+        // In order: a direction override, an isolate, invisible characters between Latin letters, a doubled Khmer word
+        // break, tags without a flag, an unclosed flag, and a flag whose code is too long.
         for (text, kept) in [
             ("a\u{202e}b\u{202c}", "ab"),
             ("\u{2067}a\u{2069}", "a"),

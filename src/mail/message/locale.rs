@@ -15,6 +15,8 @@ pub fn parse(text: &str) -> Option<String> {
     let letters = |part: &str| part.bytes().all(|byte| byte.is_ascii_lowercase());
     let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     let word = |part: &str, least| (least..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric());
+    // The parts come in a fixed order, and all but the first are optional: language (`zh`), script (`Hant`), region
+    // (`TW` or `419`), and variant (`valencia` or `1996`).
     let mut parts = lower.split(['-', '_']).peekable();
     let mut tag = vec![
         parts

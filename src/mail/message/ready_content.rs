@@ -18,6 +18,7 @@ const PART_TOO_LARGE: Fault = Fault::new(
     "Send at most 2 MiB of html, and as much of text.",
 );
 
+// Declares the OpenAPI schema, and a struct of unvalidated fields. `..head` adds `from`, `replyTo` and `headers`.
 request! {
     /// A mail that the caller wrote, for a family without a template. It has `html`, `text` or both.
     #[schemars(rename = "Content")]
@@ -59,7 +60,7 @@ impl ReadyContent {
 }
 
 impl ContentRequest<'_> {
-    /// Checks the subject and the parts of the content at this place.
+    /// Validates the subject, HTML and text, and adds any errors to `problems`. `place` is the JSON path of `content`.
     pub(crate) fn check(&self, place: &Pointer, problems: &mut Problems) -> Option<ReadyContent> {
         let subject = self.subject.required(problems, subject);
         if !self.html.is_sent() && !self.text.is_sent() {

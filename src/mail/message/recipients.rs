@@ -1,5 +1,5 @@
-//! Validates a mail's `to`, `cc` and `bcc`, and filters them before sending by the suppressions and by the allow list
-//! of a test environment.
+//! Validates a mail's `to`, `cc` and `bcc`. Before sending, it also removes recipients who are *suppressed* (blocked,
+//! for example after a bounce), or who are not on a test environment's allow list.
 
 use super::address::{ADDRESS_EXPECTED, Address};
 use super::fields::request;
@@ -13,7 +13,9 @@ pub const RECIPIENTS_MAX: usize = 50;
 #[derive(Clone, Copy)]
 pub(crate) struct Limit(usize, Fault);
 
+/// The usual limit.
 pub(crate) const MANY: Limit = Limit(RECIPIENTS_MAX, TOO_MANY);
+/// The limit for a mail with an unsubscribe link.
 pub(crate) const ONE: Limit = Limit(1, ONE_FOR_A_LINK);
 
 const TOO_MANY: Fault = Fault::new(
@@ -103,6 +105,7 @@ impl Recipients {
             let is_suppressed = suppressed.contains(&position);
             let is_kept = !is_suppressed && allowed.is_none_or(|allowed| allowed.admits(&address.email));
             left_out.extend((!is_kept).then_some(position));
+            // Use the recipient, or else the redirect address. A suppressed recipient is dropped without a replacement.
             let Some(address) = (if is_kept {
                 Some(address)
             } else {
@@ -117,6 +120,7 @@ impl Recipients {
             }
         }
         let mut kept = kept.into_iter();
+        // The list is ordered by role, so `to` is empty unless the first entry belongs to it.
         let (_, first) = kept.next().filter(|(role, _)| *role == Role::To)?;
         let others = kept.collect();
         Some((Self { first, others }, left_out))
@@ -150,6 +154,7 @@ impl AllowList {
     }
 }
 
+// Declares the OpenAPI schema, and a struct of unvalidated fields. Each is one address or a list.
 request! {
     struct RecipientsRequest<'a> {
         to: super::address::Addresses<RECIPIENTS_MAX>,
@@ -159,6 +164,7 @@ request! {
 }
 
 impl RecipientsRequest<'_> {
+    /// Validates the three fields, which share one limit, and adds any errors to `problems`.
     pub(crate) fn check(&self, Limit(mut capacity, fault): Limit, problems: &mut Problems) -> Option<Recipients> {
         self.to.required(problems, |value| {
             let names_somebody = !value.is_null() && value.as_array().is_none_or(|list| !list.is_empty());
@@ -166,6 +172,7 @@ impl RecipientsRequest<'_> {
         });
         let [to, cc, bcc] = [&self.to, &self.cc, &self.bcc].map(|member| {
             let list = member.addresses(capacity, fault, problems);
+            // `addresses` applies the limit only to a list, so a single address can still exceed it.
             if list.len() > capacity {
                 problems.refuse(&member.place, fault);
             }
@@ -201,6 +208,8 @@ mod tests {
     #[test]
     fn suppressed_recipients_are_left_out_and_no_copy_goes_without_a_to() {
         let all = recipients("a@x.example b@x.example / c@x.example / d@x.example");
+        // The numbers are positions (a is 0, d is 3): the suppressed ones in the argument, the omitted ones in the
+        // result.
         assert_eq!(all.select(&[], None), Some((all.clone(), vec![])));
         assert_eq!(
             all.select(&[0, 2], None),

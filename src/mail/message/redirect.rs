@@ -13,8 +13,10 @@ const HEADERS: [(Role, &str); 3] = [
 /// The space on a header line that is reserved for the name and a suffix such as ` (and 49 more)`.
 const RESERVED_BYTES: usize = 48;
 
-/// Returns headers that list the original recipients (`named`) at the `replaced` positions. To keep `bcc` private, it
-/// is listed only if the redirect address is the sole recipient.
+/// Returns headers that list the `original` recipients at the positions `replaced`, which count through `to`, `cc` and
+/// `bcc`.
+///
+/// To keep `bcc` private, it is listed only if the redirect address is the sole recipient in `sent_to`.
 pub fn headers(named: &Recipients, replaced: &[usize], sent_to: &Recipients) -> Vec<(String, String)> {
     let header = |(role, name): (Role, &str)| {
         let all = named.iter().enumerate();
@@ -48,6 +50,7 @@ mod tests {
     fn a_long_list_is_cut_and_says_so() {
         let email = format!("{}@example.org", "a".repeat(64));
         let line = line(&[email.as_str(); 50]);
+        // An address and its separator take 78 bytes, so 12 fit into the available 950.
         assert_eq!(line, [email.as_str(); 12].join(", ") + " (and 38 more)");
     }
 }

@@ -37,6 +37,9 @@ pub struct Secrets(Vec<String>);
 
 impl Secrets {
     /// Collects these secrets. For a link, it adds the normalised URL and the tokens in it, which may be quoted alone.
+    ///
+    /// For `https://a.example/ORD-4711?sig=Zx81kQpp0Zx8`, the link and `Zx81kQpp0Zx8` are hidden, but `ORD-4711` stays
+    /// readable.
     pub fn of<'a>(values: impl IntoIterator<Item = &'a str>) -> Self {
         let mut all = Vec::new();
         for value in values.into_iter().map(str::trim) {
@@ -52,13 +55,15 @@ impl Secrets {
                     |part: &&&str| part.len() > ID_BYTES_MAX || (looks_random(part) && part.len() >= bytes_min);
                 let own = in_path.iter().chain(&in_query).filter(is_token).chain(likeliest);
                 all.extend(own.copied().chain([url.as_str()]).map(str::to_owned));
+                // Also search the decoded parameters, including those in a fragment such as `#/verify?code=482913`.
                 let fragment = url
                     .fragment()
                     .and_then(|text| text.rsplit('?').next())
                     .unwrap_or_default();
                 for (name, value) in url.query_pairs().chain(form_urlencoded::parse(fragment.as_bytes())) {
                     let has_token_name = TOKEN_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known));
-                    // A return URL in a parameter may contain a token of its own.
+                    // A return URL in a parameter may contain a token of its own. Parts with a dot are taken for host
+                    // or file names, unless the parameter's name marks a token.
                     let parts = value.split(['/', '?', '&', '=']).filter(|part| may_be_token(part));
                     let own = parts.filter(|part| has_token_name || (part.len() > ID_BYTES_MAX && !part.contains('.')));
                     all.extend(own.map(str::to_owned));
@@ -83,7 +88,7 @@ impl Secrets {
         }
     }
 
-    /// Adds each link in `text` that the `harmless` mail lacks.
+    /// Adds each link in `text` that does not occur in `harmless`, the mail rendered with placeholders.
     pub fn add_other_links(&mut self, text: &str, harmless: &str) {
         let is_link = |word: &&str| word.contains("://");
         let spelling = |word| bytes_of(&letters(word));
@@ -111,7 +116,8 @@ impl Secrets {
         for secret in &self.0 {
             found.extend(places(secret, text, &letters).map(|place| (place, stand_in(secret))));
         }
-        // A link may hold a code, so the longer one goes first.
+        // Matches can overlap, as when a link contains a code. Sort them by start, longest first, so that overlapping
+        // ones share the first one's placeholder.
         found.order_by_key(|(place, _)| (place.start, core::cmp::Reverse(place.end)));
         let (mut hidden, mut done) = (String::new(), 0);
         for (place, stand_in) in found {
@@ -125,7 +131,8 @@ impl Secrets {
     }
 }
 
-/// The texts and numbers in a `secret` of any shape. The JSON reader has bounded its depth.
+/// Returns all strings and numbers in a JSON value. The recursion is safe, because `json::read` limits the nesting
+/// depth.
 pub fn values_in(secret: &Value) -> Vec<String> {
     match secret {
         Value::Object(members) => members.values().flat_map(values_in).collect(),
@@ -159,6 +166,7 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '<' | '>'))
 }
 
+/// Whether a part of a link is long enough for a token, and is not a mail address (`%40` is an encoded `@`).
 fn may_be_token(part: &str) -> bool {
     let bytes_min = TOKEN_BYTES_MIN * if part.contains(char::is_numeric) { 1 } else { 2 };
     part.len() >= bytes_min && !part.contains('@') && !part.contains("%40")
@@ -204,6 +212,7 @@ fn places(secret: &str, text: &str, letters: &[DecodedByte]) -> impl Iterator<It
     let sought = bytes_of(&self::letters(secret));
     let as_written = (secret.len() >= IN_WORD_BYTES_MIN).then(|| text.match_indices(secret));
     let as_written = as_written.into_iter().flatten();
+    // Slide a window over the decoded text. A match of whole words always counts; any other needs a minimum length.
     let spelled = letters.windows(sought.len().max(1)).enumerate();
     let spelled = spelled.filter_map(move |(at, window)| {
         if !window.iter().map(|letter| &letter.byte).eq(&sought) {
@@ -235,6 +244,7 @@ fn bytes_of(letters: &[DecodedByte]) -> Vec<u8> {
 
 /// Decodes the escapes in a text and returns only its letters and digits, with ASCII in lower case.
 fn letters(text: &str) -> Vec<DecodedByte> {
+    // `starts[i]` is the offset in `text` at which the decoded `bytes[i]` begins.
     let (mut bytes, mut starts) = (Vec::new(), Vec::new());
     for (at, byte) in text.bytes().enumerate() {
         bytes.push(byte);
@@ -242,6 +252,7 @@ fn letters(text: &str) -> Vec<DecodedByte> {
         // Decoding can complete another escape, as in the doubly encoded `%252F`.
         while let Some((length, decoded)) = escape_at_end(&bytes) {
             bytes.truncate(bytes.len().saturating_sub(length));
+            // Keep one more offset, that of the escape's first byte, which all its decoded bytes share.
             starts.truncate(bytes.len() + 1);
             bytes.extend(decoded);
             starts.resize(bytes.len(), starts.last().copied().unwrap_or(at));
@@ -269,10 +280,12 @@ fn escape_at_end(bytes: &[u8]) -> Option<(usize, Vec<u8>)> {
     let number = |digits: &[u8], radix| u32::from_str_radix(core::str::from_utf8(digits).ok()?, radix).ok();
     let character = |code| char::from_u32(code).unwrap_or(' ').to_string().into_bytes();
     match bytes {
+        // A UTF-8 continuation byte, which may complete a character of 2 to 4 bytes.
         [.., 0x80..=0xbf] => {
             let last = (2..=4).find_map(|length| core::str::from_utf8(bytes.rchunks(length).next()?).ok())?;
             (!last.contains(char::is_alphanumeric)).then(|| (last.len(), vec![b' ']))
         }
+        // An HTML reference such as `&#x2F;`.
         [before @ .., b';'] => {
             let length = before
                 .iter()
@@ -286,6 +299,7 @@ fn escape_at_end(bytes: &[u8]) -> Option<(usize, Vec<u8>)> {
                 [b'a'..=b'z' | b'A'..=b'Z', rest @ ..] if rest.iter().all(u8::is_ascii_alphanumeric) => vec![b' '],
                 _ => return None,
             };
+            // The 2 counts the `&` and the `;`.
             Some((length + 2, decoded))
         }
         [.., b'%', high, low] => Some((3, vec![u8::try_from(number(&[*high, *low], 16)?).ok()?])),
@@ -327,6 +341,7 @@ mod tests {
             ("100%482913", "100%******"),
             ("https://a.example/v?c=x482913", "https://a.example/v?c=x******"),
             ("/reset?utm=a&token=3DZX81KQ-PP0", "/reset?utm=a&token=3D******"),
+            // A short secret is hidden only as a whole word, and digits that merely span two numbers stay readable.
             ("K7 and ok7 ?!?!", "****** and ok7 ******"),
             (
                 "1482 9130 https://app.example/reset",
@@ -360,6 +375,7 @@ mod tests {
     #[test]
     fn a_token_is_found_wherever_its_link_has_it() {
         for token in ["Zx81kQpp0", "qwertzuiopas", "482913"] {
+            // `@` marks the token's position in the link.
             for link in ["reset-password/@?", "reset-password?token=@&", "r/@/new?", "#/r/@?"] {
                 let link = link.replace('@', token);
                 for other in [
@@ -379,6 +395,7 @@ mod tests {
     fn what_a_template_made_of_a_secret_is_found_by_the_difference() {
         let mut secrets = Secrets::of(["482913"]);
         let mail = |code| format!(r#"Order 100200: <a href="https://a.example/100200?c={code}">go</a>"#);
+        // The template has printed the code backwards.
         secrets.add_difference(&mail("319284"), &mail(HIDDEN_CODE));
         assert_eq!(
             secrets.hide("https://a.example/100200?c=319284 https://a.example/100200?utm=1&c=319284"),

@@ -44,9 +44,9 @@ pub enum TagError {
 /// How to treat a tag that already fits the provider's character set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spelling {
-    /// Two hyphens in a row are escaped, so that [`restore`] reads it back.
+    /// Two hyphens in a row are escaped, so that [`restore`] recovers the original.
     Escaped,
-    /// It goes out unchanged, although [`restore`] may then misread it.
+    /// The tag is sent unchanged, as the Resend-compatible API requires, although [`restore`] may then misread it.
     Plain,
 }
 
@@ -59,10 +59,11 @@ pub struct Tag {
     pub value: String,
 }
 
-/// The text in the provider's character set; [`restore`] is its inverse.
+/// Escapes a text into the provider's character set; [`restore`] is the inverse.
 ///
 /// # Errors
-/// [`TagError::Empty`] and [`TagError::TooLong`]. The intake checks both, so that no mail fails later for its tags.
+/// [`TagError::Empty`] and [`TagError::TooLong`]. Request validation checks both, so that no mail fails later for its
+/// tags.
 pub fn clean(text: &str) -> Result<String, TagError> {
     if text.is_empty() {
         return Err(TagError::Empty);
@@ -75,6 +76,7 @@ pub fn clean(text: &str) -> Result<String, TagError> {
     let mut bytes = text.bytes().peekable();
     while let Some(byte) = bytes.next() {
         let plain = match byte {
+            // Any following byte other than a word character would put a second hyphen into the output.
             b'-' => bytes.peek().is_none_or(|&next| is_word(next)),
             other => is_word(other),
         };
@@ -234,6 +236,7 @@ mod tests {
         assert_eq!(clean(&"a".repeat(256)).unwrap().len(), 256);
         assert_eq!(clean(&"a".repeat(257)), Err(TagError::TooLong));
         assert_eq!(clean(&"a".repeat(252)).unwrap().len(), 252);
+        // The dot becomes the four characters `--2e`.
         assert_eq!(clean(&format!("{}.", "a".repeat(252))).unwrap().len(), 256);
         assert_eq!(clean(&format!("{}.", "a".repeat(253))), Err(TagError::TooLong));
     }

@@ -1,8 +1,9 @@
 //! Signs and verifies the two values in an unsubscribe link:
 //!
-//! - The *token*, `{outbox id}.{proof}`, identifies the mail, whose row has the family and the recipient's hash.
-//! - The *subject*, `{family}.{recipient hash}.{proof}`, states who unsubscribes from what, so that the link still
-//!   works if the row is deleted or lost. Links from earlier releases may lack it.
+//! - The *token*, `{outbox id}.{proof}`, has the mail's id. The mail's row then gives its family (the kind of mail to
+//!   unsubscribe from) and the hash of the recipient's address.
+//! - The *subject*, `{family}.{recipient hash}.{proof}`, is unrelated to a subject line. It states who unsubscribes
+//!   from what, so that the link still works if the row is deleted or lost. Links from earlier releases may lack it.
 //!
 //! Each proof is a truncated HMAC. A link must work for years, so it does not expire, and is signed with the secret of
 //! the recipient hash, which is never rotated. The token holds no personal data.
@@ -44,12 +45,14 @@ pub fn verify_subject<'a>(secret: &Secret, outbox_id: &str, subject: &'a str) ->
     verified(of_mail(secret, outbox_id), subject)?.rsplit_once('.')
 }
 
+/// Starts the HMAC of a subject. It covers the mail's id, so that the subject is valid only with that mail's token.
 fn of_mail(secret: &Secret, outbox_id: &str) -> Parts {
     let mut parts = Parts::new(secret, SUBJECT_LABEL);
     parts.text(outbox_id);
     parts
 }
 
+/// Returns `{text}.{proof}`. `parts` is an HMAC in progress, to which `text` is added as the last input.
 fn signed(mut parts: Parts, text: &str) -> String {
     parts.text(text);
     let digest = parts.into_mac().finalize().into_bytes();
@@ -108,6 +111,7 @@ mod tests {
             ours.to_uppercase(),
             format!("x.{proof}"),
         ];
+        // Also every truncation of the valid token.
         wrong.extend(ours.char_indices().map(|(end, _)| ours.get(..end).unwrap().to_owned()));
         for token in wrong {
             assert_eq!(verify(&secret, &token), None, "{token:?}");

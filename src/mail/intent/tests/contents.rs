@@ -1,5 +1,8 @@
 //! Tests the validation of a mail request's content: template data or ready text, header injection, size limits, and
 //! which fields change the fingerprint (the hash that detects a conflicting repeat).
+//!
+//! `invitation()` is a valid request (an *intent*) with template data, and `notice()` one with ready text.
+//! `with_fields` sets fields, or removes them for `None`. `errors` and `one_error` return errors as `(path, code)`.
 
 use super::*;
 use crate::mail::message::content::CONTENT_BYTES_MAX;
@@ -35,6 +38,7 @@ fn an_intent_for_a_template_is_normalised_once() {
         r#"{"data":{"name":"Ada"},"tags":{"plan":"pro ä"},"to":{"email":"Reader@xn--bcher-kva.example"},"v":1}"#
     );
     assert_eq!(intent.content.tags["plan"], "pro \u{e4}");
+    // 2026-02-01T08:00:00Z, and one millisecond later.
     assert_eq!(intent.not_before, Some(Millis::new(1_769_932_800_000)));
     assert_eq!(intent.not_after, Some(Millis::new(1_769_932_800_001)));
 }
@@ -179,6 +183,7 @@ fn empty_content_and_unknown_fields_are_refused() {
     ] {
         assert_eq!(one_error(content(value)), (path.to_owned(), code));
     }
+    // One more than the limit of 20 headers.
     let headers: serde_json::Map<_, _> = (0..21).map(|index| (format!("X-{index}"), json!("1"))).collect();
     assert_eq!(
         one_error(content(json!({"subject": "s", "text": "t", "headers": headers}))),
@@ -212,6 +217,7 @@ fn html_may_have_2_mib_whatever_it_holds() {
         let first = |problem: Problem| (problem.errors[0].path.clone(), problem.errors[0].code.as_str());
         parse_intent(&intent, &families()).map(drop).map_err(first)
     };
+    // Quotation marks double in size as JSON. One such part fits, but two exceed the 4.5 MB for a stored mail.
     let quotes = "\"".repeat(PART_BYTES_MAX);
     assert_eq!(content(json!({"subject": "s", "html": quotes})), Ok(()));
     assert_eq!(
@@ -234,6 +240,7 @@ fn the_head_means_the_same_in_the_intent_and_in_its_content() {
     assert!(parse(&[outside]).unwrap() == parse(&[inside.clone()]).unwrap());
     inside["from"] = json!("f@b.example");
     assert_eq!(one_error(inside), ("/from".to_owned(), "field_twice"));
+    // A top-level `subject` overrides a template's, so it is invalid for a mail with ready text.
     let subject = |intent| with(intent, &[("subject", Some(json!("s")))]);
     assert_eq!(one_error(subject(notice())), ("/subject".to_owned(), "field_unknown"));
     assert!(parse(&[subject(invitation())]).is_ok());
@@ -271,6 +278,7 @@ fn every_optional_field_changes_the_fingerprint() {
             .collect()
     };
     assert_eq!(fingerprints(&intents).len(), intents.len());
+    // A list of one recipient and an empty `cc` are only another spelling of the same mail.
     let as_list = with(
         invitation(),
         &[("to", Some(json!([invitation()["to"]]))), ("cc", Some(json!([])))],

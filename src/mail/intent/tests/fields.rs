@@ -1,4 +1,8 @@
-//! Tests which recipients, keys, sending times, tags and revisions a mail request may have.
+//! Tests which recipients, deduplication keys, sending times, tags and revisions a mail request may have.
+//!
+//! `invitation()` is a valid request whose `key` has the fields `companyId` and `inviteeId`; `notice()` uses an
+//! `idempotencyKey` instead. `with_fields` sets fields, or removes them for `None`. `errors` and `one_error` return
+//! errors as `(path, code)`.
 
 use super::*;
 
@@ -72,6 +76,7 @@ fn the_key_has_exactly_the_declared_fields() {
             ("/key/inviteeId".to_owned(), "required")
         ]
     );
+    // Both declared fields are missing.
     assert_eq!(errors(key(json!({}))).len(), 2);
     for value in [
         json!(null),
@@ -86,6 +91,7 @@ fn the_key_has_exactly_the_declared_fields() {
             ("/key/inviteeId".to_owned(), "key_part_expected")
         );
     }
+    // A key's field may have up to 2,048 bytes.
     for value in [String::new(), "a\nb".to_owned(), "a".repeat(2_049)] {
         assert_eq!(
             one_error(key(json!({"companyId": "c1", "inviteeId": value}))),
@@ -103,6 +109,7 @@ fn the_identity_is_the_tuple_or_the_callers_key() {
         one_error(with(invitation(), &[("key", None)])),
         ("/key".to_owned(), "identity_required")
     );
+    // The kind of mail `keyless` declares no key fields.
     let keyless = with(
         invitation(),
         &[("family", Some(json!("keyless"))), ("key", Some(json!({})))],
@@ -150,7 +157,7 @@ fn an_empty_window_or_an_invalid_time_is_refused() {
     ] {
         assert_eq!(one_error(intent), (path.to_owned(), code));
     }
-    // A closed window is recorded, and counted as expired: the repetition of an old request must find its row.
+    // A window in the past is valid, because a repeat of an old request must still be recognised as a duplicate.
     assert!(parse(&[window("2025-01-01T00:00:00Z", "2025-02-01T00:00:00Z")]).is_ok());
 }
 
@@ -162,6 +169,7 @@ fn tags_and_revision_are_bounded() {
             .map(|index| (format!("t{index}"), json!("v")))
             .collect::<serde_json::Map<_, _>>()
     };
+    // The provider allows 75 tags, and Sealpost adds two of its own.
     assert!(parse(&[tags(json!(numbered(73)))]).is_ok());
     assert_eq!(
         one_error(tags(json!(numbered(74)))),

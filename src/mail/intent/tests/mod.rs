@@ -14,6 +14,7 @@ use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::KeyValue;
 use crate::mail::proof::keys::{Secret, business_key, fingerprint};
 
+/// Three kinds of mail, each given as its name, the fields of its deduplication key, and whether it has a template.
 fn families() -> Vec<FamilyShape> {
     let family = |name: &str, key_fields: &[&str], has_template| FamilyShape {
         name: name.to_owned(),
@@ -57,6 +58,7 @@ fn with(mut intent: Value, changes: &[(&str, Option<Value>)]) -> Value {
     intent
 }
 
+/// Parses a request. Errors that the parser defers in `refusal`, in case the mail is a duplicate, fail it too.
 fn parse(intents: &[Value]) -> Result<Vec<Intent>, Problem> {
     let intents = parse_intents(json!({ "intents": intents }).to_string().as_bytes(), &[], &families())?;
     joined(intents.iter().filter_map(|intent| intent.refusal.as_ref())).map_or(Ok(intents), Err)
@@ -82,6 +84,7 @@ fn one_error(intent: Value) -> (String, &'static str) {
     errors.remove(0)
 }
 
+/// Parses an invalid body, and returns the HTTP status, the error code, and each field error's path and code.
 fn body_error(body: &[u8]) -> (u16, &'static str, Vec<(String, &'static str)>) {
     let problem = parse_intents(body, &[], &families()).unwrap_err();
     let errors = problem
@@ -98,6 +101,7 @@ fn a_request_is_bounded_and_is_a_list_of_intents() {
         body_error(&vec![b' '; BODY_BYTES_MAX + 1]),
         (413, "body_too_large", vec![])
     );
+    // A body of exactly the maximum size passes the size check, and fails only as JSON.
     assert_eq!(
         body_error(&vec![b' '; BODY_BYTES_MAX]),
         (400, "json_invalid", expected("", "json_invalid"))
@@ -162,6 +166,7 @@ fn a_problem_repeats_nothing_of_the_request() {
 #[test]
 fn the_order_of_members_has_no_meaning() {
     let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
+    // Returns the deduplication key, the hash of the content, and the stored JSON.
     let identity = |intent: &str| {
         let body = format!(r#"{{"intents":[{intent}]}}"#);
         let intent = parse_intents(body.as_bytes(), &[], &families()).unwrap().remove(0);

@@ -1,4 +1,7 @@
 //! Tests the validation of `secret` (one-time codes and links), especially that the template must use each secret.
+//!
+//! `invitation()` is a valid mail request (an *intent*), and `with_fields` sets fields on it. A *family* is a kind of
+//! mail: `invitation` has a template, and `notice` has none.
 
 use super::*;
 
@@ -30,6 +33,7 @@ fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec
             .collect()
     };
     let mut intent = parse_intent(intent, &families).map_err(reported)?;
+    // Errors that depend on the configuration are returned in `refusal`. Treat them like any other.
     intent
         .refusal
         .take()
@@ -80,6 +84,7 @@ fn other_errors_take_precedence_over_secret_not_printed() {
 
 #[test]
 fn the_widest_secret_fits() {
+    // The maximum number of secrets, each with the longest name (`c0` and so on, plus padding) and 512 bytes of emoji.
     let widest: serde_json::Map<_, _> = (0..SECRETS_MAX)
         .map(|n| {
             (

@@ -11,22 +11,25 @@ impl Address {
     /// longer address does not count: `ann@` is not found in `joann@` or `o'ann@`, nor with a longer domain.
     pub fn is_in(&self, text: &str) -> bool {
         let text = half_width(&unescaped(text));
-        // Any character beyond ASCII that is no punctuation may belong to somebody else's address.
+        // Combining marks, letters of other scripts and joiners count too, since they may extend the text into somebody
+        // else's address.
         let is_letter =
             |one: char| one.is_alphanumeric() || matches!(one, '\u{300}'..='\u{1fff}' | '\u{200c}' | '\u{200d}');
         let is_local = |one: char| is_letter(one) || LOCAL_MARKS.contains(one);
         let is_domain = |one: char| is_letter(one) || matches!(one, '.' | '-' | '_');
         let (own_local, _) = self.email.split_once('@').unwrap_or_default();
+        // Around each `@`, take the longest text that could be an address, and compare it with this one.
         text.match_indices('@').any(|(at, _)| {
             let (before, after) = (text.get(..at), text.get(at.saturating_add(1)..));
             let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
             let local = before.rsplit(|one| !is_local(one)).next().unwrap_or_default();
             let domain = after.split(|one| !is_domain(one)).next().unwrap_or_default();
             let (before, after) = (before.strip_suffix(local), after.strip_prefix(domain));
+            // With a second `@` attached, as in `jo@ann@example.org`, it is not this address.
             if before.is_some_and(|rest| rest.ends_with('@')) || after.is_some_and(|rest| rest.starts_with('@')) {
                 return false;
             }
-            // An apostrophe is a part of the address, unless another one closes the quotation.
+            // A leading apostrophe is part of the address, unless a second one follows it, as in `'ann@example.org'`.
             let is_quoted = after.is_some_and(|rest| rest.starts_with('\''));
             let local = local.strip_prefix('\'').filter(|_| is_quoted).unwrap_or(local);
             // A trailing dot ends the sentence, and is not part of the domain.
@@ -44,6 +47,7 @@ impl Address {
         let word = local
             .split(|one: char| !one.is_ascii_alphanumeric())
             .max_by_key(|word| word.len());
+        // A label with a hyphen may be punycode (`xn--`), which the text could spell in Unicode.
         let labels = domain.split('.').filter(|label| !label.contains('-'));
         [word, labels.max_by_key(|label| label.len())].map(|part| part.unwrap_or_default().to_owned())
     }
@@ -55,6 +59,7 @@ fn unescaped(text: &str) -> String {
     let mut pieces = text.split('\\');
     let mut plain = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
+        // Each piece followed a backslash, so it may begin with `u` and four hex digits.
         let unit = piece.strip_prefix('u').and_then(|rest| rest.split_at_checked(4));
         let unit = unit.and_then(|(digits, rest)| Some((u32::from_str_radix(digits, 16).ok()?, rest)));
         let (first, rest) = match unit {

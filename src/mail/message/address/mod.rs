@@ -28,7 +28,8 @@ pub const NAME_CHARS_MAX: usize = 256;
 /// The maximum size of a display name. It allows 160 Thai letters, and fits a header line even when fully escaped.
 pub const NAME_BYTES_MAX: usize = 480;
 
-/// The maximum length of a name and an address together, with every character of the name escaped.
+/// The maximum length of `"Name" <address>`, with every character of the name escaped. The 8 covers quotes, brackets
+/// and spaces.
 const TEXT_BYTES_MAX: usize = 2 * NAME_BYTES_MAX + EMAIL_BYTES_MAX + 8;
 
 /// One mailbox. Its `Debug` shows nothing: an address is personal data and belongs in no log.
@@ -98,6 +99,7 @@ pub fn parse(text: &str) -> Result<Address, AddressError> {
     if let Some(rest) = text.strip_prefix('"') {
         let (name, rest) = unquote(rest).ok_or(AddressError::Malformed)?;
         let rest = rest.trim_start_matches(' ');
+        // The quoted text was not a display name but a local part, as in `"a b"@example.com`.
         if rest.starts_with('@') {
             return Err(AddressError::LocalQuoted);
         }
@@ -188,6 +190,7 @@ fn check_email(email: &str) -> Result<String, AddressError> {
 /// Converts the full-width forms of ASCII characters, as Chinese and Japanese keyboards type them, to ASCII.
 fn half_width(text: &str) -> String {
     let narrow = |letter: char| match u32::from(letter) {
+        // The full-width block mirrors `!` to `~` at a fixed offset.
         wide @ 0xff01..=0xff5e => char::from_u32(wide - 0xfee0).unwrap_or(letter),
         _ => letter,
     };
@@ -215,7 +218,8 @@ fn check_local(local: &str) -> Result<(), AddressError> {
     Ok(())
 }
 
-/// The domain in lower-case ASCII. A last label of digits alone is an IP address (WHATWG URL, "ends in a number").
+/// Converts a domain to lower-case ASCII. If its last label has only digits, it is an IP address and is rejected
+/// (WHATWG URL, "ends in a number").
 pub(crate) fn ascii_domain(domain: &str) -> Result<String, AddressError> {
     let ascii = Uts46::new()
         .to_ascii(

@@ -48,7 +48,7 @@ pub enum AddressError {
 }
 
 impl AddressError {
-    /// The code and the sentence of the response.
+    /// Returns the error code and the advice for the response.
     pub(crate) const fn fault(self) -> Fault {
         match self {
             Self::Empty => Fault::new(FieldCode::AddressEmpty, "Send an address."),

@@ -1,4 +1,7 @@
 //! Validates an address field of a JSON request: a string, an object with `email` and `name`, or a list of either.
+//!
+//! A `Member` is an unvalidated JSON field with its path (`place`). Errors are collected in `Problems`, so that one
+//! response can list them all.
 
 use serde_json::Value;
 
@@ -12,6 +15,7 @@ pub(crate) const ADDRESS_EXPECTED: Fault = Fault::new(
     "Send one address, as a string or as an object with email and name.",
 );
 
+// The object form of an address. The macro makes each field a `Member`, and generates `take`, which fills the struct.
 request! {
     #[schemars(inline)]
     struct Parts<'a> {
@@ -20,13 +24,14 @@ request! {
     }
 }
 
+// Gives the real `Address` its OpenAPI schema. The enum is only a description, and is never constructed.
 documented!(self::Address as
     /// One mailbox, as `ada@example.org`, as `Ada <ada@example.org>`, or in parts.
     #[schemars(untagged)]
     enum Address { Text(String), Parts(Parts<'static>) }
 );
 
-// The schema of what `Member::addresses` takes.
+// The OpenAPI schema of the input of `Member::addresses`.
 #[cfg(feature = "schemas")]
 #[derive(schemars::JsonSchema)]
 #[schemars(untagged, inline)]
@@ -37,11 +42,13 @@ pub(crate) enum Addresses<const MAX: usize> {
 }
 
 impl Member<'_> {
-    /// Checks an address that must be there.
+    /// Validates a required address. If it is missing or invalid, adds the error to `problems` and returns `None`.
     pub(crate) fn address(&self, problems: &mut Problems) -> Option<Address> {
+        // With `Ok` as its validator, `required` only checks that the field is present.
         let address = match self.required(problems, Ok)? {
             Value::String(text) => parse(text),
             Value::Object(_) => {
+                // Split the object into its two fields, and report any others as unknown.
                 let Parts { email, name } = self.open(problems, Parts::take)?;
                 let email = email.required(problems, fields::text);
                 let name = name.optional(problems, fields::text);
@@ -52,10 +59,11 @@ impl Member<'_> {
                 return problems.keep(&self.place, Err(ADDRESS_EXPECTED));
             }
         };
+        // Return the address, or record its error at this field's path.
         problems.keep(&self.place, address.map_err(|error| error.fault()))
     }
 
-    /// Checks one address or a list of at most `count_max`; none where the member is absent.
+    /// Validates one address or a list of at most `count_max`. An absent field gives an empty list.
     pub(crate) fn addresses(&self, count_max: usize, too_many: Fault, problems: &mut Problems) -> Vec<Address> {
         match self.get() {
             Some(Value::Array(list)) if list.is_empty() => Vec::new(),

@@ -47,6 +47,7 @@ fn every_spelling_is_one_recipient_and_a_tag_is_another() {
 
 #[test]
 fn refuses_with_a_code_that_says_why() {
+    // Each exceeds one limit: 64 bytes before the `@`, 63 in a label, 254 in all, and 256 characters in a name.
     let long_local = format!("{}@example.com", "a".repeat(65));
     let long_label = format!("a@{}.example", "b".repeat(64));
     let long_whole = format!("{}@{}.example", "a".repeat(64), vec!["b".repeat(60); 3].join("."));
@@ -142,6 +143,7 @@ fn takes_addresses_as_address_books_and_keyboards_write_them() {
 fn an_address_may_have_254_bytes() {
     let with_bytes = |bytes: usize| {
         let domain = format!("{}.{}.example", "b".repeat(63), "c".repeat(63));
+        // The 2 counts the `@` and the dot after the label.
         let label = "d".repeat(bytes - LOCAL_BYTES_MAX - domain.len() - 2);
         format!("{}@{label}.{domain}", "a".repeat(LOCAL_BYTES_MAX))
     };

@@ -22,6 +22,7 @@ impl Bytes {
         let pieces = Arc::make_mut(&mut self.0);
         while !bytes.is_empty() {
             if pieces.last().is_none_or(|last| last.len() == PIECE_BYTES) {
+                // The first piece grows on demand, so that a small file does not reserve a whole piece.
                 pieces.push(Vec::with_capacity(if pieces.is_empty() { 0 } else { PIECE_BYTES }));
             }
             let Some(last) = pieces.last_mut() else { return };
@@ -90,6 +91,8 @@ impl Base64Decoder {
     pub(super) fn push(&mut self, digits: &[u8], bytes: &mut Bytes) -> Option<()> {
         for part in digits.chunks(PIECE_BYTES) {
             self.pending.extend_from_slice(part);
+            // Decode complete groups of four, but hold back at least one character, so that the last group is left for
+            // `finish`.
             let whole = self.pending.len().saturating_sub(1) / 4 * 4;
             let decoded = STANDARD.decode(self.pending.drain(..whole).as_slice()).ok()?;
             // A shorter result means that there was padding before the end.
@@ -128,9 +131,11 @@ pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || b"+/-_=".contains(&byte);
     let mut lines = text.lines();
     let is_last_base64 = lines.next_back().is_some_and(|last| last.bytes().all(is_digit));
+    // Unless it looks like base64, where all lines but the last are long, it can only be a text file's literal content.
     if !is_last_base64 || !lines.all(|line| line.len() >= LINE_DIGITS_MIN && line.bytes().all(is_digit)) {
         return (is_text_file && in_url.is_none()).then(|| bytes.clone());
     }
+    // Convert it to the standard alphabet, with padding.
     let mut digits = text
         .replace(['\r', '\n'], "")
         .replace('-', "+")
@@ -138,6 +143,8 @@ pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
         .into_bytes();
     digits.resize(digits.len().next_multiple_of(4), b'=');
     let decoded = STANDARD.decode(digits).ok();
+    // A text file must decode to UTF-8, unless a `data:` URL declares it as base64. Failing that, a short word is taken
+    // literally.
     match decoded.filter(|decoded| !is_text_file || in_url.is_some() || str::from_utf8(decoded).is_ok()) {
         Some(decoded) => Some(decoded.as_slice().into()),
         None => (is_text_file && text.len() < WORD_BYTES_MAX && !text.contains('=')).then(|| bytes.clone()),

@@ -66,6 +66,7 @@ const BASE64_INVALID: Fault = Fault::new(
 );
 const EMPTY: Fault = Fault::new(FieldCode::AttachmentEmpty, "Send a file with at least one byte.");
 
+// Declares the OpenAPI schema, and a struct of `Member`s: unvalidated JSON fields, each with its path (`place`).
 request! {
     /// A file, with either `content` or `path`.
     #[schemars(rename = "Attachment")]
@@ -86,7 +87,8 @@ request! {
 /// The context for validating attachments.
 #[derive(Clone, Copy)]
 pub(crate) struct Rules<'a> {
-    /// Whether the mail's family allows attachments. It is true for an unknown family, which has its own error.
+    /// Whether this kind of mail (its family) may have attachments. It is true for an unknown family, which has its own
+    /// error.
     pub(crate) are_allowed: bool,
     /// Whether there is a store for large files.
     pub(crate) has_store: bool,
@@ -108,7 +110,8 @@ pub(crate) fn check(
         problems.refuse(&list.place, UNEXPECTED);
         return attachments;
     }
-    // `list.ready` has the entries already parsed if the request came through the Resend-compatible API.
+    // `list.ready` has the entries already parsed if the request came through the Resend-compatible API. Otherwise
+    // `open` reads each JSON object into its fields.
     let (mut ready, mut was_cut_off) = (list.ready.iter().flatten(), false);
     for entry in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems) {
         let opened = list
@@ -123,6 +126,7 @@ pub(crate) fn check(
         let content_type = file.content_type.optional(problems, content_type);
         let content_id = file.content_id.optional(problems, content_id);
         let content = match (file.content.is_sent(), file.path.is_sent()) {
+            // Both are present: report the conflict at `path`.
             (true, true) => file.path.optional(problems, |_| Err(CONTENT_AND_PATH)),
             (false, true) => file.path.optional(problems, path),
             (_, false) => {
@@ -130,6 +134,7 @@ pub(crate) fn check(
                 let read = file
                     .content
                     .required(problems, |value| content(value, rules.uploads, is_text));
+                // `Some(None)` is a file that was discarded for its size. That is reported once, for the list, below.
                 was_cut_off |= read == Some(None);
                 read.flatten()
             }
@@ -156,6 +161,8 @@ pub(crate) fn check(
 /// Returns a file's bytes; `Ok(None)` if they were discarded for exceeding the size limit.
 fn content(value: &Value, uploads: &[Upload], is_text_file: bool) -> Result<Option<FileContent>, Fault> {
     let text = fields::text(value)?;
+    // `text` is usually a placeholder for a file that was extracted while the body arrived: decoded (`Read`), or kept
+    // as a string that is not standard base64 (`Text`). Otherwise `text` is the base64 itself.
     let bytes = match Upload::named_by(text, uploads) {
         Some(Upload::Read(bytes)) => bytes.clone(),
         Some(Upload::Text(text)) => from_text(text, is_text_file).ok_or(BASE64_INVALID)?,
@@ -183,6 +190,8 @@ pub(crate) fn content_id(value: &Value) -> Result<String, Fault> {
     is_valid.then(|| id.to_owned()).ok_or(CONTENT_ID_INVALID)
 }
 
+/// Validates a file name. It rejects paths, file types that the provider refuses, and invisible characters that could
+/// deceive the recipient.
 pub(super) fn file_name(value: &Value) -> Result<String, Fault> {
     let name = fields::text(value)?;
     let is_forbidden = |character: char| breaks_a_header(character) || matches!(character, '/' | '\\');
@@ -195,6 +204,7 @@ pub(super) fn file_name(value: &Value) -> Result<String, Fault> {
     }
     match bare.rsplit_once('.') {
         Some((_, ending)) if is_refused(ending) => Err(TYPE_REFUSED),
+        // The name ends in a dot or a space.
         _ if bare.len() < seen.len() => Err(NAME_INVALID),
         // An invisible joiner or mark could disguise the extension.
         Some((_, ending)) if is_extension(ending) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
@@ -209,6 +219,8 @@ fn is_extension(ending: &str) -> bool {
 /// Whether direction marks alone reorder the parts of a name: with a right-to-left mark before and after `pdf`,
 /// `pdf.html` shows as `html.pdf`.
 fn is_reordered(name: &str) -> bool {
+    // Split at the two right-to-left marks. The order flips if a mark precedes the first letter and another separates
+    // two words. Names in a right-to-left script are exempt.
     let mut parts = name.split(['\u{200f}', '\u{61c}']);
     let has_letters = |part: &str| part.contains(char::is_alphabetic);
     let starts_right_to_left = !parts.next().is_some_and(has_letters);

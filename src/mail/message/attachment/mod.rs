@@ -50,7 +50,7 @@ pub struct Attachment {
     pub file_name: String,
     /// The media type; `None` leaves it to the provider.
     pub content_type: Option<String>,
-    /// The name by which the HTML shows it as `cid:`. A file that it shows is inline.
+    /// The id by which the HTML embeds the file, as in `src="cid:logo"`.
     pub content_id: Option<String>,
     /// Its bytes, or where they are.
     pub content: FileContent,

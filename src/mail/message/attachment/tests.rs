@@ -143,6 +143,7 @@ fn a_file_name_is_a_name_and_no_path() {
 
 #[test]
 fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
+    // Persian with a non-joiner, names with direction marks, and an emoji with a joiner.
     for name in [
         "\u{6af}\u{632}\u{627}\u{631}\u{634}\u{200c}\u{647}\u{627}.pdf",
         "v1.2 \u{6af}\u{632}\u{627}\u{631}\u{634}\u{200c}\u{647}\u{627}",
@@ -153,6 +154,7 @@ fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
     ] {
         assert_eq!(check::file_name(&json!(name)).as_deref(), Ok(name));
     }
+    // The same marks and joiners are rejected on their own, or in or after the extension.
     for character in "\u{61c}\u{200c}\u{200d}\u{200e}\u{200f}".chars() {
         for (name, wanted) in [
             (format!("{character}"), "file_name_invalid"),
@@ -166,6 +168,7 @@ fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
             assert_eq!(code(&one("filename", json!(name))), wanted, "{name:?}");
         }
     }
+    // This name would be displayed as `html.pdf`.
     assert_eq!(
         code(&one("filename", json!("\u{200f}pdf\u{200f}.html"))),
         "file_name_invalid"
@@ -189,6 +192,7 @@ fn a_deceptive_file_name_is_refused() {
     for name in ["a.pdf.", "a.pdf ", "a.pdf. .", "a.pdf\u{a0}", "a.pdf\u{3000}"] {
         assert_eq!(code(&one("filename", json!(name))), "file_name_invalid", "{name:?}");
     }
+    // Visible Hebrew, Arabic and emoji are fine.
     for name in [
         "\u{5d3}\u{5d5}\u{5d7}.pdf",
         "\u{627}\u{644}.pdf",

@@ -52,7 +52,7 @@ pub struct MailContent {
     /// The recipient's language, in its usual spelling. It is not part of the fingerprint.
     pub locale: Option<String>,
     /// One-time codes and links, which the template sees as `secret`. They are not part of the fingerprint, so a
-    /// repeated intent with fresh secrets is still a duplicate.
+    /// repeated request with fresh secrets is still a duplicate.
     pub secret: BTreeMap<String, String>,
     /// How many attachments it has. They are stored apart, and the mail is incomplete unless all of them are there.
     pub attachments: usize,
@@ -61,7 +61,7 @@ pub struct MailContent {
 /// The source of a mail's text.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Body {
-    /// The data for the family's template.
+    /// The data for the mail's template.
     Data(Map<String, Value>),
     /// Subject, HTML and text as the app wrote them.
     Ready(Box<ReadyContent>),
@@ -113,6 +113,7 @@ impl MailContent {
     pub(crate) fn optional_members(&self) -> Map<String, Value> {
         let mut members = match self.body {
             Body::Data(_) => self.head.to_members(),
+            // Ready content stores these fields inside `content`; see `Body::to_value`.
             Body::Ready(_) => Map::new(),
         };
         members.extend(
@@ -120,6 +121,7 @@ impl MailContent {
                 .as_deref()
                 .map(|subject| ("subject".to_owned(), subject.into())),
         );
+        // The first `to` address is stored as `to`, so `moreTo` skips one.
         for (name, role, skipped) in [("moreTo", Role::To, 1), ("cc", Role::Cc, 0), ("bcc", Role::Bcc, 0)] {
             let list: Vec<Value> = self.recipients.of(role).skip(skipped).map(stored::address).collect();
             members.extend((!list.is_empty()).then(|| (name.to_owned(), list.into())));
@@ -218,6 +220,7 @@ impl MailContent {
     /// Returns what the template is filled with: the data and the secrets.
     pub fn template_data(&self, data: &Map<String, Value>) -> Value {
         let mut members = data.clone();
+        // Merge the secrets into `data.secret` if that is an object, and otherwise insert them under that name.
         match (members.get_mut(SECRET), stored::texts(&self.secret)) {
             (Some(Value::Object(in_data)), Some(Value::Object(secret))) => in_data.extend(secret),
             (_, secret) => members.extend(secret.map(|secret| (SECRET.to_owned(), secret))),

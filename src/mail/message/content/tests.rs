@@ -116,7 +116,7 @@ fn reads_back_what_was_written() {
         with_data(json!({"n": [1, 0.5, "\u{0}"]})),
         // `serde_json` treats this name specially if another crate of the build enables a feature.
         with_data(json!({"n": {"$serde_json::private::RawValue": "[1]"}})),
-        // Numbers whose last digit a fast reader gets wrong.
+        // Numbers whose last digit an inexact float parser gets wrong.
         with_data(json!({"n": [-0.9737921478692171, 0.30000000000000004, -2.764583629991671e-292]})),
         with_content(),
         with_zone(),

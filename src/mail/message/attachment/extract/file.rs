@@ -26,8 +26,11 @@ const UNDECIDED_BYTES_MAX: usize = 64 * 1024;
 /// The decoder's state for one `content` value.
 #[derive(Debug)]
 pub(super) struct File {
+    /// The result so far. It starts as `Read` with the decoded bytes, and may become `Invalid`, `TooLarge` or plain
+    /// `Text`.
     pub(super) upload: Upload,
     form: Form,
+    /// Whether the last byte was inside a JSON string.
     string: JsonString,
     /// The raw JSON string, kept as long as it may turn out to be plain text.
     json: Option<Vec<u8>>,
@@ -47,11 +50,13 @@ enum Form {
         depth: usize,
         /// The value's shape: everything except the numbers, their commas and white space.
         around: Vec<u8>,
+        /// The number whose digits are being read.
         number: Option<u16>,
     },
 }
 
 impl File {
+    /// Creates the decoder for a value whose first byte is `byte`: a quotation mark, `[` or `{`.
     pub(super) fn beginning_with(byte: u8, forms: FileForms) -> Self {
         let form = match byte {
             b'"' => Form::Base64 {
@@ -94,6 +99,7 @@ impl File {
             Some(end) => end,
             None => first.len().saturating_add(self.read_piece(second, bytes_max)?),
         };
+        // The value has ended. If it was not base64 and its raw string is still there, treat it as plain text.
         if self.upload == Upload::Invalid
             && let Some(text) = self
                 .json
@@ -112,9 +118,10 @@ impl File {
 
     /// Decodes `piece`. If the value ends in it, returns how many of its bytes belong to the value.
     fn read_piece(&mut self, piece: &[u8], bytes_max: usize) -> Option<usize> {
-        // Digits of base64, or the bytes themselves.
+        // Collects the base64 characters of a string, or the bytes of a list.
         let mut found = Vec::new();
         let mut is_valid = true;
+        // Consume bytes up to the closing quotation mark or bracket. An invalid value is read to its end too.
         let last = piece.iter().position(|&byte| {
             let before = self.string;
             self.string = before.after(byte);
@@ -149,6 +156,7 @@ impl Form {
     /// byte is invalid here. `before` is the string state before this byte.
     fn take(&mut self, byte: u8, before: JsonString, found: &mut Vec<u8>) -> Option<()> {
         match self {
+            // An ordinary character. The enclosing quotation marks are skipped.
             Self::Base64 { escape, .. } if escape.is_empty() && byte != b'\\' => {
                 found.extend((byte != b'"').then_some(byte));
             }
@@ -161,6 +169,7 @@ impl Form {
                 escape.push(byte);
                 let character = match escape.as_slice() {
                     _ if byte == b'"' => None,
+                    // The escape is incomplete, so wait for more bytes. The first element is always the backslash.
                     [_] | [_, b'u'] | [_, b'u', _] | [_, b'u', _, _] | [_, b'u', _, _, _] => return Some(()),
                     [_, b'/'] => Some(b'/'),
                     [_, b'n' | b'r'] => Some(b'\n'),
@@ -173,6 +182,7 @@ impl Form {
                     _ => None,
                 };
                 escape.clear();
+                // Skip a line break if those are allowed. Otherwise the base64 decoder will reject it.
                 found.extend(Some(character?).filter(|character| *character != b'\n' || !*takes_line_breaks));
             }
             Self::List { depth, around, number } => {
@@ -185,6 +195,7 @@ impl Form {
                     }
                     b',' if is_in_list => found.push(u8::try_from(number.take()?).ok()?),
                     b' ' | b'\n' | b'\r' | b'\t' if is_outside => {}
+                    // Any other byte is part of the shape, and ends a pending number, as `]` ends the last one.
                     _ => {
                         *depth = match byte {
                             b'{' | b'[' if is_outside => depth.saturating_add(1),

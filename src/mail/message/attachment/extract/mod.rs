@@ -30,6 +30,7 @@ pub enum Upload {
     TooLarge,
 }
 
+// The OpenAPI schema of an attachment's `content`. The enum is only a description, and is never constructed.
 crate::mail::message::fields::documented!(Upload as
     /// Base64, a list of bytes, a Buffer of Node.js, or the text of a text file.
     #[schemars(untagged)]
@@ -119,10 +120,12 @@ impl Extractor {
                 part = rest;
                 continue;
             };
+            // `None` means that the file continues in the next chunk.
             let Some(rest) = file.read(part, ATTACHMENT_BYTES_MAX.saturating_sub(self.total)) else {
                 return;
             };
             self.total = self.total.saturating_add(file.upload.bytes().map_or(0, Bytes::len));
+            // Write the placeholder: a JSON string of NUL and the file's index.
             text.extend_from_slice(format!(r#""\u0000{}""#, self.uploads.len()).as_bytes());
             self.uploads.extend(self.file.take().map(|file| file.upload));
             part = rest;
@@ -153,6 +156,8 @@ impl Extractor {
                 self.follow(byte);
             }
             self.string = before.after(byte);
+            // Collect the string between its quotes. One byte more than the longest name is kept, so that
+            // `attachments2` does not match `attachments`.
             if before != JsonString::Outside && self.string != JsonString::Outside && self.name.len() <= NAME_BYTES_MAX
             {
                 self.name.push(byte);

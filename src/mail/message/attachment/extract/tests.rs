@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 use super::FileForms::{Lenient, Strict};
 use super::*;
 
+/// Feeds `body` in chunks of `part_bytes`, and returns the remaining JSON and the files. The depth 1 means that the
+/// body itself is the mail.
 fn extract(body: &[u8], part_bytes: usize, forms: FileForms) -> (Vec<u8>, Vec<Upload>) {
     let (mut extractor, mut text) = (Extractor::new(1, forms), Vec::new());
     body.chunks(part_bytes).for_each(|part| extractor.push(part, &mut text));
@@ -19,6 +21,7 @@ fn extract(body: &[u8], part_bytes: usize, forms: FileForms) -> (Vec<u8>, Vec<Up
 fn upload_of(content: &str, forms: FileForms) -> Upload {
     let body = format!(r#"{{"attachments":[{{"content": {content},"filename":"a"}}],"to":"b"}}"#);
     let (text, mut uploads) = extract(body.as_bytes(), 1, forms);
+    // The placeholder is a NUL followed by the file's index, here 0.
     assert_eq!(
         text, br#"{"attachments":[{"content": "\u00000","filename":"a"}],"to":"b"}"#,
         "{content}"
@@ -82,6 +85,8 @@ fn a_string_that_is_not_base64_is_kept_as_text_for_resends_api_alone() {
 
 #[test]
 fn a_long_string_of_base64_is_never_text() {
+    // These bytes make 80,000 base64 characters. After 64 KiB of valid base64, a bad ending makes the file invalid
+    // instead of plain text.
     let (bytes, read) = (vec![7; 60_000], |content: String, part_bytes| {
         let body = json!({ "attachments": [{ "content": content }] }).to_string();
         extract(body.as_bytes(), part_bytes, Lenient).1.remove(0)
@@ -105,12 +110,14 @@ fn only_the_attachments_of_the_mail_itself_are_taken_out() {
         "attachments": [{ "content": { "content": "aGk=" }, "contents": "aGk=" }],
     });
     let body = body.to_string().into_bytes();
+    // Nothing is extracted. The only real `content` is an object, which `Strict` does not accept as a file.
     assert_eq!(extract(&body, 7, Strict), (body, vec![]));
 }
 
 #[test]
 fn files_beyond_the_limit_of_a_request_are_not_kept() {
     let file = |bytes: usize| json!({ "content": STANDARD.encode(vec![7; bytes]) });
+    // The first file leaves space for one byte, so the second is discarded and the third fits.
     let body = json!({ "attachments": [file(ATTACHMENT_BYTES_MAX - 1), file(2), file(1)] }).to_string();
     let (_, uploads) = extract(body.as_bytes(), 65_536, Strict);
     assert!(matches!(
@@ -128,6 +135,8 @@ proptest! {
         name in r#"[\\"{}\[\]:,a-z\u{e4}]{0,20}"#,
         part_bytes in 1usize..64,
     ) {
+        // Builds a mail, in which `content` maps each file's index, bytes and encoding (0 to 2) to its JSON value.
+        // `name` puts JSON punctuation into the surrounding strings, to confuse the scanner.
         let mail = |content: &dyn Fn(usize, &[u8], i32) -> Value| {
             let files = files.iter().enumerate();
             let files = files.map(|(at, (bytes, form))| json!({ "a": name, "content": content(at, bytes, *form), "z": name }));
