@@ -1,8 +1,8 @@
 //! `POST /v1/intents/{id}/cancel`: an app or an operator cancels a mail.
 //!
-//! One transaction cancels the mail and any copy made by sending it again. If the Worker crashes afterwards, a repeated
-//! request reports the mail as canceled. The mail's queue message is left alone: its consumer will find a finished mail
-//! and acknowledge it.
+//! An operator may have sent the mail again, which creates a *copy* with its own id. One transaction cancels the mail
+//! and all its copies. If the Worker crashes afterwards, a repeated request reports the mail as canceled. The mail's
+//! queue message is left alone: the queue consumer will find a finished mail and acknowledge it.
 
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
@@ -32,7 +32,11 @@ pub(crate) async fn cancel<W: World>(
 ) -> Result<Canceled, Failure> {
     let now = attribution.map_or_else(|| world.clock().now(), |attribution| attribution.now);
     let rows = cancel_rows(world.database(), id, now, attribution).await?;
+    // The rows are the mail and its copies. The last decides the response: an unfinished one if there is any, or else a
+    // canceled one, or else the newest. Its `status` is its own, whereas `id_status` is the combined state that the API
+    // reports for the requested id.
     let newest = rows.last().ok_or_else(no_such_intent)?;
+    // Log the mails whose state this request changed.
     for row in rows.iter().filter(|row| row.moved) {
         let fields = [("outboxId", Field::Id(&row.id))];
         if row.status == Status::Unknown {
@@ -42,8 +46,8 @@ pub(crate) async fn cancel<W: World>(
         }
     }
     // If the provider may have accepted an earlier attempt, canceling leaves the mail `unknown`. It is not retried
-    // either, so the request succeeds. The field `canceled` is true only if neither the mail nor a copy can have gone
-    // out.
+    // either, so the request succeeds. But `canceled` is true only for a final (`Settled`) state in which neither
+    // Sealpost nor another system (`External`) has sent the mail.
     if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_canceled_on_request(&newest.cause))
     {
         return Ok(Canceled {
@@ -54,13 +58,15 @@ pub(crate) async fn cancel<W: World>(
         });
     }
     let problem = match newest.status.phase() {
+        // A mail that is still unfinished is being sent right now, and may be cancelable later. The exception is one
+        // that is `together` with others in a stored batch request to the provider, which cannot be changed.
         Phase::Open if !newest.together => ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
         Phase::Open | Phase::Settled | Phase::NeedsOperator => ProblemDocument::new(
             RefusalCode::TooLate,
-            "The mail has come to its end, or is frozen in one request with others; see its status.",
+            "The mail is finished, or is part of a batch request that cannot be changed; see its status.",
         ),
     };
     Err(problem.of_mail(newest.id_status, &newest.id_cause).into())

@@ -1,8 +1,8 @@
 //! Makes operators confirm a change in the dashboard and in `/mcp`. The first request is only a dry run, and returns a
 //! confirmation token. A second request with that token applies the change.
 //!
-//! The token is valid only for the result that the person saw: if the result would differ, the operation gets a new dry run. The
-//! token is also the operation's id, so it cannot be used twice.
+//! The token is valid only for the result that the person saw: if the result would differ, the operation gets a new dry
+//! run. The token is also the operation's idempotency key (`ORDER_ID`), so it cannot be used twice.
 
 use serde_json::{Map, Value};
 
@@ -47,7 +47,7 @@ pub(crate) enum Step {
     Refused(Response),
 }
 
-/// Runs the operation if `proof` is a valid confirmation token, and otherwise only its dry run.
+/// Runs the operation if `token` is a valid confirmation token, and otherwise only its dry run.
 ///
 /// `note` is the operator's note, for callers that collect it together with the confirmation. It affects no result, so
 /// the token does not cover it.
@@ -61,6 +61,7 @@ pub(crate) async fn step<W: World>(
     note: Option<&str>,
 ) -> Result<Step, ArgumentError> {
     let call = operation.call(arguments)?;
+    // Refuse a token that has been used. If this read fails, carry on, because a repetition is harmless (see below).
     if let Some(proof) = proof.filter(|proof| is_operation_id(proof))
         && once::is_over(world.database(), proof).await == Ok(true)
     {
@@ -74,12 +75,14 @@ pub(crate) async fn step<W: World>(
         }
         operation.call(&arguments)
     };
+    // The dry run also runs when there is a token, to find out whether the result is still the same.
     let began = world.clock().now();
     let dry_run = match run_call(world, config, operator, &with(DRY_RUN, true.into(), None)?).await {
         Ok(dry_run) => dry_run,
         Err(refusal) => return Ok(Step::Refused(refusal)),
     };
     let now = world.clock().now();
+    // The token signs the operator, the request and the dry run's result.
     let body = format!(
         "{}\n{}",
         call.body.as_deref().unwrap_or_default(),

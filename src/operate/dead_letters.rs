@@ -1,6 +1,8 @@
-//! The logic for retrying mails at an operator's request. They are dead letters (given up until somebody fixes the
-//! cause), or mails that failed or were purged (canceled in bulk). Each is checked against the current sending rules
-//! first.
+//! Retries mails at an operator's request. They are dead letters (given up until somebody fixes the cause), or mails
+//! that failed or were purged (canceled in bulk).
+//!
+//! Each is checked against the current sending rules first. For example, a dead letter whose recipient has unsubscribed
+//! since becomes `suppressed` instead of being sent.
 
 use crate::config::Config;
 use crate::db::facts;
@@ -18,8 +20,8 @@ use crate::ports::database::DatabaseError;
 /// How often the mails are read again because a concurrent retry changed them.
 const ROUNDS_MAX: u32 = 3;
 
-/// Retries the mails among `ids` that are in the state `was`, and returns the decision for each. Unknown ids are left
-/// out.
+/// Retries the mails among `ids` that are in the state `expected`, and returns the decision for each. Unknown ids are
+/// left out.
 ///
 /// A mail that must no longer be sent is stopped, one that this version cannot render is left unchanged, and the rest
 /// go back to `retry`. `unsendable` has the sequence numbers of mails that the caller knows would fail again.
@@ -33,15 +35,19 @@ pub(crate) async fn retry<W: World>(
     let mut retried: Vec<Retried> = Vec::new();
     let mut ids = ids.to_vec();
     for _ in 0..ROUNDS_MAX {
+        // Load the mails, and the pauses, suppressions and settings that apply to them.
         let (mails, conditions) = facts::about(world.database(), &ids, config.program()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
             .map(|mail| decide(mail, was, unsendable, conditions.clone(), attribution.now))
             .collect();
+        // `not_dead` means that a mail is not in the expected state, so there is nothing to write.
         if decisions.iter().all(|one| one.result == "not_dead") {
             retried.extend(decisions);
             break;
         }
+        // The write skips a mail whose state has changed since the read. Such a mail is decided again in the next
+        // round.
         let moved = retry_dead(world.database(), &decisions, attribution).await?;
         let (done, changed): (Vec<Retried>, Vec<Retried>) = decisions
             .into_iter()
@@ -58,6 +64,7 @@ pub(crate) async fn retry<W: World>(
 
 /// Works out a mail's new state from the step that it would take if it were dequeued now.
 fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut conditions: Conditions<'_>, now: Millis) -> Retried {
+    // The tuple is (result for the operator, reason code, new state). A state of `None` leaves the mail unchanged.
     let (result, why, status) = if mail.status == was {
         conditions.is_dequeued = true;
         // A retry also resets the count of Worker crashes blamed on this mail, as it does the count of attempts.
@@ -67,12 +74,15 @@ fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut conditions: Conditio
             ..mail.clone()
         };
         match next_step(&anew, &conditions, now) {
+            // A purged or failed mail that must not be sent already has a final state.
             NextStep::Stop(_, cause) if was != Status::DeadLetter => ("stays", cause.as_str(), None),
+            // The mail would become a dead letter again at once.
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
             NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing
                 if unsendable.contains(&mail.seq) =>
             {
+                // Report the stored cause. The look-up in `Cause::ALL` only provides it as a static string.
                 let cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
                 (
                     "still_unreadable",

@@ -34,7 +34,7 @@ pub(crate) struct OperationDatabase<'a, D> {
     database: &'a D,
     dry: bool,
     now: Millis,
-    /// The operation's id, until its first writing transaction takes it.
+    /// The request's `orderId`. The first write transaction consumes it, and leaves `None`.
     id: RefCell<Option<String>>,
     /// Set if the transaction was refused because the id had been used before.
     was_known: Cell<bool>,
@@ -83,6 +83,8 @@ impl<D: Database> Database for OperationDatabase<'_, D> {
         let Some(id) = id else {
             return self.database.run(transaction).await;
         };
+        // `run_once` stores the id in the same transaction. If the id exists, the check `OPERATION_ID` aborts
+        // everything.
         let results = run_once(self.database, transaction, &id, self.now).await;
         self.was_known.set(
             results
@@ -169,7 +171,7 @@ impl Options {
 /// # Errors
 /// The refusal, if one of them is invalid.
 pub(crate) fn options(request: &Request<'_>) -> Result<Options, Response> {
-    // The endpoint refuses a body that is not a JSON object.
+    // A body that is not a JSON object has no options. The handler refuses it later, when it parses its arguments.
     let parsed = request
         .body
         .filter(|_| request.method == "POST" && is_json(request.content_type))

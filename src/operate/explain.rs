@@ -31,8 +31,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         .await?
         .ok_or_else(no_such_intent)?;
     let (mail, conditions) = (known.mail, known.conditions);
-    // For a dead letter, list the errors in its template data. They are checked against the current template, which may
-    // differ from the one that failed.
+    // `content` is loaded only for a dead letter (a mail that was given up), to list the errors in its template data.
+    // They are checked against the current template of its family (kind of mail), which may differ from the one that
+    // failed. The empty slice leaves attachments out of the check.
     let invalid_data = known.content.and_then(|text| {
         let families = Families::of(world, config);
         let content = MailContent::from_json(&text).ok()?;
@@ -47,15 +48,20 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
             outcome: attempt.outcome,
             code: attempt.error.clone(),
             provider: attempt.provider.clone(),
+            // An unfinished or ambiguous attempt may have succeeded. `was_offered` is false only if an SMTP session
+            // ended before the server could accept the mail.
             may_have_gone_out: attempt.outcome == Some(Outcome::Accepted)
                 || attempt.was_offered && attempt.outcome.is_none_or(Outcome::is_ambiguous),
         })
         .collect();
+    // `doubts` counts the attempts that the provider may have accepted. Some explanations have a different text then.
     let in_doubt = explanation.why.text_in_doubt().filter(|_| known.row.doubts > 0);
-    // For an expired mail, describe its last wait. A cause without an entry in `Wait` is an ordinary retry backoff.
+    // `last_wait` is set only for an expired mail, and is the reason code of its last wait. `Wait` has a past-tense
+    // sentence (`history`) for each code, except for those of an ordinary retry backoff.
     let waited = match known.last_wait.as_deref().map(Wait::entry_of) {
         Some(Some(entry)) => Some(entry.history),
         Some(None) => Some("It waited for another attempt."),
+        // A mail whose deadline (`not_after`) had already passed at its creation never waited at all.
         None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(known.row.created_at))
             .then_some(NOT_ADMITTED),
     };
@@ -69,6 +75,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         state_of: known.row.state_of.clone(),
         delivery: effective.delivery,
         why: explanation.why,
+        // `state_of` is the id of the replacement, if there is one.
         text: known
             .row
             .state_of

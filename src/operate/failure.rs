@@ -19,6 +19,7 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
         DatabaseError::Busy => {
             Response::problem(code, "Nothing was written. Repeat the request.").with_header("retry-after", "1")
         }
+        // The database's response was lost, so the transaction may have been committed.
         DatabaseError::Ambiguous => Response::problem(
             code,
             "The request may have been recorded. Repeat the very same request: it is recorded once.",
@@ -61,16 +62,17 @@ pub(crate) fn operation_failed<W: World>(
     options: &Options,
     error: &DatabaseError,
 ) -> Response {
+    // The database refused the transaction because its `orderId` (idempotency key) had been used before.
     if world.was_known() {
         return operation_known();
     }
     let detail = match error {
-        DatabaseError::Ambiguous if options.dry => "It was only tried: nothing was changed. Try it again.",
+        DatabaseError::Ambiguous if options.dry => "This was a dry run: nothing was changed. Try it again.",
         DatabaseError::Ambiguous if options.id.is_some() => {
             "It may have been carried out. Send the very same operation again, with the same orderId or confirmation: it is carried out once."
         }
         DatabaseError::Ambiguous => {
-            "It may have been carried out. Look at the operator log before you send it again: an operation about many goes on with the next ones. One with an orderId is carried out once."
+            "It may have been carried out. Look at the operator log before you send it again: a bulk operation would continue with the next entries. One with an orderId is carried out once."
         }
         DatabaseError::Busy
         | DatabaseError::Refused { .. }

@@ -28,16 +28,19 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFil
     let note = note(text)?;
     let by = context.operator.attribution(note.as_deref(), world.clock().now());
     let gone = || Failure::refused(RefusalCode::NoSuchContent, "This file is not stored, or not any more.");
+    // This transaction writes the operator log, and reads the mail and the attachment's stored JSON.
     let (mail, json) = file(world.database(), id, position, &by).await?.ok_or_else(gone)?;
     if MailView::of(&mail, config).ok_or_else(gone)?.has_secrets() {
         let detail = "This mail has one-time codes or links, which its files may contain. Send it again instead.";
         return Err(Failure::refused(RefusalCode::FileWithheld, detail));
     }
+    // The parser expects a list, hence the brackets. An attachment that is only a URL has no bytes to return.
     let files = Attachment::list_from_json(&format!("[{json}]")).unwrap_or_default();
     let mut file = files
         .into_iter()
         .find(|file| file.content.url().is_none())
         .ok_or_else(gone)?;
+    // `Stored` means that the bytes are in the R2 bucket, and not in the database.
     if let FileContent::Stored(stored) = &file.content {
         let unavailable = || Failure::refused(RefusalCode::FilesUnavailable, "R2 did not give the file. Try again.");
         let store = world.file_store().ok_or_else(unavailable)?;

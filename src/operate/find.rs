@@ -4,6 +4,9 @@
 //! are found by index at any age. *Partial* matches on an address, name or subject need a scan, and each page scans
 //! only a bounded range of sequence numbers (`seq`).
 //!
+//! For example, the first page scans down to mail 5000, and also lists an exact match at 120. Its cursor is `5000-120`:
+//! the next page scans below 5000, and skips the exact matches from 120 upwards.
+//!
 //! The scan reads a search text that is stored with each mail. If a mail has none, the text is built from its content
 //! and saved for the next search. A crash is harmless: it leaves only the log line and some of those texts.
 
@@ -47,10 +50,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     }
     let note = note(arguments.note.clone())?;
     let by = context.operator.attribution(note.as_deref(), world.clock().now());
+    // Log the search, and get the lower end of this page's range. `filter.before` is its exclusive upper end.
     let lowest_seq = begin(world.database(), filter.before, &by).await?;
     // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
     let rows_max = 2 * i64::from(ROUND_ROWS);
     let (exact, hash) = exact_matches(world, config, text, Filter { rows_max, ..filter }).await?;
+    // Scan for partial matches. Each round lowers `filter.before` to the point that the scan has reached.
     let mut seqs = Vec::new();
     for _ in 0..ROUNDS_MAX {
         let rows = candidates(
@@ -62,6 +67,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
         )
         .await?;
         let mut texts = Vec::new();
+        // SQL has either matched a candidate's stored search text (`is_match`), or the candidate has none, and is
+        // matched here. Exact matches are skipped, because they are added after the loop.
         for Candidate { mail, seq, is_match } in &rows {
             let text = MailView::of(mail, config)
                 .map(|view| view.search_text())
@@ -72,9 +79,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
             texts.extend(text.into_stored().map(|text| (*seq, text)));
         }
         if !texts.is_empty() {
-            // A failure can be ignored, because the next search builds the texts again.
+            // Save the new search texts. A failure can be ignored, because the next search builds them again.
             let _ = keep(world.database(), &texts).await;
         }
+        // Fewer rows than the limit mean that the range is exhausted.
         let last = rows.last().filter(|_| rows.len() == usize::from(ROUND_ROWS));
         filter.before = last.map_or(lowest_seq, |last| last.seq);
         if last.is_none() || seqs.len() > page.limit {
@@ -90,10 +98,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     let has_more = seqs.len() > page.limit;
     seqs.truncate(page.limit);
     let last = seqs.last().copied();
-    // The `seq` below which the next page continues. At 1 or less, no older mails remain.
+    // The next page continues below the last listed mail if this page overflowed, but never below the point that the
+    // scan reached. At 1 or less, no older mails remain.
     let reached = last.filter(|_| has_more).unwrap_or(0).max(filter.before);
+    // Load the matching mails, and the creation time of the oldest mail that this page covered.
     let (rows, oldest) = found(world.database(), &seqs, reached).await?;
+    // If nothing was found, report a misspelt family (kind of mail) or app in the filter.
     arguments.refuse_unknown(config, rows.len(), reached <= 1)?;
+    // If the query names a recipient, `hash` identifies them, and exact matches show the state for that recipient.
     let items = rows
         .iter()
         .map(|row| match exact.iter().find(|one| one.seq == row.seq) {
@@ -106,6 +118,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     };
     Ok(FoundByParts {
         refused: refused.into_iter().map(RefusedMail::from).collect(),
+        // Filter by state again, because a recipient's state can differ from that of the whole mail.
         items: items
             .filter(|mail| filter.state.is_none_or(|state| state == mail.state))
             .collect(),

@@ -22,7 +22,7 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The warning if mails to the person are unfinished.
 const STILL_THERE: &str =
-    "Mails to this person are still owed, or nobody has decided about them. Run this again when they are over.";
+    "Mails to this person are still waiting, or need an operator's decision. Run this again when they are finished.";
 
 /// Replaces `STILL_THERE` if the request had `cancelWaiting`.
 const NOT_CANCELED: &str = "Some mails to this person stay: they have other recipients too, are being sent, or may have gone out. Run this again when they are over, or decided.";
@@ -48,6 +48,7 @@ struct ForgetArguments {
     recipient_hash: Option<String>,
     #[serde(default)]
     cancel_waiting: bool,
+    // Keeps what the person submitted through a website's pledge form.
     #[serde(default)]
     keep_pledges: bool,
     #[serde(default)]
@@ -63,10 +64,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         (Some(address), None) => address::parse(address).map_err(|_| {
             Failure::refused(
                 RefusalCode::AddressInvalid,
-                "Send one address, as an intent has it in to.",
+                "Send one address, in the format of a mail's to field.",
             )
         })?,
-        // After a successful run no address can be found for the hash, so recognise a repeated request first.
+        // After a successful run no address can be found for the hash, so first check whether this request's
+        // idempotency key (`order_id`) has been used.
         (None, Some(_)) if once::is_over(world.database(), context.order_id.unwrap_or_default()).await? => {
             return Err(operation_known().into());
         }
@@ -85,6 +87,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
     };
     let note = note(arguments.note)?;
     let hash = recipient_hash(&config.recipient_secret, &address);
+    // A website form sends the visitor's data to the team's address, so mails to the team are searched too. Without a
+    // team address, the person's own hash stands in.
     let team_hash = address::parse(&config.forms.team)
         .map_or_else(|_| hash.clone(), |team| recipient_hash(&config.recipient_secret, &team));
     let person = Person {
@@ -98,6 +102,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
     };
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let done = forget(world.database(), person, &attribution).await?;
+    // Canceling leaves a mail `unknown` if the provider may already have accepted it. An operator must resolve that.
     for mail in done.stopped.iter().filter(|mail| mail.status == Status::Unknown) {
         world.log().write(
             Level::Alarm,
@@ -105,6 +110,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
             &[("outboxId", Field::Id(&mail.id))],
         );
     }
+    // Delete the erased mails' attachments from R2, unless another mail still refers to them.
     let are_files_gone = world.is_dry_run() || delete_unnamed(world, &done.objects).await;
     let elsewhere = format!(
         "The address stays in {} of other people's mails until their retention ends, unless you have those erased too.",

@@ -31,12 +31,15 @@ const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 /// For how long it is reported that a request was refused for lack of memory.
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
-/// Whether a pause is serious enough to report. All of these must hold:
+/// Whether a pause of sending is serious enough to report. Its `scope` is `*` (all mail), a family (kind of mail), or
+/// `provider:NAME`.
 ///
-/// - It stops all mail, or it stops a whole family (kind of mail) and no operator chose that. A provider's pause counts
-///   only if some family has no working provider left.
-/// - Its reason needs an operator, or it has lasted too long.
-/// - It is still active. `strikes` is 0 for a pause that has been lifted.
+/// All of these must hold:
+///
+/// - It is wide: it stops all mail, or it stops a family and no operator chose that. A provider's pause counts only if
+///   some family has no working provider left.
+/// - Its reason needs an operator (`alarms_at_once`), or it has lasted more than ten minutes (`LATE_MAX`).
+/// - It is still active. `strikes` counts its renewals, and is 0 once it has been lifted.
 fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> bool {
     let is_paused = |provider| {
         all.iter()
@@ -84,6 +87,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     Response::json(if health.troubles.is_empty() { 200 } else { 503 }, health).with_header("cache-control", "no-store")
 }
 
+/// Runs all checks, and returns the full report.
 pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
     let now = world.clock().now();
     let mut troubles: Vec<Trouble> = Vec::new();
@@ -100,6 +104,8 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         }
     };
     if let Some(health) = &health {
+        // `schema_serves_from` is the oldest schema version that a Worker may expect and still use this database. The
+        // special value `CLOSED` blocks all writes during a move or a restore.
         let too_old = health.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
         let too_new = health.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
         if health.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some() {
@@ -119,12 +125,14 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         {
             troubles.push(Trouble::RowsLate);
         }
+        // The letterbox is a table in which apps insert mail requests. This is the time of its oldest waiting row.
         if health
             .letterbox_at
             .is_some_and(|at| now.since(Millis::new(at)) > LATE_MAX)
         {
             troubles.push(Trouble::LetterboxLate);
         }
+        // Cloudflare Queues has rejected a mail that is still waiting to be queued.
         if health.broker_error.is_some() {
             troubles.push(Trouble::QueueRefuses);
         }
@@ -132,6 +140,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
             troubles.push(Trouble::SendingPaused);
         }
         troubles.extend(health.holds_urgent_mail.then_some(Trouble::UrgentMailHeld));
+        // The quarantine holds input that could not be parsed. A threshold of 0 disables this check.
         if config.quarantined_alarm_at > 0 && health.quarantined >= i64::from(config.quarantined_alarm_at) {
             troubles.push(Trouble::InputQuarantined);
         }
@@ -139,6 +148,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         if config.alarm_url.is_some() && health.alarms_unheard > 0 {
             troubles.push(Trouble::AlarmsNotDelivered);
         }
+        // No app is configured, so nobody can submit mail.
         if config.producers.names().next().is_none() {
             troubles.push(Trouble::AppEndpointClosed);
         }
@@ -148,12 +158,15 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         if config.operators.stray_roles().next().is_some() {
             troubles.push(Trouble::OperatorRuleWithoutToken);
         }
+        // These secrets verify the provider's webhook, and `Closed` means that none is set. That is fine if events can
+        // still arrive from every provider in use (`gets_events`).
         match &config.webhooks {
             WebhookSecrets::Malformed => troubles.push(Trouble::ProviderEventSecretInvalid),
             WebhookSecrets::Closed | WebhookSecrets::Open(_) if config.gets_events() => {}
             WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push(Trouble::ProviderEventEndpointClosed),
         }
     }
+    // Only a Durable Object reports its size; on Turso this is `None`.
     let space = world.database_object().map(DatabaseObject::space);
     if space.is_some_and(|space| space.is_full) && !troubles.contains(&Trouble::DatabaseFull) {
         troubles.push(Trouble::DatabaseFull);

@@ -21,6 +21,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
         Some("unreached") => MailList::Unreached,
         Some(_) => return Err(query_invalid().into()),
     };
+    // The cursor is `TIME.SEQ`: the time by which this list is sorted (`place`), and the mail's sequence number.
     let after = page.after_place(beginning(which)).ok_or_else(query_invalid)?;
     let time = |name| {
         request
@@ -55,6 +56,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
         until,
     };
     let rows = mails(world.database(), which, of, after, page.rows_max()).await?;
+    // An empty result for a family (kind of mail) that is not configured is probably a typo.
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
     Ok(page.respond(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))
 }

@@ -74,6 +74,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     let id = intent_id(context.value)?;
     let (note, now) = (note(context.only_note()?)?, world.clock().now());
     let attribution = context.operator.attribution(note.as_deref(), now);
+    // One transaction logs the access and reads everything. `reports` are the provider's messages, newest first.
     let (mail, files, reports, course) = message(world.database(), id, &attribution)
         .await?
         .ok_or_else(no_such_intent)?;
@@ -81,6 +82,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     let again =
         sendable(world, config, &mail, now).map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
     let mail = mail.into_stored();
+    // `MailView` parses the stored content and masks its secrets; it is `None` if the content is deleted or unreadable.
+    // Its `wording` is the rendered subject, HTML and text.
     let view = MailView::of(&mail, config);
     let view = view.as_ref();
     let wording = view.map(MailView::wording).unwrap_or_default();
@@ -88,10 +91,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     let ShownHead {
         from,
         reply_to,
+        // The response has no field for custom headers.
         headers: _,
     } = view.map(MailView::head).unwrap_or_default();
     let [to, cc, bcc] = view.map(MailView::mailboxes).unwrap_or_default();
     let mut course = timeline(&course, config);
+    // The timeline identifies recipients only by hash, so add their addresses. Both lists are in the same order.
     for (one, (_, address)) in course
         .recipients
         .iter_mut()
@@ -118,6 +123,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
         reports: reports.iter().rev().filter_map(|row| report(row, view?)).collect(),
         send_again: MaySendAgain {
             possible: again.is_ok(),
+            // The mail can be sent again, and has no secrets that tie it to its recipient.
             to_another_address: again == Ok(true),
             why: again.err().map(|(_, why)| why),
         },
@@ -127,6 +133,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
 /// Extracts the provider's own message from an attempt or event, with secrets hidden; `None` if there is no text.
 fn report(row: &ReportRow, view: &MailView<'_>) -> Option<Report> {
     let details: Details = serde_json::from_str(row.details.as_deref().unwrap_or("{}")).ok()?;
+    // An attempt's message is in `reply`. An event's is in one of these fields of its details.
     let said = ["diagnosticCode", "message", "reason"]
         .iter()
         .filter_map(|name| details.get(*name));

@@ -21,6 +21,8 @@ const MS: i64 = 1_000;
 /// Responds with the metrics.
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.clock().now();
+    // `figures` are overall numbers, `counters` are stored counts for each family (kind of mail), and `rates` are
+    // delivery results.
     let (figures, counters, rates, claims_ms) = metrics(world.database(), now, config.policy.held_families()).await?;
     let age_of = |since: Option<i64>| since.map_or(0, |at| now.get().saturating_sub(at).max(0));
     let ages_ms = [age_of(figures.waiting_since), age_of(figures.bulk_waiting_since)];
@@ -31,58 +33,63 @@ pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Respons
     })
 }
 
-/// Formats all metrics except those of `rates_text`. `claims_ms` has the sorted durations of recent sends. The two ages
-/// are those of the longest-waiting ordinary mail and bulk mail.
+/// Formats all metrics except those of `rates_text`.
+///
+/// `claims_ms` has the sorted durations of recent sends, from a Worker locking (*claiming*) a mail until it stored the
+/// result. The two ages are those of the longest-waiting ordinary mail and bulk mail.
 fn text(figures: &Figures, counters: &[Counter], claims_ms: &[i64], [age_ms, bulk_age_ms]: [i64; 2]) -> String {
     let mut text = Exposition(String::new());
     text.metric(
         "sealpost_claims_minted_total",
         "counter",
-        "Rows recorded since the beginning: one for each fact, revision and resend.",
+        "Mails recorded in total, including corrected and resent ones.",
     );
     text.sample("sealpost_claims_minted_total", &[], &figures.minted.to_string());
     text.metric(
         "sealpost_duplicates_suppressed_total",
         "counter",
-        "Intents that were told again and made no mail, by what found the first one.",
+        "Repeated requests that created no mail, by how the duplicate was detected.",
     );
     text.counters("sealpost_duplicates_suppressed_total", "by", &DUPLICATES, counters);
     for (metric, name, help) in UNSENT {
         text.metric(metric, "counter", help);
         text.families(metric, name, None, counters);
     }
+    // Despite its name, this metric counts mails with an unknown outcome, and not quarantined input.
     text.metric(
         "sealpost_quarantine",
         "gauge",
-        "Rows of which nobody knows what became and nobody has decided about, counted to 1000.",
+        "Unresolved mails with an unknown outcome, counted up to 1000.",
     );
     text.sample("sealpost_quarantine", &[], &figures.quarantine.to_string());
     text.metric(
         "sealpost_claim_to_settle_p99_seconds",
         "gauge",
-        "The time from a claim to its sent or failed row that 99 of 100 did not exceed, among the newest 100 that ended so.",
+        "The 99th percentile of the time from claiming a mail until it was sent or failed, over the newest 100 such mails.",
     );
+    // The index of the 99th percentile: 99% of the length, rounded up, minus one.
     if let Some(ms) = claims_ms.get((claims_ms.len() * 99).saturating_sub(1) / 100) {
         text.sample("sealpost_claim_to_settle_p99_seconds", &[], &seconds(*ms));
     }
     text.metric(
         "sealpost_claim_to_settle_claims",
         "gauge",
-        "Claims that the figure above is made of.",
+        "The number of samples behind that percentile.",
     );
     text.sample("sealpost_claim_to_settle_claims", &[], &claims_ms.len().to_string());
     text.metric(
         "sealpost_pending_age_seconds",
         "gauge",
-        "How long the row that has waited the longest could have moved; 0 when none could.",
+        "How long the oldest mail that is ready to send has waited; 0 if there is none.",
     );
     text.sample("sealpost_pending_age_seconds", &[], &seconds(age_ms));
     text.metric(
         "sealpost_bulk_pending_age_seconds",
         "gauge",
-        "How long the bulk row that has been due the longest waits for its admission by the rate limit; 0 when none does.",
+        "How long the oldest due bulk mail has waited for the rate limit; 0 if there is none.",
     );
     text.sample("sealpost_bulk_pending_age_seconds", &[], &seconds(bulk_age_ms));
+    // In shadow mode, a family's mails are recorded but never sent, as a trial.
     text.metric(
         "sealpost_shadow_would_suppress_total",
         "counter",
@@ -122,6 +129,7 @@ fn rates_text(rows: &[RateRow]) -> String {
     );
     for (family, counts) in &families {
         let family = ("family", *family);
+        // `within` has the cumulative count for each bound, and `timed` counts all measured mails.
         let buckets = WAIT_BOUNDS_MS.map(seconds).into_iter().zip(counts.within);
         for (bound, mails) in buckets.chain([("+Inf".to_owned(), counts.timed)]) {
             text.sample(
@@ -151,13 +159,13 @@ const OUTCOMES: [Outcome; 4] = [
         "sealpost_delivered",
         "gauge",
         |counts| counts.delivered,
-        "Mails that were delivered. A later bounce takes one back.",
+        "Mails that were delivered. A later bounce lowers the count.",
     ),
     (
         "sealpost_bounced",
         "gauge",
         |counts| counts.bounced,
-        "Mails that bounced. A later delivery takes a passing bounce back.",
+        "Mails that bounced. A delivery after a transient bounce lowers the count.",
     ),
     (
         "sealpost_complained",
@@ -180,7 +188,7 @@ const UNSENT: [(&str, &str, &str); 2] = [
     (
         "sealpost_expired_total",
         "expired",
-        "Mails that were too late: at the intake, at the claim, at the call, or when they were driven again.",
+        "Mails that passed their deadline before they could be sent.",
     ),
     (
         "sealpost_suppressed_total",
@@ -189,7 +197,7 @@ const UNSENT: [(&str, &str, &str); 2] = [
     ),
 ];
 
-/// The text that is built, a line at a time. Writing to a `String` cannot fail, so the results are not looked at.
+/// A builder for the Prometheus text. Writing to a `String` cannot fail, so those results are ignored.
 struct Exposition(String);
 
 impl Exposition {
@@ -211,13 +219,14 @@ impl Exposition {
         let _ = writeln!(self.0, "{close} {value}");
     }
 
+    /// Writes several stored counters as one metric. `names` maps each counter to its value for `label`.
     fn counters(&mut self, metric: &str, label: &str, names: &[(&str, &str)], counters: &[Counter]) {
         for (name, word) in names {
             self.families(metric, name, Some((label, word)), counters);
         }
     }
 
-    /// Writes each family's counter of this name, with the extra label `more` if given.
+    /// Writes each family's counter of this name.
     fn families(&mut self, metric: &str, name: &str, more: Option<(&str, &str)>, counters: &[Counter]) {
         for counter in counters.iter().filter(|counter| counter.name == name) {
             let labels: Vec<_> = [("family", counter.family.as_str())].into_iter().chain(more).collect();
@@ -276,6 +285,7 @@ mod tests {
         }
         let helps = text.lines().filter(|line| line.starts_with("# HELP ")).count();
         let types = text.lines().filter(|line| line.starts_with("# TYPE ")).count();
+        // Each of the 11 metrics is declared once, and the unknown counter is ignored.
         assert_eq!((helps, types), (11, 11));
         assert!(!text.contains("of a later version"));
     }

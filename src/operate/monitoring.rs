@@ -32,13 +32,15 @@ const NEWEST: &str = "newest";
 const OLDEST: &str = "oldest";
 
 pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Items<RaisedAlarm>, Failure> {
+    // The list has only one page, but invalid paging parameters are still refused.
     Page::of(context.request)?;
     let raised = alarms::raised(context.world.database()).await?;
     let items: Vec<_> = raised.iter().map(|alarm| shown(alarm, context.config)).collect();
     Ok(Items { items })
 }
 
-/// Formats one alarm. If alarms are posted, `toldAt` is set once the post was accepted; otherwise, once the alarm is logged.
+/// Formats one alarm. `told_at` is when it was reported: posted to `ALARM_URL` if that is set, or else logged.
+/// `unheard` means that the post failed.
 fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
     let posts = config.alarm_url.is_some();
     RaisedAlarm {
@@ -49,6 +51,7 @@ fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
         unheard: posts && alarm.has_post_failed(),
         text: alarm.text(
             config.public_url.as_deref(),
+            // Alarms about bounces and complaints quote the limits of the strictest provider.
             lowest_tolerance(config.providers.in_use()),
         ),
         link: alarm.link(config.public_url.as_deref()),
@@ -63,13 +66,17 @@ pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<
     let items: Vec<_> = days
         .iter()
         .map(|day| ReconciledDay {
+            // The first ten characters of a timestamp are its date.
             day: Millis::new(day.day).to_string().chars().take(10).collect(),
             at: time(day.at),
             recorded: day.recorded,
+            // Mails that were recorded, but are neither stored nor deleted on purpose.
             missing: day.recorded.saturating_sub(day.counted),
             sent: day.sent,
+            // Sent mails for which the provider has reported no event.
             not_heard_of: day.sent.saturating_sub(day.heard),
             events_without_mail: day.strays,
+            // Overdue mails: due by the end of that day, and not known to be finished.
             owed: day.owed,
         })
         .collect();
@@ -87,9 +94,11 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Dif
     let Some(found) = found else {
         return Err(Failure::refused(
             RefusalCode::NoSuchDay,
-            "That day is not reckoned. GET /v1/reconciliation lists those that are.",
+            "That day is not reconciled. GET /v1/reconciliation lists those that are.",
         ));
     };
+    // The four lists are gaps in the sequence numbers, overdue mails, sent mails without an event, and events without a
+    // mail. Each was read with one extra row, to detect that it is cut off.
     let more = [
         found.missing.len(),
         found.owed.len(),
@@ -129,7 +138,7 @@ pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<MissingA
         Ok(beginning) => reconciliations::accept(world.database(), (beginning, day), &attribution).await?,
         Err(_) => None,
     };
-    let detail = "That day is not reckoned, or has no missing rows that nobody has accepted yet.";
+    let detail = "That day is not reconciled, or has no missing rows that nobody has accepted yet.";
     let accepted = accepted.ok_or_else(|| Failure::refused(RefusalCode::NothingMissing, detail))?;
     Ok(MissingAccepted {
         day: day.to_owned(),
@@ -149,6 +158,7 @@ pub(crate) async fn undelivered<W: World>(
     let Some(hours) = hours else {
         return Err(Failure::refused(RefusalCode::QueryInvalid, "Send hours as 1 to 168."));
     };
+    // The cursor is (time of sending, sequence number), and the first page starts at (0, 0).
     let after = page.after_place((0, 0)).ok_or_else(query_invalid)?;
     let until = world.clock().now().minus(Duration::from_secs(u64::from(hours) * 3_600));
     let rows = reconciliations::undelivered(world.database(), until, after, page.rows_max()).await?;
@@ -171,6 +181,8 @@ pub(crate) async fn audit<W: World>(
     Context { world, request, .. }: Context<'_, W>,
 ) -> Result<Paged<LogEntry>, Failure> {
     let page = Page::of(request)?;
+    // `after_seq` is `None` only for a malformed cursor. Without a cursor it is 0, which suits only the oldest-first
+    // order.
     let start = match (request.parameter("first").as_deref(), page.after_seq()) {
         (None | Some(NEWEST), Some(_)) if page.after.is_none() => Start::Before(i64::MAX),
         (None | Some(NEWEST), Some(seq)) => Start::Before(seq),

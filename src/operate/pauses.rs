@@ -19,7 +19,7 @@ use crate::ports::{Clock as _, World};
 
 /// The scope of a pause of everything.
 const EVERYTHING: &str = "*";
-/// The longest pause that an operator may set, in ms: 90 days. For a longer wait, put the family on hold.
+/// The longest pause that an operator may set, in ms: 90 days. For a longer wait, set the family's mode to `hold`.
 const UNTIL_MS_MAX: i64 = 90 * 86_400_000;
 /// The length limit for a scope in a request. Every family's name is shorter.
 const SCOPE_BYTES_MAX: usize = 64;
@@ -87,11 +87,13 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
         }
     };
     let note = note(arguments.note)?;
+    // `attribution` is what the operator log records: who paused, why, and until when.
     let selection = selection(json!({ "until": time(until.get()) }));
     let attribution = Attribution {
         selection: Some(&selection),
         ..context.operator.attribution(note.as_deref(), now)
     };
+    // `under_way` counts the mails that are already being sent, and may still go out.
     let (pause, under_way) = pauses::set(
         world.database(),
         &arguments.scope,
@@ -125,6 +127,8 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
     }
     let attribution = context.operator.attribution(note.as_deref(), now);
     let lifted = pauses::lift(world.database(), scope, &attribution).await?;
+    // `woken` counts the mails that waited for the pause and are due again. There can be some even if the pause is
+    // gone.
     if lifted.pause.is_none() && lifted.woken == 0 {
         return Err(none().into());
     }
@@ -134,6 +138,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
         woken: lifted.woken,
         remaining: lifted.remaining,
     };
+    // Queue the released mails right after the response.
     Ok(Done::from(response).then_sweep())
 }
 
@@ -163,6 +168,7 @@ fn shown(pause: &Pause, now: Millis) -> ShownPause {
         state,
         reason: pause.reason.clone(),
         until: time(pause.until),
+        // How many times in a row the pause was renewed.
         strikes: pause.strikes,
         set_by: pause.set_by.clone(),
         since: time(pause.created_at),

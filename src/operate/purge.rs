@@ -25,7 +25,7 @@ use crate::ports::{Clock as _, World};
 const PURGES_MAX: i64 = 1_000;
 
 /// The warning if some matching mails could not be canceled.
-const SOME_SKIPPED: &str = "Those passed over are being sent, or may have gone out. They go on as soon as nothing keeps them, also when a pause ends.";
+const SOME_SKIPPED: &str = "The skipped mails are being sent, or may have gone out. They continue once nothing holds them, such as when a pause ends.";
 
 /// An unknown app is only a warning, because a removed app cannot be distinguished from a misspelt name.
 const NO_SUCH_APP: &str = "No mail matches, and no app has this name now. If you expected mails, check its spelling.";
@@ -52,6 +52,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
     let (scope, family, class) = (arguments.scope, arguments.family, arguments.class);
     let rows_max = arguments.limit.unwrap_or(PURGES_MAX);
     let time_of = |text: Option<String>| text.as_deref().map(Millis::parse_rfc3339).transpose();
+    // Both times must parse, and the limit must be in range. `class` is a kind of dead letter (a mail that was given
+    // up), so it needs the scope `dead`.
     let (Ok(recorded_from), Ok(recorded_until), true) = (
         time_of(arguments.recorded_from),
         time_of(arguments.recorded_until),
@@ -70,6 +72,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
             "Send app as the name or the id of an app's token.",
         ));
     }
+    // An app's mails are stored under its name or the id of one of its tokens.
     let names = app.map(|app| config.producers.names_of(app));
     let chosen = Purge {
         scope,
@@ -80,6 +83,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         recorded_until,
         rows_max,
     };
+    // The operator log records the filter along with the operator and the note.
     let selection = selection(json!({
         "scope": scope,
         "family": family,
@@ -94,9 +98,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         ..context.operator.attribution(Some(&note), world.clock().now())
     };
     let purged = purge(world.database(), &chosen, &attribution).await?;
+    // `passed_over` counts matching mails that were skipped because they may be in flight or sent. If nothing matched
+    // at all, the family (kind of mail) or the app may be misspelt.
     let found = purged.ids.len().max(purged.passed_over.saturating_as());
     refuse_unknown_family(config, family.as_deref(), found)?;
     let is_unknown = found == 0 && app.is_some_and(|app| !config.producers.has_name(app));
+    // Build the command that undoes this purge. All its mails ended at the same instant, so that time selects them.
     let named =
         [("family", family.as_deref()), ("app", app)].map(|(flag, name)| name.map(|name| format!(" --{flag} {name}")));
     let (named, at) = (String::from_iter(named.into_iter().flatten()), attribution.now);

@@ -57,6 +57,7 @@ pub(crate) async fn list<W: World>(
         None => Some(State::Quarantined),
         Some(text) => State::of(text),
     };
+    // The cursor is `TIME.HASH`. The outer `None` means a malformed cursor, and the inner one the first page.
     let after = match page.after.as_deref() {
         None => Some(None),
         Some(cursor) => cursor
@@ -99,6 +100,7 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarant
     let attribution = context.operator.attribution(Some(&note), world.clock().now());
     match discard::discard(world.database(), hash, &attribution).await? {
         None => Err(no_such_entry().into()),
+        // An entry is *closed* once it has been replayed or discarded.
         Some(discard::Closed::Earlier) => Err(entry_closed().into()),
         Some(discard::Closed::Now(entry)) => Ok(shown(&entry)),
     }
@@ -143,6 +145,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
     })
 }
 
+/// Processes an entry again, in the way that fits its source.
 pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<ReplayedInput>, Failure> {
     let Context { world, config, .. } = context;
     let hash = entry_hash(context.value)?;
@@ -160,12 +163,14 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
             "The body was removed after the retention, so it cannot be read again. Let its sender send it again, or discard it.",
         ));
     }
+    // `body_bytes` is the original size, so a shorter body was truncated when it was stored.
     if whole.entry.body_bytes > whole.body.len() {
         return Err(Failure::refused(
             RefusalCode::BodyWasCut,
             "The input was too long to be kept whole, so it cannot be read again. Discard it.",
         ));
     }
+    // `outbox` is the table of stored mails, and `receipts` is the stored name for provider events.
     Ok(match whole.entry.source.as_str() {
         "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &attribution).await?.into(),
         "outbox" => replay_row(world, config, &whole.entry, &attribution).await?.into(),
@@ -175,7 +180,8 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
     })
 }
 
-/// Replays a queue message with this version of the program.
+/// Replays a queue message (an *envelope*, which carries a mail's id). It fails if the message still cannot be parsed,
+/// or if that mail does not exist.
 async fn replay_envelope<W: World>(
     world: &W,
     hash: &str,
@@ -195,6 +201,7 @@ async fn replay_event<W: World>(
     whole: &EntryWithBody,
     attribution: &Attribution<'_>,
 ) -> Result<ReplayedInput, Failure> {
+    // `origin` is the id of the event, mail or letterbox row that the entry came from, if known.
     let event_id = whole.entry.origin.as_deref().unwrap_or(&whole.entry.hash);
     let body = whole.body.as_bytes();
     let provider = author_of(body, &config.sender.environment);
@@ -208,6 +215,7 @@ async fn replay_event<W: World>(
         | EventOutcome::StillUnmatched
         | EventOutcome::Skipped => {}
     }
+    // Close the entry as replayed.
     let entry = quarantine::understood(world.database(), &whole.entry.hash, attribution)
         .await?
         .ok_or_else(entry_closed)?;
@@ -225,6 +233,7 @@ async fn replay_row<W: World>(
     attribution: &Attribution<'_>,
 ) -> Result<ReplayedInput, Failure> {
     let id = entry.origin.as_deref().unwrap_or_default();
+    // An unreadable mail has the state `DeadLetter`. The empty list means that no mail is ruled out in advance.
     let retried = retry(world, config, (&[id], Status::DeadLetter), &[], attribution).await?;
     let row = retried.first().filter(|row| row.result != "still_unreadable");
     let row = row.ok_or_else(still_unreadable)?;

@@ -18,13 +18,15 @@ use crate::ports::database::{Database, DatabaseError};
 /// How many strings of a provider event are tried as mail ids at most. A real event has about fifty.
 const IDS_MAX: usize = 500;
 
-/// Returns the redacted body of a quarantine entry. The `source` of provider events is `receipts`.
+/// Returns the redacted body of a quarantine entry. Its `source` is `receipts` for a provider event, and `outbox` for a
+/// stored mail.
 pub(super) async fn without_secrets(
     database: &impl Database,
     config: &Config,
     source: &str,
     body: &str,
 ) -> Result<String, DatabaseError> {
+    // These bodies have no mail text to withhold. An `Envelope` is a queue message, which only refers to a mail.
     if body.is_empty() || source == "outbox" || Envelope::read(Some(body)).is_ok() {
         return Ok(redact_intent(body));
     }
@@ -44,6 +46,8 @@ pub(super) async fn without_secrets(
     // place of `@`.
     let ids = body.split(['"', '\\', '<', '>']).map(|text| text.replace('@', "_"));
     let ids: Vec<String> = ids.filter(|text| is_message_id(text)).take(IDS_MAX).collect();
+    // If the event's mail is found and may be read, mask that mail's secrets. If there is no mail and no sensitive
+    // family, only the provider's credentials need masking.
     Ok(match named_by(database, &ids).await? {
         Some(mail) => match MailView::of(&mail, config) {
             Some(view) if !view.is_withheld() => view.hide_in_report(body),

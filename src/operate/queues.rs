@@ -35,7 +35,7 @@ pub(crate) fn require_main_queue(config: &Config, name: &str) -> Result<(), Resp
     ))
 }
 
-/// Lists the queues with their settings and families.
+/// Lists the queues with their settings, and the settings of each family (kind of mail).
 pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Items<Queue>, Failure> {
     let ms = |duration: Duration| duration.as_millis().saturating_as::<u64>();
     let timing = &config.timing;
@@ -75,9 +75,11 @@ pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStat
     count(context.world, Counted::Everything).await
 }
 
+/// Counts mails by state. `counted` selects which counts are computed.
 pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<QueueStats, Failure> {
     let now = world.clock().now();
     let (stats, families) = figures::stats(world.database(), counted, now).await?;
+    // To stay cheap, the query stops counting just past `COUNT_MAX`. If any of these totals got there, `more` is set.
     let looked_at = [
         stats.open,
         stats.dead,
@@ -106,9 +108,11 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
         },
         unknown: stats.unknown,
         quarantined: stats.quarantined,
+        // Mails that ended in the last day without reaching any recipient.
         unreached: stats.unreached,
         provider_events_waiting: stats.provider_events_waiting,
         suppressed: stats.suppressed,
+        // How long the most overdue mail has been due.
         pending_age_ms: stats.oldest_owed_at.and_then(age),
         families,
         counted_to: COUNT_MAX,
@@ -121,6 +125,7 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Pa
     require_main_queue(config, context.value)?;
     let page = Page::of(request)?;
     let after = page.after.as_deref().map_or(Ok(0), str::parse::<i64>);
+    // The class is whose fault it was: `pipeline` for ours, or `recipient` if the provider kept declining the mail.
     let class = match request.parameter("class").as_deref() {
         None => Ok(None),
         Some(text) => DeadClass::of(text).map(Some).ok_or(()),

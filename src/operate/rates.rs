@@ -19,6 +19,7 @@ const DAYS_DEFAULT: i64 = 7;
 /// The maximum of the parameter `days`.
 pub(crate) const DAYS_MAX: i64 = 366;
 
+/// Counts by UTC day, which is given in days since 1970.
 type ByDay = BTreeMap<i64, Counts>;
 
 /// Responds with the rates.
@@ -33,10 +34,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
     let family = request.parameter("family");
     let is_meant = |name: &str| family.as_deref().is_none_or(|family| family == name);
     let now = world.clock().now();
+    // `first_day` is the start of a period of so many days that ends today, so a one-day period starts today.
     let (first, today) = (first_day(now, days), first_day(now, 1));
     let mut rows = of_days(world.database(), first, today).await?;
     rows.retain(|row| is_meant(&row.family));
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
+    // Start with empty entries, so that every configured family is listed and the total has every day.
     let known = config.policy.families().filter(|known| is_meant(known.name));
     let mut families: BTreeMap<&str, ByDay> = known.map(|known| (known.name, ByDay::new())).gather();
     let mut total: ByDay = (first..=today).map(|day| (day, Counts::default())).gather();
@@ -83,6 +86,7 @@ fn period(by_day: &ByDay) -> PeriodRates {
 }
 
 fn shown(counts: &Counts) -> RateCounts {
+    // `as_percent` takes parts per 10,000.
     let percent = |mails: i64| mails.saturating_mul(10_000).checked_div(counts.sent).map(as_percent);
     RateCounts {
         sent: counts.sent,
@@ -91,6 +95,7 @@ fn shown(counts: &Counts) -> RateCounts {
         complained: counts.complained,
         bounce_percent: percent(counts.bounced),
         complaint_percent: percent(counts.complained),
+        // `waited_ms` is the sum of the measured waits, and `timed` their number.
         accept_mean_ms: counts.waited_ms.checked_div(counts.timed),
         accept_p50_ms: counts.accepted_within_ms(50),
         accept_p95_ms: counts.accepted_within_ms(95),

@@ -1,7 +1,8 @@
 //! `GET /v1/replays` and `GET /v1/replays/{batch}`: show operators the results of replays.
 //!
 //! In a *replay*, an app submits a backlog of mail requests under one batch name, and Sealpost skips those that it
-//! already has. The totals count the mails that were new, already known, or known with different content.
+//! already has. The totals count the mails that were new, already known, or known with different content. They are kept
+//! for each *mode*: `send` sends the new mails, and `backfill` only records them.
 
 use super::handler::{Context, Failure};
 use super::story::time;

@@ -1,8 +1,8 @@
 //! `POST /v1/queues/{name}/retry-dead`: retries dead letters, which are mails that could not be sent and wait for an
 //! operator.
 //!
-//! This module parses the request and selects the mails; `dead_letters.rs` retries them. With the scope `purged` or
-//! `failed`, `undo.rs` does the selection.
+//! This module parses the request and selects the mails; `dead_letters.rs` retries them. The endpoint can also retry
+//! mails that were canceled in bulk (scope `purged`) or that failed (scope `failed`); `undo.rs` selects those.
 
 use az::SaturatingAs;
 use serde::Deserialize;
@@ -51,8 +51,11 @@ pub(super) struct RetryArguments {
 
 /// The rows to retry, selected in exactly one of three ways.
 enum Selection {
+    /// One mail, by its sequence number.
     Seq(i64),
     Ids(Vec<String>),
+    /// The oldest dead letters after the sequence number `after`, optionally of one class (kind of fault) or family
+    /// (kind of mail).
     Oldest {
         class: Option<DeadClass>,
         family: Option<String>,
@@ -62,6 +65,7 @@ enum Selection {
 }
 
 impl RetryArguments {
+    /// The four time filters, which only the scopes `purged` and `failed` accept.
     pub(super) fn times(&self) -> [Option<&str>; 4] {
         [
             &self.recorded_from,
@@ -124,8 +128,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
             "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
         ));
     };
+    // The sequence numbers of mails that would fail again for the same reason, such as a template that is still
+    // missing.
     let mut unsendable = Vec::new();
-    // `next` is the cursor for the next page, and `chosen_by` is the filter as the operator log records it.
+    // `next` is the cursor for the next page: absent without a filter, and JSON null on the last page. `logged_filter`
+    // is the filter as the operator log records it.
     let (seq, ids, next, chosen_by) = match selection {
         Selection::Seq(seq) => {
             let id = dead_letters::id_of(world.database(), seq).await?;
@@ -163,6 +170,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
     let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
     let retried = retry(world, config, (&ids, Status::DeadLetter), &unsendable, &attribution).await?;
     let mut items: Vec<_> = retried.iter().map(item).collect();
+    // `retry` leaves out mails that do not exist, so report those here.
     let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
     items.extend(ids.iter().filter(missing).map(|id| RetriedMail {
         id: Some((*id).to_owned()),

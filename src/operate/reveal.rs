@@ -57,7 +57,8 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<Reve
     let items = rows.iter().map(|row| {
         let view = MailView::of(&row.mail, config);
         let [to, ..] = view.as_ref().map(MailView::mailboxes).unwrap_or_default();
-        // Large template data is not loaded, so a subject that comes from the template cannot be rendered then.
+        // Large template data is not loaded (`is_cut`), so the template cannot be rendered. Only a subject that the app
+        // supplied itself (`own_subject`) can be shown then.
         let is_cut = row.is_cut == Some(true);
         RevealedMail {
             id: row.mail.id.clone(),

@@ -1,5 +1,8 @@
-//! Runs an *operation*, one of the operator actions listed in `catalogue`: checks the role, applies `dryRun` and
-//! `orderId`, calls the handler and converts errors.
+//! Runs an *operation*, one of the operator actions listed in `catalogue`: checks the role, calls the handler and
+//! converts errors.
+//!
+//! A request may have two *options*: `dryRun` rolls its changes back, and `orderId` is an idempotency key. They are
+//! removed from the body, and applied by `OperationWorld`, a wrapper around the handler's database and log.
 //!
 //! The HTTP API, the dashboard and `/mcp` all come through here. So do apps, which may use two of the operations.
 
@@ -31,6 +34,7 @@ impl Done<OperationResponse> {
         if let (true, Value::Object(members)) = (self.is_dry_run, &mut response.body) {
             members.insert(DRY_RUN.to_owned(), true.into());
         }
+        // Pass on the follow-up work: queueing specific mails (`to_publish`) or all due mails (`sweeps`).
         Response {
             to_publish: self.to_publish.clone(),
             sweeps: self.sweeps,
@@ -59,13 +63,15 @@ pub(crate) async fn run_for_app<W: World>(
     operation: &Operation,
     id: &str,
 ) -> Result<Response, Failure> {
-    // For an app that is restricted to its own mails, other apps' mails do not exist.
+    // `owner` is set if the calling app is restricted to its own mails. `origin` then finds only a mail of that app,
+    // and any other is reported as not found.
     if let Some(names) = &config.owner()
         && origin(world.database(), id, names).await?.is_none()
     {
         return Ok(no_such_intent());
     }
     match operation.name {
+        // The API calls a mail an *intent*, and `story` is its state and history.
         "intent" => Ok(Response::json(200, story(world, id).await?)),
         "cancel" => cancel_for_app(world, request, operation, id).await,
         _ => Ok(Response::no_such_endpoint()),
@@ -104,6 +110,7 @@ async fn cancel_for_app<W: World>(
         }
     }
     let operation_world = OperationWorld::new(world, &options, operation);
+    // `None`: there is no operator to record in the operator log.
     match cancel::cancel(&operation_world, id, None).await {
         Ok(canceled) => Ok(options.finish(OperationResponse::Cancel(canceled).into()).response()),
         Err(Failure::Database(error)) => Ok(operation_failed(&operation_world, &options, &error)),
@@ -142,7 +149,7 @@ pub(crate) async fn operate<W: World>(
         // A dry run would show personal data and then roll back the log line that records the access.
         return Err(Response::problem(
             RefusalCode::OperationInvalid,
-            "To reveal has no dry run.",
+            "An operation that shows personal data has no dry run.",
         ));
     }
     let operation_world = OperationWorld::new(world, &options, operation);

@@ -2,8 +2,11 @@
 //! addresses out of URLs.
 //!
 //! A *key* is the value, such as an order number, by which Sealpost deduplicates an app's requests. Keys are stored
-//! only as hashes that also cover the family (kind of mail) or app, and a revision number. The search therefore hashes
-//! the text in each plausible combination, and looks all of them up.
+//! only as hashes that also cover the family (kind of mail) or app, and a *revision*, a number that the app raises to
+//! send a corrected mail under the same key.
+//!
+//! The search therefore hashes the text in each plausible combination, and looks all of them up. For example, `4711` is
+//! tried as a string and as a number, in every family, with the revisions 0 to 9.
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
@@ -97,6 +100,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
     let page = Page::new(arguments.limit, arguments.after.clone())?;
     let (text, apps) = (arguments.text()?, arguments.apps(config));
     let filter = filter(&arguments, apps.as_deref(), &page)?;
+    // Without a text, one page scans only a bounded range of mails. `scan_cursor` is set if older mails remain.
     let (mut rows, rest, hash) = if text.is_empty() {
         let (rows, rest) = newest(world.database(), filter).await?;
         (rows, rest, None)
@@ -109,6 +113,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
     rows.truncate(page.limit);
     let next = rows.last().filter(|_| has_more).map(|last| last.seq).or(rest);
     let items = rows.iter().map(|row| shown(row, hash.as_deref()));
+    // Filter by state again, because a recipient's state can differ from that of the whole mail.
     let items = items.filter(|mail| filter.state.is_none_or(|state| state == mail.state));
     Ok(FoundMails {
         items: items.collect(),
@@ -125,6 +130,7 @@ pub(super) async fn exact_matches<W: World>(
     text: &str,
     filter: Filter<'_>,
 ) -> Result<(Vec<FoundRow>, Option<String>), Failure> {
+    // `bare` strips labels and punctuation from pasted text: `Re: #4711.` becomes `4711`. Both spellings are searched.
     let (bare, ids) = (bare(text), ids_in(text));
     let hash = match recipient_in(text) {
         Some(address) => Some(recipient_hash(&config.recipient_secret, &address)),
@@ -148,10 +154,12 @@ pub(super) async fn exact_matches<W: World>(
     };
     let rows = find(world.database(), &terms, filter).await?;
     // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
+    // (`reach.of` gives one recipient's result, whose `hash` is empty if the mail has no such recipient.)
     let is_id = !rows.is_empty() && rows.iter().all(|row| row.reach.of(hash.as_deref()).hash.is_empty());
     Ok((rows, hash.filter(|_| !is_id)))
 }
 
+/// Validates the filter arguments. The cursor is a sequence number, and the page lists the mails before it.
 pub(super) fn filter<'a>(
     arguments: &'a SearchArguments,
     apps: Option<&'a [String]>,
@@ -189,8 +197,8 @@ pub(super) fn filter<'a>(
 
 /// Computes the key hashes that a text may stand for, for every app and every family (or `only` one).
 fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
-    // An idempotency key sent to the Resend-compatible API, which has no revisions. The 0 is the position in a batch,
-    // so a batch's key finds its first mail.
+    // The Resend-compatible API hashes an `Idempotency-Key` as `POSITION key TEXT`, and has no revisions. Position 0
+    // finds a single mail, or the first mail of a batch.
     let of_emails = Identity::Caller(format!("0 key {text}"));
     let apps = config
         .producers
@@ -200,6 +208,7 @@ fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
     let mut readings: Vec<_> = apps.map(|app| (format!("{app}/"), of_emails.clone(), 1)).collect();
     let families = config.policy.families();
     for family in families.filter(|family| only.is_none_or(|name| name == family.name)) {
+        // An app that is restricted to its own mails has a namespace of its own in each family.
         let own = config.apps_kept_apart().into_iter();
         let own = own.map(|app| format!("{app}/{}", family.name));
         let identities = identities(family, text);
@@ -213,6 +222,7 @@ fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
             if keys.len() >= KEYS_MAX {
                 return keys;
             }
+            // The hash is keyed with a secret that can be rotated, so try each secret that is still accepted.
             let secrets = config.keys.accepted();
             keys.extend(secrets.flat_map(|secret| business_keys(secret, space, identity, revision)));
         }
@@ -242,6 +252,7 @@ fn identities(family: &Family, text: &str) -> Vec<Identity> {
     // values is wrong.
     let mut tuples = vec![Vec::new(); usize::from(!fields.is_empty() && values.len() == fields.len())];
     for (field, value) in fields.iter().zip(values) {
+        // Only a number's canonical spelling counts: `007` can only have been a string.
         let number = value.parse().ok().filter(|number: &i64| number.to_string() == value);
         let mut longer = Vec::new();
         for part in [KeyValue::Text(value)].into_iter().chain(number.map(KeyValue::Integer)) {

@@ -1,8 +1,8 @@
 //! `POST /v1/intents/{id}/send-again`: an operator sends a copy of a finished mail, to the same recipients, one of
 //! them, or a corrected address.
 //!
-//! The copy is a new mail with the original's content and attachments. If the original is a dead letter (it could not
-//! be sent, and waits for an operator), the copy replaces it.
+//! The copy is a new mail with the original's content, attachments and family (kind of mail). If the original is a dead
+//! letter (it could not be sent, and waits for an operator), the copy replaces it.
 
 use serde::Deserialize;
 
@@ -123,6 +123,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
             replaces_dead_letter: first.status == Status::DeadLetter || Cause::ReplacedByCopy == first.cause.as_str(),
         }
     };
+    // `order_id` is the request's idempotency key. Without one, a random id makes every request a new copy.
     let operation_id = context
         .order_id
         .map_or_else(|| request_id(world.random()), str::to_owned);
@@ -137,7 +138,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         (None, hash) => hash.map(|hash| hash.to_ascii_lowercase()),
     };
     if let Some(copy) = copy_with(&identity, &first, &copies, config) {
-        // This request repeats an earlier one. It counts as a duplicate only if it has the same recipients.
+        // This request repeats an earlier one. It counts as a duplicate only if it has the same recipients: both went
+        // to one person or both to everybody, and the first recipient is the same. `further_recipients` counts the
+        // copy's recipients after the first, and is `None` if the original has only one.
         let is_for_as_many = copy
             .further_recipients
             .is_none_or(|further| (further == 0) == hash.is_some());
@@ -150,13 +153,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     }
     let now = world.clock().now();
     let (family, mut content) = sendable(world, config, &first, now).map_err(refused)?;
+    // Find the chosen recipient among the original's recipients. A corrected address is not among them.
     let own = content.recipients.iter().find(|(_, one)| Some(hash_of(one)) == hash);
     let own = own.map(|(_, one)| one.clone());
     let is_other = hash.is_some() && own.is_none();
     if hash.is_some() {
         let obstacle = if to.is_some() { HAS_SECRET } else { NO_RECIPIENT };
-        // A mail with secrets goes only to the stored address, because another spelling with the same hash could be
-        // another mailbox.
+        // A mail with secrets (such as a login code) ignores `to` and uses the stored address, because another spelling
+        // with the same hash could be another mailbox. If that leaves no address, the request is refused.
         let only_recipient = to.filter(|_| !config.policy.has_secrets(family.name, &content)).or(own);
         content.recipients = only_recipient.ok_or_else(|| refused(obstacle))?.into();
     }
@@ -170,6 +174,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     )?;
     let result = if is_other { "other_address" } else { "same_address" };
     let attribution = context.operator.attribution(note.as_deref(), now);
+    // The transaction aborts if the original's state has changed, a dead letter already has a copy for this recipient,
+    // the content has been erased, or the recipient is suppressed.
     let recorded = match record_copy(world.database(), (id, first.status), &new, result, &attribution).await {
         Err(error) if error.refused_by() == Some(AS_IT_WAS_READ) => return Err(refused(CHANGED)),
         Err(error) if error.refused_by() == Some(ONE_COPY_EACH) => return Err(refused(REPLACED)),
@@ -177,6 +183,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Err(refused(SUPPRESSED)),
         other => other?,
     };
+    // Reuse the code for apps' batches to get the copy's state and queue message. It takes all submitted mails, the
+    // distinct ones, and each mail's index among the distinct ones. Here both lists are just the copy.
     let new = [new];
     let accepted = build_response(&new, &new, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mail = accepted.mails.first().ok_or(DatabaseError::Shape)?;
@@ -192,9 +200,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
     })
 }
 
-/// Finds the copy that an earlier request made with this key. A mail's idempotency key for the provider contains the
-/// key's hash.
+/// Finds the copy that an earlier request made with this deduplication key (`identity`). A mail's `idempotency_key`
+/// contains that key's hash.
 fn copy_with<'a>(identity: &Identity, first: &Original, copies: &'a [CopyRow], config: &Config) -> Option<&'a CopyRow> {
+    // The hashing secret may have been rotated, so try each one. A copy always has revision 0.
     config.keys.accepted().find_map(|secret| {
         let key = business_key(secret, &first.family, identity, 0);
         copies.iter().find(|copy| copy.idempotency_key.contains(&key))
@@ -220,6 +229,8 @@ pub(crate) fn sendable<'a, W: World>(
         return Err(TOO_LATE);
     }
     let family = config.policy.family(&first.family).ok_or(NOT_SENDABLE)?;
+    // The configuration may have changed since the original was sent, so validate the mail as if its app submitted it
+    // today. `shape` holds the family's rules for that app. Attachments (the empty slice) are not checked.
     let of_app = first.app.as_deref().map(|app| config.for_app(app));
     let families = Families::of(world, of_app.as_ref().unwrap_or(config));
     let shape = families.shape(family.name).ok_or(NOT_SENDABLE)?;
@@ -238,7 +249,8 @@ async fn predict_recipients<W: World>(
     content: &MailContent,
     now: Millis,
 ) -> Result<Vec<CopyRecipient>, DatabaseError> {
-    // A single recipient needs no query here, because `record_copy` refuses the copy if they are suppressed.
+    // Load the suppressions (part of `conditions`). A single recipient needs no query here, because `record_copy`
+    // refuses the copy if they are suppressed.
     let facts = if content.recipients.are_several() {
         Some(about(world.database(), &[id], config.program()).await?)
     } else {
@@ -257,6 +269,7 @@ async fn predict_recipients<W: World>(
             suppressed_for: suppression.map(|one| one.family.clone()),
         });
     }
+    // `select` returns `None` if the mail can go to nobody, and everybody then stays marked as left out.
     if let Some((_, left_out)) = content.recipients.select(&suppressed, config.allowed.as_ref()) {
         for (position, one) in all.iter_mut().enumerate() {
             one.left_out = left_out.contains(&position);
@@ -265,7 +278,7 @@ async fn predict_recipients<W: World>(
     Ok(all)
 }
 
-/// Builds the request for the copy, as an app would have submitted it.
+/// Builds the mail request (*intent*) for the copy, as an app would have submitted it.
 fn intent(first: &Original, family: &Family, identity: Identity, mut content: MailContent, now: Millis) -> Intent {
     // Remove the original's Message-ID, because mailboxes discard a mail whose id they have already seen.
     content
@@ -283,6 +296,7 @@ fn intent(first: &Original, family: &Family, identity: Identity, mut content: Ma
         identity,
         revision: 0,
         content,
+        // These two only affect the fingerprint with which an app's repeated request is compared.
         meant: None,
         further: None,
         emails_request: None,

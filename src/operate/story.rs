@@ -97,6 +97,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         batch_id: row.batch_id,
         resolved_at: row.resolved_at.map(time),
         attempt_count: row.attempt_count,
+        // How often a Worker has locked the mail for sending, and how often it was put on the queue.
         claim_count: row.claim_count,
         publish_count: row.publish_count,
         next_attempt_at: effective.next_attempt_at.map(time),
@@ -114,8 +115,10 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
     })
 }
 
-/// Describes the deliberate second send of an `at_least_once` mail whose first attempt got no clear response. Returns
-/// `None` for other mails, and for one that ended before the second send.
+/// Describes a mail's deliberate second send. Returns `None` if there was none and none is planned.
+///
+/// With the setting `at_least_once`, a mail whose first attempt got no clear response is sent again, at the risk of a
+/// duplicate. `first_copy_provider` is set once that is decided.
 pub(super) fn second_copy(row: &inspect::IntentRow) -> Option<SecondCopy> {
     let first = row.first_copy_provider.clone()?;
     let second = match (&row.second_copy_provider, row.status) {

@@ -29,6 +29,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timelin
 ///
 /// The sort is stable, and causes are added before their effects, so steps with the same time keep a logical order.
 pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
+    // `story` is the mail's stored history, and `row` its own database row.
     let (story, row) = (&course.story, &course.story.intent);
     let recorded = match &row.resend_of {
         Some(first) => format!("An operator had the mail {first} sent again as this one."),
@@ -40,12 +41,15 @@ pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
         steps.push(step(row.created_at, "waiting", text, None));
     }
     steps.extend(story.attempts.iter().filter_map(failed_attempt));
+    // A mail can be configured to go out a second time if its first attempt got no clear response. That step gets the
+    // time of the last attempt at the second provider.
     steps.extend(second_copy(row).map(|copy| {
         let call = story.attempts.iter().rfind(|one| one.provider == copy.provider);
         let at = call.map(|one| one.opened_at).or(row.settled_at);
         step(at.unwrap_or(row.updated_at), "second_copy", &copy.text, None)
     }));
     steps.extend(states(story));
+    // For a sent mail, add a step for each recipient who was left out. `reach` has the result for each recipient.
     let each = course.reach.each().enumerate().filter(|_| row.status == Status::Sent);
     let left_out = each.filter(|(_, one)| one.status == Status::Suppressed);
     steps.extend(left_out.map(|(position, one)| {
@@ -62,17 +66,19 @@ pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
         )
     }));
     steps.extend(deliveries(story, &course.reach.left_out));
+    // These rows are loaded newest first.
     let app_events = course.app_events.iter().rev();
     steps.extend(app_events.filter_map(|event| app_event(event, story, config)));
     steps.extend(course.copies.iter().map(|copy| {
         let text = format!("An operator had it sent again as {}.", copy.id);
         step(copy.created_at, "sent_again", &text, None)
     }));
-    let pruned = "Its retention ended: the text, the addresses and the details of its way were removed.";
+    let pruned = "Its retention ended: the text, the addresses and its detailed history were removed.";
     steps.extend(row.pruned_at.map(|at| step(at, "pruned", pruned, None)));
     // Workers' clocks may differ, so no step is allowed to sort before the mail's creation.
     steps.order_by_key(|(at, _)| *at.max(&row.created_at));
     let mut timeline: Vec<_> = steps.into_iter().map(|(_, step)| step).collect();
+    // Collapse consecutive waits for the same reason.
     timeline.dedup_by(|later, earlier| later.step == "waiting" && later.text == earlier.text);
     Timeline {
         id: row.id.clone(),
@@ -85,6 +91,7 @@ pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
     }
 }
 
+/// Lists each recipient's result. The list is empty if it would only repeat the state of the mail.
 fn recipients(reach: &Reach) -> Vec<RecipientState> {
     let each = reach.each().filter(|_| reach.differs_by_recipient());
     let shown = each.map(|one| RecipientState {
@@ -102,8 +109,8 @@ fn about(position: usize, text: &str) -> String {
     format!("Recipient {}: {text}", position.saturating_add(1))
 }
 
-/// The webhook endpoint that receives this app's events: its own, or else the shared one (named ""), unless the app is
-/// isolated.
+/// The webhook endpoint that receives this app's events: its own, or else the shared one (named ""). An *isolated* app,
+/// which is restricted to its own mails, never uses the shared one.
 ///
 /// `tokens` are the token hashes stored with the mail. They identify an app that has since been renamed.
 fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> Option<&'a AppEndpoint> {
@@ -131,6 +138,7 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
         Outcome::Accepted => return None,
         Outcome::Refused => "The provider refused an attempt to send it.",
         Outcome::Throttled => "The provider asked to wait.",
+        // `was_offered` is false only if an SMTP session ended before the server could accept the mail.
         Outcome::Ambiguous | Outcome::InProgress | Outcome::PayloadConflict if attempt.was_offered => {
             "An attempt to send it got no clear response, so the provider may have accepted it."
         }
@@ -148,12 +156,14 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
 /// from the mail's row.
 fn states(story: &Story) -> Vec<Timed> {
     let row = &story.intent;
+    // Going from `Retry` to `Retry` counts too, because the reason for waiting may have changed.
     let is_change = |from, to| from != Some(to) || to == Status::Retry;
     let changes = story
         .events
         .iter()
         .filter(|one| is_change(one.from_status, one.to_status));
     let mut changes: Vec<_> = changes.map(|one| (one.at, one.to_status, one.cause.as_str())).collect();
+    // `Phase::Open` means that the mail is still waiting or being sent.
     if row.status.phase() != Phase::Open && changes.last().is_none_or(|(_, to, _)| *to != row.status) {
         changes.push((row.settled_at.unwrap_or(row.updated_at), row.status, &row.cause));
     }
@@ -167,7 +177,9 @@ fn states(story: &Story) -> Vec<Timed> {
     steps.collect()
 }
 
+/// The sentence for entering a state with this reason code; `None` for routine steps such as being queued.
 fn state_text(status: Status, cause: &str) -> Option<&'static str> {
+    // `Wait` lists the reasons for waiting, each with a past-tense sentence (`history`).
     if let (Status::Pending | Status::Retry, Some(entry)) = (status, Wait::entry_of(cause)) {
         return Some(entry.history);
     }
@@ -208,6 +220,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
     let mut reported: Vec<_> = provider_events
         .map(|one| {
             (
+                // The provider's clock may be ahead of ours, but an event cannot happen after it was received.
                 one.at.min(one.received_at),
                 one.event_type.as_str(),
                 one.detail.as_deref(),
@@ -237,6 +250,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
                 (EventKind::Bounced, Some("permanent")) => {
                     "It bounced: the recipient's mail server refused it for good."
                 }
+                // `is_refusal`: the server certainly rejected the mail, which rules out an out-of-office reply.
                 (EventKind::Bounced, Some("transient")) if provider_event.is_some_and(|one| one.is_refusal) => {
                     "It bounced for a passing reason, such as a full mailbox."
                 }
@@ -264,6 +278,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
 /// The step for an event reported to the app. It has the event's creation time, because the time of its webhook
 /// delivery is not stored.
 fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Timed> {
+    // `word` is the stored state or provider event type, which is mapped to the event's public name.
     let name = AppEventType::of(&event.word, event.is_provider_event)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
     let has_endpoint = endpoint.is_some_and(|endpoint| endpoint.wants(name));
@@ -276,6 +291,7 @@ fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Time
             "refused",
             format!("The app's endpoint has not accepted the event {name} ({error}). It is tried again."),
         ),
+        // The event is not posted, so the app can only get it by polling the list of events (the *feed*).
         None if !(has_endpoint && event.is_for_webhook) => {
             ("in_feed", format!("The app can read the event {name} in its feed."))
         }

@@ -9,18 +9,20 @@ use crate::http::responses::responses;
 #[allow(clippy::unused_async, reason = "the catalogue awaits every handler")]
 pub(crate) async fn list<W>(context: Context<'_, W>) -> Result<Tokens, Failure> {
     let config = context.config;
+    // Leave out event handlers, which are called through a service binding instead of a webhook URL.
     let addressed = config.app_endpoints.iter().filter(|one| !one.is_handler);
     let endpoints = Vec::from_iter(addressed.map(|one| one.name.as_str()));
     Ok(listing(&config.producers, &config.apps, &endpoints, &config.operators))
 }
 
-/// Parses settings outside the Worker with [`inspect::parse`], and lists their tokens in this endpoint's format.
+/// Lets the `sealpost` command parse Worker settings locally, and get their tokens in this endpoint's format.
 pub fn parse_settings(given: &inspect::Given) -> serde_json::Value {
     inspect::parse(given, listing)
 }
 
 /// Builds the response. `endpoints` names the apps that have a webhook URL of their own.
 fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &Operators) -> Tokens {
+    // Builds one entry. `settings` pairs each setting that can refer to a token with whether it refers to this one.
     let listed = |kind, token: &Token, rules, dropped, settings: &[(&'static str, bool)]| ListedToken {
         kind,
         name: token.name.clone(),
@@ -35,6 +37,7 @@ fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &
             .map(|(name, _)| *name)
             .collect(),
     };
+    // These apps call the Worker through a Cloudflare service binding, and need no token.
     let bound = producers.bound.iter().map(|name| {
         let app = apps.iter().find(|app| app.name == *name);
         BoundApp {

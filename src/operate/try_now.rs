@@ -42,17 +42,20 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Wo
         ));
     }
     let note = note(text)?;
+    // The operator log records the filter, with only the number of ids.
     let chosen_by = selection(json!({ "family": family, "ids": ids.as_ref().map(Vec::len) }));
     let attribution = Attribution {
         selection: Some(&chosen_by),
         ..context.operator.attribution(note.as_deref(), world.clock().now())
     };
     let done = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;
+    // If no mail matched and the family (kind of mail) is not configured, report a probable typo.
     refuse_unknown_family(config, family.as_deref(), done.woken)?;
     let response = Woken {
         woken: done.woken,
         remaining: done.remaining,
     };
+    // Queue all due mails after the response.
     Ok(Done::from(response).then_sweep())
 }
 

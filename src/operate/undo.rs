@@ -21,12 +21,16 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
 
-/// The reasons why a selected mail must not be retried, as the SQL fragment `why_it_stays` returns them.
+/// The reason codes with which the query of `next_ended` marks a mail that must not be retried.
 const REASONS: [&str; 5] = [
+    // The mail was also canceled individually, or replaced.
     "called_off",
+    // Its content has been deleted.
     "letter_gone",
+    // The provider may have accepted it after all.
     "was_unknown",
     "already_sent_again",
+    // A later mail to the same recipient may have taken its place.
     "maybe_replaced",
 ];
 
@@ -42,8 +46,8 @@ pub(super) async fn retry_ended<W: World>(
     context.operator.require(Role::Admin)?;
     let (family, app) = (arguments.family.as_deref(), arguments.app.as_deref());
     let limit = arguments.limit.unwrap_or(RETRIES_MAX);
-    // All four times must parse, the arguments that only dead letters take must be absent, and limit and app must be
-    // valid.
+    // All four times must parse, `limit` and `app` must be valid, and `seq`, `ids` and `class` must be absent, because
+    // they belong to the default scope `dead`.
     let ([Ok(recorded_from), Ok(recorded_until), Ok(ended_from), Ok(ended_until)], (None, None, None), true) = (
         arguments
             .times()
@@ -56,6 +60,7 @@ pub(super) async fn retry_ended<W: World>(
             "With this scope, send limit as 1 to 100, app as a name, times as RFC 3339 with an offset, and no seq, ids or class.",
         ));
     };
+    // An app's mails are stored under its name or the id of one of its tokens.
     let names = app.map(|app| config.producers.names_of(app));
     let ended = Ended {
         status,
@@ -71,6 +76,7 @@ pub(super) async fn retry_ended<W: World>(
         limit.saturating_as(),
     )
     .await?;
+    // An empty first page may mean a misspelt family (kind of mail). A later page is just the end of the list.
     if arguments.after.is_none() {
         refuse_unknown_family(config, family, chosen.len())?;
     }
@@ -83,12 +89,14 @@ pub(super) async fn retry_ended<W: World>(
         selection: Some(&selection),
         ..by
     };
+    // `stays` holds one of `REASONS` if the mail must not be retried.
     let ids = Vec::from_iter(
         chosen
             .iter()
             .filter(|one| one.stays.is_none())
             .map(|one| one.id.as_str()),
     );
+    // The empty list means that none of these mails is known in advance to fail again.
     let retried = retry(world, config, (&ids, status), &[], &by).await?;
     let items = chosen
         .iter()

@@ -63,9 +63,11 @@ fn item(row: &UnknownRow) -> UnknownMail {
         cause: row.cause.clone(),
         since: time(row.updated_at),
         attempt_count: row.attempt_count,
+        // The attempts that the provider may have accepted, and the time of the first.
         doubts: row.doubts,
         first_doubt_at: row.window_anchor_at.map(time),
         look_ups: row.look_ups,
+        // The time of the next automatic look-up, unless all have been used up.
         look_up_at: row
             .look_up_at
             .filter(|_| row.look_ups < look_up::LOOK_UPS_MAX)
@@ -101,7 +103,8 @@ impl Verdict {
     fn of(request: &Request<'_>) -> Result<Self, Response> {
         let mut verdict: Self = request.json_body()?;
         // Cloudflare's mail service uses a `Message-ID` in angle brackets as its id, so convert that to the stored
-        // form. A `Message-ID` that Sealpost generated is not a provider's id, and fails the check below.
+        // form. `parse_message_id` recognises a `Message-ID` that Sealpost generated. That is not a provider's id, so
+        // it is left to fail the check below.
         if let Some(id) = &mut verdict.message_id
             && id.starts_with('<')
             && id.contains('@')
@@ -112,7 +115,7 @@ impl Verdict {
         if note(Some(verdict.note.clone()))?.is_none() {
             return Err(Response::problem(
                 RefusalCode::NoteRequired,
-                "Say in note why you think so. Name nobody.",
+                "Say in note why you think so, without personal data.",
             ));
         }
         let fits = match (verdict.verdict, &verdict.message_id) {
@@ -131,6 +134,7 @@ impl Verdict {
     }
 }
 
+/// Stores a verdict. For `send_again`, this records a new mail (`resend`) with the same content.
 async fn resolve<W: World>(
     world: &W,
     config: &Config,
@@ -155,9 +159,11 @@ async fn resolve<W: World>(
         }
         VerdictWord::NotSent => (unknown::record_not_sent(database, id, &attribution).await?, None),
         VerdictWord::SendAgain => {
-            // The new mail's id gets the original's prefix, even if the configured prefix has changed since.
+            // The new mail's id gets the original's prefix (`ntc` in `ntc_123`), even if the configured prefix has
+            // changed since. An id without a prefix is a UUID, and so is the new one.
             let prefix = id.rsplit_once('_').map_or(UUID, |(prefix, _)| prefix);
             let new_id = outbox_id(prefix, attribution.now, world.random());
+            // If this request fails to queue the new mail, the job that runs every minute queues it from this time on.
             let relay_at = attribution.now.plus(config.timing.pending_grace);
             unknown::record_send_again(database, id, &new_id, relay_at, &attribution).await?
         }
@@ -176,15 +182,15 @@ async fn resolve<W: World>(
         )),
         VerdictResult::ProofExists => Err(Failure::refused(
             RefusalCode::ProofExists,
-            "The provider has taken a mail of this intent. Nothing was written. Look it up, or judge it sent.",
+            "The provider has accepted this mail. Nothing was written. Look it up, or give the verdict sent.",
         )),
         VerdictResult::CalledOff => Err(Failure::refused(
             RefusalCode::CalledOff,
-            "This mail was called off while it was in doubt. Nothing was written. Where it must go out after all, its producer sends it with a higher revision.",
+            "This mail was canceled after an attempt that may have succeeded. Nothing was written. If it must go out after all, the app has to send it with a higher revision.",
         )),
         VerdictResult::ContentGone => Err(Failure::refused(
             RefusalCode::ContentGone,
-            "The content was removed after the retention. Nothing was written; its producer has to record it anew.",
+            "The content was removed after the retention. Nothing was written; the app has to send it again.",
         )),
     }
 }
@@ -220,7 +226,9 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
         may_duplicate: true,
         resend_of: id.to_owned(),
     };
-    // Queue the new mail after the response. A `publish_count` of 0 marks a bulk mail, which is queued later.
+    // A `Reservation` has the new mail queued after the response, here for the first time and without delay. Recording
+    // it has already counted that in `publish_count`. The count is 0 only for a bulk mail, which is queued later as the
+    // rate limit allows.
     let reservation = (!duplicate && resend.publish_count != 0).then_some(Reservation {
         id: resend.id,
         publish_count: 1,
@@ -255,7 +263,7 @@ async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Res
 }
 
 fn not_unknown(status: Status, cause: &str) -> Failure {
-    let detail = "This intent is not in the quarantine. Nothing was written.";
+    let detail = "This mail has no unknown outcome to resolve. Nothing was written.";
     ProblemDocument::new(RefusalCode::NotUnknown, detail)
         .of_mail(status, cause)
         .into()
@@ -267,6 +275,8 @@ async fn look_up<W: World>(
     id: &str,
     attribution: &Attribution<'_>,
 ) -> Result<LookedUp, Failure> {
+    // Cloudflare limits the subrequests of one invocation. Reserve as many for database work as a queue consumer needs,
+    // and allow the rest for calls to the provider.
     let calls = az::saturating_cast(config.timing.subrequests().beyond(CONSUMER));
     let look_up_request = LookUpRequest {
         attribution: Some(attribution),
@@ -283,10 +293,11 @@ async fn look_up<W: World>(
         let mut response = looked_up(&report);
         if world.is_dry_run() {
             response.result = "not_asked";
-            response.why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
+            response.why = "A dry run does not call the provider, so it is not known yet whether it has this mail.";
         }
         return Ok(response);
     }
+    // No report means that the mail is not, or no longer, an unresolved unknown one.
     let (row, _) = unknown::verdict_state(world.database(), id)
         .await?
         .ok_or_else(no_such_intent)?;

@@ -19,9 +19,9 @@ const PAGE_LINES: u32 = 100;
 
 /// Verifies the whole log, and returns the exit code.
 ///
-/// A gap in the line numbers means that lines were deleted, because a rolled-back operation uses up no number. `noted`
-/// is the value of `--since`: a link saved from an earlier run. The log must still contain it, which exposes a chain
-/// that was rewritten completely.
+/// A gap in the line numbers means that lines were deleted, because a rolled-back operation uses up no number.
+/// `saved_link` is the value of `--since`, a link from an earlier run. The log must still contain it, which exposes a
+/// chain that was rewritten completely.
 pub(super) async fn verify(
     client: &Client<'_, impl Host>,
     operation: &Operation,
@@ -31,7 +31,7 @@ pub(super) async fn verify(
     let mut chain = BEGINNING.to_owned();
     let mut last_seq = 0;
     let mut has_found_link = saved_link.is_none();
-    // New lines get their link from a job that runs every minute. `waiting` counts the lines that have none yet.
+    // New lines have no link until the next run (*tick*) of the *relay*, a job that runs every minute.
     let (mut linked, mut waiting) = (0_u64, 0_u64);
     let mut after = Value::Null;
     loop {
@@ -41,12 +41,13 @@ pub(super) async fn verify(
         arguments.insert("after".to_owned(), after);
         let response = client.ask(&operation.call(&arguments)?).await?;
         if response.is_refused() {
+            // `false`: print the refusal as text, not as JSON.
             return Ok(print_response(client.host, operation, &response, false));
         }
         let items = response.body.get("items").and_then(Value::as_array);
         for item in items.context("the response has no lines of the log")? {
             let line =
-                read(item).context("a line of the log has another shape: is this command as new as the Worker?")?;
+                read(item).context("a line of the log has an unexpected format: is this command as new as the Worker?")?;
             if line.seq != last_seq + 1 {
                 say(&format!(
                     "broken before line {} of {}: {} before it were taken out",
@@ -58,6 +59,8 @@ pub(super) async fn verify(
             }
             last_seq = line.seq;
             match item.get("chain").and_then(Value::as_str) {
+                // Lines are linked in order, so a link after an unlinked line means that the relay ran between two
+                // pages.
                 Some(_) if waiting > 0 => anyhow::bail!("the log was linked while it was read; ask again"),
                 Some(given) => {
                     chain = link(&chain, &line);

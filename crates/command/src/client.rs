@@ -83,6 +83,7 @@ impl<H: Host> Client<'_, H> {
             let code = body.get("code").and_then(Value::as_str).unwrap_or("unknown");
             let detail = super::show::printable(body.get("detail").and_then(Value::as_str).unwrap_or_default());
             let error = anyhow::anyhow!("the Worker failed with {status} ({code}). {detail}");
+            // The Worker uses this code if the database has the wrong schema, or accepts no writes during a restore.
             return Err(if code == "schema_mismatch" {
                 error.context(NothingWritten)
             } else {

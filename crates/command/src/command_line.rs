@@ -1,7 +1,7 @@
 //! Defines the arguments of `sealpost` with clap, and converts parsed arguments to JSON.
 //!
-//! Most subcommands are generated from the catalogue (`OPERATIONS`), the Worker's list of everything that operators can
-//! do. The others, such as `init` and `deploy`, come from `tools.rs`.
+//! Most subcommands (*verbs*) are generated from the catalogue (`OPERATIONS`), the Worker's list of everything that
+//! operators can do. The others, such as `init` and `deploy`, come from `tools.rs`.
 
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgAction, ArgGroup, ArgMatches, Command, value_parser};
@@ -108,6 +108,7 @@ fn verb(operation: &'static Operation) -> Command {
         ]);
     }
     if operation.name == restored::RESOLVE {
+        // Adds `--restored` and `--family`, which resolve many mails at once.
         command = restored::with_arguments(command);
     }
     if operation.name == file::FILE {

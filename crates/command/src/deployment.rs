@@ -38,6 +38,7 @@ impl SavedDeployment {
     }
 
     fn read(host: &impl Host, path: &str) -> Option<Self> {
+        // Some editors put a byte order mark before the JSON.
         serde_json::from_str(host.read(path).ok()??.trim_start_matches('\u{feff}')).ok()
     }
 }
@@ -82,6 +83,7 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
         !urls.is_empty(),
         "this folder has no address of {environment}: it needs a valid wrangler.toml with the PUBLIC_URL of that environment, which no other may share. Or give --url in place of --env"
     );
+    // Either source may be outdated, so every combination of URL and token is a candidate.
     let tokens = distinct([saved.operator_token.as_deref(), token.as_deref().map(str::trim)]);
     let pairs = Vec::from_iter(
         urls.iter()
@@ -112,7 +114,7 @@ fn distinct(texts: [Option<&str>; 2]) -> Vec<&str> {
 async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a str, &'a str)> {
     let mut known = None;
     for &(url, token) in pairs.iter().filter(|_| pairs.len() > 1) {
-        // This endpoint changes nothing, and checks the token even while the database is closed or down. Only an admin
+        // This endpoint changes nothing, and checks the token even while the database is unavailable. Only an admin
         // gets the response with `holdsData`.
         let request = Request {
             method: "POST",
@@ -130,6 +132,7 @@ async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) 
         if body.get("holdsData").is_some() {
             return Some((url, token));
         }
+        // Any other error with a `code` comes from a Sealpost Worker that has accepted the token.
         if reply.status != 401 && body.get("code").is_some() {
             known = known.or(Some((url, token)));
         }
@@ -157,6 +160,8 @@ pub(super) fn secrets(host: &impl Host) -> Value {
         files
             .chain([(variables, "the environment".to_owned())])
             .map(|(saved, place)| {
+                // `KEY_SECRETS` is a comma-separated list of named secrets. `RECIPIENT_SECRET` has no name, so it gets
+                // one here to fit the parser. `secret_proof` is the hash.
                 let ring = saved
                     .key_secrets
                     .and_then(|text| KeyRing::parse(text.trim().trim_end_matches([',', ' '])).ok());

@@ -39,12 +39,12 @@ pub(super) async fn download(
     let members = response
         .body
         .as_object_mut()
-        .context("the response has another shape")?;
+        .context("the response has an unexpected format")?;
     let bytes = if let Some(Value::String(content)) = members.remove(CONTENT) {
         STANDARD
             .decode(content)
             .ok()
-            .context("the response has another shape")?
+            .context("the response has an unexpected format")?
     } else {
         let size = members.get("bytes").and_then(Value::as_u64).unwrap_or_default();
         let reply = client

@@ -1,4 +1,4 @@
-//! The command's help, with the verbs grouped by what a person wants to do. The argument parser only has one list for them.
+//! Builds the help of `sealpost`, with its subcommands (*verbs*) grouped by task. clap alone would print one flat list.
 
 use core::fmt::Write as _;
 

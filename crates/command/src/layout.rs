@@ -123,6 +123,7 @@ mod tests {
         ];
         let table = " ID     Last error\n ntc_1  none\n ntc_2";
         assert_eq!(entries(&two, None), table);
+        // The table's longest line has 18 characters.
         assert_eq!(entries(&two, Some(18)), table);
         let blocks = " ID          ntc_1\n Last error  none\n\n ID          ntc_2";
         assert_eq!(entries(&two, Some(17)), blocks);

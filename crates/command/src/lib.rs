@@ -44,6 +44,8 @@ pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
     }
 }
 
+/// Runs the chosen subcommand (`verb`). This crate implements `migrate`, `completions` and the *operations*, which call
+/// the Worker's operator API. The Node.js host runs all others.
 async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
     let Some((verb, given)) = given.subcommand() else {
         return Ok(DONE);
@@ -74,6 +76,8 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
                 Some((id.to_string(), value.into()))
             };
             let mut options: Map<_, _> = given.ids().filter_map(typed).collect();
+            // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
+            // pass hashes of the locally saved secrets, to check that they match those of a backup.
             if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS | command_line::LIFT = verb {
                 let worker = settings::read(host, given).await?;
                 if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
@@ -97,10 +101,12 @@ fn explain(host: &impl Host, error: &Error) -> u8 {
         Stream::Output
     };
     let text = error.render();
+    // Use colours only on a terminal, which is a stream with a known width.
     let text = match host.columns(stream) {
         Some(_) => text.ansi().to_string(),
         None => text.to_string(),
     };
+    // The error may quote an argument, so remove characters that would reorder the displayed text.
     host.write(
         stream,
         &format!("{}\n", text.trim_end().replace(show::changes_text_direction, "")),

@@ -70,7 +70,7 @@ pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Resul
     Ok(DONE)
 }
 
-/// Adds advice to an error. `usual` is the prefix for errors that need no special advice.
+/// Adds advice to an error. `default_advice` is for errors that need nothing more specific.
 fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
     let cause = match &error {
         MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => cause,
@@ -80,6 +80,7 @@ fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
         }
     };
     let DatabaseError::Refused { status } = cause else {
+        // `Ambiguous` means that no usable response arrived.
         let is_silent = *cause == DatabaseError::Ambiguous;
         let silent =
             "the database does not respond: check DATABASE_URL and the network; running the command again is safe";
@@ -91,6 +92,7 @@ fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
             "the database refuses the token: DATABASE_TOKEN is wrong, has expired, or belongs to another database"
         }
         403 => "the database refuses the token: DATABASE_TOKEN may only read, or belongs to another database",
+        // The HTTP request succeeded, but its result reports that writes are blocked.
         200 => "the database takes no writes: look at the usage of your Turso plan",
         _ => "there is no database at this address: check DATABASE_URL",
     };

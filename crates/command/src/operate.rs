@@ -26,6 +26,8 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         host,
         settings: settings::read(host, matches).await?,
     };
+    // These four cases need several requests, and have their own modules: `audit verify`, `resolve --restored`,
+    // `retry-dead` for canceled or failed mails, and `file`.
     if command_line::verifies(operation, matches) {
         return audit::verify(&client, operation, command_line::saved_link(matches)).await;
     }
@@ -51,11 +53,12 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
                 return Ok(NOT_CONFIRMED);
             }
             // Repeat the dry run, because the data may have changed while the user was reading the first one.
+            // `confirmed_part` leaves out the times and counts that change constantly.
             let now = ask(&client, operation, &with_dry_run(&arguments)).await?;
             if confirmed_part(&now.body) != confirmed_part(&dry_run.body) {
                 print_status(
                     host,
-                    "nothing was changed: by now it would come to something else. Look again.",
+                    "nothing was changed: the result would now differ from the preview. Run the command again.",
                 );
                 return Ok(NOT_CONFIRMED);
             }
@@ -179,7 +182,10 @@ fn code(response: &Response) -> u8 {
 }
 
 /// Whether an operation selected mails but could cancel or retry none of them. A script must not mistake that for
-/// success. It includes a purge that had to skip every matching mail.
+/// success.
+///
+/// The three conditions are for the responses of `cancel`, of `purge` (bulk cancellation, where `passedOver` counts the
+/// skipped mails) and of `retry-dead`.
 fn had_no_effect(body: &Value) -> bool {
     let results: Vec<&str> = body
         .get("items")

@@ -72,6 +72,8 @@ pub(super) async fn resolve(
         host.write(Stream::Output, &format!("{text}\n"));
     };
 
+    // Page through all unknown mails. Collect the matching ids, and count them by family (kind of mail) for the
+    // preview.
     let list = Operation::named("unknown").context("the catalogue has no list of unknown mails")?;
     let wanted = matches.get_one::<String>(FAMILY);
     let (mut ids, mut families) = (Vec::new(), BTreeMap::<String, usize>::new());
@@ -114,6 +116,8 @@ pub(super) async fn resolve(
         }
         arguments.insert(ID.to_owned(), id.as_str().into());
         match send(client, operation, &arguments).await? {
+            // A conflict concerns only this mail, so continue. Any other refusal would apply to the remaining mails
+            // too.
             Outcome::Responded(response) if response.is_conflict() => {
                 refused.push(json!({ "id": id, "refused": response.body.get("code") }));
             }

@@ -43,6 +43,7 @@ pub(super) async fn send(
             // `order_known` means that the Worker has already run an operation with this id.
             Ok(response) if attempts > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
             Ok(response) => return Ok(Outcome::Responded(response)),
+            // After a retry this error proves nothing, because an earlier attempt may have applied the change.
             Err(error) if attempts == 1 && error.is::<NothingWritten>() => return Err(error),
             Err(_) if attempts < ATTEMPTS_MAX => {
                 attempts += 1;

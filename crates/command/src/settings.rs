@@ -63,6 +63,7 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
     if let Some(environment) = given(ENV) {
         return deployment::find(host, &environment, given(TOKEN)).await;
     }
+    // A file that the user named must exist (`true`), whereas the default file is optional.
     let file = match given(CONFIG) {
         Some(path) => parse(host, &path, true)?,
         None => match default_path(host) {
@@ -94,7 +95,7 @@ fn default_path(host: &impl Host) -> Option<String> {
     Some(format!("{folder}/sealpost/config.toml"))
 }
 
-/// Parses the configuration file. `must` makes a missing file an error, and is set if the user named the file.
+/// Parses the configuration file.
 fn parse(host: &impl Host, path: &str, must: bool) -> anyhow::Result<File> {
     let text = match host.read(path) {
         Ok(Some(text)) => text,

@@ -36,7 +36,8 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         };
         list(&heading, items, width, &mut parts);
     }
-    // Print "nothing" if the response has only empty lists and identifying fields, such as the requested day.
+    // Print "nothing" if the response has only empty lists and fields that describe the query, such as the requested
+    // day or how far back a search went (`lookedBackTo`).
     let only_names = object
         .fields
         .iter()
@@ -56,6 +57,7 @@ fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<St
     let (fields, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.fields, object.lists)).unzip();
     parts.push(format!("{heading}{}", layout::entries(&fields, width)));
     for (fields, lists) in fields.iter().zip(lists) {
+        // A nested list's heading names its parent entry by that entry's first field: "Families of outbox".
         let owner = fields
             .first()
             .map(|(_, value)| format!(" of {value}"))

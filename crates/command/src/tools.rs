@@ -23,7 +23,7 @@ pub(super) const STATUS: &str = "status";
 pub(super) const COMPLETIONS: &str = "completions";
 pub(super) const SHELL: &str = "shell";
 
-/// The highest latency of the provider model, in milliseconds.
+/// The highest latency that the mock provider can simulate, in milliseconds.
 const PROVIDER_LATENCY_MS_MAX: u64 = 600_000;
 
 /// The longest wait of `deploy`, `check` and `token`, in seconds.

@@ -28,6 +28,7 @@ pub(super) fn is_requested(operation: &Operation, arguments: &Map<String, Value>
         && !arguments.contains_key("limit")
 }
 
+/// Previews the retry with a dry run, applies it after confirmation, and returns the exit code.
 pub(super) async fn run(
     client: &Client<'_, impl Host>,
     operation: &Operation,
@@ -41,6 +42,7 @@ pub(super) async fn run(
         if !is_confirmed(client.host, &total.body).await {
             return Ok(NOT_CONFIRMED);
         }
+        // Confirmed, so repeat it without the dry run.
         total = all_pages(client, operation, arguments, false).await?;
     }
     let is_zero = |name| total.body.get(name) == Some(&json!(0));
@@ -67,6 +69,8 @@ async fn all_pages(
             .await
             .context("it is safe to run this command again")?;
         let Outcome::Responded(mut page) = sent else {
+            // The page was applied, but its response was lost. Continue from the same cursor: the mails that were just
+            // retried no longer match.
             print_status(client.host, "a response was lost, so the count will be too low");
             continue;
         };

@@ -71,6 +71,7 @@ mod tests {
         ] {
             assert_eq!(time(until, typed, now), wanted);
         }
+        // Anything but a positive duration within range is passed on unchanged.
         for typed in [
             "2026-12-24T16:00:00Z",
             "2026-12-17T16:00",

@@ -23,6 +23,7 @@ pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
             ];
             let mut shown = timeline_view(body);
             shown.extend(pick(body, &head));
+            // Show one body, under the label "Wording": the plain text if there is one, or else the HTML.
             let part = ["text", "html"].iter().find_map(|name| body.get(name)?.as_str());
             shown.insert("wording".to_owned(), part.into());
             Value::Object(shown)
@@ -45,8 +46,10 @@ fn timeline_view(body: &Value) -> Map<String, Value> {
     shown
 }
 
-/// A table of the families that have sent mails, with their sum, and a table of the days.
+/// Builds two tables of delivery counts: by family (kind of mail) with a total, and by day. Families that sent nothing
+/// are left out.
 fn rates(body: &Value) -> Value {
+    // Builds a row whose first column is `name` (family or day), with this `value`.
     let row = |name: &str, value: Option<&Value>, counts: &Value| {
         let mut row = pick(counts, &["sent", "delivered", "acceptP95Ms"]);
         row.insert(name.to_owned(), value.cloned().unwrap_or_default());
@@ -91,6 +94,7 @@ mod tests {
             json!({ name: value, "sent": 200, "delivered": 190, "bounced": 5, "complained": 0,
                 "bouncePercent": 2.5, "complaintPercent": 0.0, "acceptP95Ms": 2_000 })
         };
+        // The total has neither a family nor a day.
         let mut total = counts("", "");
         total["days"] = json!([counts("day", "2026-12-24")]);
         let body = json!({ "items": [counts("family", "notice"), { "family": "report", "sent": 0 }], "total": total });

@@ -10,6 +10,7 @@ use std::process::Command;
 fn arguments_and_exit_code_pass_through() {
     let folder = tempfile::tempdir().unwrap();
     let node = folder.path().join("node");
+    // The script prints each argument on its own line, and exits with an arbitrary code.
     std::fs::write(&node, "#!/bin/sh\nprintf '%s\\n' \"$@\"\nexit 6\n").unwrap();
     std::fs::set_permissions(&node, std::fs::Permissions::from_mode(0o755)).unwrap();
     let ended = Command::new(env!("CARGO_BIN_EXE_sealpost"))

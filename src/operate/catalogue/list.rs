@@ -8,8 +8,13 @@
 //! - a one-sentence description;
 //! - its arguments, path parameters first.
 //!
-//! `parts.rs` defines the shared arguments, and the modifiers that can follow an entry, such as `reveals` (it shows
-//! personal data) and `in_steps` (it writes in several transactions).
+//! `parts.rs` defines the shared arguments in capitals (`MAIL_ID`, or `FAMILY` for a kind of mail), and `choice`, whose
+//! first value is the default. These modifiers can follow an entry:
+//!
+//! - `by_post`: a read that uses POST, which keeps its arguments out of request logs;
+//! - `reveals`: it shows personal data, so each use is logged;
+//! - `in_steps`: it writes in several transactions;
+//! - `for_apps`: apps may call it too.
 
 use super::parts::{
     ADDRESS, AFTER, APP, DAY, DEAD_CLASS, FAMILY, HASH, IDS, INTENT, LIMIT, NOTE, QUEUE, RECIPIENT, RECORDED_FROM,
@@ -44,7 +49,7 @@ operations! {
         [
             choice("which", &["waiting", "sent", "unreached"],
                 "Not sent yet; accepted by the provider; or failed for at least one recipient"),
-            optional("cause", ArgumentType::Text, "Those that wait for this cause alone"),
+            optional("cause", ArgumentType::Text, "Only mails that wait for this cause"),
             FAMILY,
             optional("settledFrom", ArgumentType::Time, "Sent, or ended, at or after this time"),
             optional("settledUntil", ArgumentType::Time, "Sent, or ended, at or before this time"),
@@ -69,7 +74,7 @@ operations! {
     shows(Viewer, "rates", "/v1/rates", rates::respond => Rates(rates::Rates),
         "Counts the mails that were sent, delivered, bounced and complained about, by family and day.",
         [
-            optional("days", ArgumentType::Number(1, rates::DAYS_MAX), "So many days, today included; 7 where it is left out"),
+            optional("days", ArgumentType::Number(1, rates::DAYS_MAX), "The number of days, today included; 7 by default"),
             FAMILY,
         ]),
     shows(Viewer, "dead_letters", "/v1/queues/{queue}/dead-letters", queues::dead_letters => DeadLetters(Paged<queues::DeadMail>),
@@ -82,13 +87,13 @@ operations! {
             optional("seq", ArgumentType::Number(1, i64::MAX), "The one with this number"),
             IDS, DEAD_CLASS, FAMILY, LIMIT,
             optional("scope", ArgumentType::Word(&["dead", "purged", "failed"]),
-                "Dead letters where it is left out; the other two need an admin, and take an app and times"),
+                "Dead letters by default; the other two need an admin, and take an app and times"),
             APP,
-            optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time alone"),
-            optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time alone"),
-            optional("endedFrom", ArgumentType::Time, "Purged or failed at or after this time alone"),
-            optional("endedUntil", ArgumentType::Time, "Purged or failed at or before this time alone"),
-            optional("after", ArgumentType::Number(0, i64::MAX), "The next of the previous response, to continue after it"),
+            optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time"),
+            optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time"),
+            optional("endedFrom", ArgumentType::Time, "Purged or failed at or after this time"),
+            optional("endedUntil", ArgumentType::Time, "Purged or failed at or before this time"),
+            optional("after", ArgumentType::Number(0, i64::MAX), "The cursor that the previous response returned as next"),
             NOTE,
         ]),
     changes(Support, "try_now", "/v1/queues/{queue}/try-now", try_now::respond => TryNow(try_now::Woken),
@@ -100,10 +105,10 @@ operations! {
             QUEUE,
             choice("scope", &["pending", "dead", "all"], "What waits, dead letters, or both"),
             FAMILY, DEAD_CLASS,
-            optional("app", ArgumentType::Text, "Of the app with this name alone, even if its token is removed"),
-            optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time alone"),
-            optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time alone"),
-            optional("limit", ArgumentType::Number(1, 1_000), "Mails at most, the oldest first; 1000 where it is left out"),
+            optional("app", ArgumentType::Text, "Only mails of this app, even if its token is removed"),
+            optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time"),
+            optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time"),
+            optional("limit", ArgumentType::Number(1, 1_000), "The maximum number of mails, oldest first; 1000 by default"),
             WHY,
         ]),
     shows(Viewer, "explain", "/v1/explain/{id}", explain::respond => Explain(explain::Explained),
@@ -157,7 +162,7 @@ operations! {
         "Stops mail to a recipient.",
         [
             ADDRESS, RECIPIENT,
-            optional("family", ArgumentType::Text, "For this family alone"),
+            optional("family", ArgumentType::Text, "Only for this family"),
             optional("reason", ArgumentType::Word(&["bounced", "complained", "unsubscribed", "manual"]),
                 "Why the recipient must not be written to"),
             optional("until", ArgumentType::Time, "When it ends by itself"),
@@ -169,7 +174,7 @@ operations! {
             required("addresses", ArgumentType::Texts(suppressions::ADDRESSES_MAX), "The recipients' addresses"),
             required("reason", ArgumentType::Word(&["bounced", "complained", "unsubscribed", "manual"]),
                 "A complaint spares requested families, and an unsubscription stops only families with an unsubscribe link"),
-            optional("family", ArgumentType::Text, "For this family alone"),
+            optional("family", ArgumentType::Text, "Only for this family"),
             optional("importId", ArgumentType::Text, "Your name for the import, by which it can be taken back"),
             optional("undo", ArgumentType::Flag, "Take back what the import importId did to these addresses, whatever its reason and family"),
             NOTE,
@@ -179,7 +184,7 @@ operations! {
         [
             ADDRESS, RECIPIENT,
             optional("family", ArgumentType::Text, "The one for this family"),
-            optional("createdAt", ArgumentType::Time, "The one that is meant, so that no newer one is lifted"),
+            optional("createdAt", ArgumentType::Time, "The suppression's creation time, so that no newer one is lifted"),
             NOTE,
         ]),
     shows(Support, "recipient", "/v1/suppressions/look-up", suppressions::look_up => Recipient(suppressions::Recipient),
@@ -233,7 +238,7 @@ operations! {
     shows(Viewer, "undelivered", "/v1/undelivered", monitoring::undelivered => Undelivered(Paged<monitoring::UndeliveredMail>),
         "Lists the mails that the provider accepted and for which it has sent no final event.",
         [
-            optional("hours", ArgumentType::Number(1, 168), "Taken so many hours ago or longer; 24 where it is left out"),
+            optional("hours", ArgumentType::Number(1, 168), "Accepted at least this many hours ago; 24 by default"),
             LIMIT, AFTER,
         ]),
     shows(Viewer, "undelivered_events", "/v1/webhook/undelivered", webhook::undelivered => UndeliveredEvents(Paged<webhook::UndeliveredEvent>),

@@ -44,8 +44,8 @@ pub struct Operation {
     pub path: &'static str,
     /// Its arguments.
     pub arguments: &'static [Argument],
-    /// Whether it writes in one transaction, so that its id can keep it from running twice. An operation of several transactions
-    /// is safe to repeat until it is done.
+    /// Whether it writes in one transaction, so that `orderId` can keep it from running twice. An operation with
+    /// several transactions is instead safe to repeat until it is done.
     pub is_one_write: bool,
     /// Whether an app may run it too; see `src/operate/run.rs`.
     pub for_apps: bool,
@@ -153,7 +153,7 @@ pub enum ArgumentError {
     #[error("{0} is missing")]
     Missing(&'static str),
     /// The path or the query cannot hold a list or an object.
-    #[error("{0} is no text, number or truth value")]
+    #[error("{0} must be a string, a number or a boolean")]
     NotPlain(&'static str),
     /// The operation has no such argument. The name is untrusted input, so the message does not echo it.
     #[error("there is an argument that this operation does not take")]

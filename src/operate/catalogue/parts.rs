@@ -7,6 +7,10 @@ use crate::mail::status::STATES;
 
 /// Generates three things from one list: the table `OPERATIONS`, the enum of response types, and the dispatch function.
 ///
+/// An entry looks like `shows(Viewer, "name", "/path", handler => Variant(Response), "About.", [LIMIT]).by_post()`.
+/// `$kind` is the constructor `shows` or `changes`, and `$modifier` is a method such as `by_post`; all are defined
+/// below.
+///
 /// The table cannot hold the handlers itself, because they are generic over `World`, the trait for all IO.
 macro_rules! operations {
     ($(
@@ -43,7 +47,8 @@ macro_rules! operations {
     };
 }
 
-/// Implements `Shown` for the response type of a read-only operation.
+/// Implements `Shown`, with which the dashboard finds a read-only operation by its response type. Expands to nothing
+/// for an operation that changes data.
 macro_rules! shown {
     (changes, $($rest:tt)*) => {};
     (shows, $name:literal, $variant:ident, $response:ty) => {
@@ -146,7 +151,7 @@ pub(super) const fn optional(name: &'static str, kind: ArgumentType, about: &'st
     argument(name, kind, Need::Optional, about)
 }
 
-/// One of these words; the first is the default.
+/// An argument whose value is one of `words`. The first is the default.
 pub(super) const fn choice(name: &'static str, words: &'static [&'static str], about: &'static str) -> Argument {
     let need = match words {
         [first, ..] => Need::Default(first),
@@ -155,13 +160,13 @@ pub(super) const fn choice(name: &'static str, words: &'static [&'static str], a
     argument(name, ArgumentType::Word(words), need, about)
 }
 
-const WHY_TEXT: &str = "Why, for the operator log; it names nobody";
+const WHY_TEXT: &str = "Your reason, for the operator log; include no personal data";
 
-pub(super) const LIMIT: Argument = optional("limit", ArgumentType::Number(1, 100), "Entries at most");
+pub(super) const LIMIT: Argument = optional("limit", ArgumentType::Number(1, 100), "The maximum number of entries");
 pub(super) const AFTER: Argument = optional(
     "after",
     ArgumentType::Text,
-    "The next of the page before, for the page after it",
+    "The cursor that the previous page returned as next",
 );
 pub(super) const NOTE: Argument = optional("note", ArgumentType::Text, WHY_TEXT);
 pub(super) const WHY: Argument = required("note", ArgumentType::Text, WHY_TEXT);
@@ -169,8 +174,8 @@ pub(super) const QUEUE: Argument = argument("queue", ArgumentType::Text, Need::D
 pub(super) const INTENT: Argument = required("id", ArgumentType::Text, "The intent's id");
 pub(super) const HASH: Argument = required("hash", ArgumentType::Text, "The entry's hash, as the list has it");
 pub(super) const DAY: Argument = required("day", ArgumentType::Text, "The day, as 2026-12-24");
-pub(super) const FAMILY: Argument = optional("family", ArgumentType::Text, "Of this family alone");
-pub(super) const APP: Argument = optional("app", ArgumentType::Text, "Of the app with this name alone");
+pub(super) const FAMILY: Argument = optional("family", ArgumentType::Text, "Only mails of this family");
+pub(super) const APP: Argument = optional("app", ArgumentType::Text, "Only mails of this app");
 pub(super) const DEAD_CLASS: Argument = optional(
     "class",
     ArgumentType::Word(&["pipeline", "recipient"]),
@@ -183,7 +188,7 @@ pub(super) const RECIPIENT: Argument = optional(
     "The recipient's hash, or else address",
 );
 pub(super) const IDS: Argument = optional("ids", ArgumentType::Texts(100), "These intents");
-pub(super) const STATE: Argument = optional("state", ArgumentType::Word(STATES), "In this state alone");
+pub(super) const STATE: Argument = optional("state", ArgumentType::Word(STATES), "Only mails in this state");
 pub(super) const RECORDED_FROM: Argument =
     optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time");
 pub(super) const RECORDED_UNTIL: Argument =

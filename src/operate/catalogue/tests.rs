@@ -20,6 +20,7 @@ fn names_are_unique_and_arguments_of_the_path_are_declared() {
             "{}: a handler is given one value of the path",
             operation.name
         );
+        // `take_while` also checks that path parameters are listed first.
         let in_path = operation
             .arguments
             .iter()
@@ -33,14 +34,17 @@ fn names_are_unique_and_arguments_of_the_path_are_declared() {
 #[test]
 fn every_operation_is_found_at_its_path_and_a_fixed_segment_wins() {
     for operation in OPERATIONS {
+        // Use the placeholder's name as its value: `/v1/explain/{id}` is requested as `/v1/explain/id`.
         let path = operation.path.replace(['{', '}'], "");
         let value = operation.path.split(['{', '}']).nth(1).unwrap_or_default();
         let (found, given) = Operation::at(operation.method.as_str(), &path).expect(operation.name);
         assert_eq!((found.name, given), (operation.name, value));
     }
     let name = |method, path| Operation::at(method, path).map(|(operation, _)| operation.name);
+    // The fixed path `/v1/parking/discard` (POST) competes with `/v1/parking/{hash}` (GET, the operation `parked`).
     assert_eq!(name("POST", "/v1/parking/discard"), Some("discard_many"));
     assert_eq!(name("GET", "/v1/parking/discard"), None, "no entry has this hash");
+    // An empty value still matches. Refusing it is the handler's job.
     assert_eq!(name("GET", "/v1/parking/"), Some("parked"));
     for nothing in [
         "/v1/parking/a/b",

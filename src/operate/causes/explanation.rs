@@ -1,5 +1,9 @@
 //! The texts that `GET /v1/causes` and the dashboard show operators for each reason why mails are held up: a title,
-//! advice, and the suggested actions.
+//! advice, and the suggested actions (`May`).
+//!
+//! The database groups those mails by a broad *category*, such as `failing` or `paused`, and a specific *cause* code. A
+//! paused group also has the pause's *reason*, and its *scope*: `*`, a family (kind of mail), or `provider:NAME`.
+//! `REFUSES_ALL` and `REFUSES_ONE` are shared advice for a provider that refuses many mails or a single one.
 
 use super::Class;
 use crate::db::monitoring::causes::HeldGroup;
@@ -47,6 +51,7 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
     let family = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
     let paused_provider = family.strip_prefix(PAUSE_PREFIX);
     let is_unexplained = group.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
+    // Get specific advice from the provider concerned: the paused one, or else the one that this family uses.
     let remedy = provider::named(paused_provider.unwrap_or(providers.of_family(family)))
         .and_then(|provider| provider.remedy(group.reason.as_deref().unwrap_or(cause)))
         .or(is_unexplained.then_some(REFUSES_ALL));
@@ -63,8 +68,8 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[May::TryNow],
         ),
-        // If the fault needs an operator (`remedy`), keep showing that advice. Such a pause expires before every health
-        // check, so its expiry means nothing.
+        // A fault with a `remedy` needs an operator, so it falls through to the next arm, which shows that advice. Such
+        // a pause expires before every health check, so its expiry means nothing.
         "paused" if paused_provider.is_some() && group.has_run_out && remedy.is_none() => explained_as(
             Class::Provider,
             "A paused provider has yet to show that it works",
@@ -97,6 +102,8 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             "The mails are not affected, but the app has not heard what became of them. Each event is tried for a day, with growing waits. Look at the undelivered events for the reason, and retry them when the endpoint works again.",
             &[May::RetryEvents],
         ),
+        // The next three arms are dead letters, mails that were given up. `pipeline` is a fault on our side, and
+        // `recipient` means that the provider declined the mail.
         "pipeline" => unsendable(cause),
         "recipient" if cause == "suppressed_recipient_unclear" => explained_as(
             Class::Ours,
@@ -170,6 +177,7 @@ fn paused(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation {
             REFUSES_ALL,
         ),
         _ => {
+            // Pausing one family is routine. A pause of everything keeps the more prominent class.
             if group.scope.as_deref() != Some(EVERYTHING) {
                 class = Class::OnPurpose;
             }
@@ -184,8 +192,8 @@ fn paused(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation {
 
 /// Whether the cause is an account-wide refusal, such as an invalid key or an exhausted quota.
 ///
-/// The current provider would have been paused for it, unless it concerns only one mail's sender. On a mail that is
-/// merely late, it therefore comes from a former provider.
+/// Such a refusal pauses the current provider, and its mails then have the category `paused`. So if a mail is merely
+/// late with this cause, the refusal came from a provider that is no longer in use.
 fn is_account_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
 }
@@ -198,6 +206,7 @@ fn is_provider_code(code: &str) -> bool {
 /// Explains mails that are late for a reason other than a provider outage.
 fn late(cause: &str) -> Explanation {
     match cause {
+        // A mail is `published` once it is on the queue, and `claimed` once a Worker has locked it for sending.
         "published" => explained_as(
             Class::Queue,
             "Mails are late in the queue",
@@ -298,11 +307,11 @@ fn unsendable(cause: &str) -> Explanation {
             &[],
         ),
         "claims_exhausted" => (
-            "Each ended the worker that ran it, several times. Look for its last lines in the log before you retry it.",
+            "Each crashed the Worker several times. Look for its last lines in the log before you retry it.",
             &[May::RetryDead],
         ),
         cause if INVALID_DATA_CAUSES.contains(&cause) => (
-            "Their data do not fit their template, and no retry fixes that. Let the producer send them again with a higher revision, and cancel these.",
+            "Their data do not fit their template, and no retry fixes that. Let the app send them again with a higher revision, and cancel these.",
             &[],
         ),
         _ => (

@@ -46,7 +46,8 @@ pub(crate) enum Class {
     OnPurpose,
 }
 
-/// The categories of dead letters, which are mails that were given up until an operator acts.
+/// The categories of dead letters (mails that were given up until an operator acts): a fault on our side, or a mail
+/// that the provider kept declining.
 const DEAD: [&str; 2] = ["pipeline", "recipient"];
 
 /// Lists the causes, and adds a last entry if alarms cannot be posted.
@@ -103,6 +104,7 @@ fn without_mails(explanation: &Explanation, cause: String, since: i64) -> Holdup
 
 /// The entry for a group of stored mails.
 fn shown(explanation: &Explanation, group: &HeldGroup, public_url: Option<&str>) -> Holdup {
+    // A scope is `*`, `provider:NAME`, or a family (kind of mail). Keep it only if it is a family.
     let scope = group
         .scope
         .clone()
@@ -112,6 +114,7 @@ fn shown(explanation: &Explanation, group: &HeldGroup, public_url: Option<&str>)
         family: group.family.clone().or(scope),
         example: group.example.clone(),
         dead_class: DEAD.contains(&group.category.as_str()).then(|| group.category.clone()),
+        // Only a pause has a `reason`. A family on hold has a scope too, but is not paused.
         paused_for: group.reason.as_ref().and(group.scope.clone()),
         pause_reason: group.reason.clone(),
         until: group.until.map(time),

@@ -47,6 +47,8 @@ const OTHER: &str =
 
 /// Returns a plain-text explanation: from `FIELDS` for a field error, or else from the code's documentation.
 pub(super) fn explanation(code: &str) -> String {
+    // A `RefusalCode` is about the whole request, and a `FieldCode` about one field. `ROWS` pairs each documentation
+    // text with the codes that it describes. A code of both kinds, or of neither, is tried as a field error first.
     let of_request = RefusalCode::ROWS
         .iter()
         .find(|(_, codes)| codes.iter().any(|one| *one == code));

@@ -41,6 +41,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         ));
     }
     let (id, is_undo) = (arguments.import_id.as_deref(), arguments.undo == Some(true));
+    // An import's id is optional, but an undo needs it. It has the same format as an operation's id.
     if id.map_or(is_undo, |id| !is_operation_id(id)) {
         return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
@@ -52,6 +53,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
     let hash = |text: &String| Some(recipient_hash(&config.recipient_secret, &address::parse(text).ok()?));
     let hashes: Vec<Option<String>> = arguments.addresses.iter().map(hash).collect();
     let valid: Vec<&str> = hashes.iter().filter_map(Option::as_deref).collect();
+    // Returns the indexes of the addresses whose hash meets a condition. An invalid address has no hash.
     let positions = |is_meant: &dyn Fn(Option<&str>) -> bool| {
         Vec::from_iter(
             (0..)
@@ -78,6 +80,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
     };
     let counts = suppressions::import(world.database(), list, id, &by).await?;
+    // The hashes that the import skipped, because their suppression had been lifted (ended) in Sealpost before.
     let lifted: Vec<&str> = counts.lifted.split(',').collect();
     Ok(ImportedSuppressions {
         families: families.into_iter().map(str::to_owned).collect(),

@@ -39,7 +39,8 @@ pub(crate) async fn list<W: World>(
         Some("true") => suppressions::Listed::All,
         Some(_) => return Err(query_invalid().into()),
     };
-    // The cursor is `HASH.FAMILY.CREATED_AT`. A cursor without the time continues in hash order.
+    // The list is sorted newest first, and its cursor is `HASH.FAMILY.CREATED_AT`. The first page starts at the latest
+    // possible time. A cursor without the time is accepted too, and continues in hash order.
     let parts = Vec::from_iter(page.after.iter().flat_map(|cursor| cursor.splitn(3, '.')));
     let (at, recipient_hash, family) = match parts[..] {
         [] => (Some(i64::MAX), "", ""),
@@ -119,7 +120,7 @@ fn recipient_hash_of(config: &Config, address: Option<&str>, hash: Option<&str>)
             Ok(address) => Ok(recipient_hash(&config.recipient_secret, &address)),
             Err(_) => Err(Response::problem(
                 RefusalCode::AddressInvalid,
-                "Send one address, as an intent has it in to.",
+                "Send one address, in the format of a mail's to field.",
             )),
         },
         (None, Some(hash)) if is_sha256(hash) => Ok(hash.to_ascii_lowercase()),
@@ -175,6 +176,7 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
     Ok(shown(&entry, now))
 }
 
+/// Ends a suppression. With `createdAt`, it fails if a newer suppression has replaced the one that the operator saw.
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
@@ -201,7 +203,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
         Lifted::Done(entry) => Ok(shown(&entry, now)),
         Lifted::Changed => Err(Failure::refused(
             RefusalCode::SuppressionChanged,
-            "The suppression is another one than createdAt names. Nothing was lifted; look it up and decide anew.",
+            "The suppression does not match createdAt. Nothing was lifted; look it up and decide anew.",
         )),
         Lifted::NotThere => Err(Failure::refused(
             RefusalCode::NoSuchSuppression,
@@ -259,6 +261,7 @@ fn change(change: &Change) -> SuppressionChange {
     }
 }
 
+/// Describes a mail with its result for the recipient `hash`, which can differ from that of its other recipients.
 fn mail(mail: &Latest, hash: &str) -> RecipientMail {
     let reached = mail.reach.of(Some(hash));
     RecipientMail {
