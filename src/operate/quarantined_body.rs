@@ -47,7 +47,7 @@ pub(super) async fn without_secrets(
     let ids = body.split(['"', '\\', '<', '>']).map(|text| text.replace('@', "_"));
     let ids: Vec<String> = ids.filter(|text| is_message_id(text)).take(IDS_MAX).collect();
     // If the event's mail is found and may be read, mask that mail's secrets. If there is no mail and no sensitive
-    // family, only the provider's credentials need masking.
+    // family, only the Worker's own secrets need masking.
     Ok(match named_by(database, &ids).await? {
         Some(mail) => match MailView::of(&mail, config) {
             Some(view) if !view.is_withheld() => view.hide_in_report(body),
