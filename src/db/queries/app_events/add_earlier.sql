@@ -1,22 +1,22 @@
--- Backfills the apps' event feed with earlier provider events and unsubscriptions, which triggers copy into `events`
--- only once the feed exists. It runs right after start_feed.sql, and does nothing unless that started the feed
--- (`changes() > 0`). It begins a minute (60000 ms) before the feed, because clocks differ.
---
--- - `receipts` holds the provider events.
--- - `news` is the event type.
--- - The apps' event feed begins after the event `kept_after`.
+-- Runs when the event feed, the list of mail events that apps can fetch, is first used. From then on, triggers copy
+-- provider events and unsubscriptions into `events`, with their type in `news`. This statement copies the earlier ones.
 WITH started (at) AS MATERIALIZED (
+  -- The time of the feed's first event (the one after `kept_after`), less a minute because clocks differ.
   SELECT (SELECT at - 60000 FROM events WHERE seq > kept_after ORDER BY seq LIMIT 1)
   FROM outbox_feed
+  -- Unless start_feed.sql has just created the feed, `started` is empty and nothing is copied.
   WHERE changes() > 0
 )
 INSERT INTO events (outbox_id, from_status, to_status, cause, at, news, receipt_id)
+-- These events do not change the mail's status, so it is both the old and the new one.
 SELECT o.id, o.status, o.status, earlier.cause, earlier.at, earlier.news, earlier.receipt_id
 FROM (
+  -- Provider events, except those that only confirm that the mail was accepted.
   SELECT outbox_id, coalesce(detail, news) AS cause, processed_at AS at, news, event_id AS receipt_id
   FROM receipts
   WHERE received_at >= (SELECT at FROM started) AND processed_at IS NOT NULL AND news NOT IN ('scheduled', 'sent')
   UNION ALL
+  -- Unsubscriptions, among the newest :rows_max changes to the list of blocked addresses.
   SELECT outbox_id, reason, at, reason, NULL
   FROM suppression_history
   WHERE seq > (SELECT (SELECT max(seq) FROM suppression_history) - :rows_max FROM started)

@@ -1,9 +1,10 @@
--- Creates deliveries for the next :window rows of `events` after the webhook's cursor. A delivery is an event that
--- still has to be posted to an app's webhook endpoint.
+-- Schedules new mail events for posting to the apps' webhooks, with a row in `outbox_deliveries` for each. It covers
+-- the next :window rows of `events` after the cursor `webhook_after`, which the single row `feed` stores.
 --
--- An event goes to its app's own endpoint, or else to the common endpoint (''), which apps in :kept_apart never use. It
--- is skipped if that endpoint is not among the configured :endpoints.
+-- :endpoints lists the apps that have a webhook of their own, and '' if there is a common one. An event goes to its
+-- app's webhook, or else to the common one, or nowhere. The isolated apps in :kept_apart never use the common one.
 INSERT INTO outbox_deliveries (event_seq, endpoint, since, next_try_at)
+-- A `next_try_at` of 0 is due at once, ahead of all retries.
 SELECT seq, endpoint, :now, 0
 FROM (
   SELECT
@@ -18,8 +19,12 @@ FROM (
   WHERE feed.id = 1
     AND e.seq > feed.webhook_after
     AND e.seq <= feed.webhook_after + :window
+    -- Skip events from before the webhook was set up.
     AND e.at >= feed.webhook_since
+    -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
+    -- 'sent' or 'failed'.
     AND {is_for_app}
+    -- {is_of_renamed_app_apart} is true if the mail was recorded under a former name of an isolated app.
     AND NOT {is_of_renamed_app_apart}
 )
 WHERE endpoint IN (SELECT value FROM json_each(:endpoints))

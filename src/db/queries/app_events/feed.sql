@@ -1,21 +1,23 @@
--- Reads a page of the calling app's event feed, from the next :window rows of `events` after the cursor :after.
+-- Reads a page of events, such as "sent" or "bounced", for an app that polls for what happened to its mails. It scans
+-- :window rows of `events` after the cursor :after, and returns up to :rows_max events or about :bytes_max bytes.
 --
--- - `letters` holds each mail's content.
--- - `letter_bytes` is the size of the content and its attachments.
--- - `receipts` holds the provider events.
--- - The apps' event feed begins after the event `kept_after`.
+-- Without a cursor, begin at the oldest available event. Those up to `kept_after` have expired.
 WITH start (seq) AS (SELECT coalesce(:after, kept_after) FROM outbox_feed WHERE id = 1),
 found AS MATERIALIZED (
+  -- Estimate the event's size from that of its mail's content and attachments (`letter_bytes`).
   SELECT e.seq, min(o.letter_bytes, :content_bytes_max) AS bytes
   FROM events e
   CROSS JOIN outbox o ON o.id = e.outbox_id
   WHERE e.seq > (SELECT seq FROM start)
     AND e.seq <= (SELECT seq + :window FROM start)
+    -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
+    -- 'sent' or 'failed'.
     AND {is_for_app}
-    -- A caller that is limited to its own mails has its names in :owner. Any other caller gets the events of all apps
-    -- except those in :kept_apart.
+    -- :owner is a JSON list of the app's names if the caller may see only its own mails. With JSON null, it gets the
+    -- events of all apps except the isolated ones in :kept_apart.
     AND iif(
       :owner = 'null',
+      -- {is_of_renamed_app_apart} is true if the mail was recorded under a former name of an isolated app.
       coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart)) AND NOT {is_of_renamed_app_apart},
       o.app IN (SELECT value FROM json_each(:owner))
     )
@@ -25,8 +27,11 @@ found AS MATERIALIZED (
   LIMIT :rows_max + 1
 )
 -- `matches` counts all events found, including those that :bytes_max leaves for the next page.
+-- {app_event} is the columns reported to the app, from the event `e`, its mail `o`, the provider's event `r` and the
+-- mail's content `l`.
 SELECT {app_event}, page.matches
 FROM (
+  -- `bytes_before` is the total size of the earlier events, so the first is returned however large it is.
   SELECT seq, sum(bytes) OVER (ORDER BY seq) - bytes AS bytes_before, count(*) OVER () AS matches
   FROM found
 ) AS page

@@ -1,18 +1,18 @@
--- Reads the deliveries that lease.sql has just leased to the run :token, with their events. A delivery is an event that
--- still has to be posted to an app's webhook endpoint.
---
--- - `letters` holds each mail's content.
--- - `receipts` holds the provider events.
+-- Reads the events that a Worker is about to post to an app's webhook (:endpoint). Each pending post is a row `d`.
+-- lease.sql has just reserved (leased) them, by writing the Worker's :token and setting `next_try_at` to :until.
 SELECT
+  -- {app_event} is the columns reported to the app, from the event `e`, its mail `o`, the provider's event `r` and the
+  -- mail's content `l`.
   {app_event}, d.tries, d.since,
-  -- The endpoint is behind if this delivery has failed before, or if others wait for a retry or have been leased for a
-  -- while (their lease ends before :fresh_from).
+  -- `is_behind`: the endpoint is not keeping up. This post has failed before, or others wait for a retry or have been
+  -- running for a while.
   d.tries > 0
   OR EXISTS (
     SELECT 1
     FROM outbox_deliveries other
     WHERE other.endpoint = :endpoint
       AND other.next_try_at > :now
+      -- A time in this range is the end of a lease that has only just begun, which is no sign of trouble.
       AND other.next_try_at NOT BETWEEN :fresh_from AND :until
   ) AS is_behind
 FROM outbox_deliveries d

@@ -1,6 +1,8 @@
--- Releases and reschedules the deliveries that failed or were not attempted, if the run :token still has their lease. A
--- delivery is an event that still has to be posted to an app's webhook endpoint. A `next_try_at` of NULL ends its
--- retries.
+-- Reschedules the events that a Worker could not post to an app's webhook, and ends its reservation of them (:token).
+-- An event that another Worker has reserved since is left alone.
+--
+-- Each item of :deliveries has the event's `seq`, the `error` (NULL if no post was attempted), and `next_try_at` (NULL
+-- to give up).
 UPDATE outbox_deliveries
 SET
   next_try_at = j.value ->> 'next_try_at', lease_token = NULL,

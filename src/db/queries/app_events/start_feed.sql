@@ -1,12 +1,12 @@
--- Starts the event feed on its first use. It includes at most the newest :rows_max rows of `events`, from the first
--- that is within the retention (after :kept_since).
---
--- The apps' event feed begins after the event `kept_after`.
+-- Creates the event feed on its first use. The feed is the part of `events` that apps can fetch: the rows whose `seq`
+-- is above `kept_after`.
 INSERT INTO outbox_feed (id, kept_after)
 SELECT
   1,
   coalesce(
+    -- Begin just before the first unexpired event (after :kept_since) among the newest :rows_max.
     (SELECT seq - 1 FROM events WHERE seq > newest.seq - :rows_max AND at > :kept_since ORDER BY seq LIMIT 1),
+    -- If there is none, the feed starts empty, after the highest `seq` ever issued.
     newest.seq
   )
 FROM (SELECT coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'events'), 0) AS seq) AS newest

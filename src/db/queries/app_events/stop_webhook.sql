@@ -1,5 +1,5 @@
--- Clears the webhook's cursor when the relay finds no endpoint configured, so that the cursor does not keep events from
--- being pruned.
+-- Runs when no app has a webhook configured, and clears the position in `events` from which posting would continue.
+-- Events after that position are never deleted, so they would otherwise pile up.
 UPDATE outbox_feed
 SET webhook_after = NULL, webhook_since = NULL
 WHERE id = 1 AND webhook_after IS NOT NULL

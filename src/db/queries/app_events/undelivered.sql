@@ -1,9 +1,9 @@
--- Lists for an operator the events that could not be posted to an app's webhook, the oldest first. `word` is the event
--- type or the new state.
---
--- In `events`, `news` is the type of a provider event or unsubscription, and NULL for a change of state.
+-- Lists for an operator the events that could not be posted to an app's webhook, the oldest first. `d` is the pending
+-- post of the event `e`.
 SELECT
   e.seq, e.outbox_id,
+  -- The type of a provider event or unsubscription (`news`), or else the new state: that of the mail and its resends
+  -- together (`id_status`) if it is set, otherwise the mail's own.
   coalesce(e.news, nullif(e.id_status, ''), e.to_status) AS word,
   e.news IS NOT NULL AS is_provider_event, e.at, d.endpoint, d.tries, d.last_error, d.next_try_at
 FROM outbox_deliveries d

@@ -1,3 +1,6 @@
--- Stores the JSON list of moves from this database to another. If a restore is running, its id is replaced by
--- :no_backup: its next step then fails, and the database still counts as partly loaded.
+-- Stores :moves, the JSON list of transfers of this database's data to another database.
+--
+-- It also stops a running restore: `loading`, the id of the backup being restored, becomes :no_backup, which matches
+-- none. The restore's next step then fails, and since `loading` is not NULL, the database still counts as partly
+-- loaded.
 UPDATE outbox_backup SET moves = :moves, loading = iif(loading IS NULL, NULL, :no_backup) WHERE id = 1

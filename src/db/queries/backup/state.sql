@@ -1,9 +1,17 @@
--- Reads the state from which the steps of a backup, restore or move decide; `State` in src/db/backup/mod.rs explains
--- each column. `is_paused` also checks the log, because a restore may have found no family to pause.
+-- Reads the database's state, which is checked before the steps of a backup, a restore, or a move to another database.
+--
+-- - `closed_by` is the backup that made the database refuse new mail.
+-- - `loading` is the backup being restored, and `triggers` has the triggers that were dropped for that.
+-- - `restored` lists the backups that are outdated, and `moves` the moves away from this database.
+-- - {holds_data} is true if there is any mail, mail request, blocked address, form or unsubscribe link.
 SELECT closed_by, loading, restored, triggers, moves, (SELECT max(version) FROM schema_migrations) AS version,
   (SELECT applied_at FROM schema_migrations WHERE version = 1) AS created_at,
+  -- `serves_from` has the special value :closed while the database refuses new mail.
   (SELECT serves_from FROM schema_migrations WHERE version = 1) = :closed AS is_closed, {holds_data} AS holds_data,
+  -- Whether any attachment is kept in the file store (R2).
   EXISTS (SELECT 1 FROM attachments WHERE object IS NOT NULL) AS holds_files,
+  -- A restore has paused sending, and nobody has lifted that (`strikes > 0`). The log's last line counts too, because
+  -- the restore may have found nothing to pause. `IS 1` turns an empty log into false.
   EXISTS (SELECT 1 FROM pauses WHERE reason = 'restored' AND strikes > 0)
     OR (SELECT action = 'restored' AND result = 'paused' FROM operator_log ORDER BY seq DESC LIMIT 1) IS 1 AS is_paused
 FROM outbox_backup WHERE id = 1

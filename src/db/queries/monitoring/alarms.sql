@@ -7,16 +7,21 @@ WITH paused AS (
   -- The system's pauses, each with the code of its alarm. `is_for_rate` marks a pause for bounces or complaints.
   SELECT
     iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused') AS code,
+    -- {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
     reason, created_at, outbox_id, scope, reason IN {rate_reasons} AS is_for_rate
   FROM pauses
   WHERE set_by = 'system' AND strikes > 0
 )
 SELECT
+  -- `figure` is the measured value, such as a count or a delay.
   code, figure, since, told_at,
+  -- Whether the alarm is to be reported by this run.
   coalesce(told_at = :now, 0) AS is_new,
   unheard,
+  -- {apps_over_quota} lists the apps that have mails waiting for their daily quota.
   iif(code = 'app_limit', (SELECT replace(group_concat(DISTINCT app), ',', ', ') FROM {apps_over_quota}), apps) AS apps,
   (
+    -- For an alarm about pauses: the reason of the oldest pause that is not about bounces or complaints.
     SELECT reason
     FROM paused
     WHERE paused.code = alarms.code AND NOT is_for_rate
@@ -24,6 +29,7 @@ SELECT
     LIMIT 1
   ) AS reason,
   (
+    -- The mail whose failure began that pause.
     SELECT outbox_id
     FROM paused
     WHERE paused.code = alarms.code
@@ -31,12 +37,13 @@ SELECT
     LIMIT 1
   ) AS outbox_id,
   (
+    -- For example "newsletter (bounces_high), digest (complaints_high)".
     SELECT group_concat(scope || ' (' || reason || ')', ', ')
     FROM paused
     WHERE paused.code = alarms.code AND is_for_rate
   ) AS paused_families
 FROM alarms
--- An alarm about pauses disappears as soon as they end, without waiting for the relay to delete it.
+-- An alarm about pauses is hidden as soon as the pauses that existed at its last check (`seen_at`) have ended.
 WHERE code NOT IN ('sending_paused', 'provider_down')
   OR EXISTS (SELECT 1 FROM paused WHERE paused.code = alarms.code AND created_at <= alarms.seen_at)
 ORDER BY since, code

@@ -1,18 +1,21 @@
--- Lists the causes that keep mails from being sent, each with a count and an example, for the dashboard and `sealpost
--- causes`. Each part reads at most :rows_max rows of one index.
+-- Lists why mails are not being sent, for the dashboard and `sealpost causes`. A result row says, for example, "40
+-- mails have been paused since 09:00, and here is the id of one".
+--
+-- `kept` collects a row for each affected mail, reading at most :rows_max from each source, and the final SELECT groups
+-- them. `scope` is what is paused or switched off: a family (kind of mail), a provider, or '*' for all mail. Only
+-- pauses have `reason` and `until`.
 --
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 -- - `window_anchor_at` is when the provider may first have seen the request.
 -- - `owed_since` is when a mail became due.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
--- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH kept (category, cause, scope, reason, until, family, id, since, failed_at) AS (
   -- Due mails. A mail that hit a provider error counts under that error, whatever it is waiting for. Any other counts
   -- once it is late, or at once if a provider's sandbox refused it ('testing_recipient').
   SELECT
     iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
     iif(fails, coalesce(window_anchor_at, owed_since), owed_since),
+    -- `failed_at` is known only if the error was the mail's latest change.
     iif(cause = last_error, updated_at, NULL)
   FROM (
     SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS fails
@@ -23,21 +26,27 @@ WITH kept (category, cause, scope, reason, until, family, id, since, failed_at) 
   -- Pauses, with the mails that they hold.
   SELECT 'paused', 'paused', p.scope, p.reason, p.until, mail.family, mail.id, p.created_at, NULL
   FROM pauses p
+  -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
+    -- While all mail is paused, a mail counts under that pause only.
     ON p.scope = '*' OR (p.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*'))
+  -- An expired pause is still shown if it holds mails or concerns a provider.
   WHERE p.strikes > 0 AND (p.until > :now OR mail.id IS NOT NULL OR p.scope LIKE 'provider:%')
   UNION ALL
-  -- Mails of families that are not live.
+  -- Unfinished mails of families whose sending is switched off.
   SELECT 'held', cause, family, NULL, NULL, family, id, owed_since, NULL
   FROM (SELECT * FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)
   WHERE cause = 'held'
   UNION ALL
+  -- Unsent mails that wait for an operator. The category is where the fault lay: 'pipeline' or 'recipient'.
   SELECT dead_class, cause, NULL, NULL, NULL, family, id, updated_at, NULL
+  -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
   FROM (SELECT * FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
   UNION ALL
   -- The remaining parts are nested, because a Durable Object allows only five terms in a compound SELECT.
   SELECT *
   FROM (
+    -- Mails that may or may not have been sent.
     SELECT 'unknown', cause, NULL, NULL, NULL, family, id, updated_at, NULL
     FROM (
       SELECT *
@@ -52,6 +61,7 @@ WITH kept (category, cause, scope, reason, until, family, id, since, failed_at) 
     FROM (SELECT * FROM outbox_over_limit WHERE owner > '' LIMIT :rows_max)
     UNION ALL
     SELECT 'webhook', 'webhook_fails', NULL, NULL, NULL, NULL, e.outbox_id, min(failing.since), NULL
+    -- {failing_deliveries} is a SELECT ... WHERE of the events that an app's webhook has recently failed to accept.
     FROM ({failing_deliveries} LIMIT :rows_max) AS failing
     CROSS JOIN events e ON e.seq = failing.event_seq
     GROUP BY e.outbox_id
@@ -65,6 +75,7 @@ SELECT
   -- The family, if all the mails have the same.
   iif(min(family) = max(family), min(family), NULL) AS family,
   (
+    -- The mail whose failure began an automatic pause.
     SELECT outbox_id
     FROM pauses p
     WHERE category = 'paused' AND p.scope = kept.scope AND set_by = 'system'

@@ -1,5 +1,6 @@
--- Returns, for the metrics, how many ms passed between a consumer claiming a mail and the mail being sent or failing
--- (the event `s`), for the newest :rows_max such mails. It is NULL if the claim's event has been pruned.
+-- Measures, for the metrics, how long the newest :rows_max sends took in ms: from the event `claimed`, when a Worker
+-- picked the mail up, to the event `s`, when it was sent or failed. The result is NULL if the first event has been
+-- deleted.
 --
 -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 SELECT s.at - (

@@ -1,10 +1,11 @@
--- Adds the new rows of `events` to the daily delivery statistics. The relay runs this statement every minute.
--- move_rates.sql advances the cursor in the same transaction. The `in_` columns are a histogram of the time until a
--- provider accepted a mail.
+-- Adds the new rows of `events` to the daily delivery statistics. It runs every minute. move_rates.sql advances the
+-- cursor in the same transaction. The `in_` columns are a histogram of the time until a provider accepted a mail.
 --
--- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
+-- - `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
+-- - `timed` counts the mails for which that time is known, and `waited_ms` is its sum.
 INSERT INTO outbox_rates
 SELECT *
+-- {uncounted_rates} sums the next uncounted events by day and kind of mail, in the columns of `outbox_rates`.
 FROM ({uncounted_rates}) AS uncounted
 WHERE true
 ON CONFLICT (day, family) DO UPDATE

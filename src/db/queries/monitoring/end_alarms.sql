@@ -1,5 +1,5 @@
--- Deletes the alarms that raise_alarms.sql, earlier in this transaction, did not find again. `told` is whether an alarm
--- was ever reported; only 'queue_refuses' is not reported at once.
+-- Deletes the alarms whose condition has ended. raise_alarms.sql has just set `seen_at` to :now on all others.
 DELETE FROM alarms
 WHERE seen_at < :now
+-- `told` is whether the alarm was ever reported. Every alarm is reported at once, except 'queue_refuses'.
 RETURNING code, code <> 'queue_refuses' OR told_at IS NOT NULL AS told

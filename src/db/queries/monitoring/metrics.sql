@@ -1,10 +1,11 @@
 -- Reads the gauges for a monitoring system. Each reads at most :rows_max rows.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - A family is a kind of mail, such as a password reset.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 -- - `owed_since` is when a mail became due.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 WITH RECURSIVE waiting (family) AS (
   -- The families with bulk mails waiting to be queued, found by stepping through the index.
+  -- {bulk_by_domain} selects the bulk mails (mass mailings) that wait to be queued.
   SELECT (SELECT min(family) FROM {bulk_by_domain})
   UNION ALL
   SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family)
@@ -17,10 +18,12 @@ SELECT
   -- Despite its name, `quarantine` counts the unresolved mails with an unknown outcome.
   (
     SELECT count(*)
+    -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
     FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT :rows_max)
   ) AS quarantine,
   (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS waiting_since,
-  -- When the longest-waiting bulk mail became due. Families that are not live (1 in :held_families) are ignored.
+  -- When the longest-waiting bulk mail became due. Families whose sending is switched off (1 in :held_families) are
+  -- ignored.
   (
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting

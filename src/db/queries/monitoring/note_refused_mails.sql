@@ -1,5 +1,7 @@
 -- Records the recipients of mails that the API refused, so that support can see why somebody got no mail. A repeated
 -- refusal only raises a count, so an app in a loop cannot push other rows out of this bounded table.
+--
+-- Each item of :refusals is a mail with its `family` (kind of mail), the error `code`, and its recipients' `hashes`.
 INSERT INTO outbox_refused_mails (recipient_hash, app, family, code, count, last_at)
 SELECT hash.value, :app, mail.value ->> 'family', mail.value ->> 'code', count(DISTINCT mail.key), :now
 FROM json_each(:refusals) mail

@@ -1,15 +1,14 @@
--- Pauses those of :families (the families with `pause_on_bounces`) whose bounce or complaint rate is too high. The
--- relay runs this statement every minute.
+-- Runs every minute, and pauses a family (kind of mail) whose bounce or complaint rate is too high. :families lists
+-- those with the setting `pause_on_bounces`. For example, a rule with `per_10000` = 500 pauses a newsletter once 5% of
+-- its mails bounce. After an operator lifts the pause, only later mails count.
 --
 -- Each of :rules covers the period from `since`. It is broken if at least `sent_min` mails were sent, at least
 -- `per_10000` in 10000 were affected, and they concern at least `mails_min` different people, so that one person cannot
 -- pause a family.
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 -- - `window_anchor_at` is when the provider may first have seen the request.
--- - 86400000 is a day in ms.
 WITH suspects (family, lifted_at) AS MATERIALIZED (
   -- Step 1: the families with a bounce or complaint since the last run that are not paused for their rates yet, each
   -- with the time when such a pause was last lifted.
@@ -19,6 +18,7 @@ WITH suspects (family, lifted_at) AS MATERIALIZED (
       (
         SELECT l.at
         FROM operator_log l
+        -- {rate_reasons} lists the reasons of pauses for too many bounces or complaints.
         WHERE l.subject = f.value AND l.action = 'pause_lifted' AND l.was IN {rate_reasons}
         ORDER BY l.seq DESC
         LIMIT 1
@@ -31,6 +31,7 @@ WITH suspects (family, lifted_at) AS MATERIALIZED (
       SELECT o.family
       FROM receipts e INDEXED BY receipts_old
       CROSS JOIN outbox o ON o.id = e.outbox_id
+      -- Look back :overlap ms beyond the last run, so that no event falls between two runs.
       WHERE e.received_at > coalesce((SELECT last_tick_at FROM relay_health WHERE id = 1), 0) - :overlap
         AND e.news IN ('bounced', 'complained')
     )
@@ -51,7 +52,9 @@ doubtful AS MATERIALIZED (
   SELECT *
   FROM periods p
   WHERE (
+    -- The partial first day adds its bounces but not its sent mails, so the rate can only be overestimated.
     SELECT sum(iif(p.code = 'bounces_high', r.bounced, r.complained)) * 10000 >= max(
+      -- 86400000 is a day in ms.
       p.mails_min * 10000, sum(iif(r.day * 86400000 >= p.since, r.sent, 0)) * p.per_10000
     )
     FROM outbox_rates r
@@ -59,6 +62,7 @@ doubtful AS MATERIALIZED (
   )
 )
 INSERT INTO pauses (scope, reason, until, created_at)
+-- The rule's code becomes the reason. min() picks one if several rules are broken.
 SELECT family, min(code), :until, :now
 FROM doubtful p
 -- Step 4: count exactly, among the mails first attempted after the lift. `person` is NULL for an unaffected mail.
@@ -73,6 +77,7 @@ WHERE (
         o.delivery = 'bounced' AND o.delivery_detail IS NOT 'transient',
         o.delivery = 'complained'
       )
+        -- The recipient whom the event names, or else the mail's first.
         THEN coalesce(
           (SELECT min(e.recipient_hash) FROM receipts e WHERE e.outbox_id = o.id AND e.news = o.delivery),
           o.recipient_hash
@@ -88,6 +93,7 @@ WHERE (
   ) AS recent
 )
 GROUP BY family
+-- Replace any other pause of the family, and clear the state of its test sends (probes).
 ON CONFLICT (scope) DO UPDATE
 SET
   reason = excluded.reason, until = excluded.until, created_at = :now, strikes = 1, set_by = 'system',

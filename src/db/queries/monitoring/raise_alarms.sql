@@ -1,39 +1,44 @@
--- Raises or updates every alarm whose condition holds. The relay runs this statement every minute. `found` computes a
--- figure for each alarm, usually a count or a delay in ms; 0 or NULL means no alarm. Most counts stop at 1000 to bound
--- their cost. The terms are nested only because a Durable Object allows five in one compound SELECT.
+-- Raises or updates every alarm whose condition holds. It runs every minute. `found` computes a figure for each alarm,
+-- usually a count or a delay in ms; 0 or NULL means no alarm. Most counts stop at 1000 to bound their cost. The terms
+-- are nested only because a Durable Object allows five in one compound SELECT.
 --
 -- :late_since is the time before which anything still waiting is late, and :told_since is a day ago. `told_at` and
 -- `told_figure` are when the alarm was last reported, and its lowest figure since. `unheard` is 0 if nothing is left to
 -- post to ALARM_URL, 1 if the last post failed, and 2 if the alarm has not been posted yet.
 --
+-- - A family is a kind of mail, such as a password reset.
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
--- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
--- - 86400000 is a day in ms.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH found (code, figure) AS MATERIALIZED (
   -- How long the oldest due mail has waited.
+  -- {oldest_due} is when the longest-waiting unsent mail became due, or NULL.
   SELECT 'rows_late', :now - {oldest_due}
   UNION ALL
-  -- How long the oldest letterbox row has waited.
+  -- How long the oldest mail request that an app inserted into `letterbox` has waited.
   SELECT
     'letters_late',
+    -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
     (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1)
   UNION ALL
   SELECT *
   FROM (
+    -- :stuck is the number of messages in the queue if the oldest is overdue, and otherwise 0.
     SELECT 'queue_stuck', :stuck
     UNION ALL
     -- The two alarms about `per_day` count apps, not mails, so that a flood does not report them repeatedly.
+    -- {near_limits} selects the daily quotas in :limits that are at least 80% used.
     SELECT 'app_limit_near', (SELECT count(*) FROM {near_limits})
     WHERE :limits <> '[]'
     UNION ALL
+    -- {apps_over_quota} lists the apps that have mails waiting for their daily quota.
     SELECT 'app_limit', (SELECT count(DISTINCT app) FROM {apps_over_quota})
+    -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
     WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
   )
   UNION ALL
-  -- High bounce and complaint rates. :rate_rules has the thresholds for each alarm and period.
+  -- High bounce and complaint rates. A rule applies if, from `since` on, at least `sent_min` mails were sent, and at
+  -- least `mails_min` of them, and `per_10000` in 10000, were affected. `outbox_rates` has the daily counts.
   SELECT code, max(mails)
   FROM (
     SELECT
@@ -41,6 +46,7 @@ WITH found (code, figure) AS MATERIALIZED (
       sum(r.sent) AS sent,
       sum(iif(rule.value ->> 'code' = 'bounces_high', r.bounced, r.complained)) AS mails
     FROM json_each(:rate_rules) rule
+    -- 86400000 is a day in ms.
     CROSS JOIN outbox_rates r ON r.day >= (rule.value ->> 'since') / 86400000
     GROUP BY rule.key
   ) AS period
@@ -51,6 +57,7 @@ WITH found (code, figure) AS MATERIALIZED (
   UNION ALL
   SELECT *
   FROM (
+    -- :large_mb is the database's size once it has reached DATABASE_ALARM_MB, and otherwise 0.
     SELECT 'database_large', :large_mb
     UNION ALL
     -- The queue's last response was an error, and a due mail is waiting for the queue.
@@ -63,6 +70,7 @@ WITH found (code, figure) AS MATERIALIZED (
           AND EXISTS (
             SELECT 1
             FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
+            -- A 'held' mail waits because its kind of mail (family) is switched off, not for the queue.
             WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now
           )
       )
@@ -122,6 +130,8 @@ WITH found (code, figure) AS MATERIALIZED (
           FROM (
             SELECT 1
             FROM parking
+            -- Entries from 'outbox' stand for unsent mails, not for input. :quarantined_alarm_at is the alarm's
+            -- threshold, or 0 for no alarm.
             WHERE state = 'parked' AND source <> 'outbox' AND :quarantined_alarm_at > 0
             LIMIT 1000
           )
@@ -167,6 +177,7 @@ WITH found (code, figure) AS MATERIALIZED (
           )
         WHERE EXISTS (SELECT 1 FROM outbox_recipient_counts WHERE stopped_at IS NOT NULL AND family > '')
         UNION ALL
+        -- {failing_deliveries} is a SELECT ... WHERE of the events that an app's webhook has recently failed to accept.
         SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
         UNION ALL
         SELECT *
@@ -184,6 +195,7 @@ WITH found (code, figure) AS MATERIALIZED (
                   AND EXISTS (
                     SELECT 1
                     FROM attempts a
+                    -- 'window_missed' only means that the deadline had passed, which is no failure of the provider.
                     WHERE a.outbox_id = unreached_mails.id AND a.error <> 'window_missed'
                   )
                 LIMIT 1000
@@ -232,6 +244,7 @@ WITH found (code, figure) AS MATERIALIZED (
           (
             SELECT max(
               0,
+              -- Mails ever recorded, minus those that exist or were deleted on purpose, as counted once a day.
               recorded - counted - coalesce(
                 (SELECT accepted FROM reconciliations WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0
               )
@@ -252,6 +265,7 @@ FROM (
   FROM found
 )
 WHERE figure <> 0
+  -- A delay raises its alarm only once it is long enough to count as late.
   AND (code NOT IN ('rows_late', 'letters_late') OR figure >= :now - :late_since)
   AND (code <> 'input_parked' OR figure >= :quarantined_alarm_at)
 ON CONFLICT (code) DO UPDATE
@@ -274,6 +288,7 @@ SET
       END
     FROM (
       SELECT
+        -- A queue error that is still too recent to report.
         excluded.told_at IS NULL AND since > :late_since AS waits,
         told_at > :told_since
         AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late')) AS is_known

@@ -1,6 +1,8 @@
--- Raises the alarm 'sending_paused' as soon as a consumer begins a pause that needs an operator. The relay updates the
--- alarm from then on. The `told_` columns record this report, and an `unheard` of 2 means that it still has to be
--- posted to ALARM_URL.
+-- Raises the alarm 'sending_paused' as soon as a failed send begins a pause that needs an operator, without waiting for
+-- the periodic check. Its `figure` is the number of automatic pauses, except those of a single provider.
+--
+-- `told_at` and `told_figure` record this report, and an `unheard` of 2 means that it has yet to be posted to
+-- ALARM_URL.
 --
 -- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)

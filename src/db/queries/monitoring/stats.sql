@@ -1,17 +1,16 @@
 -- Reads the queue statistics for operators. Each count reads at most :rows_max or :others_max rows of one index. The
 -- dashboard passes 0 for :others_max, to skip counts that it does not show.
 --
--- - `receipts` holds the provider events.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 -- - `owed_since` is when a mail became due.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
--- - 86400000 is a day in ms.
 SELECT
   open.*, dead.*, suppressed.*,
   (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS oldest_owed_at,
   (
     SELECT count(*)
+    -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
     FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT :rows_max)
   ) AS unknown,
   -- Entries from the outbox are dead letters, which are counted separately.
@@ -22,15 +21,18 @@ SELECT
   -- Mails of the last day that failed, bounced, expired or were suppressed.
   (
     SELECT count(*)
+    -- 86400000 is a day in ms.
     FROM (SELECT 1 FROM unreached_mails WHERE settled_at > :now - 86400000 LIMIT :rows_max)
   ) AS unreached,
   (
     SELECT count(*)
+    -- Events that match no mail yet. `received_at > 0` only makes SQLite use an index.
     FROM (SELECT 1 FROM receipts WHERE outbox_id IS NULL AND received_at > 0 LIMIT :others_max)
   ) AS provider_events_waiting
 FROM
   (
     SELECT
+      -- The unfinished mails: due, being sent, or waiting for a later time.
       count(*) AS open,
       count(*) FILTER (WHERE status <> 'processing' AND due_at <= :now) AS ready,
       count(*) FILTER (WHERE status = 'processing') AS in_flight,
@@ -39,6 +41,7 @@ FROM
   ) AS open,
   (
     SELECT
+      -- The dead letters, by where the fault lay.
       count(*) AS dead,
       count(*) FILTER (WHERE dead_class = 'pipeline') AS dead_pipeline,
       count(*) FILTER (WHERE dead_class = 'recipient') AS dead_recipient
@@ -46,7 +49,9 @@ FROM
   ) AS dead,
   (
     SELECT
+      -- All rows of the list of blocked addresses, and the people who are blocked now.
       count(*) AS suppressions,
+      -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
       count(DISTINCT recipient_hash) FILTER (WHERE {suppression_in_force}) AS suppressed
     FROM (
       SELECT recipient_hash, lifted_at, until

@@ -1,8 +1,9 @@
--- Counts the due and unclaimed mails by family, for the queue statistics. It considers only the :rows_max unfinished
--- mails that the relay checks first.
+-- Counts by family (kind of mail) the mails that are due and not being sent, for the queue statistics. It considers
+-- only the first :rows_max unfinished mails (`open_mails`).
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 -- - `owed_since` is when a mail became due.
+-- - `due_since` is when its next attempt is due, which is later after a failure.
 SELECT family, count(*) AS ready, min(owed_at) AS since
 FROM (
   SELECT family, status, owed_since AS owed_at, due_since AS due_at

@@ -1,12 +1,14 @@
--- Lists for an operator the newest events that the app gets about the mail :id, each with the progress of its webhook
--- delivery `d`. `word` is the event type or the new state. An event is done once the webhook's cursor has passed it and
--- its delivery is deleted.
+-- Shows an operator the newest events that are reported to the app about the mail :id, and whether each has reached the
+-- app's webhook.
 --
--- - In `events`, `news` is the type of a provider event or unsubscription, and NULL for a change of state.
--- - The apps' event feed begins after the event `kept_after`.
+-- The single row `feed` has two positions in `events`: apps can fetch the events after `kept_after`, and those up to
+-- `webhook_after` have been scheduled for the webhook. A scheduled event has a row `d` until the app accepts it.
 SELECT
+  -- The type of a provider event or unsubscription (`news`), or else the new state: that of the mail and its resends
+  -- together (`id_status`) if it is set, otherwise the mail's own.
   coalesce(e.news, nullif(e.id_status, ''), e.to_status) AS word,
   e.news IS NOT NULL AS is_provider_event, e.at,
+  -- A webhook is configured, and already was when the event happened.
   coalesce(e.at >= feed.webhook_since AND feed.webhook_after IS NOT NULL, 0) AS is_for_webhook,
   coalesce(e.seq <= feed.webhook_after AND d.event_seq IS NULL, 0) AS is_done,
   d.event_seq IS NOT NULL AND d.next_try_at IS NULL AS is_given_up,
@@ -14,6 +16,8 @@ SELECT
 FROM events e
 CROSS JOIN outbox_feed feed
 LEFT JOIN outbox_deliveries d ON d.event_seq = e.seq
+-- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
+-- 'sent' or 'failed'.
 WHERE e.outbox_id = :id AND feed.id = 1 AND {is_for_app} AND (e.seq > feed.kept_after OR d.event_seq IS NOT NULL)
 ORDER BY e.seq DESC
 LIMIT :rows_max

@@ -1,17 +1,19 @@
--- Reads the result of a cancellation, for the mail :id and each of its resends. `moved` means that this transaction
--- changed the mail, and `together` that it is in a batch request.
+-- Reads the result of a cancellation, at the end of its transaction.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `request_id` differs from `idempotency_key` only for a mail in a batch request.
--- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- {mail_and_resends} defines the table `mail`: the mail :id, and the mails that operators sent in its place.
 WITH {mail_and_resends}
 SELECT
   o.id, o.status, o.cause,
+  -- Whether this transaction canceled the mail.
   o.updated_at = :now AND o.cause = :cause AS moved,
+  -- Whether the mail shares one provider request with other mails. Only then do these two columns differ.
   coalesce(o.request_id <> o.idempotency_key, 0) AS together,
+  -- The state that is reported for :id as a whole.
   told.status AS id_status, told.cause AS id_cause
 FROM mail
 CROSS JOIN outbox o ON o.id = mail.id
+-- {reported_mail_seq} picks the mail (`told`) whose state is reported for `o`: itself, or one that an operator sent in
+-- its place.
 CROSS JOIN outbox told ON told.seq = (SELECT {reported_mail_seq} FROM outbox o WHERE o.id = :id)
--- The last row is a mail that is still unfinished, or else one that was canceled, or else the newest.
+-- The last row is a mail that is still unfinished (`relay_at` is set), or else a canceled one, or else the newest.
 ORDER BY o.relay_at IS NOT NULL, o.cause = :cause, o.seq

@@ -1,5 +1,6 @@
--- Returns the rowid at which the next page of contents_to_search.sql begins, or no row after the last page. This is a
--- step of `forget`, which erases one person's data.
+-- `sealpost forget`, which erases one person's data, searches all stored content for their address, newest first. Given
+-- a page of :rows_max rows that begins at the rowid :first, this statement returns where the next page begins, or no
+-- row after the last page.
 --
 -- `letters` holds each mail's content.
 SELECT rowid AS place

@@ -1,5 +1,5 @@
--- Finds mails to other people whose content contains the person's address (:literal). This is a step of `forget`, which
--- erases one person's data.
+-- Finds mails to other people whose content contains the person's address (:literal). This is a step of
+-- `sealpost forget`, which erases one person's data.
 --
 -- It scans :rows_max rows downwards from the rowid :first, and returns matches until :bytes_max is reached. There is no
 -- index, because that would cost every mail a written row. Compressed content keeps its addresses readable, so it is
@@ -8,12 +8,15 @@
 -- `letters` holds each mail's content.
 SELECT hit.place, hit.bytes, o.id, o.family, l.body
 FROM (
+  -- `bytes_before` is the total size of the earlier matches, so the first match is returned however large it is.
   SELECT place, bytes, sum(bytes) OVER (ORDER BY place DESC) - bytes AS bytes_before
   FROM (
+    -- {content_size} is the uncompressed size of the content `l` in bytes.
     SELECT rowid AS place, {content_size} AS bytes
     FROM letters l
     WHERE rowid IN (SELECT rowid FROM letters WHERE rowid <= :first ORDER BY rowid DESC LIMIT :rows_max)
       AND instr(lower(body), :literal)
+      -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
       AND outbox_id NOT IN {mails_to_recipient}
     ORDER BY rowid DESC
     LIMIT :rows_max

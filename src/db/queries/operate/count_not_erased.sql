@@ -1,13 +1,19 @@
--- Counts the mails whose data `forget` could not erase for a person: unfinished mails to them, unfinished mails to
--- others that mention them, and finished mails in a batch request that may still be sent for other mails.
+-- Counts the mails whose data `sealpost forget` could not erase for a person, for its report.
 SELECT
+  -- Unfinished mails to the person.
   count(*) FILTER (WHERE NOT is_finished AND is_own) AS unfinished,
+  -- Unfinished mails to others that mention the person.
   count(*) FILTER (WHERE NOT is_finished AND NOT is_own) AS mentions,
+  -- Finished mails in a batch request that may still be sent for other mails.
   count(*) FILTER (WHERE is_finished AND is_stored) AS shared
 FROM (
   SELECT
+    -- The mail has a final state, or its outcome is unknown and an operator has dealt with it.
     coalesce(o.settled_at, o.resolved_at) IS NOT NULL AS is_finished,
+    -- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
+    -- {is_in_stored_request} is true if a stored provider request still contains the mail's recipients and text.
     o.id IN {mails_to_recipient} AS is_own, {is_in_stored_request} AS is_stored
   FROM outbox o
+  -- {mails_about_person} lists the mails to the person, their copies, and the mails that mention the person.
   WHERE o.id IN {mails_about_person}
 ) AS mail

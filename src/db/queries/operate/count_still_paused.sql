@@ -1,7 +1,9 @@
--- Counts the paused mails that are still to be made due after an operator has lifted the pause of :scope. Mails that
--- another pause holds are not counted.
+-- Tells an operator who has lifted the pause of :scope (a family, or '*' for all mail) how many of its mails have yet
+-- to be resumed, up to :rows_max. Mails that another pause holds are not counted.
+--
+-- A family is a kind of mail, such as a password reset.
 WITH RECURSIVE aside (family) AS (
-  -- The families that have paused mails, found by stepping through the index.
+  -- `aside` lists the families that have paused mails. Each step jumps to the next name in the index.
   SELECT min(family)
   FROM paused_mails
   UNION ALL
@@ -19,6 +21,7 @@ FROM (
     AND NOT EXISTS (
       SELECT 1
       FROM pauses p
+      -- {is_partial_pause} is true for a pause that holds only mass mailings and retries.
       WHERE p.scope IN ('*', aside.family) AND p.until > :now AND NOT {is_partial_pause}
     )
   LIMIT :rows_max

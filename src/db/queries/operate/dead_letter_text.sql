@@ -1,4 +1,5 @@
--- Reads the content of the mail :id if it is a dead letter, to explain why it could not be sent.
+-- Reads the content of the mail :id if it is a dead letter (an unsent mail that waits for an operator), to explain why
+-- it could not be sent.
 --
 -- `letters` holds each mail's content.
 SELECT l.body

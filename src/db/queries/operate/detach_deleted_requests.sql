@@ -1,12 +1,14 @@
--- Lets the failed or purged mails that retry_dead.sql has just revived be rendered again, if their stored provider
--- request was deleted when they ended. A batch request that still exists for other mails is kept.
+-- Runs when an operator retries mails, after retry_dead.sql. A mail's provider request is built once, stored for all
+-- attempts, and deleted when the mail fails or is canceled. This statement clears the references to such deleted
+-- requests, so that the retried mails are rendered again.
 --
--- - `request_sha256` is NULL until the mail's provider request is frozen (stored for all attempts).
--- - `left_out` lists the positions of the recipients who are excluded from the mail.
+-- Each item `d` of :decisions has a mail's `id` and its status before the retry (`was`).
 UPDATE outbox
 SET
+  -- {without_request} clears the request's columns, and replaces an idempotency key that the provider has seen.
   {without_request}, provider = NULL, provider_scope = NULL,
-  -- Only the recipients who were over `max_per_recipient` stay excluded.
+  -- `left_out` lists the positions of excluded recipients. Only those whom the limit `max_per_recipient` stopped stay
+  -- excluded.
   left_out = (
     SELECT nullif(json_group_array(r.position), '[]')
     FROM outbox_recipients r
@@ -17,8 +19,10 @@ WHERE id IN (
   SELECT o.id
   FROM json_each(:decisions) d
   CROSS JOIN outbox o ON o.id = d.value ->> 'id'
+  -- A dead letter had only been waiting for an operator, so its request was not deleted.
   WHERE d.value ->> 'was' <> 'dead_letter'
     AND o.cause = 'retried_by_operator'
+    -- The mail had a request, and it is gone. A batch request may still exist for other mails.
     AND o.request_sha256 IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM provider_requests WHERE id = o.request_id)
 )

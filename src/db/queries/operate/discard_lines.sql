@@ -2,6 +2,7 @@
 --
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 -- - `was` records the state before the operation.
+-- - `selection` records the operator's filter as JSON, if there was one.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note, selection)
 SELECT :now, :operator, 'parking_discarded', page.hash, 'parked', 'discarded', :note, :selection
 FROM (

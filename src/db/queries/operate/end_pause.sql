@@ -1,7 +1,10 @@
--- Lifts a pause for an operator, by letting it expire now. A running probe (a test call) loses its token, because it
--- may have begun before the cause was fixed.
+-- Lifts the pause of :scope (a family, a provider, or '*' for all mail) for an operator. The pause expires now, and its
+-- count of consecutive failures (`strikes`) is reset. A pause that is already lifted is not changed.
 --
--- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- Clearing `probe_token` discards the result of a running test call to the provider, which may have begun before the
+-- operator fixed the cause.
+--
+-- A family is a kind of mail, such as a password reset.
 UPDATE pauses
 SET until = :now, strikes = 0, probe_token = NULL
 WHERE scope = :scope AND (until > :now OR strikes > 0 OR probe_token IS NOT NULL)

@@ -1,6 +1,8 @@
--- Deletes a person's pledges, unless they are kept for accounting (:keeps_pledges). This is a step of `forget`, which
--- erases one person's data. Forms are indexed by the normalised address (:counted_as), and then matched by the exact
--- one (:email).
+-- Deletes the pledges that a person submitted through a form, unless they are kept for accounting (:keeps_pledges).
+-- This is a step of `sealpost forget`, which erases one person's data.
+--
+-- The indexed column `email` has the normalised address (:counted_as), which several addresses can share. The submitted
+-- `fields` are therefore compared with the exact one (:email).
 DELETE FROM pledges
 WHERE :keeps_pledges = 0
   AND id IN (SELECT id FROM form_submissions WHERE email = :counted_as AND lower(fields ->> '$.email') = :email)

@@ -1,5 +1,5 @@
--- Discards the quarantine entries :hashes, which mention a person. This is a step of `forget`, which erases one
--- person's data.
+-- Discards the quarantine entries :hashes, which mention a person. This is a step of `sealpost forget`, which erases
+-- one person's data.
 --
 -- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 UPDATE parking

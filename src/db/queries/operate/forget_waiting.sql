@@ -1,5 +1,5 @@
--- Cancels the unfinished mails whose only recipient is this person. This is a step of `forget`, which erases one
--- person's data. A mail with other recipients stays, because they still need it.
+-- Cancels the unfinished mails whose only recipient is this person. This is a step of `sealpost forget`, which erases
+-- one person's data. A mail with other recipients stays, because they still need it.
 WITH mail (id) AS (
   SELECT id
   FROM outbox
@@ -10,5 +10,7 @@ WITH mail (id) AS (
       FROM outbox_recipients r
       WHERE r.outbox_id = outbox.id AND r.recipient_hash <> :recipient_hash
     )
+-- {cancel} is the UPDATE that cancels the unsent mails in `mail`. One that the provider may have accepted becomes
+-- `unknown` instead. It skips a mail that is being sent, or whose batch may have been accepted.
 ) {cancel}
 RETURNING id, status

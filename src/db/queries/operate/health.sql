@@ -1,13 +1,13 @@
--- Reads the figures for `/health`. It uses only indexes and single rows, and its counts of mails and input stop at
--- 1000.
+-- Reads the figures for the endpoint `/health`, as one row. To stay cheap, it uses only indexes and single rows, and
+-- its counts of mails and input stop at 1000.
 --
+-- - A family is a kind of mail, such as a password reset.
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
--- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH RECURSIVE waiting (family) AS (
   -- The families with bulk mails waiting to be queued, found by stepping through the index.
+  -- {bulk_by_domain} selects the bulk mails (mass mailings) that wait to be queued.
   SELECT (SELECT min(family) FROM {bulk_by_domain})
   UNION ALL
   SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family)
@@ -16,7 +16,9 @@ WITH RECURSIVE waiting (family) AS (
 )
 SELECT
   (SELECT max(version) FROM schema_migrations) AS schema_version,
+  -- Releases with a schema version below this may not write to the database.
   (SELECT max(serves_from) FROM schema_migrations) AS schema_serves_from,
+  -- When the periodic job (the relay) last ran.
   (SELECT last_tick_at FROM relay_health WHERE id = 1) AS last_tick_at,
   -- The queue's last error, but only while a due mail is waiting for the queue.
   (
@@ -27,15 +29,20 @@ SELECT
       AND EXISTS (
         SELECT 1
         FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
+        -- A 'held' mail waits because its family is switched off, not for the queue.
         WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now
       )
   ) AS broker_error,
+  -- {oldest_due} is when the longest-waiting unsent mail became due, or NULL.
   {oldest_due} AS oldest_due_at,
   (
+    -- When the longest-waiting bulk mail became due.
     SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
     FROM waiting
   ) AS bulk_due_at,
+  -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
   (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,
+  -- The pause of all mail ('*'), if one is in force.
   (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
   (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
   -- Whether one of :causes delays a mail of an :urgent family by more than :held_ms_max.
@@ -49,12 +56,16 @@ SELECT
   ) AS holds_urgent_mail,
   -- The alarms whose last post to ALARM_URL failed.
   (SELECT count(*) FROM alarms WHERE unheard = 1) AS alarms_unheard,
+  -- The oldest unprocessed mail request that an app has inserted into `letterbox`.
+  -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
   (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letterbox_at,
   (
     SELECT count(*)
+    -- Entries from 'outbox' stand for unsent mails, not for input.
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000)
   ) AS quarantined,
   (
     SELECT count(*)
+    -- Mails that may or may not have been sent, and wait for an operator's decision.
     FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000)
   ) AS unknown

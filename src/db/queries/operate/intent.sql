@@ -1,25 +1,31 @@
--- Reads the details of the mail :id for display, without personal data.
---
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `request_id` differs from `idempotency_key` only for a mail in a batch request.
--- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
--- - `left_out` lists the positions of the recipients who are excluded from the mail.
+-- Reads the details of the mail :id for display, without personal data. ("Intent" is the API's word for a requested
+-- mail.)
 SELECT
   id, seq, family, revision, status, cause, dead_class, delivery, delivery_at, delivery_detail, resend,
+  -- The original, if an operator created this mail by sending another one again.
   coalesce(resend_of, copy_of) AS resend_of,
   replay_batch, resolved_at, attempt_count, publish_count,
+  -- The two columns differ only if the mail shares one provider request with other mails.
   iif(request_id <> idempotency_key, request_id, NULL) AS batch_id,
   claim_count,
   -- A mail that waits for its app's daily quota has only a placeholder here.
   iif(cause = 'app_limit', NULL, next_attempt_at) AS next_attempt_at,
   not_before, not_after, provider, provider_message_id, last_error, created_at, updated_at, settled_at, app,
   app_tokens,
+  -- A mail with a single recipient has no row in `outbox_recipients`.
   max(1, (SELECT count(*) FROM outbox_recipients r WHERE r.outbox_id = o.id)) AS recipients,
+  -- `left_out` lists the recipients who are excluded from the mail.
   coalesce(json_array_length(left_out), 0) AS recipients_left_out,
   pruned_at,
+  -- {limited_people} lists the recipients whom the limit `max_per_recipient` excluded.
   coalesce(json_array_length({limited_people}), 0) AS recipients_limited,
+  -- `state_of` is NULL unless the reported state is that of another mail.
+  -- {reported_mail_seq} picks the mail (`told`) whose state is reported for `o`: itself, or one that an operator sent
+  -- in its place.
   (SELECT told.id FROM outbox told WHERE told.seq = nullif({reported_mail_seq}, o.seq)) AS state_of,
+  -- `doubts` counts the attempts that the provider may have accepted. `first_copy_provider` is set if the mail is sent
+  -- a second time on purpose after such an attempt (`at_least_once`).
+  -- {state} is the state that operators see, such as 'waiting' or 'delivered'.
   {state} AS state, doubts, first_copy_provider,
   -- The provider that has, or may have, accepted the second copy.
   iif(
@@ -30,6 +36,7 @@ SELECT
     )
   ) AS second_copy_provider,
   (
+    -- When the recipient first unsubscribed through this mail.
     SELECT min(h.at)
     FROM suppression_history h
     WHERE h.recipient_hash = o.recipient_hash

@@ -1,5 +1,5 @@
--- Returns the last cause for which the expired mail :id had to wait, to explain why it missed its deadline. That is one
--- of :causes, or the cause with which a consumer scheduled a retry.
+-- Explains why the expired mail :id missed its deadline, by returning the last reason for which it had to wait. That is
+-- one of :causes (all codes for waiting, such as a pause), or the cause with which a Worker scheduled a retry.
 SELECT e.cause
 FROM outbox o
 CROSS JOIN events e ON e.outbox_id = o.id

@@ -1,5 +1,7 @@
--- Lifts a suppression for an operator. The row stays, so that an old bounce or import cannot bring the suppression
--- back. With :created_at, only that very suppression is lifted, never a newer one.
+-- Lifts a suppression (a block on mail to an address) for an operator. The row stays, so that an old bounce or import
+-- cannot bring the suppression back. With :created_at, only that very suppression is lifted, never a newer one.
+--
+-- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
 UPDATE suppressions
 SET lifted_at = :now
 WHERE recipient_hash = :recipient_hash

@@ -1,8 +1,10 @@
--- Links an operator's new copy :new_id to its original :id, and gives it the original's tokens and revision.
--- `published_at` stands in for a mail's first events, so it is cleared: store_first_event.sql has written a real one.
+-- Runs when an operator sends a copy of the mail :id. It links the copy :new_id to the original, and gives it the
+-- original's revision number and the ids of the API tokens that own it (`app_tokens`).
 UPDATE outbox
 SET
   copy_of = :id,
   (app_tokens, revision) = (SELECT app_tokens, revision FROM outbox WHERE id = :id),
+  -- While this is set, a view derives the mail's first events from it. store_first_event.sql has stored the copy's
+  -- first event, which would otherwise appear twice.
   published_at = NULL
 WHERE id = :new_id

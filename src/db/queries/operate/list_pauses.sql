@@ -7,6 +7,7 @@ SELECT
   iif(set_by = 'system', outbox_id, NULL) AS caused_by
 FROM pauses
 UNION ALL
+-- The same columns for the pauses that wait to take over (`behind` = 1).
 SELECT scope, reason, until, 1, 'operator', 0, created_at, 1, NULL
 FROM pauses_behind
 ORDER BY scope, behind, until DESC

@@ -1,4 +1,7 @@
--- Lists a page of suppressions, the newest first. With :all, it includes those that have expired or were lifted.
+-- Lists a page of suppressions (blocks on mail to an address), the newest first. With :all, it includes those that have
+-- expired or were lifted.
+--
+-- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
 SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
 FROM suppressions
 WHERE (created_at, recipient_hash, family) < (:after_at, :after_hash, :after_family)

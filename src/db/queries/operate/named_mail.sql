@@ -1,8 +1,10 @@
--- Finds a mail that has one of :texts as our id or as its provider's message id, and reads it with its content. The
--- table `event` only passes the providers to the fragment `accounts`, which defines their accounts `s`.
+-- Finds the mail that one of :texts identifies, and reads it with its content (`letters`). Each text is tried as our
+-- mail id, and as a message id at each of :providers.
 --
--- `letters` holds each mail's content.
+-- {accounts} defines `s`: every account (`scope`) ever used at the providers in `event`. A message id can only be
+-- looked up together with an account.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
+-- {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
 SELECT {stored_mail}, l.body AS content
 FROM outbox o
 LEFT JOIN letters l ON l.outbox_id = o.id

@@ -1,12 +1,11 @@
--- Selects the next dead letters for an operator's retry by class and family, the oldest first. Those that this version
--- cannot render come last, or they would block the others for ever.
+-- Selects the next dead letters (unsent mails that wait for an operator) when an operator retries many at once, the
+-- oldest first. Those that would only fail again (`is_unsendable`) come last, or they would fill every page and block
+-- the others.
 --
--- - `letters` holds each mail's content.
--- - `request_sha256` is NULL until the mail's provider request is frozen (stored for all attempts).
+-- :known_templates lists the deployed templates `k`. :class filters by where the fault lay: 'pipeline' or 'recipient'.
 SELECT
   id, seq,
-  -- A mail that still needs rendering is unsendable if its template is unknown, its content is deleted, or the same
-  -- template version has failed for one of the :lasting_causes.
+  -- A mail without a stored provider request has to be rendered. That needs its template and its content (`letters`).
   request_sha256 IS NULL
   AND NOT EXISTS (
     SELECT 1
@@ -15,6 +14,7 @@ SELECT
       AND k.value ->> 'template' IS dead.template
       AND EXISTS (SELECT 1 FROM letters WHERE outbox_id = dead.id)
       AND (
+        -- :lasting_causes are rendering errors that recur until the template's version changes.
         dead.cause NOT IN (SELECT value FROM json_each(:lasting_causes))
         OR (dead.template IS NOT NULL AND dead.template_version IS NOT k.value ->> 'version')
       )

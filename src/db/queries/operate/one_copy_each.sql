@@ -1,11 +1,14 @@
--- Guard: refuses an operator's new copy :new_id of a dead letter if one of its recipients has got an earlier copy, or
--- still may.
+-- Keeps operators from sending a dead letter (an unsent mail that waits for an operator) to the same person twice. It
+-- runs after the copy :new_id of the mail :id has been inserted.
+--
+-- Example: a dead letter was copied to Ann. Another copy to Ann is refused if the first was sent or still may be. A
+-- copy to Bob is allowed.
 --
 -- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)
 WITH RECURSIVE unsent (id, copy_of) AS (
-  -- Follows `copy_of` back from the new copy, because the copy of an unsent copy repeats the same dead letter. It stops
-  -- at a sent mail, whose copy is meant as a second mail.
+  -- `unsent` is the new copy, its original, that mail's original, and so on. The chain stops before a mail that was
+  -- sent (by another system, if 'external'), because a copy of that is meant as a second mail.
   SELECT :new_id, :id
   UNION ALL
   SELECT first.id, first.copy_of
@@ -16,10 +19,13 @@ WITH RECURSIVE unsent (id, copy_of) AS (
 SELECT 'copied'
 FROM unsent
 CROSS JOIN outbox o ON o.id = unsent.id
+-- `o` is a dead letter, or was one until it was copied.
 WHERE (o.cause = 'replaced_by_copy' OR o.status = 'dead_letter')
   AND EXISTS (
     SELECT 1
+    -- {live_copies} lists the copies of `o` that were sent or still may be, with a row for each recipient.
     FROM ({live_copies}) AS live
+    -- Look for a copy outside the chain that shares a recipient with the new one.
     WHERE live.id NOT IN (SELECT id FROM unsent)
       AND live.recipient_hash IN (
         SELECT recipient_hash

@@ -1,16 +1,17 @@
 -- Lists the newest :rows_max provider events of a mail, the oldest first.
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
+-- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 SELECT
+  -- `is_refusal` marks a bounce that is certainly not an out-of-office reply.
   news AS event_type, detail, at, received_at, is_refusal,
   -- Which recipient the event is about, if the mail has several.
   (
     SELECT min(one.position)
     FROM outbox_recipients one
+    -- {event_is_about_one} is true if it is certain which of the mail's recipients the event `r` concerns.
     WHERE one.outbox_id = r.outbox_id AND one.recipient_hash = r.recipient_hash AND {event_is_about_one}
   ) AS position,
-  -- The event would have suppressed its recipient, but does not identify them.
+  -- A complaint or permanent bounce would normally block the address, but this one does not show whose.
   (news = 'complained' OR detail IS 'permanent') AND NOT {event_is_about_one} AS recipient_unclear
 FROM (SELECT * FROM receipts WHERE outbox_id = :id ORDER BY at DESC LIMIT :rows_max) r
 ORDER BY at, received_at, position

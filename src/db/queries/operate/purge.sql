@@ -1,6 +1,6 @@
--- Cancels those of the mails :ids that can still be purged. A purge is an operator's cancellation of many mails.
--- :waiting and :dead select waiting mails and dead letters. purge_lines.sql has just logged them with the same
--- selection.
+-- Carries out a purge: an operator's cancellation of many mails. purge_chosen.sql selected the mails :ids earlier, so
+-- each is checked again here. The flags :waiting and :dead say whether to include waiting mails and dead letters
+-- (unsent mails that wait for an operator).
 --
 -- - `doubts` counts the attempts that the provider may have accepted.
 -- - `suspect` marks a mail that may have crashed a Worker.
@@ -16,6 +16,7 @@ WHERE id IN (
     CROSS JOIN outbox o ON o.id = j.value
     WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter')
       AND doubts = 0
+      -- {may_end_alone} is true unless the mail is in a batch request that the provider may have accepted.
       AND {may_end_alone}
       AND iif(status = 'dead_letter', :dead, :waiting)
   )

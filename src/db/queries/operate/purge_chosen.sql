@@ -1,10 +1,13 @@
--- Finds the first :rows_max mails that a purge would cancel, and counts the matches. A purge is an operator's
--- cancellation of many mails. :waiting and :dead select waiting mails and dead letters. It only reads, so it blocks no
--- writer. Each part uses its own index, and stops at :counted_max.
+-- Prepares a purge: an operator's cancellation of many mails. It returns the first :rows_max mails to cancel, each with
+-- the total number of matches and of those scheduled for later. The flags :waiting and :dead say whether to include
+-- waiting mails and dead letters (unsent mails that wait for an operator).
 --
+-- The four parts apply the same test: the mail matches the operator's filters, is not being sent, and cannot have been
+-- accepted. They are separate so that each can use its own index. Each stops at :counted_max.
+--
+-- - A family is a kind of mail, such as a password reset.
 -- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH matching AS MATERIALIZED (
   SELECT *
   -- Waiting mails, if no family is given.
@@ -16,9 +19,11 @@ WITH matching AS MATERIALIZED (
       AND relay_at IS NOT NULL
       AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
       AND doubts = 0
+      -- {may_end_alone} is true unless the mail is in a batch request that the provider may have accepted.
       AND {may_end_alone}
       AND created_at <= :recorded_until
       AND created_at >= :recorded_from
+      -- {is_of_app} applies the operator's filter by app, if there is one.
       AND {is_of_app}
     ORDER BY relay_at, seq
     LIMIT :counted_max
@@ -30,6 +35,7 @@ WITH matching AS MATERIALIZED (
     SELECT id, seq, relay_at, not_before
     FROM outbox o INDEXED BY outbox_due_single
     WHERE relay_at IS NOT NULL
+      -- The condition of the partial index, which leaves out bulk mails (mass mailings) that wait to be queued.
       AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))
       AND :waiting
       AND :family IS NOT NULL
@@ -68,6 +74,7 @@ WITH matching AS MATERIALIZED (
     FROM outbox o
     WHERE :dead
       AND status = 'dead_letter'
+      -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
       AND seq > 0
       AND (:family IS NULL OR family = :family)
       AND (:class IS NULL OR dead_class = :class)

@@ -2,6 +2,7 @@
 --
 -- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 SELECT
+  -- `body_gone` tells a removed body from one that was always empty. `times` counts how often the input arrived.
   hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
   last_seen_at, state, closed_at
 FROM parking

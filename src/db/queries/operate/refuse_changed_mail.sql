@@ -1,5 +1,5 @@
--- Guard: refuses to send a copy of the mail :id if its state has changed since it was read, for example because another
--- operator retried the dead letter.
+-- Refuses to send a copy of the mail :id if its state has changed since it was read, for example because another
+-- operator retried the dead letter (an unsent mail that waits for an operator).
 --
 -- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)

@@ -1,4 +1,5 @@
--- Cancels a dead letter in the transaction in which an operator sends a copy of it, so that only the copy can be sent.
+-- Cancels a dead letter (an unsent mail that waits for an operator) in the transaction in which an operator sends a
+-- copy of it, so that only the copy can be sent.
 --
 -- `suspect` marks a mail that may have crashed a Worker.
 UPDATE outbox

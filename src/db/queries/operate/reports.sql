@@ -2,14 +2,14 @@
 -- and the details of events such as bounces. SMTP bounces are left out, because they only repeat a line of the
 -- response.
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
+-- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 SELECT at, kind, provider, reply, details
 FROM (
   SELECT closed_at AS at, 'attempt' AS kind, provider, reply, NULL AS details
   FROM attempts
   WHERE outbox_id = :id AND reply IS NOT NULL
   UNION ALL
+  -- `at` comes from the provider's clock, so it is capped at the time when the event arrived.
   SELECT min(at, received_at), news, provider, NULL, details
   FROM receipts
   WHERE outbox_id = :id AND details IS NOT NULL AND news NOT IN ('opened', 'clicked') AND provider <> 'smtp'

@@ -1,8 +1,11 @@
--- Carries out an operator's retry of dead letters and of failed or purged mails. :decisions has each mail's new status:
--- 'retry', or a final one such as 'expired'. A mail keeps its stored provider request, and shows its last error until
--- the next attempt.
+-- Carries out an operator's retry of dead letters (unsent mails that wait for an operator), failed mails, and mails
+-- that an operator canceled en masse. A mail keeps its stored provider request, and shows its last error until the next
+-- attempt.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- Each item `d` of :decisions has a mail's `id`, the status in which it was read (`was`), its new `status` and the
+-- cause for that (`why`). The new status is 'retry', a final one such as 'expired', or NULL to leave the mail alone.
+--
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 -- - `suspect` marks a mail that may have crashed a Worker.
 UPDATE outbox
 SET
@@ -19,6 +22,7 @@ FROM (
   FROM json_each(:decisions) d
   CROSS JOIN outbox o ON o.id = d.value ->> 'id'
   -- A mail that has changed since the decision is skipped.
+  -- {why_not_retryable} is NULL if the mail can be retried, or else a code for the obstacle, such as deleted content.
   WHERE d.value ->> 'status' IS NOT NULL AND o.status = d.value ->> 'was' AND {why_not_retryable} IS NULL
 ) AS decided
 WHERE outbox.id = decided.id

@@ -1,6 +1,7 @@
 -- Reads a mail with its content for an operator. reveal_line.sql logs the access in the same transaction.
 --
--- `letters` holds each mail's content.
+-- - `letters` holds each mail's content.
+-- - {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
 SELECT {stored_mail}, l.body AS content
 FROM outbox o
 JOIN letters l ON l.outbox_id = o.id

@@ -1,7 +1,10 @@
 -- Reads the mails :ids with enough content to show their recipients and subjects in an operator's list. `is_cut` means
 -- that any template data was left out for its size.
 --
--- `letters` holds each mail's content.
+-- - `letters` holds each mail's content.
+-- - {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
+-- - {content_size} is the uncompressed size of the content `l` in bytes.
+-- - {listed_content} is the content `l` without HTML, text and oversized template data.
 SELECT {stored_mail}, {content_size} > :data_bytes_max AS is_cut, {listed_content} AS content
 FROM json_each(:ids) j
 CROSS JOIN outbox o ON o.id = j.value

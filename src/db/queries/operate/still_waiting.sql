@@ -1,5 +1,6 @@
--- Counts the matching mails that still wait for their next attempt after try_now.sql has made a page of them due.
--- :kept_back lists the causes of waiting that the operation does not override.
+-- Counts the mails that `sealpost try-now` has yet to make due, after try_now.sql has handled one page. Mails scheduled
+-- for later (`not_before`) are skipped. So are those whose reason for waiting is in :kept_back, because they would only
+-- have to wait again.
 SELECT count(*) AS remaining
 FROM (
   SELECT 1

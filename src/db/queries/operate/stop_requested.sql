@@ -1,14 +1,14 @@
--- Makes existing suppressions that exempt `requested` families block those too, for as long as an operator's new
--- suppression lasts. It runs after suppress.sql, which leaves a longer suppression, such as a complaint, unchanged.
+-- Runs after suppress.sql when an operator blocks addresses (:hashes), to tighten the suppressions that they already
+-- have. From `spares_from` on, a suppression exempts mail that the person asks for, such as password resets.
 --
--- If :until is NULL, max() is NULL, which ends the exemption for good. With :spares, the new suppression has the same
--- exemption, and nothing changes.
---
--- From `spares_from` on, a suppression lets `requested` families, such as password resets, through.
+-- Example: a complaint blocks an address for good, with that exemption. An operator blocks all mail to it until Friday
+-- (:until). suppress.sql keeps the longer suppression, and this statement postpones its exemption until Friday.
 UPDATE suppressions
+-- If :until is NULL (no end), max() is NULL, which removes the exemption.
 SET spares_from = max(spares_from, :until)
 WHERE recipient_hash IN (SELECT value FROM json_each(:hashes))
   AND family IN (SELECT value FROM json_each(:families))
   AND spares_from IS NOT NULL
   AND lifted_at IS NULL
+  -- :spares means that the new suppression has the same exemption, so there is nothing to tighten.
   AND NOT :spares

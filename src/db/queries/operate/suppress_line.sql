@@ -1,7 +1,7 @@
--- Logs that an operator suppresses a recipient, with the family as the result. Nothing is logged if the suppression in
--- force lasts at least as long, because nothing changes then.
+-- Logs that an operator suppresses a recipient, with the family (kind of mail) as the result. Nothing is logged if the
+-- suppression (a block on mail to an address) in force lasts at least as long, because nothing changes then.
 --
--- - From `spares_from` on, a suppression lets `requested` families, such as password resets, through.
+-- - From `spares_from` on, a suppression allows mail that the person asks for, such as password resets.
 -- - `was` records the state before the operation.
 -- - 9223372036854775807, the largest integer, stands for "no end".
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
@@ -10,6 +10,7 @@ SELECT
   (
     SELECT reason
     FROM suppressions
+    -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
     WHERE recipient_hash = :recipient_hash AND family = :family AND {suppression_in_force}
   ),
   :family, :note
@@ -19,5 +20,6 @@ WHERE NOT EXISTS (
   WHERE recipient_hash = :recipient_hash
     AND family = :family
     AND {suppression_in_force}
+    -- The left side is when the existing suppression stops blocking everything.
     AND coalesce(spares_from, until, 9223372036854775807) >= coalesce(:until, 9223372036854775807)
 )

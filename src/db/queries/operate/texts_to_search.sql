@@ -1,15 +1,15 @@
--- Reads the next page of texts that may mention a person, up to :bytes_max. This is a step of `forget`, which erases
--- one person's data. Rust does the exact matching; this only drops texts that cannot contain the address.
+-- Reads the next page of texts that may mention a person, up to :bytes_max. This is a step of `sealpost forget`, which
+-- erases one person's data. Rust does the exact matching; this only drops texts that cannot contain the address.
 --
 -- - `letters` holds each mail's content.
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 WITH texts (kind, id, edits, body) AS (
+  -- Quarantined input. `edits` counts the changes to a letterbox row, and is 0 for every other kind of text.
   SELECT 'parked', hash, 0, body
   FROM parking
   WHERE state = 'parked' AND body <> ''
   UNION ALL
-  -- Letterbox rows (intents that an app wrote into the database), refused or waiting.
+  -- Mail requests (`intent`) that an app inserted into the table `letterbox`: the refused ones, then the waiting ones.
   SELECT 'refused', b.id, b.edits, b.intent
   FROM parking p
   CROSS JOIN letterbox b ON b.id = p.origin
@@ -17,14 +17,16 @@ WITH texts (kind, id, edits, body) AS (
   UNION ALL
   SELECT 'waiting', id, edits, intent
   FROM letterbox
+  -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
   WHERE closed_at IS NULL AND seq > 0
   UNION ALL
-  -- Mails to the team, which name the sender of a form. The team's mail about a demo request is recorded right after
-  -- the person's own, which gives the team's address at that time.
+  -- Notifications to the site's team about a submitted form, which name its sender.
   SELECT 'team', o.id, 0, body
   FROM outbox o
   CROSS JOIN letters ON letters.outbox_id = o.id
   WHERE o.recipient_hash IN (
+    -- The team's current address, and its former ones: the notification about a demo request is recorded right after
+    -- (`seq + 1`) the mail to the person, so it has the team's address at that time.
     SELECT :team_hash
     UNION
     SELECT team.recipient_hash
@@ -37,14 +39,15 @@ SELECT kind, id, edits, bytes, text
 FROM (
   SELECT *, sum(bytes) OVER (ORDER BY kind, id) - bytes AS bytes_before
   FROM (
+    -- {content_size} is the uncompressed size of the content `l` in bytes.
     SELECT kind, id, edits, body AS text, iif(kind = 'team', {content_size}, length(CAST(body AS BLOB))) AS bytes
     FROM texts l
   )
   WHERE (kind, id) > (:after_kind, :after_id)
     AND (
-      -- :word and :label are two literal parts of the address.
+      -- :word comes from before the address's @, and :label from its domain.
       (instr(lower(text), :word) AND instr(lower(text), :label))
-      -- The address may also be spelled with JSON escapes or full-width characters.
+      -- Letters and digits may also be spelled as JSON escapes or full-width characters.
       OR lower(text) GLOB '*\u00[3-7][0-9a]*'
       OR lower(text) GLOB '*\u00[46][b-f]*'
       OR lower(text) GLOB '*\uff[1-5]*'

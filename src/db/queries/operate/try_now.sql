@@ -1,7 +1,8 @@
--- Makes mails that wait for their next attempt due now, for `sealpost try-now`. The other mails of their batch requests
--- become due with them. :kept_back lists the causes of waiting that it does not override.
+-- Makes mails that wait for their next attempt due now, for `sealpost try-now`. Mails that share a provider request
+-- (`request_id`) with them become due too. Mails scheduled for later (`not_before`) are skipped. So are those whose
+-- reason for waiting is in :kept_back, because they would only have to wait again.
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH chosen AS MATERIALIZED (
   SELECT id, request_id
   FROM outbox INDEXED BY outbox_tries
@@ -18,7 +19,8 @@ UPDATE outbox
 SET
   cause = 'tried_now', next_attempt_at = :now,
   relay_at = min(relay_at, :now),
-  -- This resets the backoff that earlier claims have built up. Used attempts still count.
+  -- The backoff grows with `claim_count - claims_before`, the times that a Worker has picked the mail up. This reduces
+  -- that number to the attempts that were really made.
   claims_before = max(0, claim_count - attempt_count),
   updated_at = :now
 WHERE status = 'retry'

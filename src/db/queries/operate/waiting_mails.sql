@@ -1,7 +1,7 @@
--- Lists a page of the unfinished mails, in the order in which the relay checks them. `place` and `seq` are the cursor
--- for the next page.
+-- Lists a page of the unfinished mails, in the order in which the relay (the job that runs every minute) checks them.
+-- `place` and `seq` are the cursor for the next page.
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 SELECT
   id, seq, family, status, cause, delivery, created_at,
   -- A mail that waits for its app's daily quota has no known time.

@@ -1,9 +1,11 @@
--- Makes paused mails due once no pause holds them any more. It runs every minute, and in each transaction that can end
--- a pause. :lifted is the scope that an operator has just lifted, or NULL. A probe is a single call that tests whether
--- a pause can end.
+-- Resumes paused mails, by making them due, once no pause holds them any more. It runs every minute, and in each
+-- transaction that can end a pause.
+--
+-- A pause's scope is a family (kind of mail), or '*' for all mail. :lifted is the scope that an operator has just
+-- lifted, or NULL. An automatic pause that expires keeps its row until a probe (a test send) succeeds.
 --
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 WITH RECURSIVE aside (family) AS (
   -- The families that have paused mails. Stepping through the index costs one lookup for each family, however many
   -- mails it has.
@@ -23,6 +25,7 @@ freed (family) AS MATERIALIZED (
     AND NOT EXISTS (
       SELECT 1
       FROM pauses p
+      -- {is_partial_pause} is true for a pause that holds only mass mailings and retries.
       WHERE p.scope IN ('*', aside.family) AND p.until > :now AND NOT {is_partial_pause}
     )
   ORDER BY (SELECT priority FROM paused_mails WHERE family = aside.family ORDER BY seq LIMIT 1), family
@@ -44,7 +47,8 @@ WHERE seq IN (
   FROM freed
   CROSS JOIN outbox o INDEXED BY outbox_paused
     ON o.status = 'retry' AND o.cause = 'paused' AND o.family = freed.family
-  -- A pause for a provider's quota expires many times, so only a few mails are woken to probe it.
+  -- A pause for a provider's used-up quota expires many times before the quota is back, so only a few mails
+  -- (:probes_max) are resumed to test it.
   LIMIT iif(
     :lifted IS NULL
     AND EXISTS (

@@ -1,7 +1,7 @@
--- Makes the mails due that wait for a provider (with one of :causes), after a pause has ended. :family is set if the
--- pause covered only that family.
+-- Runs after a pause has ended, and resumes the mails that were waiting for a provider to become available. :causes
+-- lists the codes for such waits. :family is set if the pause covered only that family (kind of mail).
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 UPDATE outbox
 SET cause = 'pause_lifted', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
 WHERE seq IN (

@@ -1,6 +1,6 @@
--- Logs that an operator accounts for the mails that a day's reconciliation found missing. It runs before
--- accept_missing.sql. `recorded` counts the mails ever recorded, and `counted` those that exist or were deleted on
--- purpose.
+-- Logs that an operator accounts for the mails that the daily consistency check (reconciliation) found missing. It runs
+-- before accept_missing.sql. `recorded` counts the mails ever recorded, and `counted` those that exist or were deleted
+-- on purpose.
 --
 -- `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)

@@ -1,12 +1,16 @@
--- Finds the mails that a provider event with the unrecognised :message_id may be about: mails to its recipient that
--- :provider may have accepted without our learning their message id. Rust compares them with the event. The account is
--- ignored, because two versions may name it differently.
+-- Finds the mails that a provider event with an unrecognised :message_id may be about.
 --
--- - `receipts` holds the provider events.
+-- Example: a call to :provider timed out, so we never learned the mail's message id. Later an event reports a delivery
+-- to the same recipient. This statement returns such mails, and the caller compares their time and subject with the
+-- event. The provider account is ignored, because two deployments may name it differently.
+--
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 -- - `doubts` counts the attempts that the provider may have accepted.
 -- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
 -- - `window_anchor_at` is when the provider may first have seen the request.
 SELECT
+  -- {sent_twice} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
+  -- copy's request is then gone.
   {sent_twice}, o.status,
   iif(
     o.first_copy_provider IS NULL, o.window_anchor_at, (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)
@@ -24,18 +28,22 @@ SELECT
     OR EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id AND message_id = :message_id)
   ) AS has_the_id
 FROM outbox o
+-- {mails_to_recipient} lists the ids of the mails that have the person (:recipient_hash) as a recipient.
 WHERE o.id IN {mails_to_recipient}
   AND iif(
     o.first_copy_provider IS NULL,
+    -- The usual case: the mail has no message id, but may have been accepted, even if an operator decided otherwise.
     o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL,
     -- A mail that was sent twice is a candidate until events have supplied another id for each ambiguous attempt.
     (
+      -- The attempts at this provider that have no clear result, or that returned this very id.
       SELECT count(*)
       FROM attempts a
       WHERE a.outbox_id = o.id
         AND coalesce(a.provider, o.first_copy_provider) = :provider
         AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id)
     ) > (
+      -- The other message ids that are known only from events. Each explains one such attempt.
       SELECT count(DISTINCT r.message_id)
       FROM receipts r
       WHERE r.outbox_id = o.id

@@ -6,9 +6,8 @@
 -- the day's sent mails that have an event or expect none, `strays` its events without a mail, and `owed` the due mails
 -- that were still unsent or unknown. :without_reports lists the providers that send no events.
 --
--- - `receipts` holds the provider events.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `seq > 0` is always true, and makes SQLite search an index instead of scanning.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 SELECT
   :day AS day, :now AS at,
   coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,
@@ -37,6 +36,7 @@ SELECT
       UNION ALL
       SELECT 1
       FROM outbox INDEXED BY outbox_unknown
+      -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
       WHERE seq > 0 AND status = 'unknown' AND resolved_at IS NULL AND created_at < :end
     )
   ) AS owed

@@ -1,14 +1,14 @@
--- Recomputes the delivery state of sent mails, such as 'delivered' or 'bounced', from all their provider events, so
--- that the order of arrival does not matter. `Reach` in Rust applies the same rules to a single recipient.
+-- Recomputes the delivery state of sent mails from all their provider events, so that the order of arrival does not
+-- matter. For example, 'delivered' and 'complained' give 'complained' in either order. src/mail/recipient_results.rs
+-- applies the same rules to a single recipient.
 --
 -- :ranks maps each event type to its delivery state (`word`), its `rank`, and `worse`, which is the rank of a bad event
 -- and 0 for any other.
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
--- - A linked event without `processed_at` is one that this transaction is processing.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
+-- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 WITH touched (id) AS MATERIALIZED (
-  -- Step 1: the mails to recompute.
+  -- Step 1: the mails to recompute: those with new events, those of the events :event_ids, and the mail :id.
   SELECT outbox_id
   FROM receipts
   WHERE outbox_id IS NOT NULL AND processed_at IS NULL
@@ -26,14 +26,17 @@ said (id, person, news, at, detail, is_refusal) AS (
     (
       SELECT one.recipient_hash
       FROM outbox_recipients one
+      -- {event_is_about_one} is true if it is certain which of the mail's recipients the event `r` concerns.
       WHERE one.outbox_id = r.outbox_id AND one.recipient_hash = r.recipient_hash AND {event_is_about_one}
     ),
     r.news, r.at, r.detail, r.is_refusal
   FROM receipts r
+  -- {counts_for_delivery} leaves out events with another message id, with exceptions for a mail sent twice on purpose.
   JOIN outbox o ON o.id = r.outbox_id AND {counts_for_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
-  -- The stored delivery stands in for its event once that has been pruned.
+  -- The stored state stands in for its event once that has been deleted. The 1 (`is_refusal`) keeps a stored bounce
+  -- from being taken for an out-of-office reply below.
   SELECT id, NULL, delivery, delivery_at, delivery_detail, 1
   FROM outbox
   WHERE id IN (SELECT id FROM touched)
@@ -52,6 +55,7 @@ weighed AS (
     CASE
       -- A transient bounce that is not a refusal may be an out-of-office reply, so a delivery disproves it.
       WHEN said.detail = 'transient' AND NOT said.is_refusal
+        -- `max(condition) OVER` means "for any event": of this recipient (`own`), or of the whole `mail`.
         THEN max(k.value ->> 'word' = 'delivered') OVER own
           OR max(k.value ->> 'word' = 'delivered' AND said.person IS NULL) OVER mail
       -- An open or a click disproves any bounce but a permanent one.
@@ -83,4 +87,5 @@ WHERE outbox.id = news.id
   AND outbox.status = 'sent'
   -- This condition is redundant, but without it the planner scans the whole outbox.
   AND outbox.id IN (SELECT id FROM touched)
+  -- Write only if something has changed.
   AND (outbox.delivery, outbox.delivery_at, outbox.delivery_detail) IS NOT (news.word, news.at, news.detail)

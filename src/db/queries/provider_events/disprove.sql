@@ -1,8 +1,10 @@
--- Moves a mail from `sent` back to `unknown` if an operator entered a message id for it ('verdict_sent'), a new
--- provider event shows that the id belongs to another mail, and no event has confirmed the operator's entry.
+-- Corrects an operator's mistake when provider events arrive.
 --
--- - `receipts` holds the provider events.
--- - A linked event without `processed_at` is one that this transaction is processing.
+-- Example: the outcome of mail A was unknown, and an operator marked it as sent ('verdict_sent') with the message id X.
+-- A new event (`proof`) shows that X belongs to mail B, so A goes back to `unknown`.
+--
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
+-- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 UPDATE outbox
 SET
   status = 'unknown', cause = 'verdict_disproved', last_error = 'verdict_disproved', provider_message_id = NULL,
@@ -24,4 +26,5 @@ WHERE outbox.provider = proof.provider
   AND outbox.provider_message_id = proof.message_id
   AND outbox.id <> proof.id
   AND outbox.cause = 'verdict_sent'
+  -- No event has confirmed the operator's entry.
   AND outbox.delivery IS NULL

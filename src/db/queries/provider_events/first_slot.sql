@@ -9,6 +9,7 @@ SELECT max(
       SELECT p.next_free_at
       FROM json_each(:ids) j
       JOIN outbox o ON o.id = j.value
+      -- {look_up_provider} is the name of the provider to query about the mail `o`.
       JOIN pace p ON p.name = {look_up_provider}
       LIMIT 1
     ),

@@ -1,7 +1,7 @@
 -- Links earlier unmatched provider events to a mail whose message id a new event has just supplied (see prove.sql).
 --
--- - `receipts` holds the provider events.
--- - A linked event without `processed_at` is one that this transaction is processing.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
+-- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 UPDATE receipts
 SET outbox_id = proved.id
 FROM (

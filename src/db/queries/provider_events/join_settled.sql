@@ -1,7 +1,8 @@
--- Links provider events that arrived early to the mails in :changes, whose message ids this transaction has just
--- stored. The account under which an event arrived does not matter.
+-- A provider event can arrive before the response to the send is recorded, and then matches no mail. This statement
+-- links such events once the transaction has stored the message ids. Each item of :changes has a mail's `id` and its
+-- `message_id`. The provider account under which an event arrived does not matter.
 --
--- `receipts` holds the provider events.
+-- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 UPDATE receipts
 SET outbox_id = o.id
 FROM json_each(:changes) j

@@ -3,8 +3,7 @@
 -- clicks are stored only if an app reads events (`outbox_feed` has a row).
 --
 -- - `letters` holds each mail's content.
--- - `receipts` holds the provider events.
--- - `news` is the event type.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 UPDATE receipts
 SET details = (SELECT j.value -> 1 FROM json_each(:details) j WHERE j.value ->> 0 = receipts.event_id)
 WHERE event_id IN (SELECT value ->> 0 FROM json_each(:details))

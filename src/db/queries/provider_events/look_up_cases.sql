@@ -1,11 +1,16 @@
--- Reads what is needed to look up the mails :ids: their stored requests, and the period from `first_at` to `last_at` in
--- which they may have been accepted. A look-up queries the provider about a mail whose outcome is `unknown`. With
--- :due_only, only mails whose look-up is due count.
+-- Prepares a look-up: a search of the provider's list of sent mails for the mails :ids, whose outcome is unknown, for
+-- example after a timeout. It reads each mail's stored request, to compare with, and the period from `first_at` to
+-- `last_at` in which it may have been accepted. With :due_only, mails whose next look-up is not due are skipped.
+--
+-- `possible_attempts` are the attempts that the provider accepted or may have accepted.
 WITH asked AS MATERIALIZED (
   SELECT
+    -- {sent_twice} is the mail's id and template columns, plus its `content` if it was sent twice, because the first
+    -- copy's request is then gone.
+    -- {look_up_provider} is the name of the provider to query about the mail `o`.
     {sent_twice}, {look_up_provider} AS provider, o.provider_scope, o.look_ups, o.request_id, o.request_position,
     j.key AS place,
-    -- An attempt that was never closed may have lasted until its claim expired (:lease_ms).
+    -- An attempt without a recorded end may have lasted for as long as a Worker may hold a mail (:lease_ms).
     (
       SELECT max(coalesce(a.closed_at, a.planned_at + :lease_ms))
       FROM possible_attempts a
@@ -25,6 +30,7 @@ SELECT
   ) AS message_ids,
   (SELECT r.body FROM provider_requests r WHERE r.id = asked.request_id) AS request_body,
   (
+    -- The mail's index within the request, which may be a batch of several.
     SELECT iif(r.mails = 1, 0, asked.request_position)
     FROM provider_requests r
     WHERE r.id = asked.request_id
@@ -35,6 +41,7 @@ SELECT
   (
     SELECT c.provider_message_id
     FROM (
+      -- The candidates `c`: the next mails that finished. :call_ms allows for the duration of a call.
       SELECT s.*
       FROM outbox s
       WHERE s.settled_at > :call_ms + asked.last_at AND s.pruned_at IS NULL

@@ -10,6 +10,7 @@ FROM (
       AND resolved_at IS NULL
       AND look_up_at IS NULL
       AND look_ups < :look_ups_max
+      -- {look_up_provider} is the name of the provider to query about the mail `o`.
       AND {look_up_provider} IN (SELECT value FROM json_each(:providers))
     ORDER BY seq
     LIMIT :rows_max

@@ -1,5 +1,7 @@
--- Lists, for the details of a day's reconciliation, the mails accepted between :day and :end for which no provider
--- event has arrived. :without_reports lists the providers that send no events.
+-- Lists, for the details of the daily consistency check (reconciliation), the mails accepted between :day and :end for
+-- which no provider event has arrived. :without_reports lists the providers that send no events.
+--
+-- All lists of mails have the same columns, so `waits_until` is present but unused. `place` is for paging.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, seq AS place
 FROM outbox INDEXED BY outbox_undelivered
 WHERE status = 'sent'

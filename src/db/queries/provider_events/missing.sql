@@ -1,9 +1,13 @@
--- Lists the gaps in the outbox's sequence numbers, which are mails that have vanished. It reads every row, but only if
--- the reconciliation of :day found mails missing. It begins after the last mail that was deleted on purpose, because
--- earlier gaps are expected. `before` is the number that precedes a gap.
+-- Lists the ranges of mails that have vanished from the outbox, as gaps in its sequence numbers. For example, if 7 is
+-- followed by 11, then `before.seq` is 7, `first` is 8 and `last` is 10.
+--
+-- It reads every row, but only if the daily check of :day `counted` fewer mails than were ever `recorded`.
+--
+-- Begin after the last mail that was deleted on purpose, because earlier gaps are expected.
 WITH start (seq) AS (SELECT coalesce((SELECT highest_seq FROM outbox_deletion WHERE id = 1), 0))
 SELECT
   before.seq + 1 AS first,
+  -- If no mail follows, the gap ends at the highest number issued, which is `recorded`.
   coalesce((SELECT min(seq) FROM outbox WHERE seq > before.seq), day.recorded + 1) - 1 AS last
 FROM reconciliations day
 CROSS JOIN (SELECT seq FROM start UNION ALL SELECT seq FROM outbox WHERE seq > (SELECT seq FROM start)) AS before

@@ -1,5 +1,5 @@
--- Guard: refuses to resend an `unknown` mail that somebody has canceled, because the cancellation promised that it
--- would not be sent again. `called_off_at` marks a cancellation that could not take effect at once.
+-- Refuses to resend an `unknown` mail that somebody has canceled, because the cancellation promised that it would not
+-- be sent again. `called_off_at` marks a cancellation that could not take effect at once.
 --
 -- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)

@@ -1,8 +1,11 @@
--- Marks a mail as `sent` when a new provider event proves that it was accepted, whatever its state is and whoever holds
--- its claim. OR IGNORE skips a mail whose message id belongs to another mail; prove_conflict.sql handles that case.
+-- Marks a mail as `sent` when a new provider event proves that it was accepted. For example, the call timed out and the
+-- mail waits for a retry, but then 'delivered' arrives. This applies in any state, even while a Worker holds the mail
+-- (`claim_token`).
 --
--- - `receipts` holds the provider events.
--- - A linked event without `processed_at` is one that this transaction is processing.
+-- OR IGNORE skips a mail whose message id belongs to another mail; prove_conflict.sql handles that case.
+--
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
+-- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 -- - `doubts` counts the attempts that the provider may have accepted.
 -- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
 -- - `suspect` and the `lone_` columns track whether a mail crashes Workers.
@@ -10,6 +13,7 @@ UPDATE OR IGNORE outbox
 SET
   status = 'sent',
   cause = iif(proof.is_early, 'accepted', 'proved_by_receipt'),
+  -- `is_early` (see below) is 1 if an attempt is still running, and so has not been counted yet.
   attempt_count = attempt_count + proof.is_early, provider_message_id = proof.message_id,
   -- For a mail that was sent twice, the event determines which provider the id belongs to.
   provider = coalesce(iif(first_copy_provider IS NULL, outbox.provider, NULL), proof.provider),
@@ -20,6 +24,7 @@ SET
 FROM (
   SELECT
     r.outbox_id AS id,
+    -- min() picks one value if a mail has several new events. `provider_scope` is the provider account.
     min(r.message_id) AS message_id,
     min(r.provider) AS provider,
     min(r.provider_scope) AS provider_scope,

@@ -1,9 +1,9 @@
--- Marks a mail as `unknown` if a new provider event shows that it was accepted under a message id that belongs to
--- another mail. Those are the mails that prove.sql has just left without a message id. An unresolved mail that is
--- already `unknown` gets this cause too.
+-- Runs right after prove.sql, which gives each mail the message id from its new provider events (`proof`). If a mail
+-- still has none, that id already belongs to another mail. This statement stops sending such a mail, and marks it as
+-- `unknown` for an operator to decide.
 --
--- - `receipts` holds the provider events.
--- - A linked event without `processed_at` is one that this transaction is processing.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
+-- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 -- - `suspect` and the `lone_` columns track whether a mail crashes Workers.
 UPDATE outbox
 SET
@@ -22,4 +22,5 @@ FROM (
 ) AS proof
 WHERE outbox.id = proof.id
   AND outbox.provider_message_id IS NULL
+  -- A mail that is already `unknown` gets this cause too, unless an operator has dealt with it.
   AND (outbox.status <> 'unknown' OR (outbox.cause <> 'message_id_conflict' AND outbox.resolved_at IS NULL))

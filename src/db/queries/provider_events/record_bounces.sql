@@ -1,27 +1,32 @@
--- Stores a bounce event for each recipient that an SMTP server refused while it accepted, or may have accepted, the
--- mail for others. This statement runs when the consumer records its results: :changes has an item `c` for each mail
--- concerned. Without a message id, such an event proves no acceptance.
+-- Runs when the results of sends are recorded. An SMTP server can refuse some recipients and accept the mail for the
+-- rest; this statement stores a bounce event for each refused recipient.
+--
+-- Each item `c` of :changes is the result for one mail. Each item `one` of its `bounces` has a recipient's `hash` and
+-- the server's `reply`. If the server's final response was lost, the event has no message id, and so proves no
+-- acceptance.
 --
 -- - `letters` holds each mail's content.
--- - `receipts` holds the provider events.
--- - `news` is the event type.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 INSERT INTO receipts (
   event_id, news, detail, at, received_at, provider, provider_scope, message_id, tagged_id, recipient_hash,
   is_exact, is_refusal, outbox_id, details
 )
 SELECT
+  -- The event's id is made of attempt and recipient, so a repeated transaction adds nothing.
   (c.value ->> 'attempt') || '.' || (one.value ->> 'hash'),
   'bounced',
   -- Apps drop an address after a permanent bounce, so only a nonexistent address (`is_unknown`) gets one.
   iif(one.value ->> 'is_unknown', 'permanent', 'transient'),
   -- Apps order events by time, so the bounce is dated a millisecond after the acceptance.
   :now + 1,
+  -- `1, 1`: the event is certainly about this recipient (`is_exact`), and is no out-of-office reply (`is_refusal`).
   :now, o.provider, o.provider_scope, o.provider_message_id, o.id, one.value ->> 'hash', 1, 1, o.id,
   -- The server's text is personal data, so it is stored only while the content exists.
   (SELECT json_object('message', one.value ->> 'reply') FROM letters WHERE outbox_id = o.id)
 FROM json_each(:changes) c
 CROSS JOIN outbox o ON o.id = c.value ->> 'id'
 CROSS JOIN json_each(c.value -> 'bounces') one
+-- Only if this result was applied to the mail: its row has the same excluded recipients and message id.
 WHERE c.value ->> 'leaves_out' = o.left_out
   AND o.provider_message_id IS c.value ->> 'message_id'
   AND o.provider IS NOT NULL

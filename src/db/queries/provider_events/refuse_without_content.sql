@@ -1,4 +1,4 @@
--- Guard: refuses an operator's request to send the mail :id again if its content has been deleted.
+-- Refuses an operator's request to send the mail :id again if its content has been deleted.
 --
 -- - Any row inserted into `guards` violates a constraint, which aborts the transaction.
 -- - `letters` holds each mail's content.

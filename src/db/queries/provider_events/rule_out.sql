@@ -5,4 +5,6 @@ UPDATE attempts
 SET ruled_out_at = :now
 WHERE outbox_id = :id
   AND ruled_out_at IS NULL
+  -- The outcomes that leave acceptance open: none recorded, an unclear one, or the provider's response that it already
+  -- has a request with this idempotency key.
   AND (outcome IS NULL OR outcome IN ('ambiguous', 'in_progress', 'payload_conflict'))

@@ -1,8 +1,8 @@
 -- Records the event 'duplicate_seen', once, if a provider event has a different message id than its mail, which means
 -- that the mail was sent twice. If that was intended, only a third id counts.
 --
--- - `receipts` holds the provider events.
--- - A linked event without `processed_at` is one that this transaction is processing.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
+-- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 -- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
 INSERT INTO events (outbox_id, from_status, to_status, cause, at)
 SELECT DISTINCT o.id, o.status, o.status, 'duplicate_seen', :now

@@ -1,9 +1,9 @@
--- Records the mail :new_id as a resend of the mail :id, for the verdict `send_again`. A verdict is an operator's
--- decision about a mail whose outcome is `unknown`. The resend is rendered again, and checked for suppressions and
--- deadlines as usual. The app's keys stay with the first mail, so a repeated intent still finds that mail.
+-- Runs when an operator decides to resend the mail :id, whose outcome is unknown. It inserts the new mail :new_id,
+-- which is rendered and checked for blocked addresses and deadlines as usual. The app's deduplication keys stay with
+-- the first mail, so a repeated request from the app still finds that one.
 --
 -- - `letter_bytes` is the size of the content and its attachments.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 INSERT INTO outbox (
   id, family, template, revision, resend, resend_of, fingerprint, fingerprint_version, fingerprint_secret_id,
   recipient_hash, idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes,

@@ -1,5 +1,5 @@
--- Guard: refuses a verdict unless the mail is still `unknown` and unresolved. A verdict is an operator's decision about
--- a mail whose outcome is `unknown`.
+-- Refuses a verdict unless the mail is still `unknown` and unresolved. A verdict is an operator's decision about a mail
+-- whose outcome is `unknown`.
 --
 -- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)

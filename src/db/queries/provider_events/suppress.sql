@@ -1,22 +1,28 @@
--- Permanently suppresses, for all families ('*'), the recipients of new complaints and permanent bounces.
+-- Runs when provider events arrive, and blocks (suppresses) the recipients of complaints and permanent bounces. The
+-- suppression has no end, and covers every family ('*').
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
--- - A linked event without `processed_at` is one that this transaction is processing.
--- - `left_out` lists the positions of the recipients who are excluded from the mail.
--- - From `spares_from` on, a suppression lets `requested` families, such as password resets, through.
+-- A bounce blocks everything. A complaint about a newsletter, say, still allows mail that the person asks for, such as
+-- password resets. `spares_from` is when that exemption begins (0 for at once, NULL for never), and `complained_about`
+-- lists the families that stay blocked anyway.
+--
+-- `receipts` holds the provider events, with their type in the column `news`. The subquery `news` has those that call
+-- for a suppression. `fact_at` is when the cause of the suppression occurred.
+--
+-- A family is a kind of mail, such as a password reset.
 INSERT INTO suppressions (
   recipient_hash, family, reason, until, created_at, fact_at, news_at, outbox_id, spares_from, complained_about
 )
 SELECT
   news.recipient_hash, '*',
+  -- Over a recipient's events, max() means "any is a complaint", and min() "all are".
   iif(max(news.complained), 'complained', 'bounced'),
   NULL, :now, max(news.at), max(news.at), min(news.outbox_id),
-  -- If there are only complaints, `requested` families are exempt, except those complained about.
+  -- The exemption applies only if there is no bounce.
   iif(min(news.complained), 0, NULL),
   iif(min(news.complained), group_concat(DISTINCT news.family), NULL)
 FROM (
-  -- Events with a mail. An event that names nobody (`of_the_row`) is about the mail's only recipient.
+  -- Unprocessed events with a mail. An event that names nobody (`of_the_row`) is about the mail's only recipient,
+  -- unless recipients were excluded from the mail (`left_out`).
   SELECT
     coalesce(r.recipient_hash, iif(r.of_the_row AND o.left_out IS NULL, o.recipient_hash, NULL)) AS recipient_hash,
     r.news = 'complained' AS complained, r.at, r.outbox_id, o.family
@@ -24,6 +30,7 @@ FROM (
   JOIN outbox o ON o.id = r.outbox_id
   WHERE r.outbox_id IS NOT NULL
     AND r.processed_at IS NULL
+    -- {event_is_about_one} is true if it is certain which of the mail's recipients the event `r` concerns.
     AND {event_is_about_one}
     AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
   UNION ALL
@@ -57,6 +64,7 @@ GROUP BY news.recipient_hash
 -- an end, so a repeated or older event cannot undo an operator's change.
 ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
+  -- A complaint outranks other reasons while the suppression is not lifted. Otherwise the newer event decides.
   reason = CASE
     WHEN lifted_at IS NULL AND reason = 'complained' THEN reason
     WHEN excluded.news_at > coalesce(news_at, 0) OR (lifted_at IS NULL AND excluded.reason = 'complained')
@@ -72,8 +80,10 @@ SET
   fact_at = iif(excluded.news_at > coalesce(news_at, 0), excluded.fact_at, fact_at),
   -- The exemption begins only when a stricter suppression in force would have ended.
   spares_from = iif(
+    -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
     {suppression_in_force} AND excluded.spares_from IS NOT NULL, coalesce(spares_from, until), excluded.spares_from
   ),
+  -- Append to the list. A bounce has NULL here, which clears it.
   complained_about = iif(
     {suppression_in_force}, coalesce(complained_about || ',', ''), ''
   ) || excluded.complained_about,

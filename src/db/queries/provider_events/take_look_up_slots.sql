@@ -1,11 +1,12 @@
--- Reserves :calls_max rate limit slots for the look-up of each of the mails :ids, unless the first slot is more than
--- :latest_ms away. A look-up queries the provider about a mail whose outcome is `unknown`. With :due_only, only mails
--- whose look-up is due count.
+-- Reserves rate limit capacity before querying a provider about the mails :ids, whose outcome is unknown (a look-up).
+-- With :due_only, mails whose next look-up is not due are skipped.
 --
--- `pace` holds each rate limit bucket with the time of its next free slot.
+-- `pace.next_free_at` is when the provider may next be called, and each reserved call advances it by :interval_ms. For
+-- example, 2 mails with up to 3 calls each (:calls_max) at 500 ms advance it by 3 seconds.
 INSERT INTO pace (name, next_free_at)
 SELECT asked.provider, max(:now, coalesce(p.next_free_at, 0)) + asked.calls * :interval_ms
 FROM (
+  -- {look_up_provider} is the name of the provider to query about the mail `o`.
   SELECT min({look_up_provider}) AS provider, count(*) * :calls_max AS calls
   FROM json_each(:ids) j
   JOIN outbox o ON o.id = j.value
@@ -14,6 +15,7 @@ FROM (
 LEFT JOIN pace p ON p.name = asked.provider
 WHERE asked.calls > 0
   AND asked.provider IS NOT NULL
+  -- Nothing is reserved if there is no rate limit, or if the first call would have to wait more than :latest_ms.
   AND :interval_ms > 0
   AND coalesce(p.next_free_at, 0) <= :now + :latest_ms
 ON CONFLICT (name) DO UPDATE

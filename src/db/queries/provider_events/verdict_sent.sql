@@ -1,7 +1,7 @@
 -- Marks an `unknown` mail as `sent`, with the message id that an operator has entered. A unique index refuses an id
 -- that another mail has. That index includes provider and account (`provider_scope`), so both are set.
 --
--- - `receipts` holds the provider events.
+-- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 -- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
 UPDATE outbox
 SET

@@ -1,15 +1,14 @@
--- Chooses the mails to delete from the next page, and stores their ids in `chosen` for the statements that follow. With
--- DELETE_AFTER_DAYS, the relay deletes old mails in passes through the outbox, a page in each transaction. `goes` is
--- true for a pruned mail that ended by :ended_until and that nothing needs any more.
---
--- - `receipts` holds the provider events.
--- - The apps' event feed begins after the event `kept_after`.
+-- Chooses old mails to delete for the setting DELETE_AFTER_DAYS. A periodic job walks through the outbox, one page in
+-- each transaction, and keeps its position (`after_seq`) and totals in the single row of `outbox_deletion`. This
+-- statement stores the ids in `chosen`, and the following statements delete them.
 WITH page AS MATERIALIZED (
   SELECT
     o.seq, o.id, o.created_at,
+    -- `goes` is whether the mail can be deleted. Each WHEN is a reason to keep it.
     CASE
+      -- Its content has not been removed yet, or it is too recent.
       WHEN o.pruned_at IS NULL OR max(o.settled_at, coalesce(o.not_before, 0)) > :ended_until THEN 0
-      -- Without its keys, a repeated intent or a lower revision would be sent until the deadline.
+      -- Until its deadline, the row keeps an app's repeated or outdated request from being sent.
       WHEN o.not_after > :now THEN 0
       -- The reported states of an original and its copies depend on each other.
       WHEN coalesce(o.resend_of, o.copy_of) IS NOT NULL
@@ -18,17 +17,21 @@ WITH page AS MATERIALIZED (
         THEN 0
       -- The mail is evidence for an unfinished mail of the same request.
       WHEN EXISTS (SELECT 1 FROM provider_requests WHERE id = o.request_id) THEN 0
+      -- A form's record refers to it.
       WHEN EXISTS (SELECT 1 FROM invitations WHERE outbox_id = o.id)
         OR EXISTS (SELECT 1 FROM pledges WHERE outbox_id = o.id)
         OR EXISTS (SELECT 1 FROM applications WHERE outbox_id = o.id)
         THEN 0
+      -- It still has provider events, such as a bounce.
       WHEN EXISTS (SELECT 1 FROM receipts WHERE outbox_id = o.id) THEN 0
-      -- The statistics, the feed or the webhook may still need one of its events.
+      -- One of its events has yet to be counted, can still be fetched by apps (after `kept_after`), or waits for an
+      -- app's webhook (`outbox_deliveries`).
       ELSE NOT EXISTS (
         SELECT 1
         FROM events e
         WHERE e.outbox_id = o.id
           AND (
+            -- {counted_events} is the `seq` of the last event that the delivery statistics have counted.
             e.seq > {counted_events}
             OR e.seq > (SELECT kept_after FROM outbox_feed WHERE id = 1)
             OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = e.seq)

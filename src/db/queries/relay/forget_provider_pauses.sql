@@ -1,9 +1,10 @@
--- Deletes the pauses of providers that an operator has lifted, or that are not among :scopes any more. :scopes is empty
--- if there is no fallback provider. The relay runs this statement every minute. A delayed run leaves pauses newer than
--- :now alone, because they may come from a version with other providers.
+-- Runs every minute, and deletes obsolete pauses of single providers: those that an operator has lifted, and those of
+-- providers that are not configured any more. :scopes lists the configured ones as 'provider:NAME', and is empty if
+-- there is no fallback provider.
 --
 -- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 DELETE FROM pauses
 WHERE scope LIKE 'provider:%'
+  -- A delayed run leaves newer pauses alone, because they may come from a deployment with other providers.
   AND created_at <= :now
   AND ((strikes = 0 AND until <= :now) OR scope NOT IN (SELECT value FROM json_each(:scopes)))

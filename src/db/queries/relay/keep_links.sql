@@ -1,14 +1,15 @@
--- Saves the recipient and family of mails that are about to be deleted, so that unsubscribe links which contain only a
--- mail's id keep working. A mail is skipped if it cannot have been sent, or if `standalone_request` matches its
--- request's hash, which means that the request had no such link.
---
--- `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- Keeps unsubscribe links working after old mails are deleted. Some links contain only a mail's id, so this statement
+-- saves the recipient and family (kind of mail) of each mail about to be deleted (`chosen`) that may have carried one.
 INSERT INTO outbox_links (outbox_id, recipient_hash, family)
 SELECT o.id, o.recipient_hash, o.family
 FROM json_each((SELECT chosen FROM outbox_deletion WHERE id = 1)) j
 CROSS JOIN outbox o ON o.id = j.value
+-- The mail was sent a second time on purpose, so its first copy may have arrived with such a link.
 WHERE o.first_copy_provider IS NOT NULL
   OR (
+    -- The mail was sent, or only an operator's judgment says that it was not.
     (o.status = 'sent' OR o.cause = 'verdict_not_sent')
+    -- `standalone_request` is the start of the provider request's hash if that request had no such link. It may be
+    -- NULL.
     AND (o.standalone_request = substr(o.request_sha256, 1, 8)) IS NOT TRUE
   )

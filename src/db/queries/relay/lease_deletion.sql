@@ -1,6 +1,9 @@
--- Returns a row if this run of the relay should delete old mails (DELETE_AFTER_DAYS), and keeps other runs from
--- starting too. If the deletion then fails, it is retried at :rests_until. Before the first success it is retried at
--- the later :retry_at, because building its indexes may take too long and hold up all mail.
+-- Decides whether this run of the periodic job deletes old mails (DELETE_AFTER_DAYS). If the deletion is due, it
+-- returns a row and moves `due_at` into the future, which keeps other runs from starting too.
+--
+-- The new `due_at` is also when a failed deletion is retried: normally after the usual interval (:rests_until). If no
+-- mail was ever deleted, it is the later :retry_at, because the first deletion builds indexes, which may take too long
+-- and hold up all mail.
 INSERT INTO outbox_deletion (id, due_at)
 VALUES (1, :retry_at)
 ON CONFLICT (id) DO UPDATE

@@ -1,8 +1,8 @@
--- Marks the mails whose content the prune_resolved statements have just deleted. This statement applies the retention
--- to `unknown` mails that an operator resolved by :settled_until, by sending them again. A trigger then deletes their
--- stored provider requests, unless other mails still need them.
+-- Sets `letter_gone` ("content deleted") on the mails whose content the prune_resolved_*.sql statements have just
+-- deleted. A trigger then deletes their stored provider requests, unless other mails still need them.
 --
--- `letter_gone` is 1 once the content of a resolved mail has been deleted.
+-- A mail is resolved when its outcome is unknown and an operator has sent it again. Its retention counts from then, and
+-- is over if that was by :settled_until.
 UPDATE outbox
 SET letter_gone = 1
 WHERE id IN (

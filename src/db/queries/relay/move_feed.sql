@@ -1,8 +1,8 @@
--- Drops expired events from the apps' event feed, by advancing its start at most :rows_max rows. It stops before the
--- first event that is within the retention (after :settled_until), or that the webhook's cursor (`webhook_after`) has
--- not passed.
+-- Expires old events during the periodic cleanup. Apps can fetch the rows of `events` whose `seq` is above
+-- `kept_after`, and this statement raises that bound by at most :rows_max.
 --
--- The apps' event feed begins after the event `kept_after`.
+-- Example: `kept_after` is 100, and event 140 is the first that is too recent to expire (after :settled_until).
+-- `kept_after` becomes 139.
 UPDATE outbox_feed
 SET kept_after = moved.seq
 FROM (
@@ -17,6 +17,7 @@ FROM (
       ),
       kept_after + :rows_max
     ),
+    -- Never pass the last event that was scheduled for the apps' webhooks or, without a webhook, the newest event.
     coalesce(webhook_after, (SELECT max(seq) FROM events))
   ) AS seq
   FROM outbox_feed

@@ -1,4 +1,4 @@
--- Deletes the rate limit buckets that have been idle since :full_since. The relay runs this statement every minute.
+-- Deletes the rate limit buckets that have been idle since :full_since. It runs every minute.
 --
 -- `pace` holds each rate limit bucket with the time of its next free slot.
 DELETE FROM pace

@@ -1,7 +1,6 @@
--- Deletes the webhook deliveries of events that are past their retention, once their retries must have ended (they
--- began by :tried_until).
---
--- The apps' event feed begins after the event `kept_after`.
+-- Deletes old rows of `outbox_deliveries`, the events that have yet to be posted to an app's webhook, during the
+-- periodic cleanup. A row is deleted once its event has expired (all events up to `kept_after` have), and its retries
+-- began so long ago (by :tried_until) that they must have ended.
 DELETE FROM outbox_deliveries
 WHERE event_seq IN (
   SELECT event_seq

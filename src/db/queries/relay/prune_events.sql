@@ -2,7 +2,7 @@
 -- :settled_until.
 --
 -- - In `events`, `news` is the type of a provider event or unsubscription, and NULL for a change of state.
--- - The apps' event feed begins after the event `kept_after`.
+-- - The feed is the part of `events` that apps can still fetch: the rows after `kept_after`.
 DELETE FROM events
 WHERE
   outbox_id IN (
@@ -19,6 +19,7 @@ WHERE
     WHERE later.outbox_id = events.outbox_id AND later.news IS NULL
   )
   -- Events that the delivery statistics have not counted stay.
+  -- {counted_events} is the `seq` of the last event that the delivery statistics have counted.
   AND seq <= {counted_events}
   -- Events that are still in the feed or wait for the webhook stay.
   AND NOT EXISTS (
@@ -26,6 +27,8 @@ WHERE
     FROM events e, outbox_feed feed
     WHERE e.seq = events.seq
       AND feed.id = 1
+      -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
+      -- 'sent' or 'failed'.
       AND {is_for_app}
       AND (e.seq > feed.kept_after OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = e.seq))
   )

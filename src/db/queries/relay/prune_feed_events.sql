@@ -1,11 +1,12 @@
--- Deletes the feed's rows for provider events and unsubscriptions once they have left the feed, unless they still wait
--- for the webhook. It does nothing unless move_feed.sql, which runs just before, has advanced the feed (`changes() >
--- 0`).
+-- Deletes expired rows of `events` that existed only to notify apps: provider events and unsubscriptions, which have
+-- their type in `news`. Changes of a mail's state stay.
 --
--- - In `events`, `news` is the type of a provider event or unsubscription, and NULL for a change of state.
--- - The apps' event feed begins after the event `kept_after`.
+-- It runs right after move_feed.sql, which expires events by raising `kept_after`.
 DELETE FROM events
+-- If move_feed.sql changed nothing, this bound is NULL and no row matches.
 WHERE seq <= (SELECT kept_after FROM outbox_feed WHERE id = 1 AND changes() > 0)
+  -- `kept_after` rose by at most :rows_max, so earlier runs have covered the older rows.
   AND seq > (SELECT kept_after - :rows_max FROM outbox_feed WHERE id = 1)
   AND news IS NOT NULL
+  -- An event stays while it has yet to be posted to an app's webhook.
   AND NOT EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = events.seq)

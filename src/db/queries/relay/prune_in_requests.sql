@@ -1,5 +1,9 @@
--- Erases old mails from stored batch requests that are kept only for their `unknown` mails. This is a step of pruning,
--- which removes the personal data of mails that ended by :settled_until.
+-- Erases old mails from stored batch requests, which contain several mails. Such a request outlives a mail if the
+-- outcome of another is still unknown. This is a step of pruning, which removes the personal data of mails that ended
+-- by :settled_until.
+--
+-- {erase_from_requests} is the UPDATE that blanks each mail of `mail` in its batch's JSON body, provided that the batch
+-- will never be sent again.
 WITH mail (id) AS (
   SELECT id
   FROM outbox

@@ -1,7 +1,6 @@
 -- Deletes the provider events that are past the retention (received by :received_until).
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
+-- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 DELETE FROM receipts
 WHERE event_id IN (
   SELECT event_id

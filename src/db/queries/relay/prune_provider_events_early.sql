@@ -1,7 +1,7 @@
--- Deletes the provider events of mails that are about to be pruned early, to free space in the database. A provider
--- event stays if an event for the app still refers to it.
+-- Frees space in the database by deleting the provider events of the oldest finished mails before their retention
+-- period is over. A provider event stays if it is unprocessed, or if an event for the app still refers to it.
 --
--- `receipts` holds the provider events.
+-- `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 DELETE FROM receipts
 WHERE
   outbox_id IN (

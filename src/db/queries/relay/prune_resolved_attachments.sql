@@ -1,5 +1,5 @@
--- Deletes the attachments of resolved mails. This statement applies the retention to `unknown` mails that an operator
--- resolved by :settled_until, by sending them again.
+-- Deletes the attachments of resolved mails after the retention period. A mail is resolved when its outcome is unknown
+-- and an operator has sent it again. Its retention counts from then, and is over if that was by :settled_until.
 --
 -- `letter_gone` is 1 once the content of a resolved mail has been deleted.
 DELETE FROM attachments

@@ -1,7 +1,9 @@
--- Deletes the links to the secrets of resolved mails. This statement applies the retention to `unknown` mails that an
--- operator resolved by :settled_until, by sending them again.
+-- Deletes the `letter_secrets` rows of resolved mails after the retention period. A mail is resolved when its outcome
+-- is unknown and an operator has sent it again. Its retention counts from then, and is over if that was by
+-- :settled_until.
 --
--- - `letter_secrets` links a fact (a key without its revision) to the mails that carry its one-time codes or links.
+-- - `letter_secrets` records which mails carry the one-time codes or links for an app's key (`fact`), so that a
+--   corrected version of the mail can repeat them.
 -- - `letter_gone` is 1 once the content of a resolved mail has been deleted.
 DELETE FROM letter_secrets
 WHERE outbox_id IN (

@@ -1,7 +1,8 @@
--- Deletes the links to the secrets of old mails. This is a step of pruning, which removes the personal data of mails
+-- Deletes the `letter_secrets` rows of old mails. This is a step of pruning, which removes the personal data of mails
 -- that ended by :settled_until.
 --
--- `letter_secrets` links a fact (a key without its revision) to the mails that carry its one-time codes or links.
+-- `letter_secrets` records which mails carry the one-time codes or links for an app's key (`fact`), so that a corrected
+-- version of the mail can repeat them.
 DELETE FROM letter_secrets
 WHERE outbox_id IN (
   SELECT id

@@ -1,13 +1,13 @@
--- Makes held mails due once the settings allow them again. The relay runs this statement every minute. It searches by
--- family and by account, so mails that still have to wait cost nothing.
+-- Runs every minute, and resumes the mails that were waiting for a change of the settings. It searches by family (kind
+-- of mail) and by provider account, so mails that still have to wait cost nothing.
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 UPDATE outbox
 SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
 WHERE seq IN (
   SELECT seq
   FROM (
-    -- Mails whose family is live again (0 in :held_families).
+    -- Mails whose family is switched on again. :held_families maps each family to 1 (sending is off) or 0.
     SELECT o.seq
     FROM json_each(:held_families) h
     CROSS JOIN outbox o INDEXED BY outbox_held ON o.status = 'retry' AND o.cause = 'held' AND o.family = h.key

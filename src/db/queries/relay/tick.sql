@@ -1,11 +1,12 @@
--- Records a run of the relay (a tick) for `/health`, and returns how many mails are still due. The count stops at 1000,
--- which is enough to show a backlog, and leaves out bulk mails that wait to be queued.
+-- Records a run (tick) of the relay (the job that runs every minute) for `/health`, and returns how many mails are
+-- still due. The count stops at 1000, which is enough to show a backlog, and leaves out bulk mails that wait to be
+-- queued.
 --
 -- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
+-- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 INSERT INTO relay_health (id, last_tick_at, published, settled, remaining, broker_error)
 SELECT
+  -- :published counts the mails that this run queued. `broker_error` is the queue's error, if it reported one.
   1, :now, :published, :moved,
   (
     SELECT count(*)
@@ -13,12 +14,14 @@ SELECT
       SELECT 1
       FROM outbox INDEXED BY outbox_due_single
       WHERE relay_at IS NOT NULL
+        -- The condition of the partial index, which leaves out bulk mails (mass mailings) that wait to be queued.
         AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))
         AND relay_at <= :now
       LIMIT 1000
     )
   ),
   :broker_error
+-- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
 ON CONFLICT (id) DO UPDATE
 SET
