@@ -12,7 +12,9 @@ const WORKER_FILES = ['index.js', 'worker.js', 'index_bg.wasm'];
 export interface Build {
   /** The entry module of the Worker, built with benches/families.toml. */
   main: string;
+  /** The path of its wrangler.toml. */
   config: string;
+  /** The queue consumer's settings from that file. */
   consumer: Consumer;
   /** Whether this version supports the Durable Object as its database. */
   hasObject: boolean;
@@ -83,7 +85,10 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
   };
 }
 
-/** The name of each statement by its text, with the fragments spliced in as `src/db/query.rs` does. */
+/**
+ * Maps the text of each SQL statement to its file's name. A `{name}` in a statement is replaced by fragments/name.sql,
+ * as the Worker does.
+ */
 function statementNames(folder: string): Map<string, string> {
   const text = (path: string): string =>
     readFileSync(join(folder, path), 'utf8')

@@ -43,12 +43,15 @@ async function recording(stack: Stack, variables: Record<string, string>) {
   return { provider, outbox, recorder, during, send };
 }
 
+/**
+ * Counts the rows for one mail, from its request to its two provider events (sent, delivered) and its later pruning.
+ */
 export async function rows(stack: Stack): Promise<Line[]> {
   const { outbox, recorder, send } = await recording(stack, {});
   // A second database is kept one step behind, so that `indexEntries` can run the same statements again.
   const twin = await stack.sqld();
   const lines: Line[] = [];
-  // The first mail of a family also writes the rows that later ones update.
+  // Warm up: the first mail of each family (kind of mail) also creates rows that later mails only update.
   const earlier = [await send('ordinary', 1), await send('sign_in', 1)];
   await playBack(twin, earlier.flat());
   for (const [family, what] of [
@@ -73,6 +76,7 @@ export async function rows(stack: Stack): Promise<Line[]> {
     {
       what: 'Rows written for one mail when its retention ends',
       unit: '',
+      // Each element of `requestsByMail` stands for one mail.
       sealpost: (await prunedRows(outbox, recorder.requests)) / earlier.length,
     },
   ];
@@ -90,8 +94,10 @@ export async function prunedRows(outbox: Outbox, requests: Recorded[]): Promise<
     await outbox.untilIdle();
     return sum(flat(requests.slice(from)), 'written');
   };
+  // The first cron run finishes any outstanding work, the second prunes, and the third is idle.
   await tickAfter(0);
   const pruning = await tickAfter(PAST_RETENTION_MS);
+  // The table `letters` holds the mails' content.
   if (Number(await outbox.sql('SELECT count(*) FROM letters')) > 0) throw new Error('one tick did not prune all mails');
   return pruning - (await tickAfter(PAST_RETENTION_MS));
 }
@@ -114,6 +120,8 @@ function printStatements({ run }: Stack, requests: Recorded[], entries: Map<Stat
  */
 async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<Statement, string[]>> {
   const statements = flat(requests).filter((each) => each.written > 0);
+  // `definition` is the " ON table (columns)" of each index. The index behind a UNIQUE or PRIMARY KEY constraint has no
+  // SQL text, so its definition is rebuilt from its columns.
   const { rows: indexes } = await createClient({ url: sqldUrl }).execute(`SELECT name, coalesce(
     substr(sql, instr(sql, name) + length(name)),
     ' ON ' || tbl_name || ' (' || (SELECT group_concat(i.name) FROM pragma_index_info(s.name) i) || ')') AS definition
@@ -127,6 +135,7 @@ async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<
       { sql: 'ROLLBACK' },
     ];
     const body = JSON.stringify({ requests: [...stmts.map((stmt) => ({ type: 'execute', stmt })), { type: 'close' }] });
+    // Skip the results of BEGIN and CREATE INDEX.
     const again = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
     for (const [index, each] of statements.entries()) {
       const more = (again[index]?.written ?? 0) - each.written;

@@ -1,5 +1,7 @@
 //! Checks that sending a mail does not get more expensive as the database or the backlog grows, up to a million stored
 //! mails. Fails if the rows read per mail grow by more than a tenth. Run it with `npm run bench -- --only growth`.
+//!
+//! A `TestWorld` is a whole Sealpost in this process, with its own database, queue, provider and simulated clock.
 
 #![allow(
     dead_code,
@@ -46,6 +48,8 @@ async fn in_a_backlog() {
     let mut most = Vec::new();
     for waiting in BACKLOGS {
         println!("draining {waiting} mails under a rate limit");
+        // `release` sends a backlog of this size. It reports the rows read (`visited`) and the mails (`rows`) for each
+        // tenth of the backlog (`parts`).
         let drained = release(waiting).await;
         assert_eq!((drained.unsent, drained.twice), (0, 0));
         let tenths = drained.parts.iter();
@@ -54,9 +58,11 @@ async fn in_a_backlog() {
         println!("{percent:.1} % of the rate limit used; rows for a mail in each tenth: {rows:?}");
         most.push(rows.into_iter().max().expect("tenths"));
     }
+    // The larger backlog may cost at most 10 % more per mail than the smaller one.
     assert!(most[1] * 10 <= most[0] * 11, "{most:?}");
 }
 
+/// Compares the cost of a mail in databases of each size: for mails sent singly, and for mails sent in batches.
 async fn beside_stored_mails() {
     let mut worlds = Vec::new();
     for stored in STORED {
@@ -79,6 +85,7 @@ async fn beside_stored_mails() {
 /// Creates a database with `stored` mails that were sent over a week ago. The first thousand are really sent, and the
 /// rest are copies of their rows.
 async fn filled(stored: usize) -> TestWorld {
+    // No rate limits or quiet hours, and one provider call at a time.
     let mut settings = vec![("PACE_PER_SECOND", "0"), ("PACE_PER_DOMAIN_PER_MINUTE", "0")];
     settings.extend(ONE_BY_ONE);
     let mut world = TestWorld::with(config_with(&settings)).await;
@@ -86,6 +93,7 @@ async fn filled(stored: usize) -> TestWorld {
     for request in 0..STORED[0] / REQUEST_MAILS {
         send(&world, &format!("old{request}"), "notice").await;
     }
+    // Let eight days pass, one day at a time.
     world
         .run_for(Duration::from_secs(8 * 86_400), Duration::from_secs(86_400))
         .await;
@@ -95,9 +103,11 @@ async fn filled(stored: usize) -> TestWorld {
         .sql("SELECT sql FROM sqlite_schema WHERE name = 'outbox_recorded'", vec![])
         .await;
     world.sql("DROP TRIGGER outbox_recorded", vec![]).await;
+    // `copy_rows` appends a suffix to the listed columns, to keep them unique.
     let differ = "'id', 'idempotency_key', 'provider_message_id', 'recipient_hash'";
     copy_rows(&world, "outbox", differ, copies).await;
     copy_rows(&world, "intent_keys", "'key', 'outbox_id'", copies).await;
+    // Create the trigger again.
     world.sql(text(&recorded[0][0]).leak(), vec![]).await;
     world
 }

@@ -1,4 +1,5 @@
-// Measures the CPU time of the Worker's start-up and of single invocations, both of which Cloudflare limits.
+// Measures the CPU time of the Worker's start-up and of single invocations, both of which Cloudflare limits. The
+// outboxes compared are Sealpost on Turso, Sealpost on a Durable Object, and the minimal "peer" in peer/.
 import { appendFileSync, cpSync, mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -55,6 +56,7 @@ export async function first(stack: Stack): Promise<Line[]> {
   for (const outbox of sealposts) await outbox.tick();
   const lines: Line[] = [];
   for (const { name, what, outboxes, prepare, invoke } of kinds) {
+    /** Returns the CPU time of one invocation. The queue is held, so that no unrelated delivery adds to it. */
     const once = async (outbox: Outbox, { isFirst = false, isProfiled = false } = {}): Promise<number> => {
       await outbox.queue.hold(true);
       await prepare?.(outbox);
@@ -109,6 +111,7 @@ export async function start(stack: Stack): Promise<Line[]> {
   const lines: Line[] = [];
   for (const [what, templates] of [
     ['a new project', 0],
+    // The starter's template already has two languages.
     [`${LARGE_TEMPLATES} more templates in ${LANGUAGES.length + 2} languages`, LARGE_TEMPLATES],
   ] as const) {
     const outbox = await stack.sealpost(provider, {
@@ -121,6 +124,7 @@ export async function start(stack: Stack): Promise<Line[]> {
     });
     const emptyMs = await emptyRequestMs(outbox, `${provider.url}/_/state`);
     const recoveries = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
+      // Mark the Wasm instance as broken, so that the next request has to replace it.
       await outbox.state({ breaks: true });
       const before = outbox.cpuMs();
       await outbox.ping();
@@ -150,6 +154,7 @@ function project(home: string, copies: number): string {
     for (const name of readdirSync(copy).filter((each) => each.includes('.de.'))) {
       for (const language of LANGUAGES) cpSync(join(copy, name), join(copy, name.replace('.de.', `.${language}.`)));
     }
+    // Each family needs its own id prefix of letters: rcaa, rcba, rcca and so on.
     const prefix = `rc${String.fromCharCode(97 + (number % 26), 97 + Math.floor(number / 26))}`;
     appendFileSync(
       join(folder, 'families.toml'),
@@ -159,6 +164,7 @@ function project(home: string, copies: number): string {
   return folder;
 }
 
+/** Returns the CPU time of a request that does no work. Fetching `warmUpUrl` first warms the runtime's HTTP client. */
 async function emptyRequestMs(outbox: Outbox, visit: string): Promise<number> {
   await outbox.state({ visit });
   const times = await inTurns(EMPTY_REQUESTS, [outbox], async () => {

@@ -23,6 +23,7 @@ type Call = (outbox: Outbox) => Promise<void>;
 
 /** Runs the calls with `CALLERS` concurrent callers, spread over the outboxes, and waits until all are idle. */
 async function atOnce(outboxes: Outbox[], calls: Call[]): Promise<void> {
+  // The callers share one iterator, so each call runs once.
   const left = calls.values();
   const callers = outboxes.flatMap((outbox) => Array.from({ length: CALLERS / outboxes.length }, () => outbox));
   await Promise.all(
@@ -30,6 +31,7 @@ async function atOnce(outboxes: Outbox[], calls: Call[]): Promise<void> {
       for (const call of left) await call(outbox);
     }),
   );
+  // The first outbox consumes the shared queue, so wait for it last.
   for (const outbox of outboxes.toReversed()) await outbox.untilIdle();
 }
 
@@ -56,12 +58,14 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   const eventsOf = async (mails: Mail[]): Promise<Call[]> =>
     (await provider.events(mails, first.webhook.secret)).map((event) => (outbox) => outbox.postEvent(event));
   const [events, mails] = [await eventsOf(earlier), provider.mails(ROUND_MAILS, 'ordinary')];
+  // Each mail has two events (sent, delivered), so two events follow each new mail.
   const calls = mails.flatMap((mail, index) => [posting(mail), ...events.slice(2 * index, 2 * index + 2)]);
   const [before, began] = [requests.slice(), performance.now()];
   if (stack.run.isProfiled) say((await first.profile('load', () => atOnce(outboxes, calls))).join('\n'));
   else await atOnce(outboxes, calls);
   const [measured, wallMs] = [requests.slice(before.length), performance.now() - began];
   await atOnce(outboxes, await eventsOf(mails));
+  // Both rounds are pruned, but only one is measured.
   const pruned = (await prunedRows(first, requests)) / 2;
   await stack.stop();
 
@@ -119,12 +123,14 @@ export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
     ...events.map((event, index) => later((index * 1_000) / EVENTS_PER_SECOND, () => outbox.postEvent(event))),
   ]);
   await provider.untilAllAccepted();
+  // A code's latency runs from its scheduled request until the provider accepted it.
   const times = (await provider.accepted(codes)).map(({ at }, index) => at - began - index * CODE_INTERVAL_MS);
   say(`${times.length} codes, median ${rounded(median(times))} ms`);
   return [
     {
       what: `A sign-in code beside ${EVENTS_PER_SECOND} events a second, 99th percentile`,
       unit: 'ms',
+      // This is measured only on the Durable Object, so the column for Turso stays empty.
       sealpost: Number.NaN,
       object: quantile(times, 0.99),
     },

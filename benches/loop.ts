@@ -26,6 +26,7 @@ export async function loop(stack: Stack): Promise<Line[]> {
     families.replace('[family.sign_in]\n', '$&max_per_recipient = "10/hour"\n'),
   );
   const main = stack.run.build.forProject(project);
+  // Run once on Turso's protocol, and once on the Durable Object.
   const [turso, object] = (await inTurns(1, [false, true], (isObject) => flood(stack, main, isObject))).flat();
   const lines = [
     ['mails', 'A loop of 1,000 codes to one address: mails that go out', ''],
@@ -41,6 +42,7 @@ export async function loop(stack: Stack): Promise<Line[]> {
   }));
 }
 
+/** Runs the looping app against the Worker whose entry module is `main`. */
 async function flood(stack: Stack, main: string, isObject: boolean) {
   let alarms = 0;
   const listening = serve('127.0.0.1:0', async (call, response) => {
@@ -57,6 +59,7 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
   const requests = Array.from({ length: REQUESTS_AT_ONCE }, async () => {
     while (codes.length > 0) await outbox.post(codes.splice(0, 1));
   });
+  // While the loop runs, send codes to other people, and record when each was requested. Both lists start empty.
   const [others, began] = [provider.mails(0, 'sign_in'), [] as number[]];
   while (codes.length > 0) {
     await sleep(OTHERS_INTERVAL_MS);
@@ -65,6 +68,7 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
     requests.push(outbox.post(others.slice(-1)));
   }
   await Promise.all(requests);
+  // `relay_at` is when the cron job would next queue a mail. It is NULL once the mail is finished.
   await until(
     'no mail waits',
     async () => (await outbox.sql('SELECT 1 FROM outbox WHERE relay_at IS NOT NULL LIMIT 1')).length === 0,

@@ -20,6 +20,7 @@ import { type Line, table, tableLine } from './table.ts';
 import { backlog, beside, burst, code, crashRecovery, responseTimes } from './waits.ts';
 import { growth, memory, sending } from './work.ts';
 
+/** Each benchmark by its name in `--only`. It starts its servers through `stack`, and returns rows for the table. */
 const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   code,
   beside,
@@ -35,6 +36,7 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   start,
   rows,
   database: databaseThroughput,
+  // The number is how many Worker instances share the load.
   load: (stack) => load(stack, 1),
   'load-spread': (stack) => load(stack, 4),
   events: codeBesideEvents,
@@ -67,6 +69,7 @@ await main(async () => {
   for (const [index, name] of measures.entries()) {
     sayPart('bench', `${name}: ${index + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
     const [own, others] = [await measure(name, run), otherRun ? await measure(name, otherRun) : []];
+    // Put each row of the other build directly below the same row of this build.
     const measured = own.flatMap((line) => [
       line,
       ...others.filter(({ what }) => what === line.what).map((same) => ({ ...same, what: 'The other build' })),

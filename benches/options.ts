@@ -44,6 +44,7 @@ export function readOptions() {
   const { values, positionals } = parsed();
   const { only = [], build, beside, set = [], profile = false } = values;
   const requested = [...only, ...positionals].flatMap((names) => names.split(','));
+  // `growth` takes minutes, so it runs only on request.
   const measures = (requested.length > 0 ? requested : NAMES.filter((name) => name !== 'growth')) as MeasureName[];
   const wrong = measures.find((name) => !NAMES.includes(name)) ?? set.find((setting) => !setting.includes('='));
   if (wrong !== undefined) throw new Failure(`The bench cannot use "${wrong}". Run it as\n  ${USAGE}`);
@@ -52,6 +53,7 @@ export function readOptions() {
     // npm runs scripts in the package's root. INIT_CWD is the folder in which the user called npm.
     checkout: build && resolve(process.env.INIT_CWD ?? '', build),
     other: beside && resolve(process.env.INIT_CWD ?? '', beside),
+    // Split at the first "=" only.
     variables: Object.fromEntries(set.map((setting) => setting.split(/=(.*)/s, 2))) as Record<string, string>,
     isProfiled: profile,
   };

@@ -89,6 +89,7 @@ export class Outbox {
     await this.#kill();
     const { name, home, main, config, databaseUrl, providerUrl, variables, isInspected } = this.#options;
     const settings = { ...readSettings({}), workerUrl: this.#url, databaseUrl, providerUrl };
+    // `cpuMs` needs the id of the new workerd process, which is found by comparing the lists before and after.
     const before = new Set(runtimes());
     this.#worker = await startRuntime({
       ...{ home, name, config, main, port: this.#port, consumer: {}, hasObject: !databaseUrl },
@@ -105,6 +106,7 @@ export class Outbox {
     this.#pid = runtimes().find((pid) => !before.has(pid));
   }
 
+  /** Passes a batch of queue messages to the Worker. */
   readonly #deliver: Deliver = async (messages) => {
     const worker = this.#worker;
     try {
@@ -173,6 +175,7 @@ export class Outbox {
   /** Runs one statement directly in the database, and returns its first column. */
   async sql(sql: string): Promise<unknown[]> {
     const { body } = await this.#transact(sql);
+    // Step 0 is BEGIN. `fromHrana` decodes a value of Turso's protocol.
     const result = body.results?.[0]?.response?.result?.step_results[1];
     if (!result) throw new Error(`a statement failed: ${JSON.stringify(body).slice(0, 500)}`);
     return result.rows.map(([first]: unknown[]) => fromHrana(first));
@@ -180,6 +183,7 @@ export class Outbox {
 
   /** The size of the database, without free pages. */
   async bytes(): Promise<number> {
+    // The Durable Object reports its size in a header of each response.
     if (!this.#options.databaseUrl) return Number((await this.#transact('SELECT 1')).headers.get('database-bytes'));
     return Number(
       await this.sql(
@@ -203,6 +207,7 @@ export class Outbox {
   async tick(): Promise<void> {
     const worker = this.#worker;
     const { ok, detail } = await fireSchedule(this.#url, TICK_MS_MAX);
+    // A failure is expected if the Worker was killed meanwhile.
     if (!ok && worker === this.#worker) throw new Error(`the schedule failed: ${detail}`);
   }
 
@@ -244,6 +249,7 @@ export class Outbox {
 
   /** The CPU time so far of the thread that runs the Worker. It is `NaN` except on Linux. */
   cpuMs(): number {
+    // The first number in `schedstat` is the time on the CPU, in nanoseconds.
     return this.#pid
       ? Number.parseInt(readFileSync(`/proc/${this.#pid}/schedstat`, 'utf8'), 10) / 1_000_000
       : Number.NaN;

@@ -37,10 +37,12 @@ export async function profile(
   const names = new Map(
     taken.nodes.map(({ id, callFrame }) => [
       id,
+      // Remove the hashes that Rust adds to function names.
       callFrame.functionName.replace(/::h[0-9a-f]{16}$|\[[0-9a-f]{8,}\]/g, '') || '(anonymous)',
     ]),
   );
   const parents = new Map(taken.nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id])));
+  /** The call stack of a sample, innermost function first. */
   const stackOf = (id: number | undefined): string[] =>
     id === undefined ? [] : [names.get(id) ?? '', ...stackOf(parents.get(id))];
   const stacks = taken.samples.map(stackOf).filter(([top = '']) => !/^\((idle|program|root)\)$/.test(top));
@@ -86,6 +88,7 @@ async function connect(
     socket.onopen = resolve;
     socket.onerror = () => reject(new Error('the inspector cannot be reached'));
   });
+  // A call's id is its position in this list, counted from 1, which is what `push` returns.
   const waiting: ((result: never) => void)[] = [];
   socket.onmessage = ({ data }) => {
     const { id = 0, result } = JSON.parse(String(data)) as { id?: number; result: never };

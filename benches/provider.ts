@@ -10,7 +10,7 @@ const POLL_MS = 50;
 /** How long the bench waits for the next step before it gives up (ms). */
 const TIMEOUT_MS = 90_000;
 
-/** The families in benches/families.toml. */
+/** The kinds of mail in benches/families.toml: urgent, sent in batches, sent one per call, and bulk. */
 export type Family = 'sign_in' | 'ordinary' | 'single' | 'campaign';
 
 export interface Mail {
@@ -51,6 +51,7 @@ export class Provider {
     return Array.from({ length: count }, () => {
       this.#generated += 1;
       const number = this.#generated;
+      // The repeated sentence has 26 bytes.
       const content = { subject: `Notice ${number}`, text: 'It says what notices say. '.repeat(textBytes / 26) };
       return { family, idempotencyKey: `bench-${number}`, to: `person${number}@shop${number % 100}.example`, content };
     });
@@ -96,6 +97,7 @@ export class Provider {
   async events(mails: Mail[], secret: string): Promise<Event[]> {
     await this.untilAllAccepted();
     const [accepted, events] = [await this.accepted(mails), [] as Event[]];
+    // Have the provider post the events to a temporary server, which captures them with their signature headers.
     const { url, close } = await serve('127.0.0.1:0', async (call, response) => {
       const headers = Object.fromEntries(
         Object.entries(call.headers).filter(([name]) => /^(svix-|content-type)/.test(name)),

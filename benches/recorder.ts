@@ -51,6 +51,7 @@ export async function pipeline(sqldUrl: string, body: string): Promise<string> {
   return response.text();
 }
 
+/** Pairs each statement in a request's body with its counts in the response. A request holds statements or batches. */
 export function statementsOf(body: string, responseBody: string): Statement[] {
   const { results } = JSON.parse(responseBody) as { results: Result[] };
   return (JSON.parse(body) as { requests: Request[] }).requests.flatMap(({ stmt, batch }, index) => {

@@ -94,6 +94,7 @@ async function multiply(outbox: Outbox): Promise<void> {
   };
   const values = columns.map((column) => unique[column] ?? `o.${column}`);
   for (let stored = 1 + SENT_MAILS; stored < MAILS; stored += COPIES_AT_ONCE * SENT_MAILS) {
+    // `copies` numbers this round's copies. The join yields each original mail once for each number.
     const copies = Array.from({ length: COPIES_AT_ONCE }, (_, index) => Math.floor(stored / SENT_MAILS) + index);
     const originals = `FROM json_each('[${copies}]') copy CROSS JOIN outbox o CROSS JOIN letters l ON l.outbox_id = o.id
       WHERE o.seq BETWEEN 2 AND ${1 + SENT_MAILS} LIMIT ${MAILS - stored}`;

@@ -11,6 +11,7 @@ const MAILS_AT_ONCE = 20;
 
 export async function size(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
+  /** Returns the bytes per mail: with text only, with HTML, and after retention. */
   const measure = async (outbox: Outbox): Promise<number[]> => {
     const send = async (hasHtml: boolean): Promise<number> => {
       const [before, mails] = [await outbox.bytes(), provider.mails(MAILS, 'ordinary')];
@@ -22,9 +23,11 @@ export async function size(stack: Stack): Promise<Line[]> {
       await outbox.untilIdle();
       return ((await outbox.bytes()) - before) / MAILS;
     };
+    // A tick is one run of the cron job. The first one makes the Durable Object create its schema.
     await outbox.tick();
     const [empty, short, long] = [await outbox.bytes(), await send(false), await send(true)];
     await outbox.tick();
+    // Advance the clock, so that the next tick prunes the mails of both rounds.
     await outbox.skip(PAST_RETENTION_MS);
     await outbox.tick();
     return [short, long, ((await outbox.bytes()) - empty) / (2 * MAILS)];

@@ -18,9 +18,11 @@ const MAILS = 200;
 type Sender = (mails: Mail[]) => Promise<number>;
 
 export async function smtp(stack: Stack): Promise<Line[]> {
+  // `provider` only generates the mails here; they are sent to `server`.
   const [provider, server] = [await stack.provider(0), await stack.track(startServer())];
   const variables = { ...NO_RATE_LIMITS, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
-  // One consumer has five connections, as the pool has.
+  // The first half of the outboxes has one queue consumer, which opens five connections, as nodemailer's pool does. The
+  // second half has the default of two consumers.
   const outboxes = [
     ...(await stack.sealpostOnEachDatabase(provider, { variables, consumer: { max_concurrency: 1 } })),
     ...(await stack.sealpostOnEachDatabase(provider, { variables })),
@@ -48,6 +50,7 @@ export async function smtp(stack: Stack): Promise<Line[]> {
   });
 }
 
+/** Records all mails while the queue is held, so that only their sending is timed. */
 function withOutbox(outbox: Outbox): Sender {
   return async (mails) => {
     await outbox.queue.hold(true);
@@ -74,6 +77,7 @@ function withNodemailer(port: number): Sender {
   };
 }
 
+/** Starts an SMTP server that records when it accepts each mail, behind a proxy that delays its replies. */
 async function startServer() {
   const acceptedAt: number[] = [];
   const server = new SMTPServer({

@@ -1,4 +1,4 @@
-// Starts the provider model, databases and Workers that one benchmark needs, and stops them all afterwards.
+// Starts the simulated mail provider, databases and Workers that one benchmark needs, and stops them all afterwards.
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createClient } from '@libsql/client';

@@ -22,6 +22,7 @@ export function table(lines: Line[]): string {
   ].join('\n');
 }
 
+/** Formats one row. Its last cell divides each of Sealpost's two figures by the better of the baselines. */
 export function tableLine({ what, unit, sealpost, object, peer, direct, isRate }: Line): string {
   const others = [peer, direct].filter((figure) => figure !== undefined);
   const better = isRate ? Math.max(...others) : Math.min(...others);

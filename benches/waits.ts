@@ -41,6 +41,7 @@ export async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<vo
   await sleep(REST_MS);
 }
 
+/** Times a code on an idle system. Posting straight to `provider` gives the baseline without an outbox. */
 export async function code(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outboxes = [await stack.peer(provider), ...(await stack.sealpostOnEachDatabase(provider))];
@@ -65,6 +66,7 @@ export async function beside(stack: Stack): Promise<Line[]> {
   const outboxes = await stack.sealpostOnEachDatabase(provider);
   await warmUp(provider, outboxes);
   const attachments = [{ filename: 'large.pdf', content: randomBytes(FILE_BYTES).toString('base64') }];
+  /** `prepareWork` returns the background work, which is repeated for as long as codes are being timed. */
   const line = async (what: string, workOf: (outbox: Outbox) => Promise<() => Promise<unknown>>): Promise<Line> => {
     const times = await inTurns(1, outboxes, async (outbox) => {
       let isOver = false;
@@ -106,6 +108,7 @@ export async function backlog(stack: Stack, family: Family, what: string): Promi
   ];
 }
 
+/** Returns the 99th percentile of the codes' latency, on the Durable Object or on Turso's protocol. */
 async function codeBehind(stack: Stack, family: Family, isObject: boolean): Promise<number> {
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outbox = await stack.sealpost(provider, { isObject });
@@ -131,6 +134,7 @@ async function codeBehind(stack: Stack, family: Family, isObject: boolean): Prom
   const times = (await provider.accepted(codes.map(({ mail }) => mail))).map(
     ({ at }, index) => at - (codes[index]?.began ?? 0),
   );
+  // A code that has not gone out has the time `Infinity`.
   const sent = times.filter(Number.isFinite);
   const others = (await provider.control.accepted()).length - sent.length;
   sayPart(
@@ -165,12 +169,14 @@ export async function crashRecovery(stack: Stack): Promise<Line[]> {
     // Each outbox gets its own provider, which keeps counting a stalled call after the caller has crashed.
     const provider = await stack.provider(0);
     const outbox = await stack[kind](provider);
+    // Make every provider call hang (-1 means no limit).
     await provider.control.faults({ kind: 'stall', count: -1 });
     await outbox.post(provider.mails(ORPHANED_MAILS, 'ordinary'));
     await until('a call is under way', async () => (await provider.control.faultsNow()).stalled > 0);
     const crashedAt = performance.now();
     await outbox.restart();
     await provider.control.clearFaults();
+    // Real time plus skipped time.
     const passedMs = (): number => performance.now() - crashedAt + outbox.queue.aheadMs;
     // On average, a crash happens half a minute before the next cron run.
     let nextTickMs = TICK_MS / 2;

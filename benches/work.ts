@@ -1,4 +1,5 @@
-// The benchmarks of the Worker's throughput, CPU time and memory use.
+// The benchmarks of the Worker's throughput, CPU time and memory use. The "peer" is the minimal outbox in peer/, which
+// serves as the baseline. `inTurns(n, outboxes, f)` runs `f` n times for each outbox, and returns each one's results.
 import { say, sayPart } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
@@ -49,6 +50,7 @@ export async function sending(stack: Stack): Promise<Line[]> {
   ];
 }
 
+/** Measures the peak memory, Wasm and JavaScript together, while the largest possible mails are sent. */
 export async function memory(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const lines: Line[] = [];
@@ -97,6 +99,7 @@ export async function growth(stack: Stack): Promise<Line[]> {
   // Campaign mails are queued only by the cron job, each run of which keeps queueing them until the next begins.
   await Promise.all([outbox.tick(), provider.untilAllAccepted()]);
   const times = (await provider.accepted(mails)).map(({ at }) => at);
+  /** The rate between two points of the campaign, each given as the fraction of its mails that has gone out. */
   const line = (part: string, from: number, to: number): Line => ({
     what: `Mails a second in a campaign of ${rounded(CAMPAIGN_MAILS)}: ${part}`,
     unit: '',

@@ -31,6 +31,7 @@ function noticesOf({ manifest_path, license, authors }: Crate): string[] {
 }
 
 const tree = cargo(`tree --edges normal,no-proc-macro --prefix none ${WASM_PACKAGES.join(' ')}`);
+// Each line of the tree begins with "name vVERSION".
 const linked = new Set(tree.match(/^\S+ \S+/gm));
 const crates: Crate[] = JSON.parse(cargo(`metadata --format-version 1 --filter-platform ${WASM_TARGET}`)).packages;
 const notices = crates.flatMap((crate) => {

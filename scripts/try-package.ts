@@ -1,5 +1,6 @@
-// Sends a mail from the package as a new user does, on any system, and checks that the stack leaves nothing running.
-// It needs only Node.js and npm: node scripts/try-package.ts sealpost-X.Y.Z.tgz [WRANGLER_VERSION]
+// Installs the packed package and sends a mail as a new user does, on any system. Then checks that `sealpost dev` (the
+// "stack") leaves nothing running. It needs only Node.js and npm:
+// node scripts/try-package.ts sealpost-X.Y.Z.tgz [WRANGLER_VERSION]
 import assert from 'node:assert/strict';
 import { type ChildProcess, execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -61,6 +62,7 @@ async function sendAndEnd(name: string, end: (dev: ChildProcess) => void): Promi
   const exited = once(dev, 'exit');
   await until('the stack is up', () => {
     assert.equal(dev.exitCode, null, 'The stack did not start.');
+    // Once it is ready, the stack writes a record (dev.json) with its process ids and addresses.
     return readRecord(home)?.pids.supervisor === dev.pid;
   });
   const { pids, providerUrl } = readRecord(home);
@@ -77,6 +79,7 @@ async function sendAndEnd(name: string, end: (dev: ChildProcess) => void): Promi
 }
 
 copyFileSync(tarball, join(cwd, 'sealpost.tgz'));
+// `sideEffects: false` lets a bundler drop imports. The last check below shows that the project's code survives it.
 writeFileSync(
   join(cwd, 'package.json'),
   JSON.stringify({ private: true, sideEffects: false, dependencies: { wrangler } }),
@@ -89,6 +92,7 @@ assert.ok(
 );
 sh('npx sealpost init');
 
+// First kill the stack. Then check that it starts again, and that an orderly stop removes its record.
 await sendAndEnd('Ada', (dev) => dev.kill('SIGKILL'));
 // On Windows, any signal from another process kills at once. So close the IPC channel there, as the Vite plugin does.
 assert.equal(await sendAndEnd('Grace', (dev) => (isWindows ? dev.disconnect() : dev.kill('SIGINT'))), 0);

@@ -29,7 +29,10 @@ interface Message {
 const CALLS_AT_ONCE = 6;
 const RETRY_SECONDS = 30;
 
-/** The update changes nothing; it makes a duplicate return its id. */
+/**
+ * Inserts mails from a JSON array. The update changes nothing; it makes a duplicate return its id. SQLite needs the
+ * `WHERE true` to parse an upsert after a SELECT.
+ */
 const RECORD = `INSERT INTO mails (id, key, recipient, subject, text, created_at)
   SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, value ->> 4, ? FROM json_each(?) WHERE true
   ON CONFLICT (key) DO UPDATE SET key = key RETURNING id`;

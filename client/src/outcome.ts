@@ -1,4 +1,5 @@
-// Builds the result of `send`: the Worker's `Receipt` for a mail, plus an `outcome` that sums up its state.
+// Builds the result of the client's `send`. The Worker responds with a `Receipt`: the mail's id and detailed status.
+// This file adds an `outcome`, which reduces the many statuses to the few cases that an app has to handle.
 import type { Receipt, Standing, Status } from './answers.js';
 import type { Cause } from './schema.js';
 import type { World } from './world.js';
@@ -27,6 +28,7 @@ const OUTCOMES: Record<Status, Outcome> = {
   enqueued: 'on_its_way',
   processing: 'on_its_way',
   retry: 'waiting',
+  // Its retries are used up, but an operator can still retry it.
   dead_letter: 'waiting',
   sent: 'sent',
   external: 'sent',
@@ -45,7 +47,8 @@ const END_WAIT_MS = 3_000;
 
 /**
  * If the recipient is suppressed or not allowed, polls briefly until the Worker has stored the mail's final state.
- * Until then the mail counts as waiting, because lifting the suppression would still let it go out.
+ * Until then the mail counts as waiting, because lifting the suppression would still let it go out. `world` supplies
+ * the clock and the timer.
  */
 export async function withStoredEnd(
   receipt: Receipt,
@@ -68,6 +71,8 @@ export async function withStoredEnd(
 }
 
 export function outcomeOf(receipt: Receipt): Pick<SendResult, 'outcome' | 'reason'> {
+  // `stoppedBy` is why a mail has ended unsent, and `waitsFor` is what holds it back. Both are preferred to the more
+  // general `cause` of its state.
   const { status, cause, stoppedBy, waitsFor } = receipt;
   // Nothing was recorded for this request, and the receipt describes the other mail that has its `id`.
   if (receipt.duplicateOf === 'id') return { outcome: 'merged' };

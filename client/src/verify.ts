@@ -57,8 +57,10 @@ export async function verifyEvent(
   );
   if (!signatures.split(' ').some((given) => expected.some((each) => isSame(given, each))))
     throw new EventError('signature_invalid');
+  // The comparison is negated so that a timestamp that is not a number fails too.
   if (!(Math.abs(Date.now() - Number(timestamp) * 1_000) <= TOLERANCE_MS)) throw new EventError('timestamp_invalid');
   const event = (await new Response(body).json().catch(() => null)) as Partial<MailEvent> | null;
+  // Sealpost's own events always name a mail. An event forwarded from Resend only has to have `data`.
   if (typeof event?.type !== 'string' || !(options?.forwarded ? event.data : typeof event.data?.email_id === 'string'))
     throw new EventError('body_invalid');
   if (options?.forwarded && !event.data?.sealpost)

@@ -18,6 +18,7 @@ function canRewrite(path: string): boolean {
 }
 
 export class Changes {
+  /** The planned edits by path: the file's new text, and a description of each addition. */
   readonly files = new Map<string, { text: string; added: string[] }>();
   readonly manualSteps: string[] = [];
 
@@ -35,6 +36,7 @@ export class Changes {
 
   /** Adds a folder to a file that has the syntax of .gitignore. */
   ignore(path: string, folder: string): void {
+    // Escape the characters that are wildcards in such a file.
     const line = `/${pathFrom(dirname(path), folder).replace(/[[\]*?]/g, '\\$&')}`;
     if (
       textOf(path)

@@ -49,6 +49,7 @@ const withoutBom = (text: string): string => text.replace(/^\ufeff/, ' ');
 export function parseConfig(path: string, text: string): RawConfig | string {
   if (isToml(path)) {
     try {
+      // The TOML parser is in the package's Wasm program, which throws its errors as strings.
       return JSON.parse(createRequire(import.meta.url)(join(programDir, 'index.js')).tomlToJson(withoutBom(text)));
     } catch (error) {
       if (typeof error !== 'string') throw error;
@@ -95,6 +96,7 @@ export function listLines(path: string, keys: string[], item: object | string): 
  */
 export function withItem(path: string, text: string, keys: string[], item: object | string): string | undefined {
   const changed = isToml(path) ? append(text, listLines(path, keys, item)) : withJsonItem(text, keys, item);
+  // Make the same change to the parsed original: walk down `keys`, creating missing tables and finally the list.
   const expected = parseConfig(path, text);
   const list = keys.reduce(
     (table: unknown, key, at) => (Object(table)[key] ??= at < keys.length - 1 ? {} : []),
@@ -121,6 +123,7 @@ function withJsonItem(text: string, keys: string[], item: object | string): stri
   const last = parent.children?.at(-1);
   if (!last) return insert(text, [[parent.offset + 1, added]]);
   const [end, indent] = [last.offset + last.length, indentAt(text, last.offset)];
+  // The last item does not begin its line, so continue that line.
   if (indent === undefined) return insert(text, [[end, `, ${added}`]]);
   // The list has one item per line. Insert after any trailing comments, and keep the use of trailing commas.
   const rest = text.slice(end, parent.offset + parent.length - 1).replace(/[\r\n]\s*$/, '');

@@ -110,9 +110,11 @@ function bind(
   projectFile: string,
   changes: Changes,
 ): void {
+  // A binding with an entrypoint is complete. One without it calls Sealpost's HTTP API, with a token.
   if (present?.entrypoint) return;
   const projectEnv = env ? project.env?.[env] : project;
   const [prefix, where] = env ? [['env', env], ` in env.${env}`] : [[], ''];
+  // The binding must identify the app by one of the names in the project's BINDING_APPS.
   const allowed: string[] = String((projectEnv ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
   const name = allowed.length > 1 ? `one of ${allowed.join(', ')}` : (allowed[0] ?? 'app');
   const binding = {
@@ -141,6 +143,7 @@ function bind(
       lines,
     );
   } else if (present || !projectEnv || !path || allowed.length > 1) {
+    // The user has to decide: a binding would be replaced, or the environment, file or app name is uncertain.
     changes.addManualStep(
       `To send through ${binding.service} without a token, ${file} needs this binding${where}${present ? ', in place of its SEALPOST' : ''}:`,
       lines,

@@ -16,6 +16,7 @@ export function devScriptOf(folder: string): DevScript {
   const { scripts = {} } = manifestIn(folder);
   const name = ['dev', 'start'].find((each) => scripts[each]);
   const line = String(scripts[name ?? ''] ?? '');
+  // The `wrangler dev` command within the script, up to the next shell operator.
   const flags = /\bwrangler\b[^&|;]* dev\b[^&|;]*/.exec(line)?.[0] ?? '';
   const config = /\s(?:--config|-c)[= ]['"]?([^\s'"]+)/.exec(flags)?.[1];
   const remote = `Remove --remote from the script "${name}". With it, the app calls the deployed Sealpost, and sends real mail.`;

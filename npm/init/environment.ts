@@ -30,6 +30,7 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
     region: vars.SES_REGION,
     ...given,
   };
+  // If the top level sends events to the app, the new environment sends them to the app's matching environment.
   const appWorker = app && bindingIn(top, 'APP_EVENTS') && workerOf(app.config, env);
   const changed = append(
     text,

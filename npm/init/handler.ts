@@ -66,6 +66,7 @@ export function whyNoHandler(
   return isTyped(main) && !hasTypes ? 'it lacks the types that `wrangler types` writes' : undefined;
 }
 
+/** Plans the handler's file beside the main module, and its export. A JavaScript app gets it without the types. */
 export function addHandler(app: string, main: string, changes: Changes): void {
   if (hasExport(textOf(main), HANDLER_CLASS)) return;
   const path = join(dirname(main), isTyped(main) ? 'mail-events.ts' : 'mail-events.js');

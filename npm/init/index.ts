@@ -48,6 +48,7 @@ export async function init({
   ...given
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
   const here = process.cwd();
+  // The configuration of a project that this run extends. Undefined if a new project is to be created.
   const existing =
     (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig)
       ? readWrangler(projectConfig)
@@ -60,6 +61,8 @@ export async function init({
     throw new Failure(`--from ${senderFault(given.from)}. Nothing was written.`);
 
   const changes = new Changes();
+  // The project's folder within an app. `project` is the folder that was found or that SEALPOST_PROJECT names. It
+  // equals `here` if there is neither, and then the project goes into mail/.
   const folder = existing || project !== here ? project : join(here, MAIL_FOLDER);
   if (existing) extend(env, given, app, changes);
   else if (app) await create(folder, env, { database: 'cloudflare', ...given }, app, changes);
@@ -109,6 +112,7 @@ function extend(env: string | undefined, given: Choices, app: WorkerApp | undefi
   if (app) connect(app, project, parseConfig(projectConfig, text) as RawConfig, changes);
 }
 
+/** Writes a new project into `folder`. Edits of the app's own files are only planned, in `changes`. */
 async function create(
   folder: string,
   env: string | undefined,
@@ -231,6 +235,7 @@ function writeDevVariables(folder: string): void {
   // The app's dev server would serve the file.
   if (existsSync(path) || hasOuterHome(folder)) return;
   mkdirSync(home, { recursive: true, mode: 0o700 });
+  // The three named variables are dropped: the database is the Durable Object, and wrangler.toml has the sender.
   const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(
     readSettings({}),
     loadSecrets(home),
@@ -242,6 +247,7 @@ function writeDevVariables(folder: string): void {
   );
 }
 
+/** Adds the missing lines of `IGNORED` to .gitignore. An existing `build` or `build/` counts as `/build`. */
 function ignore(folder: string): void {
   const path = join(folder, '.gitignore');
   const known = textOf(path);

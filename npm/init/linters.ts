@@ -45,6 +45,7 @@ export function excludeProject(app: string, project: string, changes: Changes): 
   const addToProject = (name: string, text: string): void => {
     if (!existsSync(join(project, name))) changes.add(join(project, name), 'skips this folder', text, () => text);
   };
+  // Biome 2 and oxlint obey a configuration inside the project. Biome 1 needs an entry in the app's own, added below.
   const biome = installedFor(app, BIOME);
   const isBiome1 = biome && manifestIn(biome).version?.startsWith('1.');
   if (dependsOn(app, BIOME) && !isBiome1)
@@ -53,6 +54,7 @@ export function excludeProject(app: string, project: string, changes: Changes): 
 
   for (const folder of foldersToRoot(app)) {
     const dir = `${pathFrom(folder, project)}/`;
+    /** Edits the first of these files that exists, unless it already has `dir` as a quoted string. */
     const edit = (names: string[], lines: string, change: (text: string) => string | undefined): void => {
       const path = firstIn(folder, names);
       if (path && !textOf(path).split(/['"]/).includes(dir))
@@ -86,6 +88,7 @@ export async function writeInStyle(app: string, project: string, changes: Change
   const paths = [...changes.files.keys()].filter(
     (path) => dirname(path) !== project && /\.([cm]?[jt]sx?|jsonc?)$/.test(path),
   );
+  // The checks must see the old files and the fixes the new ones, so the fixes wait until after the write.
   const fixes: (() => Promise<void>)[] = [];
   for (const { name, check, fix, mute } of TOOLS) {
     const folder = dependsOn(app, name) && installedFor(app, name);
@@ -105,6 +108,7 @@ export async function writeInStyle(app: string, project: string, changes: Change
       const isNew = !existsSync(path);
       if (!isNew && (await exitCode(check, path)) !== 0) continue;
       fixes.push(async () => {
+        // Exit code 1 means that problems remain. In a file that `init` has created, disable the tool instead.
         if ((await exitCode(fix, path)) === 1 && isNew && mute) writeFileSync(path, `${mute}\n${textOf(path)}`);
       });
     }

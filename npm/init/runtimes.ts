@@ -21,6 +21,7 @@ interface Runtime {
   parent?: string;
 }
 
+/** Returns the app's own copy, and the copies that its dependencies bring along. */
 export function runtimesOf(app: string): Runtime[] {
   const findRuntime = (names: string[], from: string, parent?: string): Runtime[] => {
     const [name, oldest = ''] = Object.entries(OLDEST_VERSIONS).find(([each]) => names.includes(each)) ?? [];
@@ -64,6 +65,7 @@ function upgradeAdvice({ name, oldest, parent }: Runtime, app: string): string {
     return `Upgrade it:\n  ${manager} add -D ${packages.join(' ')}`;
   }
   const root = workspaceAround(app) ?? app;
+  // The key in package.json with which each package manager overrides a transitive dependency.
   const keys: Record<string, string> = {
     npm: `overrides.${parent}.${name}`,
     pnpm: `pnpm.overrides.${parent}>${name}`,

@@ -77,6 +77,7 @@ export function configPathIn(text: string): string | undefined {
     if (!path) return '';
     return path.type === 'StringLiteral' ? path.value : undefined;
   });
+  // If the plugin is called several times, all calls must agree.
   return new Set(paths).size === 1 ? paths[0] : undefined;
 }
 
@@ -94,7 +95,9 @@ export function inStyleOf(text: string, code: string): string {
 
 type Insertion = [offset: number, piece: string];
 
+/** Inserts `line` after the import `last`, and after any comment on the same line. */
 function importAfter(last: Node, line: string, text: string): Insertion {
+  // Undefined if more code follows on that line, which then needs a line break of its own.
   const rest = /^[ \t]*(\/\/.*)?(?=[\r\n])/.exec(text.slice(last.end ?? 0))?.[0];
   return [(last.end ?? 0) + (rest?.length ?? 0), `\n${inStyleOf(text, line)}${rest === undefined ? '\n' : ''}`];
 }
@@ -136,9 +139,11 @@ export function withPlugin(text: string, call: string): string | undefined {
   const last = program && importsOf(program).at(-1);
   if (!last) return undefined;
   const parents = parentsIn(program);
+  // The new import would clash with an existing name `sealpost`.
   if ([...parents.keys()].some((node) => node.type === 'Identifier' && node.name === 'sealpost')) return undefined;
   const insertions = [importAfter(last, PLUGIN_IMPORT, text)];
   const items = callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare').map((found) => outermostItem(found, parents));
+  // Group by list, so that a list with several of Cloudflare's calls gets only one insertion.
   for (const [item] of Map.groupBy(items, (each) => each && parents.get(each)).values()) {
     if (!item) return undefined;
     insertions.push(itemBefore(item, call, text));
@@ -200,6 +205,7 @@ export function withTestBinding(text: string, call: string): string | undefined 
 /** The first entry of an ESLint configuration: of a list, or of a call that is known to take entries. */
 function firstEntry(node: Node | null | undefined): Node | undefined {
   if (node?.type === 'ArrayExpression') return node.elements[0] ?? undefined;
+  // Look inside parentheses, `as` and `satisfies`.
   if (node && 'expression' in node && typeof node.expression === 'object') return firstEntry(node.expression);
   if (node?.type !== 'CallExpression') return undefined;
   const name = nameOf(node.callee.type === 'MemberExpression' ? node.callee.property : node.callee);

@@ -23,7 +23,7 @@ const eventsBinding = (service: string) => ({ binding: 'APP_EVENTS', service, en
 
 /**
  * Derives a rate limiter's `namespace_id` from the Worker's name, because Workers of one account would share their
- * counters if they had the same id. The two default names have fixed ids.
+ * counters if they had the same id. The two default names have fixed ids. The shift limits the others to 31 bits.
  */
 const limiterOf = (worker: string): number =>
   ({ sealpost: 1001, 'sealpost-staging': 1002 })[worker] ?? crc32(worker) >>> 1;
@@ -75,6 +75,7 @@ CALLS_AT_ONCE = "5"`;
 
 type Line = string | false | undefined;
 
+/** Joins lines, and skips the falsy ones, so that `condition && line` is an optional line. */
 const lines = (...all: Line[]): string => all.filter(Boolean).join('\n');
 
 /**

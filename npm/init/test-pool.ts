@@ -10,6 +10,7 @@ import { TEST_IMPORT, withTestBinding } from './source.ts';
 /** The old and the new package name of Cloudflare's Vitest integration. */
 export const TEST_POOLS = ['@cloudflare/vitest-pool-workers', '@cloudflare/vitest-plugin'];
 
+/** Vite and Vitest configurations in the app's folder, one level below it, or two levels below in a test folder. */
 const CONFIGS = '{,!(node_modules)/,test*/*/}vite*.{js,mjs,ts,mts}';
 
 /** The app's configurations that run tests in workerd. */

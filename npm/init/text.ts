@@ -7,6 +7,7 @@ export const pathFrom = (folder: string, path: string): string => relative(folde
 /** Puts each piece at its offset, with the line ends that the text has. Pieces at one offset keep their order. */
 export function insert(text: string, insertions: [offset: number, piece: string][]): string {
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
+  // Insert from the end, so that the earlier offsets stay valid.
   return insertions
     .toSorted(([a], [b]) => a - b)
     .reduceRight((all, [at, piece]) => all.slice(0, at) + piece.replaceAll('\n', lineEnd) + all.slice(at), text);

@@ -34,6 +34,7 @@ export function giveOuterHome(project) {
  */
 export function homeOf(project) {
   if (!hasOuterHome(project)) return join(project, '.sealpost');
+  // The id is the file's text without its comment and white space.
   const id = readFileSync(join(project, ID_FILE), 'utf8').replace(/#.*|\W/g, '') || 'project';
   const checkout = hash('sha256', realpathSync.native(project)).slice(0, HASH_CHARS);
   return resolve(process.env.XDG_STATE_HOME || join(homedir(), '.local', 'state'), 'sealpost', id, checkout);
@@ -47,6 +48,7 @@ export function homeOf(project) {
 export function secretsLeftBehind(project) {
   if (!hasOuterHome(project) || process.env.SEALPOST_HOME) return [];
   const home = homeOf(project);
+  // `sealpost deploy` saves a deployment's secrets in deployed*.json, where `keySecrets` is one of them.
   const hasSecrets = (/** @type {string} */ path) =>
     existsSync(path) && readFileSync(path, 'utf8').includes('"keySecrets"');
   const checkouts = existsSync(dirname(home)) ? readdirSync(dirname(home), { withFileTypes: true }) : [];

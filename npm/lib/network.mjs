@@ -20,12 +20,14 @@ const THIS_MACHINE = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost\.?)$/
 export function proxyVariable(url, variables = process.env) {
   const { protocol, hostname, port } = new URL(url);
   const isTls = protocol === 'https:';
+  // With a leading dot on both sides, "example.com" in NO_PROXY matches that host and its subdomains, but not
+  // "badexample.com". "*" becomes the empty suffix, which matches every host.
   const hosts = [`.${hostname}`, `.${hostname}:${port || (isTls ? 443 : 80)}`];
   const exempt = (variables.no_proxy || variables.NO_PROXY || '').toLowerCase().match(/[^,\s]+/g) ?? [];
   const suffixes = exempt.map((entry) => (entry === '*' ? '' : entry.replace(/^(\*?\.)?/, '.')));
   if (THIS_MACHINE.test(hostname) || suffixes.some((end) => hosts.some((host) => host.endsWith(end)))) return undefined;
   const names = [...(isTls ? ['https_proxy', 'HTTPS_PROXY'] : []), 'http_proxy', 'HTTP_PROXY'];
-  // Node has no client for other kinds of proxy, such as SOCKS.
+  // Accept an http(s) URL or a bare host. Node has no client for other kinds of proxy, such as SOCKS.
   return names.find((name) => /^(https?:\/\/|[^/]+\/?$)/.test(variables[name]?.trim() ?? ''));
 }
 
@@ -43,6 +45,7 @@ export async function withAgent(url, send) {
     return await send(new Agent({ proxyEnv: { HTTP_PROXY: proxy, HTTPS_PROXY: proxy } }));
   } catch (error) {
     const { code, statusCode } = /** @type {{ code?: string, statusCode?: number }} */ (error);
+    // A challenge or an oversized response has come through the proxy, so the proxy is not at fault.
     if (code === BOT_CHALLENGE || code === 'TOO_LONG') throw error;
     const description = `${statusCode ? `status ${statusCode}` : (code ?? 'no response')}${THROUGH_PROXY}${variable}`;
     throw Object.assign(new Error(description), { code: description });

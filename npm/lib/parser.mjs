@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { programDir } from './paths.mjs';
 
 /**
- * @typedef {Record<string, unknown>} Given Settings by name; null means that only Cloudflare has the value.
+ * @typedef {Record<string, unknown>} Settings Values by name; null means that only Cloudflare has the value.
  * @typedef {{ setting: string, code: string, rule: string | null, message: string }} Fault
  * @typedef {object} Parsed
  * @property {{ name: string, rules: string, families: string[] | null, resend: string[] }[]} apps From `PRODUCER_RULES`.
@@ -25,25 +25,40 @@ const program = () => createRequire(import.meta.url)(join(programDir, 'index.js'
 
 /**
  * Serialises the settings with every value as a string, which is how the Worker reads them.
- * @param {Given} given
+ * @param {Settings} settings
  */
-const asTexts = (given) =>
-  JSON.stringify(given, (_, value) =>
-    value === given || value === null || value === undefined ? value : String(value),
+const asTexts = (settings) =>
+  JSON.stringify(settings, (_, value) =>
+    value === settings || value === null || value === undefined ? value : String(value),
   );
 
-/** @type {(given: Given) => Parsed} */
-export const parseSettings = (given) => JSON.parse(program().parseSettings(asTexts(given)));
+/**
+ * Parses the structured settings. An invalid one counts as empty, and is listed in `faults`.
+ * @type {(settings: Settings) => Parsed}
+ */
+export const parseSettings = (settings) => JSON.parse(program().parseSettings(asTexts(settings)));
 
-/** @type {(given: Given, families: unknown[]) => { settings?: unknown, fault?: Fault }} */
-export const checkSettings = (given, families) =>
-  JSON.parse(program().checkSettings(asTexts(given), JSON.stringify(families)));
+/**
+ * Validates all settings as the Worker would, and returns them or the first error.
+ * @type {(settings: Settings, families: unknown[]) => { settings?: unknown, fault?: Fault }}
+ */
+export const checkSettings = (settings, families) =>
+  JSON.parse(program().checkSettings(asTexts(settings), JSON.stringify(families)));
 
-/** @type {(name: string) => { isKnown: boolean, isSecret: boolean, nearest: string | null }} */
+/**
+ * Looks up whether a name is that of a setting or a secret, and which known name is most similar.
+ * @type {(name: string) => { isKnown: boolean, isSecret: boolean, nearest: string | null }}
+ */
 export const settingName = (name) => JSON.parse(program().settingName(name));
 
-/** @type {(before: string, after: string) => string[]} */
+/**
+ * Returns the restrictions in an app's rules `before` that the rules `after` remove or loosen.
+ * @type {(before: string, after: string) => string[]}
+ */
 export const droppedRules = (before, after) => JSON.parse(program().droppedRules(before, after));
 
-/** @type {(name: string, names: string[]) => string | undefined} */
+/**
+ * Returns the entry of `names` that `name` probably misspells.
+ * @type {(name: string, names: string[]) => string | undefined}
+ */
 export const nearestName = (name, names) => program().nearestName(name, JSON.stringify(names));

@@ -28,6 +28,7 @@ export function unreadSettings(env, secrets = []) {
 /** @param {string} name @param {string} where */
 function unknown(name, where) {
   const { isKnown, nearest } = settingName(name);
+  // Show invisible and non-ASCII characters by their code, since they may be the misspelling.
   const shown = name.replace(/[^!-~]/gu, (character) => `<${codeOf(character)}>`);
   return isKnown
     ? []
@@ -40,7 +41,9 @@ function unknown(name, where) {
  */
 function misplaced(table, path) {
   return Object.entries(table).flatMap(([key, value]) => {
+    // [vars] and [env.NAME.vars] are the right places.
     if (key === 'vars' && (path.length === 0 || (path.length === 2 && path[0] === 'env'))) return [];
+    // `nearest` is set if the key is, or resembles, the name of a setting.
     if (key === key.toUpperCase() && settingName(key).nearest)
       return `${key} ${path.length > 0 ? `under [${path.join('.')}]` : 'at the top'}`;
     return typeof value === 'object' ? misplaced(value, Array.isArray(table) ? path : [...path, key]) : [];
@@ -52,7 +55,9 @@ export function unreadFiles(env) {
   const warnings = otherConfigs().map(
     (file) => `${file} is not read: Sealpost uses only wrangler.toml, whereas wrangler without --config takes ${file}`,
   );
+  // An empty `env` is the top level. Users may expect .env.production to apply to it, so check that file too.
   for (const file of envFiles(env || 'production')) {
+    // A value that is also in the command's environment does take effect.
     const unused = Object.entries(readEnvFiles([file])).flatMap(([name, value]) =>
       value && value !== process.env[name] ? name : [],
     );

@@ -1,6 +1,8 @@
-// Reads from wrangler.toml the endpoints at which apps receive Sealpost's events, creates their signing secrets, and
-// redirects them to localhost for `sealpost dev`. An endpoint is named after its app; the common endpoint has the name
-// ''. Settings list them as `value,name:value,…`.
+// An endpoint is a webhook at which an app receives Sealpost's events. This file reads the endpoints from
+// wrangler.toml, creates their signing secrets, and redirects them to localhost for `sealpost dev`.
+//
+// Settings list one value for each endpoint. In `APP_WEBHOOK_URL = "https://a.example,shop:https://b.example"`, the
+// second URL belongs to the app `shop`. The first is the common endpoint, whose name is ''.
 import { parseSettings } from './parser.mjs';
 import { Failure } from './say.mjs';
 import { newSigningSecret } from './secrets.mjs';
@@ -24,6 +26,7 @@ export function endpointsOf({ vars, services = [] }) {
 
 /** The endpoints that an app's `onEvent` serves, which need no address and no secret. */
 export function handlersOf({ vars, services = [] }) {
+  // The Worker's parser sees a service binding as a setting of that name.
   return parseSettings({ ...vars, ...Object.fromEntries(services.map(({ binding }) => [binding, binding])) }).handlers;
 }
 
@@ -73,6 +76,8 @@ export function localEndpoints(config, appPort, given, apps = []) {
  * @param {Endpoint[]} [handlers] The `onEvent` endpoints, whose event types must be kept too.
  */
 export function webhookVariables(endpoints, secret, types, handlers = []) {
+  // Let the Worker's parser assign the event types to these endpoints, which drops the types of all others. The
+  // handlers get a placeholder URL for this step only.
   const APP_WEBHOOK_URL = listOf([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
   const wanted = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap((one) =>
     one.types.map((type) => [one.name, type]),

@@ -61,6 +61,7 @@ export function registriesOf(app: string): Registries[] {
   const given = REGISTRY_VARIABLES.flatMap((name) => process.env[name] || []);
   const ofMiniflare = (from: string): string[] =>
     runtimesOf(from).flatMap(({ folder }) => defaultRegistryOf(folder) ?? []);
+  // `root` is Sealpost's own package, which may have another Miniflare than the app.
   const paths = given.length > 0 ? given : [wranglerRegistry(), ...ofMiniflare(root), ...ofMiniflare(app)];
   return [...new Set(paths.map((path) => resolve(path)))].map((path) => new Registries(path));
 }
@@ -99,13 +100,18 @@ export function readiness(project: string, app: string, conflicts: string[] = []
     : ['Sealpost runs, but the app cannot send through it.', ...obstacles].join('\n');
 }
 
-/** Keeps the stack of `sealpost dev` connected until this process ends. Returns its `readiness`. */
+/**
+ * Keeps the stack of `sealpost dev` connected until this process ends. Returns its `readiness`. `home` is the folder
+ * with the stack's data, including its own registry.
+ */
 export function linkStack(project: string, home: string): string {
   const enclosingApp = appAround(dirname(project))?.folder;
   const app = enclosingApp ?? project;
   const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
+  // `join` copies the entries between the stack's registry and another, and `part` removes the copies again.
   const joinAll = (): string[] => registries.flatMap((each) => each.join(registryOf(home), configIn(home)));
   let conflicts = joinAll();
+  // Inside an app, `readiness` reports the conflicts instead.
   if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);
   setInterval(() => {
     const before = conflicts;

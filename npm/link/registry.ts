@@ -34,6 +34,7 @@ export class Registries {
   /** The last entry of the stack's Worker. It is kept during a restart, or another checkout would claim the name. */
   #worker: Entry | undefined;
 
+  /** Takes the folders of the machine's registry and, if it has one, of the app's private registry. */
   constructor(machine: string, app?: string) {
     this.#app = app;
     this.#machine = machine;

@@ -23,7 +23,7 @@ const MEASURABLE_SANDBOX = `${SANDBOX} allow-same-origin`;
 /** All templates share one value of `?pictures=`, so allowing remote pictures once allows them for all. */
 const PICTURES = 'all';
 
-/** One sample of one family in one language. */
+/** One rendering of a template: for one family (kind of mail), with one set of sample data, in one language. */
 interface Rendered {
   family: string;
   template: string;
@@ -125,6 +125,7 @@ function values(all: Rendered[], name: 'sample' | 'lang'): string[] {
 
 function renderPreview(url: URL, mail: Rendered, all: Rendered[]): Markup {
   const folder = `templates/${mail.template}/`;
+  // The selectors for the language and the sample. Each is left out if it would have only one option.
   const choices = (['lang', 'sample'] as const).map((name) => {
     const labels = values(all, name).map((value): [string, string] => [value, value]);
     return labels.length > 1 && choice(url, name, labels, name === 'lang' ? 'tabs' : 'choice');

@@ -7,6 +7,7 @@ import { json, type Reply } from './pages/html.ts';
 import { page, SCRIPT_PATH, script } from './pages/shell.ts';
 import type { Preview } from './preview.ts';
 
+/** Matches `/`, `/inbox.js`, and everything from `/inbox`, `/preview` and `/_/mails` down, with any query. */
 const PATHS = /^\/(?:(?:inbox\.js|(?:inbox|preview|_\/mails)(?:\/[^?]*)?)?(?:\?|$))/;
 
 const HEADERS = { 'cache-control': 'no-store', 'referrer-policy': 'no-referrer', 'x-content-type-options': 'nosniff' };
@@ -45,5 +46,6 @@ async function reply(inbox: Inbox, preview: Preview | undefined, request: Incomi
   const result = isPreview ? preview?.handle(url) : await inbox.handle(method, url);
   if (!result)
     return json({ error: 'there is no project to preview: run sealpost dev, or name one with --project' }, 404);
+  // A result is either a finished response, or page content that still needs the shared layout.
   return 'body' in result ? result : page(result, preview !== undefined);
 }

@@ -26,6 +26,7 @@ type Options = Record<string, string>;
 interface Job {
   list: List;
   options: Options;
+  /** The HTTP client for Sealpost's Worker. Its `commands` formats commands to suggest to the user. */
   worker: Worker;
   importId: string | undefined;
   dryRun: boolean;
@@ -39,12 +40,16 @@ interface Outcome {
 }
 
 interface Counts {
+  /** The families (kinds of mail) that the suppressions stop, or `*` if they are not tied to a family. */
   families: string[];
   suppressed: number;
   unchanged: number;
 }
 
-/** The Worker's response to one batch. `lifted` and `invalid` are indexes into the batch's addresses. */
+/**
+ * The Worker's response to one batch. `lifted` and `invalid` are indexes into the batch's addresses. A lifted
+ * suppression is one that was removed in Sealpost earlier; an import does not restore it.
+ */
 interface BatchResponse extends Counts {
   lifted: number[];
   invalid: number[];
@@ -55,6 +60,7 @@ interface Report {
   dryRun: boolean;
   reasons: Partial<Record<Reason, Counts>>;
   repeated: number;
+  /** "line" or "entry": what the positions in `lifted` and `leftOut` count. */
   unit: string;
   lifted: number[];
   leftOut: LeftOut[];
@@ -110,6 +116,7 @@ async function sendBatch(job: Job, waiting: Entry[], undo?: true): Promise<[Entr
   const { worker, options, importId, dryRun } = job;
   let addresses: string[] = [];
   try {
+    // The body is built anew for each attempt, because the client lowers `rowsMax` after repeated failures.
     const response = await worker.post<BatchResponse>('suppressions/import', () => {
       addresses = fitting(waiting.slice(0, worker.rowsMax));
       return {
@@ -124,7 +131,7 @@ async function sendBatch(job: Job, waiting: Entry[], undo?: true): Promise<[Entr
     });
     return [waiting.splice(0, addresses.length), response];
   } catch (error) {
-    // A Worker up to 0.5.0 refuses `importId`.
+    // A Worker up to 0.5.0 refuses `importId` with the code `order_invalid`. An import is then repeated without it.
     if (!(error instanceof Failure) || error.cause !== 'order_invalid' || !importId) throw error;
     if (undo)
       throw new Failure(`The Worker is of an earlier release, whose imports cannot be taken back. ${ONE_BY_ONE}`);
@@ -143,6 +150,7 @@ const interrupted = (error: unknown, done: number, { dryRun }: Job): unknown =>
 
 async function sendUndo(job: Job): Promise<Outcome> {
   const { list, worker, dryRun } = job;
+  // One entry for each address, even if the file lists it with several reasons.
   const waiting = [...new Map(list.entries.map((entry) => [entry.address, entry])).values()];
   const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
   while (waiting.length > 0) {
@@ -194,6 +202,7 @@ async function sendImport(job: Job): Promise<Outcome> {
         );
       }
     } catch (error) {
+      // Without --family, `family_unknown` means that no family allows unsubscribing. Skip only these entries.
       if (!(error instanceof Failure) || error.cause !== 'family_unknown' || options.family !== undefined)
         throw interrupted(error, done, job);
       for (const { at } of waiting)
@@ -237,6 +246,7 @@ function add(report: Report, reason: Reason, sent: Entry[], response: BatchRespo
 
 function reportLines({ dryRun, reasons, repeated, unit, lifted, leftOut }: Report): string[] {
   const counts = Object.entries(reasons).map(([reason, { families, suppressed, unchanged }]) => {
+    // A complaint does not stop mail that the recipient asks for, such as a sign-in code.
     const all = reason === 'complained' ? 'all but requested families' : 'all mail';
     const stopped = families.includes('*') ? all : families.join(', ');
     return `${reason}: ${formatCount(suppressed)} ${dryRun ? 'would be ' : ''}suppressed, ${formatCount(unchanged)} suppressed before; stops ${stopped}`;

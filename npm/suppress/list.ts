@@ -55,6 +55,7 @@ export function readList(bytes: Buffer, fileName: string, given?: Reason): List 
       list.leftOut.push(row);
       continue;
     }
+    // The columns may change within a file.
     if (String(row.names) !== String(layout.names)) layout = layoutOf(row.names, fileName, mentionsReason);
     const addresses = addressesOf(row, layout);
     if (typeof addresses === 'string') {
@@ -73,6 +74,7 @@ export function readList(bytes: Buffer, fileName: string, given?: Reason): List 
     throw new WrongArguments(
       `The file does not say why its addresses are suppressed; blocks, soft bounces and contacts should not be.\nIf you are sure of them, add --reason with one of: ${REASONS.join(', ')}.`,
     );
+  // A second pass, because a row that reactivates an address also overrules the rows before it.
   const seen = new Set<string>();
   for (const entry of found) {
     const key = `${entry.reason} ${entry.address}`;
@@ -89,6 +91,7 @@ interface Layout {
   names: string[];
   /** For each column, the key of `COLUMNS` that its name matches. */
   roles: (string | undefined)[];
+  /** The reason that the file's name or columns imply, as in "bounces.csv", if they imply exactly one. */
   reason?: Reason;
   /** Whether this is a plain list of addresses, in which nothing suggests a reason other than `manual`. */
   isPlain: boolean;
@@ -128,6 +131,7 @@ function mailboxes(cell: string): string[] {
   // Remove invisible characters, a list bullet and a trailing comment.
   const text = cell.replace(/[\u200b\u200e\u200f\u202a-\u202e\ufeff]|^([-*•]|\d+[.)]) |\s#[^@]*$/g, '').trim();
   const matches = [...text.matchAll(MAILBOX)];
+  // The matches must cover the whole cell, and it must not be a server's reply such as "user unknown <a@b>".
   if (matches.map(([whole]) => whole).join('') !== text || REPLIES.noSuchAddress.test(text)) return [];
   return matches.map(([, named, bare]) =>
     (named ?? bare ?? '').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase()),
@@ -136,8 +140,12 @@ function mailboxes(cell: string): string[] {
 
 const reasonNamed = (word: string): Reason | undefined => REASONS.find((reason) => REASON_WORDS[reason].test(word));
 
-/** Returns the reason for suppressing a row's addresses, or why the row is left out. */
+/**
+ * Returns the reason for suppressing a row's addresses, or why the row is left out. For example, `status: Hard Bounce`
+ * gives `bounced`, `unsubscribed_at: 2026-01-05` gives `unsubscribed`, and `status: delivered` is left out.
+ */
 function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { why: string } {
+  // Without a header, every cell that is not an address may state a reason.
   const fields = layout.names.length
     ? layout.names.map((name, column) => ({ name, role: layout.roles[column], text: cells[column] ?? '' }))
     : cells.filter((text) => text && mailboxes(text).length === 0).map((text) => ({ name: '', role: 'reason', text }));
@@ -147,7 +155,8 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
   const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
   const statedReasons = [...of('state'), ...of('reason')];
 
-  // First look for any sign that the address must not be suppressed. `SuppressSending` is Postmark's column.
+  // First look for any sign that the address must not be suppressed. The roles of yes/no columns are `inForce` (such as
+  // "suppressed"), `ended` ("reactivated") and `reachable` ("subscribed"). `SuppressSending` is Postmark's column.
   const isSwitchedOff = of('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
   if (isSwitchedOff || of('ended').some(mayBeYes) || statedReasons.some(({ word }) => WORDS.ended.test(word)))
     return { why: REACTIVATED };
@@ -169,6 +178,8 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
   )
     return 'unsubscribed';
   if (named) return named;
+  // In columns such as "is_bounced" or "unsubscribed_at", the name gives the reason. If several are set, the last in
+  // `REASONS` wins: a bounce over a complaint, and a complaint over an unsubscription.
   const flags = of('happened');
   const flagged = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));
   if (flags.length > 0) return REASONS.findLast((reason) => flagged.includes(reason)) ?? { why: NOT_SUPPRESSED };

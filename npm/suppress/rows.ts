@@ -17,6 +17,7 @@ export function refuseTooMany(addresses: number): void {
 }
 
 export interface Row {
+  /** The number of the line or JSON entry, from 1. */
   at: number;
   /** The column names, in lower case and without punctuation. Empty if the file has no header. */
   names: string[];
@@ -30,6 +31,7 @@ export interface LeftOut {
 
 /** `unit` says whether each row's `at` is the number of a line or of a JSON entry. Both count from 1. */
 export function rowsOf(text: string): { unit: 'line' | 'entry'; rows: Iterable<Row | LeftOut> } {
+  // JSON begins with "{", or with "[" and then a bracket, a brace or a string.
   if (/^\s*(\{|\[\s*[[\]{"])/.test(text)) return { unit: 'entry', rows: jsonRows(text) };
   return { unit: 'line', rows: textRows(text.split(/\r{0,2}\n|\r/)) };
 }
@@ -37,10 +39,12 @@ export function rowsOf(text: string): { unit: 'line' | 'entry'; rows: Iterable<R
 /** Decodes the file. UTF-16 is recognised by its byte order mark, or by a zero byte in the first character. */
 export function decoded(bytes: Buffer): string {
   const [first, second] = bytes;
+  // The byte order marks begin with 0xef (UTF-8), 0xff (UTF-16LE) and 0xfe (UTF-16BE).
   let encoding = isUtf8(bytes) || first === 0xef ? 'utf-8' : 'windows-1252';
   if (first === 0xff || second === 0) encoding = 'utf-16le';
   if (first === 0xfe || first === 0) encoding = 'utf-16be';
   const text = new TextDecoder(encoding).decode(bytes);
+  // Refuse ZIP (which includes .xlsx), PDF, RTF, XML and HTML by their first characters.
   if (text.includes('\0') || /^(PK[^\P{Cc}\s]|%PDF|\{\\rtf|<(\?xml|!doctype|html>))/iu.test(text))
     throw new WrongArguments(
       'The file is not plain text, or has NUL bytes. Unpack it if it is an archive, or save it as CSV if it is a spreadsheet or a document.',
@@ -50,7 +54,7 @@ export function decoded(bytes: Buffer): string {
 }
 
 function* jsonRows(text: string): Iterable<Row | LeftOut> {
-  // The pages of an API may follow each other in one file.
+  // Several pages of an API's response may follow each other in one file. If so, insert commas between them.
   const pages = parsedJson(`[${text}]`) ?? parsedJson(`[${text.replace(/([\]}])\s*(?=[[{])/g, '$1,')}]`);
   if (!pages)
     throw new WrongArguments('The file begins as JSON, but is not valid JSON. It may be cut off: export it again.');
@@ -66,6 +70,7 @@ function* jsonRows(text: string): Iterable<Row | LeftOut> {
     at += 1;
     yield { at, names, cells };
   }
+  // Providers' APIs announce a further page with one of these fields.
   const last = Object(pages.at(-1));
   if (last.has_more || last.NextToken || last.TotalCount > at)
     yield { at: at + 1, why: 'the export goes on in another page: fetch and import that too' };
@@ -135,6 +140,10 @@ function* textRows(lines: string[]): Iterable<Row | LeftOut> {
   }
 }
 
+/**
+ * Parses a line as a header, with the delimiter that gives the most columns. Returns undefined if it is not one.
+ * `isCertain` means that most of its names, and at least two, are known column names.
+ */
 function headerOf(
   line: string,
   delimiters: string[],
@@ -154,7 +163,7 @@ function headerOf(
 
 /**
  * Parses the record at `index`. Each line is parsed alone, so that an error cannot affect the next. Only strictly valid
- * CSV may continue on later lines, which are returned as `further`.
+ * CSV may continue on later lines, which are returned as `continuationLines`.
  */
 function recordAt(lines: string[], index: number, delimiter: string[]): { cells?: string[]; further: string[] } {
   const cells = cellsOf(lines[index] ?? '', delimiter);

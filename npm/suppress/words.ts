@@ -27,6 +27,7 @@ export const COLUMNS = {
   reachable: oneOf('(is)?(subscribed|active)'),
   /** Columns that people add to a hand-written list. */
   remark: oneOf('(first|last|full|vor|nach)?name notes? comments? date added datum no nr'),
+  /** Other columns of providers' exports. Their values are not used. */
   detail: oneOf('created(at)? lastupdatetime id ip tags? domain'),
 };
 
@@ -42,6 +43,7 @@ export const MENTIONED_REASON = /(unsub|opt(ed)?.?out|complain|spam|bounce)(?![\
 
 export const WORDS = {
   no: oneOf('false no n f 0 null none'),
+  /** Four digits in a row are taken as the year of a date. */
   yes: oneOf('true yes y t x 1 .*\\d{4}.*'),
   /** States that give no reason, but do not contradict a suppression. */
   neutral: oneOf('suppress(ed|ion) inactive subscriptionchange null 0?[56]\\d*'),
@@ -53,7 +55,7 @@ export const WORDS = {
 };
 
 /**
- * Replies of mail servers (RFC 3463). `passing` is a temporary failure, a full mailbox or a refusal of the sender,
+ * Replies of mail servers (RFC 3463). `softBounce` is a temporary failure, a full mailbox or a refusal of the sender,
  * after which the address may still be good. `noSuchAddress` is a hard bounce.
  */
 export const REPLIES = {

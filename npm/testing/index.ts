@@ -80,6 +80,7 @@ const WEBHOOK_URL = 'http://localhost/webhooks/sealpost';
  * no file.
  */
 export async function createTestClient(settings: TestSettings = {}): Promise<TestClient> {
+  // `core` is the Worker's code as Wasm. `host` is its environment: database, clock, and a fake provider.
   const { core, host } = await openMemory(
     settings.project ?? findProject(),
     settings.vars ?? {},
@@ -92,10 +93,12 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   const [boundApp] = parseSettings({ BINDING_APPS: host.setting('BINDING_APPS') }).boundApps;
   // This client bypasses the lock, because `deliver` uses it while the lock is already held.
   const direct = createClient({ token, fetcher: { fetch: (url, init) => respond(new Request(url, init), boundApp) } });
+  // Each loop over this feed continues where the previous one ended.
   const handlersFeed = settings.onEvent ? direct.events() : [];
   const unhandled: MailEvent[] = [];
   const thrown: unknown[] = [];
 
+  /** Passes a request to the core. `app` is the caller's name if it comes through a service binding. */
   async function respond(request: Request, app: string | undefined): Promise<Response> {
     const { pathname, search } = new URL(request.url);
     const bytes = new Uint8Array(await request.arrayBuffer());
@@ -111,6 +114,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     return new Response(body || null, { status, headers });
   }
 
+  /** Sends the mails that are due, adds them to `mails`, and collects the new events for `onEvent`. */
   async function deliver(): Promise<void> {
     await core.deliver();
     const fresh = host.accepted.slice(mails.length);
@@ -149,6 +153,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   const client = createClient(boundApp ? { fetcher: binding } : { token, fetcher: { fetch } });
   const sign = (event: MailEvent): Request => signed(WEBHOOK_URL, event.id, asPosted(event), secret, Date.now());
 
+  /** Posts a signed Resend event to Sealpost's webhook, and returns the event that Sealpost creates from it. */
   async function report({ id }: { id: string }, type: ReportType, details?: unknown): Promise<Request> {
     const mail = host.accepted.find((each) => idOf(each) === id);
     if (!mail)

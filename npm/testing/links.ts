@@ -21,6 +21,7 @@ export function linksOf(html = '', text = ''): string[] {
 /** Decodes numeric character references in HTML, and the five named ones in `NAMED`. */
 export function unescaped(text: string): string {
   return text.replace(/&(?:#(x[\da-f]+|\d+)|(amp|quot|apos|lt|gt));/gi, (whole, number?: string, name = '') => {
+    // The leading zero turns "x41" into the hexadecimal "0x41", and leaves a decimal number as it is.
     const point = Number(`0${number}`);
     return NAMED[name] ?? (point <= CODE_POINT_MAX ? String.fromCodePoint(point) : whole);
   });

@@ -52,6 +52,7 @@ const IN_MEMORY = {
   PACE_PER_DOMAIN_PER_MINUTE: '0',
   RESEND_READ_KEY: '',
   APP_WEBHOOK_URL: '',
+  // Stands in for the binding of Cloudflare Email Service, which a project with that provider must have.
   EMAIL: 'binding',
 };
 
@@ -63,6 +64,7 @@ export class Host {
   readonly secrets = newSecrets();
   /** The mails that the fake provider has accepted, each with the message id that it returned. */
   readonly accepted: (Accepted & { messageId: string })[] = [];
+  /** A SQLite database that speaks Hrana, Turso's HTTP protocol. */
   readonly #database = new Hrana(':memory:');
   /** Requests run one at a time, because a second connection to `:memory:` would open another database. */
   readonly #withLock = oneAtATime();
@@ -146,6 +148,7 @@ export async function openMemory(
       vars?: object;
       r2_buckets?: { binding: string }[];
     };
+    // The core only needs to know whether the bucket for large attachments is bound, so it is passed as a setting.
     const bucket = config.r2_buckets?.find(({ binding }) => binding === 'FILES');
     const host = new Host({ FILES: bucket?.binding, ...config.vars, ...vars }, nowMs);
     return { core: await program.Memory.open(host), host };

@@ -36,6 +36,7 @@ export class Guard {
 
   middleware({ base, publicDir }: Pick<Config, 'base' | 'publicDir'>): Middleware {
     return ({ url = '' }, response, next) => {
+      // Check the URL both with and without the app's base path.
       const urls = url.startsWith(base) ? [url, url.slice(base.length - 1)] : [url];
       if (!this.#privateAmong(urls.flatMap((each) => filesOf(each, [this.#root, publicDir])))) return next();
       response.writeHead(403, { 'content-type': 'text/plain' }).end("Sealpost's secrets and backups are not served.\n");
@@ -90,6 +91,7 @@ export class Guard {
       PRIVATE_NAME.test(path) || isIn(home, path) || (isIn(project, path) && PRIVATE_IN_PROJECT.test(path));
     return [...new Set(paths)].find((path) => {
       const file = real(path);
+      // A journal such as `backup-wal` is private if its database `backup` is.
       return (
         byName(path) ||
         [...new Set([file, file.replace(BESIDE_DATABASE, '')])].some((each) => byName(each) || isDatabaseFile(each))
@@ -120,7 +122,9 @@ function filesOf(url: string, folders: string[]): string[] {
     .flatMap((each) => [each, withoutQuery(each)])
     .map((each) => each.replaceAll('\\', '/'))
     .flatMap((each) => [each, posix.normalize(each)])
+    // Remove Vite's prefixes for module ids and absolute paths, and the slash before a Windows drive letter.
     .map((each) => each.replace(/^(\/*@id\/|\/*@fs|__x00__|\0|file:)+/, '').replace(/^\/+(?=[a-z]:)/i, ''))
+    // A source map would reveal its file.
     .flatMap((each) => [each, each.replace(/\.map$/, '')]);
   return [...new Set(paths)].flatMap((path) => [
     resolve('/', path),
@@ -135,6 +139,7 @@ const real = (path: string): string => (existsSync(path) ? realpathSync.native(p
 /** Recognises a Sealpost database by its bytes, since a backup may have any name. Other SQLite files do not match. */
 function isDatabase(bytes: Buffer): boolean {
   try {
+    // `Z_SYNC_FLUSH` lets gunzip accept a truncated stream.
     const plain = begins(bytes, GZIP_HEADER)
       ? gunzipSync(bytes.subarray(0, PACKED_SCHEMA_BYTES), { finishFlush: constants.Z_SYNC_FLUSH })
       : bytes;

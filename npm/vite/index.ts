@@ -24,6 +24,7 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
   let folders: Folders;
   let guard: Guard;
 
+  // These hooks throw if a private file is imported, inlined as a data URL, or emitted as an asset.
   const guarding = {
     name: 'sealpost',
     enforce: 'pre',
@@ -60,7 +61,9 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
       const own = [folders.home, ...[...SOURCES, ...GENERATED].map((name) => join(project, name))];
       const isOwn = (path: string): boolean => own.some((each) => (resolve(path) + sep).startsWith(each + sep));
       return {
+        // Vite bundles web workers with a separate list of plugins.
         worker: { plugins: () => [{ ...guarding }] },
+        // `watch: null` means that the app has turned the watcher off.
         ...(server?.watch !== null && { server: { watch: { ignored: [isOwn] } } }),
       };
     },

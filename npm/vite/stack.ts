@@ -46,6 +46,7 @@ export class Stack {
   #newest: Server['httpServer'] = null;
   #target: Target | undefined;
   #child: (ChildProcess & { home: string }) | undefined;
+  /** Chains the calls of `#run`, so that a stack starts only after the previous one has ended. */
   #running = Promise.resolve();
   #isStarting = false;
 
@@ -57,6 +58,7 @@ export class Stack {
     this.#root = config.root;
     setInterval(() => this.#syncRegistries(), POLL_MS).unref();
     process.once('exit', () => {
+      // `part` removes the registry entries that this process has written.
       for (const each of this.#registries) each.part();
       rmSync(registry, { recursive: true, force: true });
       this.#endNow();
@@ -73,6 +75,7 @@ export class Stack {
     const remote = remoteBinding(folders.project, config.root);
     if (remote) throw new Error(remote);
     this.#newest = httpServer;
+    // Hold the app's requests while the stack starts.
     middlewares.use((_request, _response, next) => void until(() => !this.#isStarting).then(next));
     httpServer?.once('listening', () => {
       this.#logger = config.logger;
@@ -85,6 +88,7 @@ export class Stack {
   #setTarget(target: Target | undefined): void {
     if (this.#child?.connected && isDeepStrictEqual(target, this.#target)) return;
     [this.#target, this.#isStarting] = [target, Boolean(target)];
+    // Closing the IPC channel makes the child stop.
     if (this.#child?.connected) this.#child.disconnect();
     if (!target) return;
     this.#running = this.#running
@@ -144,6 +148,7 @@ export class Stack {
     child.on('error', (error) => this.#logger.error(error.message));
     const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
     const ended = Promise.all([exited, this.#print(child.stdout, 'info'), this.#print(child.stderr, 'error')]);
+    // The child's first message means that it is ready. Later ones report restarts of its Worker.
     const isReady = await Promise.race([
       new Promise((resolve) => child.once('message', () => resolve(true))),
       ended.then(() => false),
@@ -197,8 +202,10 @@ export class Stack {
   }
 }
 
+/** The process id of the `sealpost dev` that has written the record in `home`. */
 const supervisorOf = (home: string): number | undefined => readRecord(home)?.pids?.supervisor;
 
+/** Returns a string that changes whenever one of the project's `SOURCES` does. */
 function sourcesStamp(project: string): string {
   const templates: string[] = filesIn(join(project, 'templates'));
   return [...SOURCES, ...templates.map((file) => `templates/${file}`)]

@@ -31,8 +31,9 @@ function cargo(args, options) {
 export async function compileWasm(isOptimised) {
   const compiler = await ensureWasmTarget();
   const profile = isOptimised ? 'release' : 'wasm-dev';
+  // The default feature is `sealpost/testing`, which a development build leaves out to compile faster.
   const features = isOptimised ? [] : ['--no-default-features'];
-  // This variable overrides the developer's own RUSTFLAGS, which must not affect a release.
+  // This variable overrides the developer's own RUSTFLAGS, which must not affect a release. Cargo splits it at 0x1f.
   const flags = isOptimised ? { CARGO_ENCODED_RUSTFLAGS: (await hidePaths(compiler)).join('\x1f') } : {};
   const env = { ...compiler, ...flags, CARGO_TARGET_DIR: wasmTargetDir };
   await cargo(['build', '--timings', '--profile', profile, ...WASM_PACKAGES, ...features], { label: 'cargo', env });
@@ -52,6 +53,7 @@ async function hidePaths(env) {
   });
   /** @type {{ source: string | null, manifest_path: string }[]} */
   const crates = JSON.parse(metadata.stdout).packages;
+  // The folders into which cargo has unpacked third-party crates. Only those crates have a `source`.
   const downloads = new Set(
     crates.filter(({ source }) => source).map(({ manifest_path }) => dirname(dirname(manifest_path))),
   );

@@ -61,6 +61,7 @@ export function writeCrates(folder: string): void {
   // `Call` is defined in the base crate, so it needs that crate's `Server` and not the copy.
   replace('smtp/provider/smtp/mod.rs', /(?<=Call::Smtp\(\s*)Server/, 'sealpost::provider::smtp::Server');
 
+  // Assemble the manifests from sections of the real Cargo.toml, without the test dependencies that need a database.
   const sections = readFileSync(join(root, 'Cargo.toml'), 'utf8').split(/^(?=\[)/m);
   const section = (name: string) => sections.find((text) => text.startsWith(`[${name}]`)) ?? '';
   const forTests = section('dev-dependencies').replace(/^(libsql-rusqlite|sealpost(?!-templates)).*\n/gm, '');

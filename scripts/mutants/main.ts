@@ -48,6 +48,7 @@ async function mutate(options: string[]): Promise<{ passed: number; survivors: s
 async function decisions(): Promise<object> {
   // In place, so that the next run finds the dependencies compiled.
   const { passed, survivors } = await mutate(['--package', 'decisions', '--package', 'smtp', '--in-place']);
+  // survivors.ts names files without the folders of the generated crates.
   const faults = faultsOf(survivors.map((name) => name.replace(/^(decisions|smtp\/provider)\//, '')));
   if (faults.length > 0)
     throw new Failure(
@@ -58,6 +59,7 @@ async function decisions(): Promise<object> {
 
 async function todaysShard(): Promise<object> {
   const day = Math.floor(Date.now() / 86_400_000) % DAYS;
+  // The run for `decisions` covers the excluded folders.
   const files = [...SHARDED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
   const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...files]);
   // Some mutants do not change behaviour, so survivors are listed for review instead of failing the run.

@@ -36,6 +36,7 @@ export async function handleJson(
     const filter = filterOf(url, [...FILTERS, ...LIST_PARAMETERS]);
     const limit = integerParameter(url, 'limit', 1, LIMIT_MAILS.most) ?? LIMIT_MAILS.usual;
     const waitMs = integerParameter(url, 'waitMs', 0, WAIT_MS_MAX);
+    // Long polling: wait until a mail matches. Without `waitMs`, the deadline has already passed.
     const deadline = waitMs ? AbortSignal.timeout(waitMs) : AbortSignal.abort();
     while (!deadline.aborted && store.list(filter, 1).length === 0) await untilChanged(deadline);
     return json(store.list(filter, limit).map((mail) => fullMail(store, url, mail)));

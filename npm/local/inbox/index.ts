@@ -18,6 +18,7 @@ const COLLECT_MS = 250;
 
 /** The part of the provider model that the inbox uses. */
 export interface Model {
+  /** Removes and returns the next new mail or event. */
   takeChange(): Change | undefined;
   get(path: string): Promise<unknown>;
 }
@@ -31,6 +32,7 @@ export class Inbox {
   /** An in-memory inbox collects nothing before its first request, so that it does not slow tests and benchmarks. */
   #isUsed: boolean;
 
+  /** Without a database `file`, the inbox is in memory. `project` is the Sealpost project's folder. */
   constructor(model: Model, file?: string, project?: string) {
     if (file && project) this.#limits = new Limits(dirname(file), project);
     this.#model = model;
@@ -91,6 +93,7 @@ export class Inbox {
     // The remaining paths are /inbox/delete and /inbox/{id}, which /delete, /html or /files/{index} may follow.
     const subpath = rest.join('/');
     if (method === 'POST' && (subpath || second) === 'delete') {
+      // /inbox/{id}/delete deletes one mail, and /inbox/delete all that match the search.
       await this.delete(subpath ? { id: second } : { search: url.searchParams.get('search')?.trim() || undefined });
       return {
         status: 303,
@@ -117,6 +120,7 @@ export class Inbox {
   async #notes(): Promise<string[]> {
     const { rules } = (await this.#model.get('/_/faults')) as { rules: { count: number; hits: number }[] };
     const { news } = (await this.#model.get('/_/state')) as { news: { givenUp: number } };
+    // A rule fails `count` requests, or all if that is negative, and has failed `hits` so far.
     const active = rules.filter(({ count, hits }) => count < 0 || hits < count).length;
     return [
       ...(active > 0

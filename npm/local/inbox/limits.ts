@@ -1,5 +1,6 @@
-// Shows a developer which mails `max_per_recipient` has stopped on the local stack, and resets its counters. A mail
-// over that limit never reaches the provider model or its inbox, so this file queries the Worker's database.
+// `max_per_recipient` limits how many mails of one family (kind of mail) an address gets. During local development,
+// this file shows which mails the limit has stopped, and resets its counters. A stopped mail never reaches the local
+// inbox, so the Worker's database is queried directly.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { OBJECT_PATH } from '../../lib/binding.mjs';
@@ -23,7 +24,7 @@ const STOPPED = `SELECT c.outbox_id, max(c.stopped_at), c.family, count(*), coal
 FROM outbox_recipient_counts c JOIN letters l USING (outbox_id) LEFT JOIN outbox_recipients r USING (outbox_id, recipient_hash)
 WHERE c.stopped_at > CAST(? AS INTEGER) GROUP BY c.family, c.recipient_hash ORDER BY 2 DESC LIMIT ${NOTES_MAX}`;
 
-/** From the stack's dev.json. */
+/** The addresses and token of the running `sealpost dev` (the "stack"), from the dev.json that it writes. */
 interface Stack {
   workerUrl: string;
   databaseUrl?: string;
@@ -53,6 +54,7 @@ export class Limits {
       if (!stack) return;
       if (address === undefined) await this.#run(stack, 'DELETE FROM outbox_recipient_counts');
       else {
+        // Counters are stored under a keyed hash of the address. This route is called only to obtain that hash.
         const { recipientHash, status } = await post(
           `${stack.workerUrl}/v1/suppressions/look-up`,
           stack.operatorToken,
@@ -78,6 +80,7 @@ export class Limits {
       const { to, moreTo = [], cc = [], bcc = [] } = JSON.parse(String(content));
       const { email } = [to, ...moreTo, ...cc, ...bcc][Number(position)];
       const note = `Not sent: ${pluralise(Number(mails), 'mail')} to ${email}, who has reached max_per_recipient of ${family}.`;
+      // Print each notice to the terminal once, and not for mails that were stopped before this run.
       const isNew = Number(at) >= this.#startedAt && !this.#printed.has(id + note);
       this.#printed.add(id + note);
       if (isNew) sayPart('limit', `${note} To reset the count, choose "Delete all" at ${stack?.inboxUrl}`);
@@ -108,6 +111,7 @@ export class Limits {
       loadSecrets(this.#home).databaseToken,
       { requests },
     );
+    // Step 0 is BEGIN, and step 1 the statement.
     const rows: { value: unknown }[][] | undefined = results?.[0].response?.result.step_results[1]?.rows;
     if (!rows) throw new Error('the database refused');
     return rows.map((row) => row.map(({ value }) => value));

@@ -1,4 +1,5 @@
-// Renders the HTML page of the local inbox: the list of mails at the side, and the selected mail.
+// Renders the HTML page of the local inbox: the list of mails at the side, and the selected mail. In an `html`
+// template, values are escaped and `false` renders as nothing. The view's state is in the URL's query.
 import { linksOf } from '../../testing/links.ts';
 import { type Content, html, type Markup, pluralise, size, withQuery } from '../pages/html.ts';
 import { definitionList, link, type Page } from '../pages/shell.ts';
@@ -34,6 +35,7 @@ const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' });
 export function inboxPage(store: Store, url: URL, notes: string[], stopped: string[], id?: string): Page {
   const search = url.searchParams.get('search') ?? '';
   const before = url.searchParams.get('before') ?? undefined;
+  // One extra mail shows whether there is an older page.
   const found = store.list({ search, before }, PAGE_MAILS + 1);
   const mails = found.slice(0, PAGE_MAILS);
   const mail = id === undefined ? mails[0] : store.find(id);
@@ -68,6 +70,7 @@ ${found.length > PAGE_MAILS && html`<a href="${withQuery(url, { before: mails.at
 function listItem({ subject, to, cc, bcc, snippet, acceptedAt, lastEvent, attachments = [] }: Mail): Markup {
   const at = new Date(acceptedAt);
   const isToday = at.toDateString() === new Date().toDateString();
+  // An attachment with a content id is an inline image, and is not counted.
   const files = attachments.filter(({ contentId }) => !contentId).length;
   const people = Object.entries({ To: to, Cc: cc, Bcc: bcc }).filter(([, list]) => list.length > 0);
   return html`<span class="row"><strong dir="auto">${subject}</strong> <time class="soft" datetime="${acceptedAt}">${formatDate(at, isToday ? TIME : DAY)}</time></span>
@@ -93,6 +96,7 @@ function mailboxes(list: string[]): Content {
 function mailView(store: Store, url: URL, mail: Mail): Markup {
   const { html: body, text } = store.body(mail);
   const links = linksOf(body ?? '', text ?? '');
+  // The tabs that this mail has. `parts` renders each one, and `?part=` selects one.
   const labels = {
     ...(body && { html: 'HTML' }),
     ...(text && { text: 'Text' }),

@@ -71,7 +71,10 @@ export interface Body {
 
 export type Mail = Head & { lastEvent: string; snippet: string };
 
-/** A new mail, or a new event of a known mail, from `crates/provider-model/src/feed.rs`. */
+/**
+ * A report from the simulated provider: a new event of a known mail, or a new mail. `contents` holds the new mail's
+ * attachments in base64.
+ */
 export type Change = { id: string; lastEvent: string } & (
   | { mail?: undefined }
   | (Body & { mail: Head; contents: (string | null)[] })
@@ -175,6 +178,7 @@ export class Store {
       visible,
       text ?? '',
     ];
+    // The search columns, from `sender` to `words`, in the order of `SCHEMA`.
     const searched = [
       [mail.from],
       recipients,
@@ -217,6 +221,7 @@ export class Store {
   }
 }
 
+/** Translates a filter into a WHERE condition and its parameters. */
 function conditions({ id, to, subject, search = '', sinceMs, before }: Filter): [string, unknown[]] {
   const found: [string, unknown][] = [];
   if (id !== undefined) found.push(['id = ?', id]);
@@ -224,6 +229,7 @@ function conditions({ id, to, subject, search = '', sinceMs, before }: Filter): 
   if (subject !== undefined) found.push(['instr(subject, ?)', normalise(subject)]);
   if (sinceMs !== undefined) found.push(['at >= ?', sinceMs]);
   if (before !== undefined) found.push(['coalesce(seq < (SELECT seq FROM mails WHERE id = ?), 1)', before]);
+  // A term is an optional "-", an optional prefix such as "from:", and then a "quoted phrase" or a word.
   const terms = normalise(search).matchAll(
     new RegExp(`(-?)(?:(${Object.keys(FIELDS).join('|')}):)?(?:"([^"]*)"?|(\\S+))`, 'g'),
   );
@@ -237,6 +243,7 @@ function addressOf(mailbox: string): string {
   return /<([^<>]*)>\s*$/.exec(mailbox)?.[1] ?? mailbox.trim();
 }
 
+/** Strips the markup. Inline tags leave no space behind, since they may stand within a word. */
 function visibleText(html: string): string {
   const inline = /<\/?(?:a|b|bdi|em|i|span|strong|u)\b[^<>]*>/gi;
   const shown = html.replace(/<!--.*?(?:-->|$)|<(style|script|title)\b.*?(?:<\/\1>|$)/gis, ' ').replace(inline, '');

@@ -21,10 +21,13 @@ const OUTAGE =
 interface Rule {
   kind: string;
   count: number;
+  /** The rule lets `skip` requests pass before it applies, and has let `skipped` pass so far. */
   skip: number;
   skipped: number;
+  /** Whether the model accepts the mail in spite of responding with an error. */
   accepts?: boolean | null;
   match?: { key?: string | null; to?: string | null };
+/** Restricts the rule to matching idempotency keys or recipients. */
 }
 
 export class MimeProviders {
@@ -45,6 +48,7 @@ export class MimeProviders {
       const body =
         provider === 'ses' &&
         this.#topic?.notification(event as ResendEvent, new Headers(init?.headers).get('svix-id') ?? '');
+      // The Worker's webhook for SES is beside that for Resend: the URL's last segment becomes "ses".
       return body
         ? post(new URL('ses', String(url)), { ...init, headers: { 'x-amz-sns-message-type': 'Notification' }, body })
         : new Response();
@@ -93,6 +97,7 @@ export class MimeProviders {
     const headers = ['authorization', `Bearer re_${provider}`, 'user-agent', provider, 'idempotency-key', key];
     const { status, json } = await this.#callModel('POST', '/emails', headers, body);
     const { id, name, message } = (json ?? {}) as Record<string, string | undefined>;
+    // An injected fault can hide an acceptance behind an error, so without an id consult the model's request log.
     const isTaken = Boolean(id) || (await this.#wasAccepted(key));
     if (!isTaken) this.#recipients.delete(key);
     return { status, isTaken, id, name, message };
@@ -107,6 +112,7 @@ export class MimeProviders {
       skipped >= skip &&
       !accepts &&
       !match?.to &&
+      // Every SMTP mail's key begins with "smtp-", so any part of that prefix matches them all.
       'smtp-'.includes(match?.key ?? '');
     return rules.some(refusesAll) ? this.#submit('smtp', Buffer.alloc(0), []) : undefined;
   }

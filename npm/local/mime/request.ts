@@ -47,6 +47,7 @@ export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recip
     ),
     attachments: attachments.map(({ filename, mimeType, method, contentId, content }) => ({
       filename,
+      // A calendar invitation has a `method`, such as REQUEST.
       content_type: method ? `${mimeType}; method=${method}` : mimeType,
       content_id: contentId && bare(contentId),
       content: Buffer.from(content as ArrayBuffer).toString('base64'),

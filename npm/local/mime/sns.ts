@@ -105,7 +105,10 @@ function selfSigned({ publicKey, privateKey }: Record<'publicKey' | 'privateKey'
   ).toString();
 }
 
-/** Encodes one DER value. Lengths from 128 to 255 would need another form, but do not occur here. */
+/**
+ * Encodes one DER value as tag, length and body. 0x82 announces a length of two bytes. Lengths from 128 to 255 would
+ * need another form, but do not occur here.
+ */
 function der(tag: number, ...parts: Buffer[]): Buffer {
   const body = Buffer.concat(parts);
   return Buffer.concat([

@@ -53,6 +53,7 @@ export function live(): void {
 
   setTimeout(poll, INTERVAL_MS);
   fit();
+  // A frame's `load` event does not bubble, so listen in the capture phase.
   document.addEventListener('load', fit, true);
   addEventListener('resize', fit);
   document.getElementById('search')?.addEventListener('input', ({ target }) => {

@@ -21,6 +21,7 @@ export function choice(url: URL, name: string, labels: [value: string, label: st
   return html`<nav class="${style}" aria-label="${name}">${links}</nav>`;
 }
 
+/** Returns the query parameter `name` if it is one of `values`, and otherwise the first of them. */
 export function chosen<Value extends string>(url: URL, name: string, values: Value[]): Value | undefined {
   return values.find((value) => value === url.searchParams.get(name)) ?? values[0];
 }
@@ -76,6 +77,7 @@ export function frameReply(
 
 /** Renders plain text with its URLs as links. */
 export function textWithLinks(text: string): Markup {
+  // Splitting on a capturing group puts the URLs at the odd indexes. Trailing punctuation is not part of a URL.
   const pieces = text.split(/(https?:\/\/[^\s<>"\p{Cf}]*[^\s<>"\p{Cf}.,;:!?)\]])/u);
   return html`<pre class="sheet">${pieces.map((piece, index) => (index % 2 ? externalLink(piece) : piece))}</pre>`;
 }
