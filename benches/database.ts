@@ -24,7 +24,7 @@ export const isTransactionControl = ({ stmt }: Statement): boolean => /^(BEGIN|C
  * `send` returns the requests for submitting and sending mails and for receiving their provider events.
  */
 async function recording(stack: Stack, variables: Record<string, string>) {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const recorder = await stack.track(startRecorder(await stack.sqld()));
   const outbox = await stack.sealpost(provider, { databaseUrl: recorder.url, variables });
   const during = async (run: () => Promise<unknown>): Promise<Recorded[]> => {

@@ -24,7 +24,7 @@ const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(
 
 /** Measures each kind of invocation cold and warm, minus the runtime's overhead for an empty request. */
 export async function first(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const sealposts = await stack.sealpostOnEachDatabase(provider, { variables: { PACE_PER_SECOND: '0' } });
   const all = [...sealposts, await stack.peer(provider)];
   const kinds = [
@@ -107,7 +107,7 @@ export async function first(stack: Stack): Promise<Line[]> {
  * Cloudflare kills an invocation for its CPU time.
  */
 export async function start(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const lines: Line[] = [];
   for (const [what, templates] of [
     ['a new project', 0],

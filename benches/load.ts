@@ -45,7 +45,7 @@ const posting =
  * with the provider events of the first, as on a busy day.
  */
 export async function load(stack: Stack, isolates: number): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const { url: databaseUrl, requests } = await stack.track(startRecorder(await stack.sqld()));
   const first = await stack.sealpost(provider, { databaseUrl, variables: NO_RATE_LIMITS });
   const outboxes = [first];
@@ -109,7 +109,7 @@ function printStatements({ run }: Stack, requests: Recorded[]): void {
 
 /** Times sign-in codes while events arrive at a fixed rate, since a provider does not wait for each response. */
 export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const outbox = await stack.sealpost(provider, { isObject: true, variables: NO_RATE_LIMITS });
   const mailing = provider.mails(MAILING_MAILS, 'ordinary');
   await outbox.post(provider.mails(1, 'sign_in'));

@@ -38,7 +38,7 @@ const SEARCHES = [
 ] as const;
 
 export async function search(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const outboxes = await stack.sealpostOnEachDatabase(provider, { variables: NO_RATE_LIMITS });
   for (const outbox of outboxes) {
     await outbox.post(provider.mails(1 + SENT_MAILS, 'ordinary').map(personal));

@@ -10,10 +10,10 @@ const MAILS = 500;
 const MAILS_AT_ONCE = 20;
 
 export async function size(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   /** Returns the bytes per mail: with text only, with HTML, and after retention. */
   const measure = async (outbox: Outbox): Promise<number[]> => {
-    const send = async (hasHtml: boolean): Promise<number> => {
+    const send = async ({ hasHtml }: { hasHtml: boolean }): Promise<number> => {
       const [before, mails] = [await outbox.bytes(), provider.mails(MAILS, 'ordinary')];
       if (hasHtml) for (const [seed, { content }] of mails.entries()) content.html = mailHtml(seed);
       for (let at = 0; at < MAILS; at += MAILS_AT_ONCE) await outbox.post(mails.slice(at, at + MAILS_AT_ONCE));
@@ -25,7 +25,9 @@ export async function size(stack: Stack): Promise<Line[]> {
     };
     // A tick is one run of the cron job. The first one makes the Durable Object create its schema.
     await outbox.tick();
-    const [empty, short, long] = [await outbox.bytes(), await send(false), await send(true)];
+    const empty = await outbox.bytes();
+    const short = await send({ hasHtml: false });
+    const long = await send({ hasHtml: true });
     await outbox.tick();
     // Advance the clock, so that the next tick prunes the mails of both rounds.
     await outbox.skip(PAST_RETENTION_MS);

@@ -19,7 +19,7 @@ type Sender = (mails: Mail[]) => Promise<number>;
 
 export async function smtp(stack: Stack): Promise<Line[]> {
   // `provider` only generates the mails here; they are sent to `server`.
-  const [provider, server] = [await stack.provider(0), await stack.track(startServer())];
+  const [provider, server] = [await stack.provider(), await stack.track(startServer())];
   const variables = { ...NO_RATE_LIMITS, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
   // The first half of the outboxes has one queue consumer, which opens five connections, as nodemailer's pool does. The
   // second half has the default of two consumers.

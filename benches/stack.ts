@@ -46,7 +46,7 @@ export class Stack {
   }
 
   /** Starts the server that imitates Resend. A rate of 0 means no limit. */
-  provider(ratePerSecond: number): Promise<Provider> {
+  provider(ratePerSecond = 0): Promise<Provider> {
     return this.track(Provider.start(this.#folder(), ratePerSecond, LATENCY_MS));
   }
 
@@ -64,14 +64,12 @@ export class Stack {
     const { build } = this.run;
     return this.track(
       Outbox.start({
-        ...{
-          name: 'sealpost',
-          home: this.#folder(),
-          main,
-          config: build.config,
-          providerUrl: provider.url,
-          isInspected,
-        },
+        name: 'sealpost',
+        home: this.#folder(),
+        main,
+        config: build.config,
+        providerUrl: provider.url,
+        isInspected,
         databaseUrl: isObject ? undefined : (databaseUrl ?? (await this.#database(build.migrate))),
         variables: { ...variables, ...this.run.variables },
         consumer: { ...build.consumer, ...consumer },
@@ -90,14 +88,12 @@ export class Stack {
     const home = this.#folder();
     return this.track(
       Outbox.start({
-        ...{
-          name: 'peer',
-          home,
-          config: join(PEER, 'wrangler.toml'),
-          providerUrl: provider.url,
-          isInspected: false,
-          variables: {},
-        },
+        name: 'peer',
+        home,
+        config: join(PEER, 'wrangler.toml'),
+        providerUrl: provider.url,
+        isInspected: false,
+        variables: {},
         main: await bundled(join(PEER, 'index.ts'), join(home, 'worker', 'index.js')),
         databaseUrl: await this.#database((url) =>
           createClient({ url }).executeMultiple(readFileSync(join(PEER, 'schema.sql'), 'utf8')),

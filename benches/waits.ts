@@ -62,7 +62,7 @@ async function codeMs(provider: Provider, sender: Provider | Outbox): Promise<nu
 
 /** Times codes while the same Worker is kept busy with attachments of the maximum size, or with its dashboard. */
 export async function beside(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const outboxes = await stack.sealpostOnEachDatabase(provider);
   await warmUp(provider, outboxes);
   const attachments = [{ filename: 'large.pdf', content: randomBytes(FILE_BYTES).toString('base64') }];
@@ -95,9 +95,9 @@ export async function beside(stack: Stack): Promise<Line[]> {
 
 /** Times codes while a backlog of this family is being sent. The backlog is refilled to keep its size. */
 export async function backlog(stack: Stack, family: Family, what: string): Promise<Line[]> {
-  const sealpost = await codeBehind(stack, family, false);
+  const sealpost = await codeBehind(stack, family, { isObject: false });
   await stack.stop();
-  const object = stack.run.build.hasObject ? await codeBehind(stack, family, true) : undefined;
+  const object = stack.run.build.hasObject ? await codeBehind(stack, family, { isObject: true }) : undefined;
   return [
     {
       what: `A sign-in code behind ${rounded(BACKLOG_MAILS)} mails ${what}, 99th percentile`,
@@ -109,7 +109,7 @@ export async function backlog(stack: Stack, family: Family, what: string): Promi
 }
 
 /** Returns the 99th percentile of the codes' latency, on the Durable Object or on Turso's protocol. */
-async function codeBehind(stack: Stack, family: Family, isObject: boolean): Promise<number> {
+async function codeBehind(stack: Stack, family: Family, { isObject }: { isObject: boolean }): Promise<number> {
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outbox = await stack.sealpost(provider, { isObject });
   await warmUp(provider, [outbox]);
@@ -167,7 +167,7 @@ export async function burst(stack: Stack): Promise<Line[]> {
 export async function crashRecovery(stack: Stack): Promise<Line[]> {
   const recoverySeconds = async (kind: 'sealpost' | 'peer'): Promise<number> => {
     // Each outbox gets its own provider, which keeps counting a stalled call after the caller has crashed.
-    const provider = await stack.provider(0);
+    const provider = await stack.provider();
     const outbox = await stack[kind](provider);
     // Make every provider call hang (-1 means no limit).
     await provider.control.faults({ kind: 'stall', count: -1 });
@@ -209,7 +209,7 @@ export async function crashRecovery(stack: Stack): Promise<Line[]> {
  * the responses of the other.
  */
 export async function responseTimes(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const outboxes = [await stack.peer(provider), ...(await stack.sealpostOnEachDatabase(provider))];
   await warmUp(provider, outboxes);
   for (const outbox of outboxes) await outbox.queue.hold(true);

@@ -20,7 +20,7 @@ const CAMPAIGN_MAILS = 100_000;
  * CPU time includes both recording and sending.
  */
 export async function sending(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const outboxes = [
     await stack.peer(provider),
     ...(await stack.sealpostOnEachDatabase(provider, { variables: NO_RATE_LIMITS })),
@@ -52,7 +52,7 @@ export async function sending(stack: Stack): Promise<Line[]> {
 
 /** Measures the peak memory, Wasm and JavaScript together, while the largest possible mails are sent. */
 export async function memory(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const lines: Line[] = [];
   // `before` requests are made while the queue is held, enough to give each consumer more mails than it can claim.
   // `meanwhile` requests follow while the consumers run.
@@ -91,7 +91,7 @@ export async function memory(stack: Stack): Promise<Line[]> {
 
 /** Measures whether the last mails of a large campaign go out as fast as the first. */
 export async function growth(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
+  const provider = await stack.provider();
   const outbox = await stack.sealpost(provider, { variables: NO_RATE_LIMITS });
   const mails = provider.mails(CAMPAIGN_MAILS, 'campaign');
   await outbox.post(mails);

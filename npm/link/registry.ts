@@ -45,11 +45,10 @@ export class Registries {
    * binding that does not reach its target.
    */
   join(stack: string, project: RawConfig): string[] {
-    const [appEntries, machine, names] = [
-      this.#originals(this.#app),
-      this.#originals(this.#machine),
-      workersOf(project),
-    ];
+    const appEntries = this.#originals(this.#app);
+    const machine = this.#originals(this.#machine);
+    const names = workersOf(project);
+    // If another Sealpost holds one of our names on the machine, an app without a private registry reaches that one.
     const taken = names.find((name) => machine.has(name) && machine.get(name)?.owner?.stack !== stack);
     if (taken && !this.#app) {
       this.part();
@@ -64,16 +63,7 @@ export class Registries {
     const others = new Map(
       [...machine].filter(([name]) => hasAppRegistered && !this.#appNames.has(name) && !names.includes(name)),
     );
-    const found = this.#originals(stack).get(workerOf(project, ''));
-    if (found)
-      this.#worker = {
-        ...found,
-        text: JSON.stringify({ ...JSON.parse(found.text), sealpost: { stack, pid: process.pid } }),
-      };
-    const worker = this.#worker;
-    const sealpost = worker
-      ? names.filter((name) => !this.#appNames.has(name)).map((name) => [name, worker] as const)
-      : [];
+    const sealpost = this.#sealpostEntries(stack, project);
 
     const warnings: string[] = [];
     const wanted = new Map<string, Entry>();
@@ -83,7 +73,8 @@ export class Registries {
     for (const [name, entry] of [...appEntries, ...sealpost])
       if (!machine.has(name)) wanted.set(join(this.#machine, name), entry);
     for (const { binding, service } of project.services ?? []) {
-      // The stack runs the top level of wrangler.toml, but the app may run under any environment's name.
+      // The stack runs the top level of wrangler.toml, but the app may run under any environment's name. Use the
+      // first such Worker that runs, and prefer the app's own registry.
       const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
       const entry = [appEntries, others].flatMap((entries) => targets.flatMap((name) => entries.get(name) ?? []))[0];
       if (entry) wanted.set(join(stack, String(service)), entry);
@@ -102,6 +93,22 @@ export class Registries {
     this.#writeCopies(new Map());
   }
 
+  /** Returns the entry of the stack's Worker, marked with its owner, once under each environment's Worker name. */
+  #sealpostEntries(stack: string, project: RawConfig): [name: string, entry: Entry][] {
+    // The Worker registers under the name at the top level of wrangler.toml, which is the environment ''.
+    const original = this.#originals(stack).get(workerOf(project, ''));
+    if (original) {
+      const owner = { stack, pid: process.pid };
+      this.#worker = { ...original, text: JSON.stringify({ ...JSON.parse(original.text), sealpost: owner }) };
+    }
+    const entry = this.#worker;
+    if (!entry) return [];
+    return workersOf(project)
+      .filter((name) => !this.#appNames.has(name))
+      .map((name) => [name, entry]);
+  }
+
+  /** Writes these copies, by path. Deletes all earlier ones, unless another process has overwritten them. */
   #writeCopies(wanted: Map<string, Entry>): void {
     for (const [path, { text }] of this.#copies) {
       if (wanted.has(path)) continue;
@@ -112,8 +119,11 @@ export class Registries {
       const [present, last] = [entryAt(path), this.#copies.get(path)];
       // Skip a copy that is current, or that another process has overwritten. So if two dev servers share a stack, the
       // one that started later keeps receiving the events.
-      if (present && last?.text === entry.text && (present.text !== entry.text || +last.touched === +entry.touched))
-        continue;
+      if (present && last?.text === entry.text) {
+        const isOverwritten = present.text !== entry.text;
+        const isCurrent = +last.touched === +entry.touched;
+        if (isOverwritten || isCurrent) continue;
+      }
       ignoringErrors(() => {
         mkdirSync(dirname(path), { recursive: true });
         if (present?.text !== entry.text) writeFileSync(path, entry.text);

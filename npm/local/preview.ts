@@ -126,13 +126,13 @@ function values(all: Rendered[], name: 'sample' | 'lang'): string[] {
 function renderPreview(url: URL, mail: Rendered, all: Rendered[]): Markup {
   const folder = `templates/${mail.template}/`;
   // The selectors for the language and the sample. Each is left out if it would have only one option.
-  const choices = (['lang', 'sample'] as const).map((name) => {
+  const [languageTabs, sampleSelector] = (['lang', 'sample'] as const).map((name) => {
     const labels = values(all, name).map((value): [string, string] => [value, value]);
     return labels.length > 1 && choice(url, name, labels, name === 'lang' ? 'tabs' : 'choice');
   });
   const placeholder = html`<p class="note">${mail.error ?? 'The data are placeholders.'} Write your own into <code>${folder}sample.json</code>: <code>{ "data": { … } }</code></p>`;
   return html`<div class="head"><h1 dir="${mail.dir}" lang="${mail.lang}">${mail.subject || mail.family}</h1><p class="soft">${folder}</p></div>
-<div class="tools">${choices[0] || html`<span class="tabs"></span>`}${choices[1]}${mail.html && switches(url, mail.html, PICTURES)}</div>
+<div class="tools">${languageTabs || html`<span class="tabs"></span>`}${sampleSelector}${mail.html && switches(url, mail.html, PICTURES)}</div>
 ${mail.isPlaceholder && placeholder}${mail.html && frames(url, mail)}
 ${mail.text && html`<section class="part"><h2>Text</h2>${textWithLinks(mail.text)}</section>`}`;
 }

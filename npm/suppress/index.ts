@@ -112,7 +112,11 @@ async function isConfirmed(dryRun: () => Promise<Outcome>): Promise<boolean> {
 }
 
 /** Sends as many of the first entries as one request holds, and takes them out of `waiting`. */
-async function sendBatch(job: Job, waiting: Entry[], undo?: true): Promise<[Entry[], BatchResponse]> {
+async function sendBatch(
+  job: Job,
+  waiting: Entry[],
+  { undo }: { undo?: true } = {},
+): Promise<[Entry[], BatchResponse]> {
   const { worker, options, importId, dryRun } = job;
   let addresses: string[] = [];
   try {
@@ -154,7 +158,7 @@ async function sendUndo(job: Job): Promise<Outcome> {
   const waiting = [...new Map(list.entries.map((entry) => [entry.address, entry])).values()];
   const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
   while (waiting.length > 0) {
-    const [, { undone = 0, unchanged }] = await sendBatch(job, waiting, true).catch((error) =>
+    const [, { undone = 0, unchanged }] = await sendBatch(job, waiting, { undo: true }).catch((error) =>
       Promise.reject(interrupted(error, report.undone, job)),
     );
     report.undone += undone;

@@ -105,39 +105,53 @@ function recordsWithAddress(lines: string[]): number {
   return records;
 }
 
+/** Parses CSV or plain text. The file may hold several exports in a row, each with its own header and delimiter. */
 function* textRows(lines: string[]): Iterable<Row | LeftOut> {
   refuseTooMany(recordsWithAddress(lines));
   // Excel lets a first line such as `sep=;` declare the delimiter.
-  const declared = lines[0]?.match(/^"?sep=([^"])/i)?.[1];
-  const any = declared ? [declared] : DELIMITERS;
-  const start = lines.findIndex((line) => headerOf(line, any));
-  let [names, delimiters, hasRows] = [[] as string[], any, false];
-  for (let index = declared ? 1 : 0; index < lines.length; index += 1) {
-    const [line = '', at] = [lines[index], index + 1];
-    if (!/[\p{L}\d@]/u.test(line)) continue;
-    const header = headerOf(line, any);
-    // A file may hold several exports, each with a header. But a broken row with a word such as "Recipient" also looks
-    // like one, so a later header must mostly consist of known names, or repeat the current header.
+  const declaredDelimiter = lines[0]?.match(/^"?sep=([^"])/i)?.[1];
+  const possibleDelimiters = declaredDelimiter ? [declaredDelimiter] : DELIMITERS;
+  const firstHeaderIndex = lines.findIndex((line) => headerOf(line, possibleDelimiters));
+  // The current header determines the column names and the delimiter.
+  let names: string[] = [];
+  let delimiters = possibleDelimiters;
+  let hasRows = false;
+  for (let index = declaredDelimiter ? 1 : 0; index < lines.length; index += 1) {
+    const line = lines[index] ?? '';
+    const at = index + 1;
+    const hasContent = /[\p{L}\d@]/u.test(line);
+    if (!hasContent) continue;
+    const isComment = /^\s*(#|\/\/)/.test(line);
+    const header = headerOf(line, possibleDelimiters);
+    // A broken row with a word such as "Recipient" also looks like a header. So after the first row, a header must
+    // mostly consist of known names, or repeat the current one.
     if (header && (!hasRows || header.isCertain || String(header.names) === String(names))) {
-      [names, delimiters] =
-        header.names.length === 1 && COLUMNS.address.test(String(header.names))
-          ? [[], any]
-          : [header.names, [header.delimiter]];
-    } else if (index < start || /^\s*(#|\/\/)/.test(line)) {
+      // A lone title such as "Email" reveals no delimiter, so the lines below it are read as if they had no header.
+      const isLoneTitle = header.names.length === 1 && COLUMNS.address.test(String(header.names));
+      names = isLoneTitle ? [] : header.names;
+      delimiters = isLoneTitle ? possibleDelimiters : [header.delimiter];
+    } else if (index < firstHeaderIndex || isComment) {
       if (line.includes('@')) yield { at, why: 'it is a comment, or stands above the header' };
     } else {
       hasRows = true;
-      const { cells, further } = recordAt(lines, index, delimiters);
+      const { cells, continuationLines } = recordAt(lines, index, delimiters);
       yield cells ? { at, names, cells } : { at, why: 'a quotation mark is not closed' };
-      // Two stray quotation marks turn all lines between them into one field. Report the rows that this swallows.
-      for (const inner of further) {
+      for (const continuation of continuationLines) {
         index += 1;
-        const own = cellsOf(inner.replaceAll('"', ''), delimiters) ?? [];
-        if (own.length > 1 && own.some((cell) => /^[^\s<]+@\S+$/.test(cell) && !cells?.includes(cell)))
+        if (isSwallowedRow(continuation, delimiters, cells))
           yield { at: index + 1, why: `it is inside a quotation that begins in line ${at}` };
       }
     }
   }
+}
+
+/**
+ * Two stray quotation marks turn all lines between them into one field. Returns whether such a line looks like a row of
+ * its own: it has several cells, and one is an address that the enclosing record lacks.
+ */
+function isSwallowedRow(line: string, delimiters: string[], recordCells: string[] = []): boolean {
+  const cells = cellsOf(line.replaceAll('"', ''), delimiters) ?? [];
+  return cells.length > 1 && cells.some((cell) => /^[^\s<]+@\S+$/.test(cell) && !recordCells.includes(cell));
 }
 
 /**
@@ -165,18 +179,22 @@ function headerOf(
  * Parses the record at `index`. Each line is parsed alone, so that an error cannot affect the next. Only strictly valid
  * CSV may continue on later lines, which are returned as `continuationLines`.
  */
-function recordAt(lines: string[], index: number, delimiter: string[]): { cells?: string[]; further: string[] } {
+function recordAt(
+  lines: string[],
+  index: number,
+  delimiter: string[],
+): { cells?: string[]; continuationLines: string[] } {
   const cells = cellsOf(lines[index] ?? '', delimiter);
   for (let last = index + 1; !cells && last < index + RECORD_LINES_MAX; last += 1) {
     if (!lines[last]?.includes('"')) continue;
     try {
       const [record] = parse(lines.slice(index, last + 1).join('\n'), { delimiter, trim: true });
-      return { cells: record, further: lines.slice(index + 1, last + 1) };
+      return { cells: record, continuationLines: lines.slice(index + 1, last + 1) };
     } catch (error) {
       if ((error as CsvError).code !== 'CSV_QUOTE_NOT_CLOSED') break;
     }
   }
-  return { cells, further: [] };
+  return { cells, continuationLines: [] };
 }
 
 function cellsOf(line: string, delimiter: string[]): string[] | undefined {

@@ -41,7 +41,7 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
   };
 
   // This hook must run before that of Cloudflare's plugin, which opens the dev registry and handles requests.
-  const serving = (isPreview: boolean) =>
+  const serving = ({ isPreview }: { isPreview: boolean }) =>
     first((server: Server) => {
       server.middlewares.use(guard.middleware(server.config));
       const isTest = server.config.plugins.some(({ name }) => /^vitest\b/.test(name));
@@ -72,8 +72,8 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
       state.hasBuilt = true;
       if (publicDir) guard.checkFolder(publicDir);
     },
-    configureServer: serving(false),
-    configurePreviewServer: serving(true),
+    configureServer: serving({ isPreview: false }),
+    configurePreviewServer: serving({ isPreview: true }),
   };
   return plugin;
 }

@@ -27,7 +27,7 @@ interface Rule {
   /** Whether the model accepts the mail in spite of responding with an error. */
   accepts?: boolean | null;
   match?: { key?: string | null; to?: string | null };
-/** Restricts the rule to matching idempotency keys or recipients. */
+  /** Restricts the rule to matching idempotency keys or recipients. */
 }
 
 export class MimeProviders {
