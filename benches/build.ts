@@ -40,8 +40,8 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
   if (!isProfiled && readFileSync(join(checkout, 'build', 'index_bg.wasm')).includes('drop_in_place<')) {
     throw new Failure(`${checkout} has no release build of the Worker: run \`npm run build\` there.`);
   }
-  const library = (name: string) => import(pathToFileURL(join(checkout, 'npm', 'lib', name)).href);
-  const { compileProject, writeProject } = await library('project.mjs');
+  const importFromCheckout = (name: string) => import(pathToFileURL(join(checkout, 'npm', 'lib', name)).href);
+  const { compileProject, writeProject } = await importFromCheckout('project.mjs');
   const folder = join(home, 'build');
   mkdirSync(folder);
   for (const file of WORKER_FILES) cpSync(join(checkout, 'build', file), join(folder, file));
@@ -80,7 +80,7 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
       writeProject(compileProject(project), join(project, 'build'));
       return join(project, 'build', 'index.js');
     },
-    migrate: (await library('stack.mjs')).migrate,
+    migrate: (await importFromCheckout('stack.mjs')).migrate,
     nameOf: (sql) => names.get(normaliseSql(sql)) ?? normaliseSql(sql).slice(0, 40),
   };
 }
@@ -90,14 +90,14 @@ export async function loadBuild(checkout: string, home: string, isProfiled: bool
  * as the Worker does.
  */
 function statementNames(folder: string): Map<string, string> {
-  const text = (path: string): string =>
+  const expandedSql = (path: string): string =>
     readFileSync(join(folder, path), 'utf8')
       .replace(/^ *--.*\n/gm, '')
-      .replace(/\{(\w+)\}/g, (_, name) => text(`fragments/${name}.sql`).trimEnd());
+      .replace(/\{(\w+)\}/g, (_, name) => expandedSql(`fragments/${name}.sql`).trimEnd());
   const files = readdirSync(join(folder, 'queries'), { recursive: true, encoding: 'utf8' }).filter((file) =>
     file.endsWith('.sql'),
   );
-  return new Map(files.map((file) => [normaliseSql(text(`queries/${file}`)), file.replace(/\.sql$/, '')]));
+  return new Map(files.map((file) => [normaliseSql(expandedSql(`queries/${file}`)), file.replace(/\.sql$/, '')]));
 }
 
 function normaliseSql(sql: string): string {

@@ -4,7 +4,7 @@ import { createClient } from '@libsql/client';
 import { say } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import type { Family } from './provider.ts';
-import { pipeline, type Recorded, type Statement, startRecorder, statementsOf } from './recorder.ts';
+import { pipeline, type RecordedRequest, type Statement, startRecorder, statementsOf } from './recorder.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import type { Line } from './table.ts';
 
@@ -16,24 +16,25 @@ const BATCHED_MAILS = 2_000;
 
 export const sum = (statements: Statement[], count: 'written' | 'read' | 'ms'): number =>
   statements.reduce((total, each) => total + each[count], 0);
-export const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);
+export const statementsIn = (requests: RecordedRequest[]): Statement[] =>
+  requests.flatMap(({ statements }) => statements);
 export const isTransactionControl = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
 
 /**
  * Starts Sealpost on sqld, and records its database requests. `during` returns the requests that a function causes.
  * `send` returns the requests for submitting and sending mails and for receiving their provider events.
  */
-async function recording(stack: Stack, variables: Record<string, string>) {
+async function startRecordedOutbox(stack: Stack, variables: Record<string, string>) {
   const provider = await stack.provider();
   const recorder = await stack.track(startRecorder(await stack.sqld()));
   const outbox = await stack.sealpost(provider, { databaseUrl: recorder.url, variables });
-  const during = async (run: () => Promise<unknown>): Promise<Recorded[]> => {
+  const during = async (run: () => Promise<unknown>): Promise<RecordedRequest[]> => {
     const from = recorder.requests.length;
     await run();
     await outbox.untilIdle();
     return recorder.requests.slice(from);
   };
-  const send = (family: Family, count: number): Promise<Recorded[]> =>
+  const send = (family: Family, count: number): Promise<RecordedRequest[]> =>
     during(async () => {
       const mails = provider.mails(count, family);
       for (const mail of mails) await outbox.post([mail]);
@@ -46,30 +47,34 @@ async function recording(stack: Stack, variables: Record<string, string>) {
 /**
  * Counts the rows for one mail, from its request to its two provider events (sent, delivered) and its later pruning.
  */
-export async function rows(stack: Stack): Promise<Line[]> {
-  const { outbox, recorder, send } = await recording(stack, {});
+export async function rowsPerMail(stack: Stack): Promise<Line[]> {
+  const { outbox, recorder, send } = await startRecordedOutbox(stack, {});
   // A second database is kept one step behind, so that `indexEntries` can run the same statements again.
-  const twin = await stack.sqld();
+  const replayUrl = await stack.sqld();
   const lines: Line[] = [];
   // Warm up: the first mail of each family (kind of mail) also creates rows that later mails only update.
-  const earlier = [await send('ordinary', 1), await send('sign_in', 1)];
-  await playBack(twin, earlier.flat());
+  const requestsByMail = [await send('ordinary', 1), await send('sign_in', 1)];
+  await playBack(replayUrl, requestsByMail.flat());
   for (const [family, what] of [
     ['ordinary', 'one mail'],
     ['sign_in', 'a sign-in code'],
   ] as const) {
     const requests = await send(family, 1);
     say(`\nRows written and read for ${what} with two events, by transaction, statement and index:`);
-    printStatements(stack, requests, await indexEntries(twin, requests));
-    await playBack(twin, requests);
-    earlier.push(requests);
+    printStatements(stack, requests, await indexEntries(replayUrl, requests));
+    await playBack(replayUrl, requests);
+    requestsByMail.push(requests);
     lines.push({
       what: `Rows written for ${what} with two events`,
       unit: '',
-      sealpost: sum(flat(requests), 'written'),
+      sealpost: sum(statementsIn(requests), 'written'),
     });
     if (family === 'ordinary')
-      lines.push({ what: `Rows read for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'read') });
+      lines.push({
+        what: `Rows read for ${what} with two events`,
+        unit: '',
+        sealpost: sum(statementsIn(requests), 'read'),
+      });
   }
   return [
     ...lines,
@@ -77,7 +82,7 @@ export async function rows(stack: Stack): Promise<Line[]> {
       what: 'Rows written for one mail when its retention ends',
       unit: '',
       // Each element of `requestsByMail` stands for one mail.
-      sealpost: (await prunedRows(outbox, recorder.requests)) / earlier.length,
+      sealpost: (await prunedRows(outbox, recorder.requests)) / requestsByMail.length,
     },
   ];
 }
@@ -86,13 +91,13 @@ export async function rows(stack: Stack): Promise<Line[]> {
  * Returns the rows written to prune all mails after their retention: the writes of the cron run that prunes, minus
  * those of an idle run. `requests` is the recorder's growing list.
  */
-export async function prunedRows(outbox: Outbox, requests: Recorded[]): Promise<number> {
+export async function prunedRows(outbox: Outbox, requests: RecordedRequest[]): Promise<number> {
   const tickAfter = async (ms: number): Promise<number> => {
     await outbox.skip(ms);
     const from = requests.length;
     await outbox.tick();
     await outbox.untilIdle();
-    return sum(flat(requests.slice(from)), 'written');
+    return sum(statementsIn(requests.slice(from)), 'written');
   };
   // The first cron run finishes any outstanding work, the second prunes, and the third is idle.
   await tickAfter(0);
@@ -102,7 +107,7 @@ export async function prunedRows(outbox: Outbox, requests: Recorded[]): Promise<
   return pruning - (await tickAfter(PAST_RETENTION_MS));
 }
 
-function printStatements({ run }: Stack, requests: Recorded[], entries: Map<Statement, string[]>): void {
+function printStatements({ run }: Stack, requests: RecordedRequest[], entries: Map<Statement, string[]>): void {
   const counts = (statements: Statement[]): string =>
     `${String(sum(statements, 'written')).padStart(5)}${String(sum(statements, 'read')).padStart(6)}`;
   for (const [index, { body, statements: all }] of requests.entries()) {
@@ -118,8 +123,8 @@ function printStatements({ run }: Stack, requests: Recorded[], entries: Map<Stat
  * index duplicated, in a transaction that is rolled back. The additional writes belong to that index. The database must
  * be in the state that it had before `requests`.
  */
-async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<Statement, string[]>> {
-  const statements = flat(requests).filter((each) => each.written > 0);
+async function indexEntries(sqldUrl: string, requests: RecordedRequest[]): Promise<Map<Statement, string[]>> {
+  const statements = statementsIn(requests).filter((each) => each.written > 0);
   // `definition` is the " ON table (columns)" of each index. The index behind a UNIQUE or PRIMARY KEY constraint has no
   // SQL text, so its definition is rebuilt from its columns.
   const { rows: indexes } = await createClient({ url: sqldUrl }).execute(`SELECT name, coalesce(
@@ -136,23 +141,23 @@ async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<
     ];
     const body = JSON.stringify({ requests: [...stmts.map((stmt) => ({ type: 'execute', stmt })), { type: 'close' }] });
     // Skip the results of BEGIN and CREATE INDEX.
-    const again = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
+    const replayed = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
     for (const [index, each] of statements.entries()) {
-      const more = (again[index]?.written ?? 0) - each.written;
-      if (more !== 0) entries.get(each)?.push(more === 1 ? `${name}` : `${name} (${more})`);
+      const extraWrites = (replayed[index]?.written ?? 0) - each.written;
+      if (extraWrites !== 0) entries.get(each)?.push(extraWrites === 1 ? `${name}` : `${name} (${extraWrites})`);
     }
   }
   return entries;
 }
 
 /** Replays recorded requests in order, and returns the time taken (ms). Throws if the number of writes differs. */
-export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<number> {
+export async function playBack(sqldUrl: string, requests: RecordedRequest[]): Promise<number> {
   const responses: string[] = [];
   const began = performance.now();
   for (const { body } of requests) responses.push(await pipeline(sqldUrl, body));
   const ms = performance.now() - began;
-  const again = requests.flatMap(({ body }, index) => statementsOf(body, responses[index] ?? ''));
-  if (sum(again, 'written') !== sum(flat(requests), 'written'))
+  const replayed = requests.flatMap(({ body }, index) => statementsOf(body, responses[index] ?? ''));
+  if (sum(replayed, 'written') !== sum(statementsIn(requests), 'written'))
     throw new Error('the requests wrote other rows when they were played back');
   return ms;
 }
@@ -162,19 +167,19 @@ export async function playBack(sqldUrl: string, requests: Recorded[]): Promise<n
  * is never idle. The requests are therefore replayed back to back, with nothing else running.
  */
 export async function databaseThroughput(stack: Stack): Promise<Line[]> {
-  const { provider, outbox, during, send } = await recording(stack, NO_RATE_LIMITS);
-  const lone = await send('ordinary', LONE_MAILS);
-  const batched = await during(() => outbox.post(provider.mails(BATCHED_MAILS, 'ordinary')));
+  const { provider, outbox, during, send } = await startRecordedOutbox(stack, NO_RATE_LIMITS);
+  const singleRequests = await send('ordinary', LONE_MAILS);
+  const batchRequests = await during(() => outbox.post(provider.mails(BATCHED_MAILS, 'ordinary')));
   await provider.untilAllAccepted();
   await stack.stop();
   const sqldUrl = await stack.sqld();
-  const line = async (how: string, mails: number, requests: Recorded[]): Promise<Line> => ({
+  const line = async (how: string, mails: number, requests: RecordedRequest[]): Promise<Line> => ({
     what: `Maximum mails a second for one database: ${how}`,
     unit: '',
     sealpost: (mails * 1_000) / (await playBack(sqldUrl, requests)),
   });
   return [
-    await line('one in a request, with two events', LONE_MAILS, lone),
-    await line('100 in a request, no events', BATCHED_MAILS, batched),
+    await line('one in a request, with two events', LONE_MAILS, singleRequests),
+    await line('100 in a request, no events', BATCHED_MAILS, batchRequests),
   ];
 }

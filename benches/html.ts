@@ -29,18 +29,19 @@ const FOOT = `<p style="${FONT};font-size:12px">Questions? Write to <a href="mai
 export function mailHtml(seed: number, bytes = 30_000): string {
   let state = seed + 1;
   // The MINSTD pseudo-random generator, so that results are reproducible.
-  const below = (count: number): number => {
+  const randomBelow = (count: number): number => {
     state = (state * 48_271) % 2_147_483_647;
     return state % count;
   };
-  const words = (count: number): string => Array.from({ length: count }, () => WORDS[below(WORDS.length)]).join(' ');
-  const token = (length: number): string => Array.from({ length }, () => below(36).toString(36)).join('');
+  const words = (count: number): string =>
+    Array.from({ length: count }, () => WORDS[randomBelow(WORDS.length)]).join(' ');
+  const token = (length: number): string => Array.from({ length }, () => randomBelow(36).toString(36)).join('');
   const section =
     (): string => `<table role="presentation" align="center" width="100%" border="0" cellpadding="0" cellspacing="0" style="max-width:600px"><tr>
-  <td class="column" valign="top" style="padding:${8 + below(24)}px 24px;background-color:#ffffff">
+  <td class="column" valign="top" style="padding:${8 + randomBelow(24)}px 24px;background-color:#ffffff">
     <img src="https://cdn.shop.example/${token(16)}.jpg" alt="${words(3)}" width="552" style="display:block;border:0;outline:none;max-width:100%">
     <h2 style="${FONT};font-size:20px;line-height:28px;font-weight:600;color:#1f2328;margin:16px 0 8px">${words(5)}</h2>
-    <p style="${FONT};font-size:16px;line-height:24px;color:#51545e;margin:0 0 16px">${words(30 + below(12))}. ${words(30 + below(12))}.</p>
+    <p style="${FONT};font-size:16px;line-height:24px;color:#51545e;margin:0 0 16px">${words(30 + randomBelow(12))}. ${words(30 + randomBelow(12))}.</p>
     <a href="https://shop.example/c/${token(32)}?utm_source=mail&amp;utm_medium=email" target="_blank"
       style="${FONT};display:inline-block;padding:12px 20px;border-radius:6px;background-color:#0969da;color:#ffffff;text-decoration:none">${words(2)}</a>
   </td></tr></table>

@@ -23,15 +23,15 @@ const LARGE_TEMPLATES = 40;
 const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(' ');
 
 /** Measures each kind of invocation cold and warm, minus the runtime's overhead for an empty request. */
-export async function first(stack: Stack): Promise<Line[]> {
+export async function invocationCpu(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider();
   const sealposts = await stack.sealpostOnEachDatabase(provider, { variables: { PACE_PER_SECOND: '0' } });
-  const all = [...sealposts, await stack.peer(provider)];
+  const allOutboxes = [...sealposts, await stack.peer(provider)];
   const kinds = [
     {
       name: 'request',
       what: 'a request for one mail',
-      outboxes: all,
+      outboxes: allOutboxes,
       invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'ordinary')),
     },
     {
@@ -43,7 +43,7 @@ export async function first(stack: Stack): Promise<Line[]> {
     {
       name: 'delivery',
       what: `a delivery of ${FREE_PLAN_BATCH} mails`,
-      outboxes: all,
+      outboxes: allOutboxes,
       prepare: (outbox: Outbox) => outbox.post(provider.mails(FREE_PLAN_BATCH, 'ordinary')),
       invoke: async (outbox: Outbox) => {
         await outbox.queue.hold(false);
@@ -57,7 +57,7 @@ export async function first(stack: Stack): Promise<Line[]> {
   const lines: Line[] = [];
   for (const { name, what, outboxes, prepare, invoke } of kinds) {
     /** Returns the CPU time of one invocation. The queue is held, so that no unrelated delivery adds to it. */
-    const once = async (outbox: Outbox, { isFirst = false, isProfiled = false } = {}): Promise<number> => {
+    const measureOnce = async (outbox: Outbox, { isFirst = false, isProfiled = false } = {}): Promise<number> => {
       await outbox.queue.hold(true);
       await prepare?.(outbox);
       await outbox.untilFinished();
@@ -78,25 +78,25 @@ export async function first(stack: Stack): Promise<Line[]> {
       await outbox.untilIdle();
       return after - before - emptyMs;
     };
-    if (stack.run.isProfiled && sealposts[0]) await once(sealposts[0], { isFirst: true, isProfiled: true });
+    if (stack.run.isProfiled && sealposts[0]) await measureOnce(sealposts[0], { isFirst: true, isProfiled: true });
     const line = (when: string, times: number[][]): Line => {
-      const of = (outbox: Outbox | undefined): number | undefined =>
+      const medianOf = (outbox: Outbox | undefined): number | undefined =>
         outbox && outboxes.includes(outbox) ? median(times[outboxes.indexOf(outbox)] ?? []) : undefined;
       return {
         what: `CPU time for ${what}: ${when}`,
         unit: 'ms',
-        sealpost: of(sealposts[0]) ?? Number.NaN,
-        object: of(sealposts[1]),
-        peer: of(all.at(-1)),
+        sealpost: medianOf(sealposts[0]) ?? Number.NaN,
+        object: medianOf(sealposts[1]),
+        peer: medianOf(allOutboxes.at(-1)),
       };
     };
     lines.push(
       line(
         "an isolate's first invocation",
-        await inTurns(COLD_RUNS, outboxes, (outbox) => once(outbox, { isFirst: true })),
+        await inTurns(COLD_RUNS, outboxes, (outbox) => measureOnce(outbox, { isFirst: true })),
       ),
     );
-    lines.push(line('a later one', await inTurns(WARM_RUNS, outboxes, once)));
+    lines.push(line('a later one', await inTurns(WARM_RUNS, outboxes, measureOnce)));
   }
   await provider.untilAllAccepted();
   return lines;
@@ -106,7 +106,7 @@ export async function first(stack: Stack): Promise<Line[]> {
  * Measures, for a new and a large project, the start-up and the replacement of the Wasm instance that follows when
  * Cloudflare kills an invocation for its CPU time.
  */
-export async function start(stack: Stack): Promise<Line[]> {
+export async function startUpCpu(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider();
   const lines: Line[] = [];
   for (const [what, templates] of [
@@ -115,7 +115,7 @@ export async function start(stack: Stack): Promise<Line[]> {
     [`${LARGE_TEMPLATES} more templates in ${LANGUAGES.length + 2} languages`, LARGE_TEMPLATES],
   ] as const) {
     const outbox = await stack.sealpost(provider, {
-      main: stack.run.build.forProject(project(stack.run.home, templates)),
+      main: stack.run.build.forProject(createProject(stack.run.home, templates)),
     });
     const starts = await inTurns(COLD_RUNS, [outbox], async () => {
       await outbox.restart();
@@ -145,7 +145,7 @@ export async function start(stack: Stack): Promise<Line[]> {
 }
 
 /** Creates a starter project with extra copies of its `receipt` template, and returns its folder. */
-function project(home: string, copies: number): string {
+function createProject(home: string, copies: number): string {
   const folder = mkdtempSync(join(home, 'project-'));
   cpSync(join(root, 'npm', 'starter'), folder, { recursive: true });
   for (let number = 0; number < copies; number += 1) {
@@ -165,8 +165,8 @@ function project(home: string, copies: number): string {
 }
 
 /** Returns the CPU time of a request that does no work. Fetching `warmUpUrl` first warms the runtime's HTTP client. */
-async function emptyRequestMs(outbox: Outbox, visit: string): Promise<number> {
-  await outbox.state({ visit });
+async function emptyRequestMs(outbox: Outbox, warmUpUrl: string): Promise<number> {
+  await outbox.state({ visit: warmUpUrl });
   const times = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
     const before = outbox.cpuMs();
     await outbox.state();

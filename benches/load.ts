@@ -2,10 +2,10 @@
 // with a sign-in code during a flood of provider events.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { say } from '../npm/lib/say.mjs';
-import { flat, isTransactionControl, playBack, prunedRows, sum } from './database.ts';
+import { isTransactionControl, playBack, prunedRows, statementsIn, sum } from './database.ts';
 import type { Outbox } from './outbox.ts';
 import type { Mail } from './provider.ts';
-import { type Recorded, startRecorder } from './recorder.ts';
+import { type RecordedRequest, startRecorder } from './recorder.ts';
 import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import { type Line, median, quantile, rounded } from './table.ts';
 
@@ -22,20 +22,20 @@ const CODE_INTERVAL_MS = 97;
 type Call = (outbox: Outbox) => Promise<void>;
 
 /** Runs the calls with `CALLERS` concurrent callers, spread over the outboxes, and waits until all are idle. */
-async function atOnce(outboxes: Outbox[], calls: Call[]): Promise<void> {
+async function runConcurrently(outboxes: Outbox[], calls: Call[]): Promise<void> {
   // The callers share one iterator, so each call runs once.
-  const left = calls.values();
+  const remainingCalls = calls.values();
   const callers = outboxes.flatMap((outbox) => Array.from({ length: CALLERS / outboxes.length }, () => outbox));
   await Promise.all(
     callers.map(async (outbox) => {
-      for (const call of left) await call(outbox);
+      for (const call of remainingCalls) await call(outbox);
     }),
   );
   // The first outbox consumes the shared queue, so wait for it last.
   for (const outbox of outboxes.toReversed()) await outbox.untilIdle();
 }
 
-const posting =
+const postCall =
   (mail: Mail): Call =>
   (outbox) =>
     outbox.post([mail]);
@@ -47,38 +47,41 @@ const posting =
 export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   const provider = await stack.provider();
   const { url: databaseUrl, requests } = await stack.track(startRecorder(await stack.sqld()));
-  const first = await stack.sealpost(provider, { databaseUrl, variables: NO_RATE_LIMITS });
-  const outboxes = [first];
+  const firstOutbox = await stack.sealpost(provider, { databaseUrl, variables: NO_RATE_LIMITS });
+  const outboxes = [firstOutbox];
   while (outboxes.length < isolates)
     outboxes.push(
-      await stack.sealpost(provider, { databaseUrl, variables: { ...NO_RATE_LIMITS, QUEUE_URL: first.queueUrl } }),
+      await stack.sealpost(provider, {
+        databaseUrl,
+        variables: { ...NO_RATE_LIMITS, QUEUE_URL: firstOutbox.queueUrl },
+      }),
     );
-  const earlier = provider.mails(ROUND_MAILS, 'ordinary');
-  await atOnce(outboxes, earlier.map(posting));
+  const firstRound = provider.mails(ROUND_MAILS, 'ordinary');
+  await runConcurrently(outboxes, firstRound.map(postCall));
   const eventsOf = async (mails: Mail[]): Promise<Call[]> =>
-    (await provider.events(mails, first.webhook.secret)).map((event) => (outbox) => outbox.postEvent(event));
-  const [events, mails] = [await eventsOf(earlier), provider.mails(ROUND_MAILS, 'ordinary')];
+    (await provider.events(mails, firstOutbox.webhook.secret)).map((event) => (outbox) => outbox.postEvent(event));
+  const [events, mails] = [await eventsOf(firstRound), provider.mails(ROUND_MAILS, 'ordinary')];
   // Each mail has two events (sent, delivered), so two events follow each new mail.
-  const calls = mails.flatMap((mail, index) => [posting(mail), ...events.slice(2 * index, 2 * index + 2)]);
-  const [before, began] = [requests.slice(), performance.now()];
-  if (stack.run.isProfiled) say((await first.profile('load', () => atOnce(outboxes, calls))).join('\n'));
-  else await atOnce(outboxes, calls);
-  const [measured, wallMs] = [requests.slice(before.length), performance.now() - began];
-  await atOnce(outboxes, await eventsOf(mails));
+  const calls = mails.flatMap((mail, index) => [postCall(mail), ...events.slice(2 * index, 2 * index + 2)]);
+  const [setupRequests, began] = [requests.slice(), performance.now()];
+  if (stack.run.isProfiled) say((await firstOutbox.profile('load', () => runConcurrently(outboxes, calls))).join('\n'));
+  else await runConcurrently(outboxes, calls);
+  const [measuredRequests, wallMs] = [requests.slice(setupRequests.length), performance.now() - began];
+  await runConcurrently(outboxes, await eventsOf(mails));
   // Both rounds are pruned, but only one is measured.
-  const pruned = (await prunedRows(first, requests)) / 2;
+  const pruned = (await prunedRows(firstOutbox, requests)) / 2;
   await stack.stop();
 
   // Replaying the requests with nothing else running gives the database's maximum throughput.
   const times: number[] = [];
   while (times.length < PLAYBACKS) {
     const sqldUrl = await stack.sqld();
-    await playBack(sqldUrl, before);
-    times.push(await playBack(sqldUrl, measured));
+    await playBack(sqldUrl, setupRequests);
+    times.push(await playBack(sqldUrl, measuredRequests));
     await stack.stop();
   }
-  if (isolates === 1) printStatements(stack, measured);
-  const statements = flat(measured).filter((each) => !isTransactionControl(each));
+  if (isolates === 1) printStatements(stack, measuredRequests);
+  const statements = statementsIn(measuredRequests).filter((each) => !isTransactionControl(each));
   const where = `${CALLERS} requests at once${isolates > 1 ? ` in ${isolates} isolates` : ''}`;
   const line = (what: string, sealpost: number, unit: Line['unit'] = ''): Line => ({
     what: `${where}: ${what}`,
@@ -88,7 +91,7 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   return [
     line('maximum mails a second for one database', (ROUND_MAILS * 1_000) / median(times)),
     line('mails a second with everything on this machine', (ROUND_MAILS * 1_000) / wallMs),
-    line('requests to the database for a mail', measured.length / ROUND_MAILS),
+    line('requests to the database for a mail', measuredRequests.length / ROUND_MAILS),
     line('statements for a mail', statements.length / ROUND_MAILS),
     line(
       'SQL for a mail',
@@ -99,9 +102,9 @@ export async function load(stack: Stack, isolates: number): Promise<Line[]> {
   ];
 }
 
-function printStatements({ run }: Stack, requests: Recorded[]): void {
+function printStatements({ run }: Stack, requests: RecordedRequest[]): void {
   say('\nFor one mail: runs, rows written, rows read, and the time that sqld reports (ms)');
-  for (const [name, runs] of Map.groupBy(flat(requests), ({ stmt }) => run.build.nameOf(stmt.sql))) {
+  for (const [name, runs] of Map.groupBy(statementsIn(requests), ({ stmt }) => run.build.nameOf(stmt.sql))) {
     const figures = [runs.length, sum(runs, 'written'), sum(runs, 'read'), sum(runs, 'ms')];
     say(`${figures.map((figure) => (figure / ROUND_MAILS).toFixed(2).padStart(8)).join('')}  ${name}`);
   }
@@ -115,12 +118,12 @@ export async function codeBesideEvents(stack: Stack): Promise<Line[]> {
   await outbox.post(provider.mails(1, 'sign_in'));
   await outbox.post(mailing);
   const events = await provider.events(mailing, outbox.webhook.secret);
-  const later = (ms: number, call: () => Promise<void>): Promise<void> => sleep(ms).then(call);
+  const callAfter = (ms: number, call: () => Promise<void>): Promise<void> => sleep(ms).then(call);
   const codes = provider.mails(Math.floor((events.length * 1_000) / EVENTS_PER_SECOND / CODE_INTERVAL_MS), 'sign_in');
   const began = Date.now();
   await Promise.all([
-    ...codes.map((code, index) => later(index * CODE_INTERVAL_MS, () => outbox.post([code]))),
-    ...events.map((event, index) => later((index * 1_000) / EVENTS_PER_SECOND, () => outbox.postEvent(event))),
+    ...codes.map((code, index) => callAfter(index * CODE_INTERVAL_MS, () => outbox.post([code]))),
+    ...events.map((event, index) => callAfter((index * 1_000) / EVENTS_PER_SECOND, () => outbox.postEvent(event))),
   ]);
   await provider.untilAllAccepted();
   // A code's latency runs from its scheduled request until the provider accepted it.

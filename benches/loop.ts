@@ -60,12 +60,12 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
     while (codes.length > 0) await outbox.post(codes.splice(0, 1));
   });
   // While the loop runs, send codes to other people, and record when each was requested. Both lists start empty.
-  const [others, began] = [provider.mails(0, 'sign_in'), [] as number[]];
+  const [otherCodes, requestedAt] = [provider.mails(0, 'sign_in'), [] as number[]];
   while (codes.length > 0) {
     await sleep(OTHERS_INTERVAL_MS);
-    others.push(...provider.mails(1, 'sign_in'));
-    began.push(Date.now());
-    requests.push(outbox.post(others.slice(-1)));
+    otherCodes.push(...provider.mails(1, 'sign_in'));
+    requestedAt.push(Date.now());
+    requests.push(outbox.post(otherCodes.slice(-1)));
   }
   await Promise.all(requests);
   // `relay_at` is when the cron job would next queue a mail. It is NULL once the mail is finished.
@@ -75,7 +75,7 @@ async function flood(stack: Stack, main: string, isObject: boolean) {
   );
   await outbox.tick();
   await outbox.untilFinished();
-  const times = (await provider.accepted(others)).map(({ at }, index) => at - (began[index] ?? 0));
+  const times = (await provider.accepted(otherCodes)).map(({ at }, index) => at - (requestedAt[index] ?? 0));
   const mails = ((await provider.control.accepted()) as { to: string[] }[]).filter(({ to }) =>
     to.includes(VICTIM),
   ).length;

@@ -7,8 +7,8 @@ import { root } from '../npm/lib/paths.mjs';
 import { main, minutes, say, sayPart } from '../npm/lib/say.mjs';
 import { Unavailable } from '../tests/clients/sqld-server.mjs';
 import { loadBuild } from './build.ts';
-import { databaseThroughput, rows } from './database.ts';
-import { first, start } from './invocations.ts';
+import { databaseThroughput, rowsPerMail } from './database.ts';
+import { invocationCpu, startUpCpu } from './invocations.ts';
 import { codeBesideEvents, load } from './load.ts';
 import { loop } from './loop.ts';
 import { ABOUT_SECONDS, type MeasureName, readOptions } from './options.ts';
@@ -17,24 +17,24 @@ import { size } from './size.ts';
 import { smtp } from './smtp.ts';
 import { type Run, Stack } from './stack.ts';
 import { type Line, table, tableLine } from './table.ts';
-import { backlog, beside, burst, code, crashRecovery, responseTimes } from './waits.ts';
-import { growth, memory, sending } from './work.ts';
+import { backlog, burst, codeBesideWork, codeLatency, crashRecovery, responseTimes } from './waits.ts';
+import { growth, memory, throughput } from './work.ts';
 
 /** Each benchmark by its name in `--only`. It starts its servers through `stack`, and returns rows for the table. */
 const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
-  code,
-  beside,
+  code: codeLatency,
+  beside: codeBesideWork,
   backlog: (stack) => backlog(stack, 'single', 'with a call each'),
   'backlog-shared': (stack) => backlog(stack, 'ordinary', 'that share calls'),
   burst,
   loop,
   death: crashRecovery,
   answers: responseTimes,
-  sending,
+  sending: throughput,
   smtp,
-  first,
-  start,
-  rows,
+  first: invocationCpu,
+  start: startUpCpu,
+  rows: rowsPerMail,
   database: databaseThroughput,
   // The number is how many Worker instances share the load.
   load: (stack) => load(stack, 1),
@@ -68,11 +68,11 @@ await main(async () => {
   const lines: Line[] = [];
   for (const [index, name] of measures.entries()) {
     sayPart('bench', `${name}: ${index + 1} of ${measures.length}, about ${ABOUT_SECONDS[name]} s`);
-    const [own, others] = [await measure(name, run), otherRun ? await measure(name, otherRun) : []];
+    const [ownLines, otherLines] = [await measure(name, run), otherRun ? await measure(name, otherRun) : []];
     // Put each row of the other build directly below the same row of this build.
-    const measured = own.flatMap((line) => [
+    const measured = ownLines.flatMap((line) => [
       line,
-      ...others.filter(({ what }) => what === line.what).map((same) => ({ ...same, what: 'The other build' })),
+      ...otherLines.filter(({ what }) => what === line.what).map((same) => ({ ...same, what: 'The other build' })),
     ]);
     if (measures.length > 1) for (const line of measured) sayPart('', tableLine(line));
     lines.push(...measured);

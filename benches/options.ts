@@ -41,13 +41,15 @@ const OPTIONS = {
 const USAGE = `npm run bench -- [--only MEASURE,…] [--build CHECKOUT] [--beside CHECKOUT] [--set VARIABLE=VALUE] [--profile]\nThe measures are: ${NAMES.join(', ')}.`;
 
 export function readOptions() {
-  const { values, positionals } = parsed();
+  const { values, positionals } = parseArguments();
   const { only = [], build, beside, set = [], profile = false } = values;
   const requested = [...only, ...positionals].flatMap((names) => names.split(','));
   // `growth` takes minutes, so it runs only on request.
   const measures = (requested.length > 0 ? requested : NAMES.filter((name) => name !== 'growth')) as MeasureName[];
-  const wrong = measures.find((name) => !NAMES.includes(name)) ?? set.find((setting) => !setting.includes('='));
-  if (wrong !== undefined) throw new Failure(`The bench cannot use "${wrong}". Run it as\n  ${USAGE}`);
+  const invalidArgument =
+    measures.find((name) => !NAMES.includes(name)) ?? set.find((setting) => !setting.includes('='));
+  if (invalidArgument !== undefined)
+    throw new Failure(`The bench cannot use "${invalidArgument}". Run it as\n  ${USAGE}`);
   return {
     measures,
     // npm runs scripts in the package's root. INIT_CWD is the folder in which the user called npm.
@@ -59,7 +61,7 @@ export function readOptions() {
   };
 }
 
-function parsed() {
+function parseArguments() {
   try {
     return parseArgs({ options: OPTIONS, allowPositionals: true });
   } catch (error) {

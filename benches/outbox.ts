@@ -63,7 +63,7 @@ export class Outbox {
     const outbox = new Outbox(options);
     [outbox.#port, outbox.#inspectorPort] = [await freePort(), await freePort()];
     outbox.#queueServer = await outbox.queue.listen();
-    await bundled(join(import.meta.dirname, 'front.ts'), join(options.home, 'front.mjs'));
+    await bundle(join(import.meta.dirname, 'front.ts'), join(options.home, 'front.mjs'));
     await outbox.restart().catch(async (error) => {
       await outbox.stop();
       throw error;
@@ -90,7 +90,7 @@ export class Outbox {
     const { name, home, main, config, databaseUrl, providerUrl, variables, isInspected } = this.#options;
     const settings = { ...readSettings({}), workerUrl: this.#url, databaseUrl, providerUrl };
     // `cpuMs` needs the id of the new workerd process, which is found by comparing the lists before and after.
-    const before = new Set(runtimes());
+    const before = new Set(workerdPids());
     this.#worker = await startRuntime({
       ...{ home, name, config, main, port: this.#port, consumer: {}, hasObject: !databaseUrl },
       front: join(home, 'front.mjs'),
@@ -103,7 +103,7 @@ export class Outbox {
       },
       inspectorPort: isInspected ? this.#inspectorPort : undefined,
     });
-    this.#pid = runtimes().find((pid) => !before.has(pid));
+    this.#pid = workerdPids().find((pid) => !before.has(pid));
   }
 
   /** Passes a batch of queue messages to the Worker. */
@@ -277,7 +277,7 @@ export class Outbox {
 }
 
 /** Returns the ids of the workerd processes that are children of this process. */
-function runtimes(): string[] {
+function workerdPids(): string[] {
   if (process.platform !== 'linux') return [];
   const isOurs = new RegExp(`\\(workerd\\) \\S ${process.pid} `);
   return readdirSync('/proc').filter((pid) => {
@@ -290,7 +290,7 @@ function runtimes(): string[] {
 }
 
 /** Bundles a TypeScript module with its dependencies for workerd, and returns `outfile`. */
-export async function bundled(entry: string, outfile: string): Promise<string> {
+export async function bundle(entry: string, outfile: string): Promise<string> {
   const external = ['./index.js', 'cloudflare:workers'];
   await build({
     entryPoints: [entry],

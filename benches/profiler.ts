@@ -28,24 +28,24 @@ export async function profile(
   await call('Profiler.setSamplingInterval', { interval: INTERVAL_US });
   await call('Profiler.start');
   await run();
-  const { profile: taken } = await call<{ profile: Profile }>('Profiler.stop');
+  const { profile: cpuProfile } = await call<{ profile: Profile }>('Profiler.stop');
   close();
   const path = join(stackHome, 'profiles', `${name}.cpuprofile`);
   mkdirSync(join(path, '..'), { recursive: true });
-  writeFileSync(path, JSON.stringify(taken));
+  writeFileSync(path, JSON.stringify(cpuProfile));
 
   const names = new Map(
-    taken.nodes.map(({ id, callFrame }) => [
+    cpuProfile.nodes.map(({ id, callFrame }) => [
       id,
       // Remove the hashes that Rust adds to function names.
       callFrame.functionName.replace(/::h[0-9a-f]{16}$|\[[0-9a-f]{8,}\]/g, '') || '(anonymous)',
     ]),
   );
-  const parents = new Map(taken.nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id])));
+  const parents = new Map(cpuProfile.nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id])));
   /** The call stack of a sample, innermost function first. */
   const stackOf = (id: number | undefined): string[] =>
     id === undefined ? [] : [names.get(id) ?? '', ...stackOf(parents.get(id))];
-  const stacks = taken.samples.map(stackOf).filter(([top = '']) => !/^\((idle|program|root)\)$/.test(top));
+  const stacks = cpuProfile.samples.map(stackOf).filter(([top = '']) => !/^\((idle|program|root)\)$/.test(top));
   const topFunctions = (functions: string[]): string[] =>
     [...Map.groupBy(functions, (each) => each)]
       .sort(([, a], [, b]) => b.length - a.length)
@@ -89,14 +89,14 @@ async function connect(
     socket.onerror = () => reject(new Error('the inspector cannot be reached'));
   });
   // A call's id is its position in this list, counted from 1, which is what `push` returns.
-  const waiting: ((result: never) => void)[] = [];
+  const resolvers: ((result: never) => void)[] = [];
   socket.onmessage = ({ data }) => {
     const { id = 0, result } = JSON.parse(String(data)) as { id?: number; result: never };
-    waiting[id - 1]?.(result);
+    resolvers[id - 1]?.(result);
   };
   return {
     call: (method, params = {}) =>
-      new Promise((resolve) => socket.send(JSON.stringify({ id: waiting.push(resolve), method, params }))),
+      new Promise((resolve) => socket.send(JSON.stringify({ id: resolvers.push(resolve), method, params }))),
     close: () => socket.close(),
   };
 }

@@ -10,7 +10,7 @@ export interface Statement {
   ms: number;
 }
 
-export interface Recorded {
+export interface RecordedRequest {
   body: string;
   /** The statements that ran. Skipped steps of a batch are left out. */
   statements: Statement[];
@@ -19,7 +19,7 @@ export interface Recorded {
 export interface Recorder {
   url: string;
   /** The requests in the order in which they ran. The proxy forwards one at a time. */
-  requests: Recorded[];
+  requests: RecordedRequest[];
   stop(): Promise<void>;
 }
 
@@ -31,12 +31,12 @@ type Result = {
 };
 
 export async function startRecorder(sqldUrl: string): Promise<Recorder> {
-  const requests: Recorded[] = [];
-  let turn: Promise<unknown> = Promise.resolve();
+  const requests: RecordedRequest[] = [];
+  let previousRequest: Promise<unknown> = Promise.resolve();
   const { url, close } = await serve('127.0.0.1:0', async (request, response) => {
     const body = (await bodyOf(request)).toString();
-    const forwarded = turn.then(() => pipeline(sqldUrl, body));
-    turn = forwarded.catch(() => {});
+    const forwarded = previousRequest.then(() => pipeline(sqldUrl, body));
+    previousRequest = forwarded.catch(() => {});
     const responseBody = await forwarded;
     requests.push({ body, statements: statementsOf(body, responseBody) });
     response.writeHead(200, { 'content-type': 'application/json' }).end(responseBody);

@@ -41,20 +41,20 @@ export async function search(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider();
   const outboxes = await stack.sealpostOnEachDatabase(provider, { variables: NO_RATE_LIMITS });
   for (const outbox of outboxes) {
-    await outbox.post(provider.mails(1 + SENT_MAILS, 'ordinary').map(personal));
+    await outbox.post(provider.mails(1 + SENT_MAILS, 'ordinary').map(personalise));
     await outbox.untilIdle();
   }
   await provider.untilAllAccepted();
-  await Promise.all(outboxes.map(multiply));
+  await Promise.all(outboxes.map(fillWithCopies));
   const lines: Line[] = [];
   for (const [what, words, findsOldest] of SEARCHES) {
     const times = await inTurns(ROUNDS, outboxes, async (outbox) => {
       const began = performance.now();
       const found = await outbox.find(words);
       const ms = performance.now() - began;
-      const wanted = findsOldest ? await outbox.sql('SELECT id FROM outbox ORDER BY seq LIMIT 1') : [];
-      if (`${found}` !== `${wanted}`)
-        throw new Error(`the search for "${words}" found [${found}] instead of [${wanted}]`);
+      const expected = findsOldest ? await outbox.sql('SELECT id FROM outbox ORDER BY seq LIMIT 1') : [];
+      if (`${found}` !== `${expected}`)
+        throw new Error(`the search for "${words}" found [${found}] instead of [${expected}]`);
       return ms;
     });
     const [sealpost = Number.NaN, object = Number.NaN] = times.map(median);
@@ -69,7 +69,7 @@ export async function search(stack: Stack): Promise<Line[]> {
 }
 
 /** Gives a mail a realistic recipient name and subject. The first mail is the one that a search should find. */
-function personal(mail: Mail, index: number): Mail {
+function personalise(mail: Mail, index: number): Mail {
   const pick = (words: string[]): string => words[index % words.length] ?? '';
   const [name, subject] =
     index === 0
@@ -83,7 +83,7 @@ function personal(mail: Mail, index: number): Mail {
 }
 
 /** Copies the rows and content (`letters`) of all mails but the oldest, until the database has `MAILS` mails. */
-async function multiply(outbox: Outbox): Promise<void> {
+async function fillWithCopies(outbox: Outbox): Promise<void> {
   const columns = (await outbox.sql("SELECT name FROM pragma_table_info('outbox') WHERE name <> 'seq'")) as string[];
   // The copy's number replaces the four characters after the id's prefix, so ids stay valid and in ascending order.
   const id = "substr(o.id, 1, 4) || printf('z%03d', copy.value) || substr(o.id, 9)";

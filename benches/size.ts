@@ -25,14 +25,14 @@ export async function size(stack: Stack): Promise<Line[]> {
     };
     // A tick is one run of the cron job. The first one makes the Durable Object create its schema.
     await outbox.tick();
-    const empty = await outbox.bytes();
-    const short = await send({ hasHtml: false });
-    const long = await send({ hasHtml: true });
+    const emptyBytes = await outbox.bytes();
+    const textMailBytes = await send({ hasHtml: false });
+    const htmlMailBytes = await send({ hasHtml: true });
     await outbox.tick();
     // Advance the clock, so that the next tick prunes the mails of both rounds.
     await outbox.skip(PAST_RETENTION_MS);
     await outbox.tick();
-    return [short, long, ((await outbox.bytes()) - empty) / (2 * MAILS)];
+    return [textMailBytes, htmlMailBytes, ((await outbox.bytes()) - emptyBytes) / (2 * MAILS)];
   };
   const turso = await measure(
     await stack.sealpost(provider, { databaseUrl: await stack.sqld(), variables: NO_RATE_LIMITS }),

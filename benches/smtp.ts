@@ -94,7 +94,7 @@ async function startServer() {
   // The server emits an error whenever a client disconnects abruptly, which is harmless here.
   server.on('error', () => {});
   const port = await portOf(server.listen(0, HOST));
-  const delay = createServer({ noDelay: true }, (client) => {
+  const delayingProxy = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ host: HOST, port, noDelay: true });
     for (const socket of [client, upstream]) socket.on('error', () => {});
     client.pipe(upstream);
@@ -102,10 +102,10 @@ async function startServer() {
     upstream.on('close', () => setTimeout(() => client.destroy(), LATENCY_MS));
   });
   const stop = (): Promise<void> => {
-    delay.close();
+    delayingProxy.close();
     return new Promise((closed) => server.close(closed));
   };
-  return { port: await portOf(delay.listen(0, HOST)), acceptedAt, stop };
+  return { port: await portOf(delayingProxy.listen(0, HOST)), acceptedAt, stop };
 }
 
 async function portOf(server: Server): Promise<number> {

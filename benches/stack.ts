@@ -5,7 +5,7 @@ import { createClient } from '@libsql/client';
 import { startDatabase } from '../npm/lib/stack.mjs';
 import { startSqld } from '../tests/clients/sqld-server.mjs';
 import type { Build } from './build.ts';
-import { bundled, LATENCY_MS, Outbox } from './outbox.ts';
+import { bundle, LATENCY_MS, Outbox } from './outbox.ts';
 import { Provider } from './provider.ts';
 import type { Consumer } from './queue.ts';
 
@@ -94,7 +94,7 @@ export class Stack {
         providerUrl: provider.url,
         isInspected: false,
         variables: {},
-        main: await bundled(join(PEER, 'index.ts'), join(home, 'worker', 'index.js')),
+        main: await bundle(join(PEER, 'index.ts'), join(home, 'worker', 'index.js')),
         databaseUrl: await this.#database((url) =>
           createClient({ url }).executeMultiple(readFileSync(join(PEER, 'schema.sql'), 'utf8')),
         ),

@@ -24,11 +24,11 @@ export function table(lines: Line[]): string {
 
 /** Formats one row. Its last cell divides each of Sealpost's two figures by the better of the baselines. */
 export function tableLine({ what, unit, sealpost, object, peer, direct, isRate }: Line): string {
-  const others = [peer, direct].filter((figure) => figure !== undefined);
-  const better = isRate ? Math.max(...others) : Math.min(...others);
+  const baselines = [peer, direct].filter((figure) => figure !== undefined);
+  const bestBaseline = isRate ? Math.max(...baselines) : Math.min(...baselines);
   const ratios = [sealpost, object ?? Number.NaN]
-    .map((figure) => figure / better)
-    .filter((ratio) => others.length > 0 && Number.isFinite(ratio));
+    .map((figure) => figure / bestBaseline)
+    .filter((ratio) => baselines.length > 0 && Number.isFinite(ratio));
   const cell = (figure?: number): string => {
     if (figure === undefined || Number.isNaN(figure)) return '';
     return figure === Infinity ? 'not sent in time' : `${rounded(figure)} ${unit}`.trim();

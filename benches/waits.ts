@@ -42,7 +42,7 @@ export async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<vo
 }
 
 /** Times a code on an idle system. Posting straight to `provider` gives the baseline without an outbox. */
-export async function code(stack: Stack): Promise<Line[]> {
+export async function codeLatency(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outboxes = [await stack.peer(provider), ...(await stack.sealpostOnEachDatabase(provider))];
   await warmUp(provider, outboxes);
@@ -61,16 +61,19 @@ async function codeMs(provider: Provider, sender: Provider | Outbox): Promise<nu
 }
 
 /** Times codes while the same Worker is kept busy with attachments of the maximum size, or with its dashboard. */
-export async function beside(stack: Stack): Promise<Line[]> {
+export async function codeBesideWork(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider();
   const outboxes = await stack.sealpostOnEachDatabase(provider);
   await warmUp(provider, outboxes);
   const attachments = [{ filename: 'large.pdf', content: randomBytes(FILE_BYTES).toString('base64') }];
   /** `prepareWork` returns the background work, which is repeated for as long as codes are being timed. */
-  const line = async (what: string, workOf: (outbox: Outbox) => Promise<() => Promise<unknown>>): Promise<Line> => {
+  const line = async (
+    what: string,
+    prepareWork: (outbox: Outbox) => Promise<() => Promise<unknown>>,
+  ): Promise<Line> => {
     const times = await inTurns(1, outboxes, async (outbox) => {
       let isOver = false;
-      const work = await workOf(outbox);
+      const work = await prepareWork(outbox);
       const busy = (async () => {
         while (!isOver) await work();
       })();
@@ -95,9 +98,9 @@ export async function beside(stack: Stack): Promise<Line[]> {
 
 /** Times codes while a backlog of this family is being sent. The backlog is refilled to keep its size. */
 export async function backlog(stack: Stack, family: Family, what: string): Promise<Line[]> {
-  const sealpost = await codeBehind(stack, family, { isObject: false });
+  const sealpost = await codeBehindBacklog(stack, family, { isObject: false });
   await stack.stop();
-  const object = stack.run.build.hasObject ? await codeBehind(stack, family, { isObject: true }) : undefined;
+  const object = stack.run.build.hasObject ? await codeBehindBacklog(stack, family, { isObject: true }) : undefined;
   return [
     {
       what: `A sign-in code behind ${rounded(BACKLOG_MAILS)} mails ${what}, 99th percentile`,
@@ -109,7 +112,7 @@ export async function backlog(stack: Stack, family: Family, what: string): Promi
 }
 
 /** Returns the 99th percentile of the codes' latency, on the Durable Object or on Turso's protocol. */
-async function codeBehind(stack: Stack, family: Family, { isObject }: { isObject: boolean }): Promise<number> {
+async function codeBehindBacklog(stack: Stack, family: Family, { isObject }: { isObject: boolean }): Promise<number> {
   const provider = await stack.provider(PROVIDER_LIMIT);
   const outbox = await stack.sealpost(provider, { isObject });
   await warmUp(provider, [outbox]);
@@ -177,21 +180,21 @@ export async function crashRecovery(stack: Stack): Promise<Line[]> {
     await outbox.restart();
     await provider.control.clearFaults();
     // Real time plus skipped time.
-    const passedMs = (): number => performance.now() - crashedAt + outbox.queue.aheadMs;
+    const elapsedMs = (): number => performance.now() - crashedAt + outbox.queue.aheadMs;
     // On average, a crash happens half a minute before the next cron run.
     let nextTickMs = TICK_MS / 2;
     let firstMs: number | undefined;
     for (let missing = ORPHANED_MAILS; missing > 0; ) {
-      if (passedMs() > ORPHANED_MS_MAX) throw new Error(`${missing} mails of a killed consumer did not go out`);
+      if (elapsedMs() > ORPHANED_MS_MAX) throw new Error(`${missing} mails of a killed consumer did not go out`);
       await outbox.skip(SKIP_MS);
-      if (kind === 'sealpost' && passedMs() >= nextTickMs) {
+      if (kind === 'sealpost' && elapsedMs() >= nextTickMs) {
         nextTickMs += TICK_MS;
         await outbox.tick();
       }
       missing = await provider.missing();
-      if (missing < ORPHANED_MAILS) firstMs ??= passedMs();
+      if (missing < ORPHANED_MAILS) firstMs ??= elapsedMs();
     }
-    sayPart('', `${outbox.name}: the last of ${ORPHANED_MAILS} mails went out after ${rounded(passedMs() / 1_000)} s`);
+    sayPart('', `${outbox.name}: the last of ${ORPHANED_MAILS} mails went out after ${rounded(elapsedMs() / 1_000)} s`);
     return (firstMs ?? Number.NaN) / 1_000;
   };
   return [

@@ -19,7 +19,7 @@ const CAMPAIGN_MAILS = 100_000;
  * Measures mails per second. All mails are recorded before the queue delivers any, so that its batches are full. The
  * CPU time includes both recording and sending.
  */
-export async function sending(stack: Stack): Promise<Line[]> {
+export async function throughput(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider();
   const outboxes = [
     await stack.peer(provider),
@@ -105,6 +105,6 @@ export async function growth(stack: Stack): Promise<Line[]> {
     unit: '',
     sealpost: ((to - from) * CAMPAIGN_MAILS * 1_000) / (quantile(times, to) - quantile(times, from)),
   });
-  const start = 1 / CAMPAIGN_MAILS;
-  return [line('all', start, 1), line('the first tenth', start, 0.1), line('the last tenth', 0.9, 1)];
+  const firstMail = 1 / CAMPAIGN_MAILS;
+  return [line('all', firstMail, 1), line('the first tenth', firstMail, 0.1), line('the last tenth', 0.9, 1)];
 }

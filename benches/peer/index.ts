@@ -36,7 +36,7 @@ const RETRY_SECONDS = 30;
 const RECORD = `INSERT INTO mails (id, key, recipient, subject, text, created_at)
   SELECT value ->> 0, value ->> 1, value ->> 2, value ->> 3, value ->> 4, ? FROM json_each(?) WHERE true
   ON CONFLICT (key) DO UPDATE SET key = key RETURNING id`;
-const TAKE =
+const START_ATTEMPT =
   "UPDATE mails SET tries = tries + 1 WHERE id IN (SELECT value FROM json_each(?)) AND status = 'pending' RETURNING *";
 const MARK_SENT =
   "UPDATE mails SET status = 'sent', message_id = value ->> 1 FROM json_each(?) WHERE mails.id = value ->> 0";
@@ -62,7 +62,7 @@ export default class extends WorkerEntrypoint<Env> {
   }
 
   async queue({ messages }: { messages: Message[] }): Promise<void> {
-    const { rows } = await this.#database.execute(TAKE, [JSON.stringify(messages.map(({ body }) => body))]);
+    const { rows } = await this.#database.execute(START_ATTEMPT, [JSON.stringify(messages.map(({ body }) => body))]);
     const sent: [unknown, string][] = [];
     const refused = new Set<unknown>();
     // The lanes share one iterator, so each mail is taken once.

@@ -43,7 +43,7 @@ export async function verifyEvent(
   secret: string | readonly string[],
   options?: { forwarded: true },
 ): Promise<MailEvent | ForwardedEvent> {
-  const keys = await Promise.all(String(secret).split(',').map(keyOf));
+  const keys = await Promise.all(String(secret).split(',').map(importKey));
   const [id, timestamp, signatures] = ['id', 'timestamp', 'signature'].map((name) =>
     request.headers.get(`svix-${name}`),
   );
@@ -69,7 +69,7 @@ export async function verifyEvent(
   return { id, ...event } as MailEvent;
 }
 
-async function keyOf(secret: string) {
+async function importKey(secret: string) {
   const [, base64] =
     /^whsec_((?:[A-Za-z\d+/]{4})+(?:[A-Za-z\d+/]{2}(?:==)?|[A-Za-z\d+/]{3}=?)?)$/.exec(secret.trim()) ?? [];
   if (!base64)

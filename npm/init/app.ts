@@ -22,8 +22,9 @@ export function readApp(folder: string): App | undefined {
   const viteConfig = viteConfigIn(folder);
   const text = viteConfig ? textOf(viteConfig) : '';
   // '' means that the wrangler file has a default name, and undefined that its path cannot be determined.
-  const named = text.includes(CLOUDFLARE_PLUGIN) ? configPathIn(text) : '';
-  const path = named === '' ? firstIn(folder, WRANGLER_CONFIGS) : named && resolve(folder, named);
+  const configuredPath = text.includes(CLOUDFLARE_PLUGIN) ? configPathIn(text) : '';
+  const path =
+    configuredPath === '' ? firstIn(folder, WRANGLER_CONFIGS) : configuredPath && resolve(folder, configuredPath);
   const hasCloudflarePlugin =
     Boolean(viteConfig) && [text, dependenciesIn(folder)].some((each) => each.includes(CLOUDFLARE_PLUGIN));
   return {

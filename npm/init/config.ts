@@ -66,28 +66,28 @@ export function parseConfig(path: string, text: string): RawConfig | string {
 
 export function readWrangler(path: string): RawConfig {
   const text = readFileSync(path, 'utf8');
-  const read = text.includes('\0') ? 'save it as UTF-8' : parseConfig(path, text);
+  const parsed = text.includes('\0') ? 'save it as UTF-8' : parseConfig(path, text);
   const isValid = (table: RawConfig | null): boolean =>
     Boolean(table) && Array.isArray(table?.services ?? []) && (table?.services ?? []).every(Boolean);
-  if (typeof read !== 'string' && [read, ...Object.values(read.env ?? {})].every(isValid)) return read;
+  if (typeof parsed !== 'string' && [parsed, ...Object.values(parsed.env ?? {})].every(isValid)) return parsed;
   throw new Failure(
-    `${relative('', path)} cannot be read: ${typeof read === 'string' ? read : '`services` must be a list of bindings'}. Nothing was written.`,
+    `${relative('', path)} cannot be read: ${typeof parsed === 'string' ? parsed : '`services` must be a list of bindings'}. Nothing was written.`,
   );
 }
 
-function inline(value: unknown, asToml = false): string {
+function formatInline(value: unknown, asToml = false): string {
   if (typeof value !== 'object') return JSON.stringify(value);
-  return `{ ${pairs(value as object, asToml).join(', ')} }`;
+  return `{ ${formatPairs(value as object, asToml).join(', ')} }`;
 }
 
-const pairs = (table: object, asToml: boolean): string[] =>
-  Object.entries(table).map(([key, value]) => `${asToml ? `${key} =` : `"${key}":`} ${inline(value, asToml)}`);
+const formatPairs = (table: object, asToml: boolean): string[] =>
+  Object.entries(table).map(([key, value]) => `${asToml ? `${key} =` : `"${key}":`} ${formatInline(value, asToml)}`);
 
 /** Formats a list with one item as TOML or JSON, depending on the extension of `path`. */
 export function listLines(path: string, keys: string[], item: object | string): string {
   return isToml(path)
-    ? [`[[${keys.join('.')}]]`, ...pairs(item as object, true)].join('\n')
-    : `"${keys.at(-1)}": [${inline(item)}]`;
+    ? [`[[${keys.join('.')}]]`, ...formatPairs(item as object, true)].join('\n')
+    : `"${keys.at(-1)}": [${formatInline(item)}]`;
 }
 
 /**
@@ -119,7 +119,7 @@ function withJsonItem(text: string, keys: string[], item: object | string): stri
   const depth = keys.findLastIndex((_, at) => findNodeAtLocation(root, keys.slice(0, at + 1))) + 1;
   const parent = findNodeAtLocation(root, keys.slice(0, depth)) ?? root;
   const member = keys.slice(depth, -1).reduceRight((inner, key) => `"${key}": { ${inner} }`, listLines('', keys, item));
-  const added = depth === keys.length ? inline(item) : member;
+  const added = depth === keys.length ? formatInline(item) : member;
   const last = parent.children?.at(-1);
   if (!last) return insert(text, [[parent.offset + 1, added]]);
   const [end, indent] = [last.offset + last.length, indentAt(text, last.offset)];

@@ -33,10 +33,10 @@ export interface WorkerApp extends App {
 export function openApp(folder: string): WorkerApp {
   const app = readApp(folder);
   if (!app?.wranglerConfig && !app?.hasCloudflarePlugin) {
-    const below = appsBelow(folder).map((each) => `\n  ${relative('', each)}`);
+    const appLines = appsBelow(folder).map((each) => `\n  ${relative('', each)}`);
     const next =
-      below.length > 0
-        ? `Install the package and run this command in the one that sends mail:${below.join('')}`
+      appLines.length > 0
+        ? `Install the package and run this command in the one that sends mail:${appLines.join('')}`
         : 'If yours has only an example of that file, copy it first. For an app outside Cloudflare, run `npx sealpost init` in an empty folder.';
     throw new Failure(`--in-app needs the folder of an app with a wrangler file. Nothing was written. ${next}`);
   }
@@ -54,9 +54,9 @@ export function openApp(folder: string): WorkerApp {
 
 /** Makes a Worker's name valid for an app, a queue and a bucket. A changed name gets a hash, to stay unique. */
 export function appName(worker: string): string {
-  const plain = (worker.toLowerCase().match(/[a-z0-9]+/g) ?? ['app']).join('-');
-  if (plain === worker && plain.length <= NAME_CHARS_MAX) return plain;
-  return `${plain.slice(0, NAME_CHARS_MAX - HASH_CHARS - 1)}-${hash('sha256', worker).slice(0, HASH_CHARS)}`;
+  const slug = (worker.toLowerCase().match(/[a-z0-9]+/g) ?? ['app']).join('-');
+  if (slug === worker && slug.length <= NAME_CHARS_MAX) return slug;
+  return `${slug.slice(0, NAME_CHARS_MAX - HASH_CHARS - 1)}-${hash('sha256', worker).slice(0, HASH_CHARS)}`;
 }
 
 /** The name of an environment's Worker; '' is the file's top level. */
@@ -100,38 +100,38 @@ function excludeFromAssets({ config, wranglerConfig }: WorkerApp, project: strin
 
 /**
  * Adds the binding SEALPOST to one environment of the app, or explains how to add it by hand. An environment is bound
- * only to the project's environment of the same name, and an existing binding (`present`) is never changed.
+ * only to the project's environment of the same name, and an existing binding (`existingBinding`) is never changed.
  */
 function bind(
   app: WorkerApp,
   env: string,
-  present: Service | undefined,
+  existingBinding: Service | undefined,
   project: RawConfig,
   projectFile: string,
   changes: Changes,
 ): void {
   // A binding with an entrypoint is complete. One without it calls Sealpost's HTTP API, with a token.
-  if (present?.entrypoint) return;
+  if (existingBinding?.entrypoint) return;
   const projectEnv = env ? project.env?.[env] : project;
   const [prefix, where] = env ? [['env', env], ` in env.${env}`] : [[], ''];
   // The binding must identify the app by one of the names in the project's BINDING_APPS.
-  const allowed: string[] = String((projectEnv ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
-  const name = allowed.length > 1 ? `one of ${allowed.join(', ')}` : (allowed[0] ?? 'app');
+  const allowedApps: string[] = String((projectEnv ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
+  const name = allowedApps.length > 1 ? `one of ${allowedApps.join(', ')}` : (allowedApps[0] ?? 'app');
   const binding = {
     binding: 'SEALPOST',
-    service: present?.service ?? workerOf(project, projectEnv ? env : ''),
+    service: existingBinding?.service ?? workerOf(project, projectEnv ? env : ''),
     entrypoint: 'SealpostBinding',
     props: { app: name },
   };
   const [path, keys] = [app.wranglerConfig, [...prefix, 'services']];
   const [file, lines] = [path ? relative('', path) : "the app's wrangler file", listLines(path ?? '', keys, binding)];
 
-  if (!projectEnv && !present && env !== 'production') {
+  if (!projectEnv && !existingBinding && env !== 'production') {
     changes.addManualStep(
       `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,
       `npx sealpost init --env ${env}`,
     );
-  } else if (allowed.length === 0) {
+  } else if (allowedApps.length === 0) {
     // Without BINDING_APPS, Sealpost accepts only tokens.
     const table = projectEnv ? prefix : [];
     changes.addManualStep(
@@ -139,13 +139,13 @@ function bind(
       `# under [${[...table, 'vars'].join('.')}]\nBINDING_APPS = "app"`,
     );
     changes.addManualStep(
-      `Deploy Sealpost. Then give ${file} this binding${where}${present ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
+      `Deploy Sealpost. Then give ${file} this binding${where}${existingBinding ? ' in place of its SEALPOST' : ''}, and use createClient({ fetcher: env.SEALPOST }). A webhook keeps working:`,
       lines,
     );
-  } else if (present || !projectEnv || !path || allowed.length > 1) {
+  } else if (existingBinding || !projectEnv || !path || allowedApps.length > 1) {
     // The user has to decide: a binding would be replaced, or the environment, file or app name is uncertain.
     changes.addManualStep(
-      `To send through ${binding.service} without a token, ${file} needs this binding${where}${present ? ', in place of its SEALPOST' : ''}:`,
+      `To send through ${binding.service} without a token, ${file} needs this binding${where}${existingBinding ? ', in place of its SEALPOST' : ''}:`,
       lines,
     );
   } else {

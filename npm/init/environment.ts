@@ -10,9 +10,9 @@ const WORKER_CHARS_MAX = 50;
 
 /** Choices that are not `given` are copied from the file's top level. An existing environment is left unchanged. */
 export function withEnvironment(text: string, env: string, given: Choices, app?: WorkerApp): string {
-  const top = parseConfig('wrangler.toml', text) as RawConfig;
-  if (top.env?.[env]) return text;
-  const [worker, vars] = [workerOf(top, env), top.vars ?? {}];
+  const topLevel = parseConfig('wrangler.toml', text) as RawConfig;
+  if (topLevel.env?.[env]) return text;
+  const [worker, vars] = [workerOf(topLevel, env), topLevel.vars ?? {}];
   const refusal = (why: string): Failure => new Failure(`--env ${env}: ${why}. Nothing was written.`);
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(env) || worker.length > WORKER_CHARS_MAX)
     throw refusal(
@@ -26,19 +26,19 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
     provider: vars.PROVIDER,
     from: vars.MAIL_FROM,
     jurisdiction:
-      vars.DATABASE_JURISDICTION ?? top.r2_buckets?.find(({ binding }) => binding === 'FILES')?.jurisdiction,
+      vars.DATABASE_JURISDICTION ?? topLevel.r2_buckets?.find(({ binding }) => binding === 'FILES')?.jurisdiction,
     region: vars.SES_REGION,
     ...given,
   };
   // If the top level sends events to the app, the new environment sends them to the app's matching environment.
-  const appWorker = app && bindingIn(top, 'APP_EVENTS') && workerOf(app.config, env);
+  const appWorker = app && bindingIn(topLevel, 'APP_EVENTS') && workerOf(app.config, env);
   const changed = append(
     text,
     environmentToml(
       choices,
       { env, title: env, worker, apps: vars.BINDING_APPS, appWorker },
       // Declare the Durable Object here only if the top level has no declaration to inherit.
-      !('migrations' in top || 'exports' in top),
+      !('migrations' in topLevel || 'exports' in topLevel),
     ),
   );
   if (typeof parseConfig('wrangler.toml', changed) === 'string')

@@ -30,7 +30,7 @@ export class ${HANDLER_CLASS} extends WorkerEntrypoint {
 /** The usual folders of packages and build outputs. This also works for an app without a Git repository. */
 const GENERATED = /(^|\/)(\.[^./][^/]*|node_modules|dist|build|out|_worker\.js)(\/|$)/;
 
-const isTyped = (path: string): boolean => /\.[cm]?tsx?$/.test(path);
+const isTypeScript = (path: string): boolean => /\.[cm]?tsx?$/.test(path);
 
 /** Whether a file is hand-written source. An edit of a build output would be lost with the next build. */
 export function isSource(app: string, path: string): boolean {
@@ -63,15 +63,18 @@ export function whyNoHandler(
   if (viteConfig) return 'Vite may load its main module in Node.js';
   const hasTypes =
     dependsOn(folder, '@cloudflare/workers-types') || existsSync(join(folder, 'worker-configuration.d.ts'));
-  return isTyped(main) && !hasTypes ? 'it lacks the types that `wrangler types` writes' : undefined;
+  return isTypeScript(main) && !hasTypes ? 'it lacks the types that `wrangler types` writes' : undefined;
 }
 
 /** Plans the handler's file beside the main module, and its export. A JavaScript app gets it without the types. */
 export function addHandler(app: string, main: string, changes: Changes): void {
   if (hasExport(textOf(main), HANDLER_CLASS)) return;
-  const path = join(dirname(main), isTyped(main) ? 'mail-events.ts' : 'mail-events.js');
-  const code = inStyleOf(textOf(main), isTyped(main) ? HANDLER : HANDLER.replace(/^import type.*\n|: MailEvent/gm, ''));
-  const isThere =
+  const path = join(dirname(main), isTypeScript(main) ? 'mail-events.ts' : 'mail-events.js');
+  const code = inStyleOf(
+    textOf(main),
+    isTypeScript(main) ? HANDLER : HANDLER.replace(/^import type.*\n|: MailEvent/gm, ''),
+  );
+  const hasHandlerFile =
     hasExport(textOf(path), HANDLER_CLASS) ||
     changes.add(path, "the handler of your mails' events", code, () => (existsSync(path) ? undefined : code));
   // With Node's own module resolution, TypeScript refuses a relative path without a file extension.
@@ -80,6 +83,6 @@ export function addHandler(app: string, main: string, changes: Changes): void {
     : '';
   const line = `export { ${HANDLER_CLASS} } from './mail-events${extension}';`;
   changes.add(main, `the export ${HANDLER_CLASS}`, line, (text) =>
-    isThere ? withExport(text, HANDLER_CLASS, './mail-events', extension) : undefined,
+    hasHandlerFile ? withExport(text, HANDLER_CLASS, './mail-events', extension) : undefined,
   );
 }

@@ -45,36 +45,38 @@ const SETTINGS_FILE = /^(\.dev\.vars|\.env|wrangler\.)/;
 export async function init({
   'in-app': inApp,
   env,
-  ...given
+  ...flagChoices
 }: Choices & { 'in-app'?: string; env?: string }): Promise<void> {
   const here = process.cwd();
   // The configuration of a project that this run extends. Undefined if a new project is to be created.
-  const existing =
+  const existingConfig =
     (inApp === 'true' || env) && isProject(project) && existsSync(projectConfig)
       ? readWrangler(projectConfig)
       : undefined;
-  const enclosingApp = existing && appAround(dirname(project))?.folder;
+  const enclosingApp = existingConfig && appAround(dirname(project))?.folder;
   // `BINDING_APPS` marks a project that is connected to an app, which is then updated even without `--in-app`.
   const app =
-    inApp === 'true' || (enclosingApp && existing?.vars?.BINDING_APPS) ? openApp(enclosingApp ?? here) : undefined;
-  if (given.from && senderFault(given.from))
-    throw new Failure(`--from ${senderFault(given.from)}. Nothing was written.`);
+    inApp === 'true' || (enclosingApp && existingConfig?.vars?.BINDING_APPS)
+      ? openApp(enclosingApp ?? here)
+      : undefined;
+  if (flagChoices.from && senderFault(flagChoices.from))
+    throw new Failure(`--from ${senderFault(flagChoices.from)}. Nothing was written.`);
 
   const changes = new Changes();
   // The project's folder within an app. `project` is the folder that was found or that SEALPOST_PROJECT names. It
   // equals `here` if there is neither, and then the project goes into mail/.
-  const folder = existing || project !== here ? project : join(here, MAIL_FOLDER);
-  if (existing) extend(env, given, app, changes);
-  else if (app) await create(folder, env, { database: 'cloudflare', ...given }, app, changes);
-  else await create(here, env, given, app, changes);
+  const folder = existingConfig || project !== here ? project : join(here, MAIL_FOLDER);
+  if (existingConfig) extendProject(env, flagChoices, app, changes);
+  else if (app) await createProject(folder, env, { database: 'cloudflare', ...flagChoices }, app, changes);
+  else await createProject(here, env, flagChoices, app, changes);
   if (app) {
     addSetupSteps(app, changes);
     await writeInStyle(app.folder, folder, changes);
   } else changes.write();
-  if (existing && changes.files.size === 0) say('Nothing was changed.');
+  if (existingConfig && changes.files.size === 0) say('Nothing was changed.');
   changes.printManualSteps();
-  if (!app) say(`Next: npx sealpost ${existing && env ? `deploy ${env}` : 'dev'}`);
-  else if (existing && env)
+  if (!app) say(`Next: npx sealpost ${existingConfig && env ? `deploy ${env}` : 'dev'}`);
+  else if (existingConfig && env)
     say(`Next: restart the app's dev server. Only if you deploy its env.${env}, first run: npx sealpost deploy ${env}`);
   else say(firstMailInstructions(app));
 }
@@ -87,7 +89,7 @@ export function addStaging(): void {
   const config = existsSync(projectConfig) && parseConfig(projectConfig, textOf(projectConfig));
   if (typeof config !== 'object' || config.env || config.vars?.BINDING_APPS) return;
   const changes = new Changes();
-  extend('staging', {}, undefined, changes);
+  extendProject('staging', {}, undefined, changes);
   changes.write();
 }
 
@@ -98,10 +100,15 @@ export function completeClone(): void {
 }
 
 /** Adds the environment `env` to an existing project, and to the app whatever it lacks to use the project. */
-function extend(env: string | undefined, given: Choices, app: WorkerApp | undefined, changes: Changes): void {
+function extendProject(
+  env: string | undefined,
+  flagChoices: Choices,
+  app: WorkerApp | undefined,
+  changes: Changes,
+): void {
   const before = textOf(projectConfig);
-  const text = env ? withEnvironment(before, env, given, app) : before;
-  const flags = Object.keys(given).map((name) => `--${name}`);
+  const text = env ? withEnvironment(before, env, flagChoices, app) : before;
+  const flags = Object.keys(flagChoices).map((name) => `--${name}`);
   if (text !== before)
     changes.add(projectConfig, `the environment ${env}`, text.slice(before.length).trim(), () => text);
   else
@@ -113,10 +120,10 @@ function extend(env: string | undefined, given: Choices, app: WorkerApp | undefi
 }
 
 /** Writes a new project into `folder`. Edits of the app's own files are only planned, in `changes`. */
-async function create(
+async function createProject(
   folder: string,
   env: string | undefined,
-  given: Choices,
+  flagChoices: Choices,
   app: WorkerApp | undefined,
   changes: Changes,
 ): Promise<void> {
@@ -124,19 +131,23 @@ async function create(
   const worker = name ? `${name}-mail` : 'sealpost';
   if (app) checkApp(app, folder, worker);
   else checkFolder(folder);
-  const choices = process.stdin.isTTY && process.stdout.isTTY ? await promptForChoices(given) : given;
+  const choices = process.stdin.isTTY && process.stdout.isTTY ? await promptForChoices(flagChoices) : flagChoices;
 
   // Mirror the app's env.production and the environment of its dev script. If the app has an env.production, the top
   // level of both wrangler files is for development.
-  const added = [app?.config.env?.production ? 'production' : [], (app && devEnvironment(app)) ?? [], env ?? []].flat();
-  const withoutEvents = app && whyNoHandler(app, app.main);
-  const top = {
+  const environments = [
+    app?.config.env?.production ? 'production' : [],
+    (app && devEnvironment(app)) ?? [],
+    env ?? [],
+  ].flat();
+  const noHandlerReason = app && whyNoHandler(app, app.main);
+  const topLevel = {
     worker,
-    title: added.includes('production') ? 'development' : 'production',
+    title: environments.includes('production') ? 'development' : 'production',
     apps: name,
-    appWorker: app && !withoutEvents ? workerOf(app.config, '') : undefined,
+    appWorker: app && !noHandlerReason ? workerOf(app.config, '') : undefined,
   };
-  const text = added.reduce((all, each) => withEnvironment(all, each, {}, app), wranglerToml(choices, top));
+  const text = environments.reduce((all, each) => withEnvironment(all, each, {}, app), wranglerToml(choices, topLevel));
   const path = join(folder, 'wrangler.toml');
   mkdirSync(folder, { recursive: true });
   if (app) connect(app, folder, parseConfig(path, text) as RawConfig, changes);
@@ -149,7 +160,7 @@ async function create(
   // monorepo the plugin is not enough, because every app's Vite server serves the whole workspace.
   const isGuarded = app?.hasPlugin || changes.files.has(app?.viteConfig ?? '');
   if (app && (!app.hasCloudflarePlugin || !isGuarded || workspaceAround(app.folder))) giveOuterHome(folder);
-  ignore(folder);
+  updateGitignore(folder);
   cpSync(join(dist, 'starter'), folder, { recursive: true });
   writeFileSync(path, text);
   if (choices.database === 'cloudflare') writeDevVariables(folder);
@@ -158,27 +169,29 @@ async function create(
   sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
   if (hasOuterHome(folder) && !process.env.SEALPOST_HOME)
     sayPart('secrets', `will be in ${homeOf(folder)}, where no dev server serves them`);
-  if (withoutEvents)
+  if (noHandlerReason)
     sayPart(
       'events',
-      `the app can send, but gets no handler for them, since ${withoutEvents}. To add one, see node_modules/sealpost/docs/events.md.`,
+      `the app can send, but gets no handler for them, since ${noHandlerReason}. To add one, see node_modules/sealpost/docs/events.md.`,
     );
   const { code } = (await run(process.execPath, [sealpostCommand, 'build'], { cwd: folder })) as { code: number };
   if (code !== 0) changes.addManualStep("Write your families' types:", 'npx sealpost build');
 }
 
 function checkFolder(folder: string): void {
-  const other = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(folder, name)));
+  const jsonConfig = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(folder, name)));
   const inApp = 'In an app, run `npx sealpost init --in-app`.';
-  if (other) {
+  if (jsonConfig) {
     throw new Failure(
-      `${other} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. ${inApp} Otherwise use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
+      `${jsonConfig} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. ${inApp} Otherwise use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
     );
   }
-  const taken = ['wrangler.toml', 'families.toml', 'templates'].filter((name) => existsSync(join(folder, name)));
-  if (taken.length > 0)
+  const existingNames = ['wrangler.toml', 'families.toml', 'templates'].filter((name) =>
+    existsSync(join(folder, name)),
+  );
+  if (existingNames.length > 0)
     throw new Failure(
-      `${taken.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`,
+      `${existingNames.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`,
     );
 }
 
@@ -195,19 +208,19 @@ function checkApp(app: WorkerApp, folder: string, worker: string): void {
   const settings = readdirSync(app.folder, { withFileTypes: true }).filter(
     (entry) => entry.isFile() && SETTINGS_FILE.test(entry.name),
   );
-  const naming = settings.find(({ name }) =>
+  const fileWithSetting = settings.find(({ name }) =>
     /\b(SEALPOST_URL|SEALPOST_TOKEN|RESEND_BASE_URL)\b/.test(readFileSync(join(app.folder, name), 'utf8')),
   );
-  if (naming) {
+  if (fileWithSetting) {
     throw new Failure(
-      `${naming.name} has SEALPOST_URL, SEALPOST_TOKEN or RESEND_BASE_URL. If that leads to a Sealpost, a new project would not know its mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or else take the setting out while you run this command.`,
+      `${fileWithSetting.name} has SEALPOST_URL, SEALPOST_TOKEN or RESEND_BASE_URL. If that leads to a Sealpost, a new project would not know its mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or else take the setting out while you run this command.`,
     );
   }
   for (const [env, table] of environmentsOf(app.config)) {
-    const present = bindingIn(table, 'SEALPOST');
-    if (!present || present.service === workerOf({ name: worker }, env)) continue;
+    const binding = bindingIn(table, 'SEALPOST');
+    if (!binding || binding.service === workerOf({ name: worker }, env)) continue;
     throw new Failure(
-      `The app's binding SEALPOST leads to ${present.service}, and a new project would not know that Worker's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the binding.`,
+      `The app's binding SEALPOST leads to ${binding.service}, and a new project would not know that Worker's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the binding.`,
     );
   }
 }
@@ -248,11 +261,11 @@ function writeDevVariables(folder: string): void {
 }
 
 /** Adds the missing lines of `IGNORED` to .gitignore. An existing `build` or `build/` counts as `/build`. */
-function ignore(folder: string): void {
+function updateGitignore(folder: string): void {
   const path = join(folder, '.gitignore');
-  const known = textOf(path);
+  const oldText = textOf(path);
   const lines = IGNORED.filter(
-    (line) => !known.split(/\r?\n/).some((each) => each === line || `/${each.replaceAll('/', '')}` === line),
+    (line) => !oldText.split(/\r?\n/).some((each) => each === line || `/${each.replaceAll('/', '')}` === line),
   );
-  if (lines.length > 0) appendFileSync(path, `${known && !known.endsWith('\n') ? '\n' : ''}${lines.join('\n')}\n`);
+  if (lines.length > 0) appendFileSync(path, `${oldText && !oldText.endsWith('\n') ? '\n' : ''}${lines.join('\n')}\n`);
 }

@@ -71,9 +71,9 @@ export function excludeProject(app: string, project: string, changes: Changes): 
     }
 
     const scripts = Object.values(manifestIn(folder).scripts ?? {}).join('\n');
-    const formats =
+    const hasFormatter =
       dependsOn(folder, 'prettier', 'oxfmt') || /\bprettier\b/.test(scripts) || firstIn(folder, ['.prettierrc']);
-    if (formats && firstIn(folder, ['package.json'])) changes.ignore(join(folder, '.prettierignore'), project);
+    if (hasFormatter && firstIn(folder, ['package.json'])) changes.ignore(join(folder, '.prettierignore'), project);
     // With `--ignore-path`, Prettier does not read .prettierignore, so require a pragma that no file has. The YAML
     // parser is forced because the JSON parser would ignore `requirePragma`.
     if (/prettier .*--ignore-path/.test(scripts)) addToProject('.prettierrc', 'requirePragma: true\nparser: yaml\n');
@@ -102,9 +102,9 @@ export async function writeInStyle(app: string, project: string, changes: Change
       ).code;
     };
     // ESLint takes seconds for each run, and seldom reads JSON.
-    const own = paths.filter((path) => name !== 'eslint' || !/\.jsonc?$/.test(path));
-    if (own.length > 0) sayPart('style', `running the app's ${basename(name)} on the files that change`);
-    for (const path of own) {
+    const toolPaths = paths.filter((path) => name !== 'eslint' || !/\.jsonc?$/.test(path));
+    if (toolPaths.length > 0) sayPart('style', `running the app's ${basename(name)} on the files that change`);
+    for (const path of toolPaths) {
       const isNew = !existsSync(path);
       if (!isNew && (await exitCode(check, path)) !== 0) continue;
       fixes.push(async () => {

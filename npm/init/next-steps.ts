@@ -49,14 +49,15 @@ export function addSetupSteps({ folder, config, wranglerConfig }: WorkerApp, cha
   }
   if (!wranglerConfig || !changes.files.has(wranglerConfig) || !existsSync(join(folder, 'tsconfig.json'))) return;
   // The wrangler file has a new binding, so its types must be regenerated. Prefer a script that does only that.
-  const typing = Object.entries(scripts).filter(([, line]) => /wrangler types(?!.*--check)/.test(line));
-  const [script, line = ''] = typing.find(([, line]) => !line.includes('&&')) ?? typing[0] ?? [];
-  const types = /[\w./-]+\.d\.ts/.exec(line)?.[0] ?? 'worker-configuration.d.ts';
+  const typeScripts = Object.entries(scripts).filter(([, line]) => /wrangler types(?!.*--check)/.test(line));
+  const [script, line = ''] = typeScripts.find(([, line]) => !line.includes('&&')) ?? typeScripts[0] ?? [];
+  const typesFile = /[\w./-]+\.d\.ts/.exec(line)?.[0] ?? 'worker-configuration.d.ts';
   changes.addManualStep(
     'Give env.SEALPOST its type. If you write the type of your bindings yourself, add `SEALPOST: Fetcher`.\nOtherwise generate it again. If the app has secrets, their .dev.vars must be there, or the type loses them:',
-    [script ? `${packageManager(folder)} run ${script}` : 'npx wrangler types', ...formatCommands(folder, types)].join(
-      '\n',
-    ),
+    [
+      script ? `${packageManager(folder)} run ${script}` : 'npx wrangler types',
+      ...formatCommands(folder, typesFile),
+    ].join('\n'),
   );
 }
 

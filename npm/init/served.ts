@@ -21,10 +21,10 @@ export function pluginCall(app: string, folder: string): string {
 export function servedWarnings(folder: string = project, home: string = stackHome): string[] {
   // If the secrets are kept outside the app, only stray files in the project's folder are at risk.
   if (hasOuterHome(folder) && home === homeOf(folder)) {
-    const inside = globSync('{.sealpost/deployed*.json,*.db}', { cwd: folder }).map((path) =>
+    const strayFiles = globSync('{.sealpost/deployed*.json,*.db}', { cwd: folder }).map((path) =>
       relative('', join(folder, path)),
     );
-    return inside.map((path) => `your app's dev server may hand out ${path}. Move it to ${home}.`);
+    return strayFiles.map((path) => `your app's dev server may hand out ${path}. Move it to ${home}.`);
   }
   const servingHome = appsServing(home);
   return [...new Set([...servingHome, ...appsServing(folder)])].flatMap((each) => {
@@ -33,8 +33,10 @@ export function servedWarnings(folder: string = project, home: string = stackHom
     const served = servingHome.includes(each)
       ? `the secrets in ${join(relative('', home), sep)}, production's too, and your backups`
       : 'the backups in its folder';
-    const first = installedFor(each, 'sealpost') ? 'Add' : 'Install the package sealpost in that app too, and add';
-    return `your app's dev server hands out ${served} to whoever can reach it. ${first} Sealpost's plugin, which denies them, to ${config}:
+    const instruction = installedFor(each, 'sealpost')
+      ? 'Add'
+      : 'Install the package sealpost in that app too, and add';
+    return `your app's dev server hands out ${served} to whoever can reach it. ${instruction} Sealpost's plugin, which denies them, to ${config}:
 
   ${PLUGIN_IMPORT}
   plugins: [${pluginCall(each, folder)}, /* those that you have */],

@@ -39,12 +39,12 @@ const importsOf = (program: Program) => program.body.filter((node) => node.type 
 function callsOf(program: Program, from: string, name: string): CallExpression[] {
   const nodes = [...parentsIn(program).keys()];
   if (!nodes.some((node) => nameOf(node) === from)) return [];
-  const local =
+  const localName =
     nodes.filter((node) => node.type === 'ImportSpecifier').find(({ imported }) => nameOf(imported) === name)?.local
       .name ?? name;
   return nodes
     .filter((node) => node.type === 'CallExpression')
-    .filter(({ callee }) => nameOf(callee.type === 'MemberExpression' ? callee.property : callee) === local);
+    .filter(({ callee }) => nameOf(callee.type === 'MemberExpression' ? callee.property : callee) === localName);
 }
 
 function property(object: Node | undefined, name: string): Node | undefined {
@@ -184,8 +184,8 @@ export function withExport(text: string, name: string, path: string, defaultExte
 function propertyAt(object: Node, [key = '', ...rest]: string[], value: string, text: string): Insertion | undefined {
   if (object.type !== 'ObjectExpression' || object.properties.some(({ type }) => type === 'SpreadElement'))
     return undefined;
-  const present = property(object, key);
-  if (present) return rest.length > 0 ? propertyAt(present, rest, value, text) : undefined;
+  const existingValue = property(object, key);
+  if (existingValue) return rest.length > 0 ? propertyAt(existingValue, rest, value, text) : undefined;
   const code = `${key}: ${rest.reduceRight((inner, name) => `{ ${name}: ${inner} }`, value)}`;
   const [first] = object.properties;
   return first ? itemBefore(first, code, text) : [(object.start ?? 0) + 1, ` ${code} `];

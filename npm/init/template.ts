@@ -99,8 +99,8 @@ export function environmentToml(
   declaresObject: boolean,
 ): string {
   const [prefix, suffix] = env ? [`env.${env}.`, `-${env}`] : ['', ''];
-  const [placeholder, hasObject] = [`"https://change-me${suffix}.invalid"`, database === 'cloudflare'];
-  const [outbox, dead] = [`"${worker}-outbox"`, `"${worker}-outbox-dead"`];
+  const [placeholder, usesDurableObject] = [`"https://change-me${suffix}.invalid"`, database === 'cloudflare'];
+  const [outboxQueue, deadLetterQueue] = [`"${worker}-outbox"`, `"${worker}-outbox-dead"`];
   /** Only the top level has the comments. */
   const withComment = (comment: string, ...rest: Line[]): string => lines(!env && comment && `# ${comment}`, ...rest);
   const table = (name: string, comment: string, ...keys: Line[]): string =>
@@ -111,15 +111,15 @@ export function environmentToml(
       comment,
       ...Object.entries({ ...keys, max_retries: 100 }).map(([key, value]) => `${key} = ${value}`),
     );
-  const batches = { max_batch_size: 100, max_batch_timeout: 2, max_concurrency: 2, retry_delay: 60 };
+  const consumerDefaults = { max_batch_size: 100, max_batch_timeout: 2, max_concurrency: 2, retry_delay: 60 };
 
   return lines(
     env &&
       `# \`npx sealpost deploy ${env}\`. It inherits no variables or bindings, and needs a database and queues of its own.`,
     `[${prefix}vars]`,
     `ENVIRONMENT = "${title}"`,
-    !hasObject && `DATABASE_URL = ${placeholder}`,
-    hasObject &&
+    !usesDurableObject && `DATABASE_URL = ${placeholder}`,
+    usesDurableObject &&
       jurisdiction &&
       withComment(
         'Changing this selects another database, so the mails would have to move.',
@@ -131,8 +131,8 @@ export function environmentToml(
       `PUBLIC_URL = ${placeholder}`,
     ),
     `MAIL_FROM = ${quoted(from || 'Sealpost <mail@change-me.invalid>')}`,
-    `QUEUE_NAME = ${outbox}`,
-    `DEAD_LETTER_QUEUE_NAME = ${dead}`,
+    `QUEUE_NAME = ${outboxQueue}`,
+    `DEAD_LETTER_QUEUE_NAME = ${deadLetterQueue}`,
     withComment("Mails that an app sends with Resend's SDK get UUIDs, as Resend's do.", 'RESEND_IDS = "uuid"'),
     withComment(
       'The dashboard shows recipients and subjects to those who may read them, and logs that. "on_request" asks first.',
@@ -161,33 +161,36 @@ export function environmentToml(
       `bucket_name = "${worker}-files"`,
       jurisdiction && `jurisdiction = ${quoted(jurisdiction)}`,
     ),
-    table('queues.producers', '', 'binding = "OUTBOX_QUEUE"', `queue = ${outbox}`),
+    table('queues.producers', '', 'binding = "OUTBOX_QUEUE"', `queue = ${outboxQueue}`),
     consumer('Sends the mails. Keep every key of the consumers: Sealpost counts on them. Times are in seconds.', {
-      queue: outbox,
-      dead_letter_queue: dead,
-      ...batches,
+      queue: outboxQueue,
+      dead_letter_queue: deadLetterQueue,
+      ...consumerDefaults,
       max_batch_timeout: 1,
       retry_delay: 30,
     }),
-    consumer('Receives the messages that have used up their retries in the first queue.', { queue: dead, ...batches }),
+    consumer('Receives the messages that have used up their retries in the first queue.', {
+      queue: deadLetterQueue,
+      ...consumerDefaults,
+    }),
     provider === 'cloudflare' &&
       lines(
         table('send_email', 'Cloudflare Email Service.', 'name = "EMAIL"'),
         consumer('Receives the events of Email Service, such as deliveries and bounces.', {
           queue: `"${worker}-email-events"`,
-          ...batches,
+          ...consumerDefaults,
           max_batch_size: 10,
           max_concurrency: 1,
         }),
       ),
-    hasObject &&
+    usesDurableObject &&
       table(
         'durable_objects.bindings',
         "The database. Leave the Worker's name and this table as they are: the mails belong to both.",
         'name = "DATABASE"',
         'class_name = "SealpostDatabase"',
       ),
-    hasObject &&
+    usesDurableObject &&
       declaresObject &&
       table(
         'migrations',

@@ -13,11 +13,11 @@ const EVENTS = { binding: 'APP_EVENTS', service: 'sealpost-example', entrypoint:
 export function withExample(config, getsEvents) {
   if (config.vars.BINDING_APPS) return config;
   // `app` is also the local token's name, so the example app sees the mails that are sent with that token too.
-  const bound = { BINDING_APPS: 'app' };
+  const bindingVars = { BINDING_APPS: 'app' };
   if (!getsEvents || config.services?.some(({ binding }) => binding === EVENTS.binding)) {
-    return { ...config, vars: { ...config.vars, ...bound }, added: { vars: bound } };
+    return { ...config, vars: { ...config.vars, ...bindingVars }, added: { vars: bindingVars } };
   }
-  const vars = { ...bound, APP_WEBHOOK_URL: '', APP_WEBHOOK_FORWARD: '' };
+  const vars = { ...bindingVars, APP_WEBHOOK_URL: '', APP_WEBHOOK_FORWARD: '' };
   const lines = Object.entries(EVENTS).map(([key, value]) => `${key} = "${value}"\n`);
   return {
     ...config,

@@ -16,37 +16,37 @@ export function unreadSettings(env, secrets = []) {
   const { vars = {} } = env ? environments[env] : top;
   const table = env ? `[env.${env}.vars]` : '[vars]';
   return [
-    ...Object.keys(vars).flatMap((name) => unknown(name, `under ${table}`)),
-    ...secrets.flatMap((name) => unknown(name, "among the Worker's secrets")),
+    ...Object.keys(vars).flatMap((name) => unknownNameWarning(name, `under ${table}`)),
+    ...secrets.flatMap((name) => unknownNameWarning(name, "among the Worker's secrets")),
     // Check all environments, because a line that was appended to the file lands in a table of the last one.
-    ...misplaced({ ...top, env: environments }, []).map(
+    ...misplacedSettings({ ...top, env: environments }, []).map(
       (what) => `${what} of wrangler.toml has no effect: settings belong under ${table}`,
     ),
   ];
 }
 
 /** @param {string} name @param {string} where */
-function unknown(name, where) {
+function unknownNameWarning(name, where) {
   const { isKnown, nearest } = settingName(name);
   // Show invisible and non-ASCII characters by their code, since they may be the misspelling.
-  const shown = name.replace(/[^!-~]/gu, (character) => `<${codeOf(character)}>`);
+  const printableName = name.replace(/[^!-~]/gu, (character) => `<${codeOf(character)}>`);
   return isKnown
     ? []
-    : `${shown} ${where} is not a setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
+    : `${printableName} ${where} is not a setting of Sealpost, and has no effect${nearest ? `. Did you mean ${nearest}?` : ''}`;
 }
 
 /**
  * Finds settings outside a `vars` table. They are recognised by their upper case, which wrangler's own keys lack.
  * @param {object} table @param {string[]} path @returns {string[]}
  */
-function misplaced(table, path) {
+function misplacedSettings(table, path) {
   return Object.entries(table).flatMap(([key, value]) => {
     // [vars] and [env.NAME.vars] are the right places.
     if (key === 'vars' && (path.length === 0 || (path.length === 2 && path[0] === 'env'))) return [];
     // `nearest` is set if the key is, or resembles, the name of a setting.
     if (key === key.toUpperCase() && settingName(key).nearest)
       return `${key} ${path.length > 0 ? `under [${path.join('.')}]` : 'at the top'}`;
-    return typeof value === 'object' ? misplaced(value, Array.isArray(table) ? path : [...path, key]) : [];
+    return typeof value === 'object' ? misplacedSettings(value, Array.isArray(table) ? path : [...path, key]) : [];
   });
 }
 

@@ -31,33 +31,34 @@ export function handlersOf({ vars, services = [] }) {
 }
 
 /**
- * Returns `APP_WEBHOOK_SECRETS`: the `known` list, plus a new secret for each endpoint that has none.
+ * Returns `APP_WEBHOOK_SECRETS`: the `existingSecrets` list, plus a new secret for each endpoint that has none.
  * @param {Endpoint[]} endpoints
- * @param {string} [known]
+ * @param {string} [existingSecrets]
  */
-export function withSecrets(endpoints, known = '') {
-  const { signed } = parseSettings({ APP_WEBHOOK_SECRETS: known });
-  const added = listOf(
+export function withSecrets(endpoints, existingSecrets = '') {
+  const { signed } = parseSettings({ APP_WEBHOOK_SECRETS: existingSecrets });
+  const added = formatSetting(
     endpoints.filter(({ name }) => !signed.includes(name)).map(({ name }) => [name, newSigningSecret()]),
   );
-  return [known, added].filter(Boolean).join(',');
+  return [existingSecrets, added].filter(Boolean).join(',');
 }
 
 /**
- * Returns the endpoints for the local stack, which must never call a real host. Each URL is replaced by `given`
+ * Returns the endpoints for the local stack, which must never call a real host. Each URL is replaced by `overrideUrl`
  * (`SEALPOST_WEBHOOK_URL`), or else keeps its path and moves to `appPort` on localhost. Only the common endpoint and
  * the endpoints of apps with a local token are kept: `app`, and the names in `apps`.
  * @returns {Endpoint[]}
  */
-export function localEndpoints(config, appPort, given, apps = []) {
-  if (given && (!isOnThisMachine(given) || /[,\n]/.test(given))) {
+export function localEndpoints(config, appPort, overrideUrl, apps = []) {
+  if (overrideUrl && (!isOnThisMachine(overrideUrl) || /[,\n]/.test(overrideUrl))) {
     throw new Failure(
       'SEALPOST_WEBHOOK_URL must be one address on this machine, such as http://localhost:3000/webhooks/sealpost.',
     );
   }
-  const own = endpointsOf(config).filter(({ name }) => ['', 'app', ...apps].includes(name));
-  if (given) return (own.length > 0 ? own : [{ name: '' }]).map(({ name }) => ({ name, url: given }));
-  return own.map(({ name, url = BOUND_URL }) => {
+  const keptEndpoints = endpointsOf(config).filter(({ name }) => ['', 'app', ...apps].includes(name));
+  if (overrideUrl)
+    return (keptEndpoints.length > 0 ? keptEndpoints : [{ name: '' }]).map(({ name }) => ({ name, url: overrideUrl }));
+  return keptEndpoints.map(({ name, url = BOUND_URL }) => {
     if (isOnThisMachine(url)) return { name, url };
     if (!URL.canParse(url))
       throw new Failure(
@@ -78,15 +79,15 @@ export function localEndpoints(config, appPort, given, apps = []) {
 export function webhookVariables(endpoints, secret, types, handlers = []) {
   // Let the Worker's parser assign the event types to these endpoints, which drops the types of all others. The
   // handlers get a placeholder URL for this step only.
-  const APP_WEBHOOK_URL = listOf([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
-  const wanted = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap((one) =>
-    one.types.map((type) => [one.name, type]),
+  const APP_WEBHOOK_URL = formatSetting([...endpoints, ...handlers].map(({ name, url = BOUND_URL }) => [name, url]));
+  const subscriptions = parseSettings({ APP_WEBHOOK_URL, APP_WEBHOOK_EVENTS: types }).endpoints.flatMap((endpoint) =>
+    endpoint.types.map((type) => [endpoint.name, type]),
   );
   return {
     // The common endpoint's event types have no name prefix, so they must come first in the list.
-    ...(types && { APP_WEBHOOK_EVENTS: listOf(wanted.sort(([a], [b]) => a.localeCompare(b))) }),
-    APP_WEBHOOK_URL: listOf(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
-    APP_WEBHOOK_SECRETS: listOf(endpoints.map(({ name }) => [name, secret])),
+    ...(types && { APP_WEBHOOK_EVENTS: formatSetting(subscriptions.sort(([a], [b]) => a.localeCompare(b))) }),
+    APP_WEBHOOK_URL: formatSetting(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
+    APP_WEBHOOK_SECRETS: formatSetting(endpoints.map(({ name }) => [name, secret])),
   };
 }
 
@@ -94,6 +95,6 @@ export function isOnThisMachine(url) {
   return URL.canParse(url) && ['127.0.0.1', 'localhost', '[::1]'].includes(new URL(url).hostname);
 }
 
-function listOf(entries) {
+function formatSetting(entries) {
   return entries.map(([name, value]) => (name ? `${name}:${value}` : value)).join(',');
 }

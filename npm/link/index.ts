@@ -58,11 +58,14 @@ function wranglerRegistry(): string {
  * path differs between versions.
  */
 export function registriesOf(app: string): Registries[] {
-  const given = REGISTRY_VARIABLES.flatMap((name) => process.env[name] || []);
-  const ofMiniflare = (from: string): string[] =>
+  const configuredPaths = REGISTRY_VARIABLES.flatMap((name) => process.env[name] || []);
+  const miniflareRegistries = (from: string): string[] =>
     runtimesOf(from).flatMap(({ folder }) => defaultRegistryOf(folder) ?? []);
   // `root` is Sealpost's own package, which may have another Miniflare than the app.
-  const paths = given.length > 0 ? given : [wranglerRegistry(), ...ofMiniflare(root), ...ofMiniflare(app)];
+  const paths =
+    configuredPaths.length > 0
+      ? configuredPaths
+      : [wranglerRegistry(), ...miniflareRegistries(root), ...miniflareRegistries(app)];
   return [...new Set(paths.map((path) => resolve(path)))].map((path) => new Registries(path));
 }
 

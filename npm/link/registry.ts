@@ -15,7 +15,7 @@ const STALE_MS = 90_000;
 
 interface Entry {
   text: string;
-  touched: Date;
+  modifiedAt: Date;
   /** In a copy of a stack's entry: that stack's registry, and the process that keeps the copy. */
   owner?: { stack: string; pid: number };
 }
@@ -25,19 +25,19 @@ export const workersOf = (project: RawConfig): string[] =>
   environmentsOf(project).map(([env]) => workerOf(project, env));
 
 export class Registries {
-  readonly #app: string | undefined;
-  readonly #machine: string;
+  readonly #appRegistry: string | undefined;
+  readonly #machineRegistry: string;
   /** The copies that this instance has written, by path. */
   readonly #copies = new Map<string, Entry>();
   /** The names of the app's Workers. They stay reserved while a restarting Worker has no entry. */
   readonly #appNames = new Set<string>();
   /** The last entry of the stack's Worker. It is kept during a restart, or another checkout would claim the name. */
-  #worker: Entry | undefined;
+  #workerEntry: Entry | undefined;
 
   /** Takes the folders of the machine's registry and, if it has one, of the app's private registry. */
   constructor(machine: string, app?: string) {
-    this.#app = app;
-    this.#machine = machine;
+    this.#appRegistry = app;
+    this.#machineRegistry = machine;
   }
 
   /**
@@ -45,46 +45,52 @@ export class Registries {
    * binding that does not reach its target.
    */
   join(stack: string, project: RawConfig): string[] {
-    const appEntries = this.#originals(this.#app);
-    const machine = this.#originals(this.#machine);
-    const names = workersOf(project);
+    const appEntries = this.#originals(this.#appRegistry);
+    const machine = this.#originals(this.#machineRegistry);
+    const sealpostNames = workersOf(project);
     // If another Sealpost holds one of our names on the machine, an app without a private registry reaches that one.
-    const taken = names.find((name) => machine.has(name) && machine.get(name)?.owner?.stack !== stack);
-    if (taken && !this.#app) {
+    const conflictingName = sealpostNames.find(
+      (name) => machine.has(name) && machine.get(name)?.owner?.stack !== stack,
+    );
+    if (conflictingName && !this.#appRegistry) {
       this.part();
-      const pid = machine.get(taken)?.owner?.pid;
+      const pid = machine.get(conflictingName)?.owner?.pid;
       return [
-        `Another ${taken} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`,
+        `Another ${conflictingName} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`,
       ];
     }
     for (const name of appEntries.keys()) this.#appNames.add(name);
     // Until the app has registered, an entry on the machine could be the same app in another checkout.
-    const hasAppRegistered = !this.#app || this.#appNames.size > 0;
-    const others = new Map(
-      [...machine].filter(([name]) => hasAppRegistered && !this.#appNames.has(name) && !names.includes(name)),
+    const hasAppRegistered = !this.#appRegistry || this.#appNames.size > 0;
+    const unrelatedEntries = new Map(
+      [...machine].filter(([name]) => hasAppRegistered && !this.#appNames.has(name) && !sealpostNames.includes(name)),
     );
-    const sealpost = this.#sealpostEntries(stack, project);
+    const sealpostEntries = this.#sealpostEntries(stack, project);
 
     const warnings: string[] = [];
-    const wanted = new Map<string, Entry>();
+    const wantedCopies = new Map<string, Entry>();
     // The app gets unrelated Workers and Sealpost. The machine gets the app and Sealpost, where the names are free. The
     // stack gets the targets of its own service bindings.
-    if (this.#app) for (const [name, entry] of [...others, ...sealpost]) wanted.set(join(this.#app, name), entry);
-    for (const [name, entry] of [...appEntries, ...sealpost])
-      if (!machine.has(name)) wanted.set(join(this.#machine, name), entry);
+    if (this.#appRegistry)
+      for (const [name, entry] of [...unrelatedEntries, ...sealpostEntries])
+        wantedCopies.set(join(this.#appRegistry, name), entry);
+    for (const [name, entry] of [...appEntries, ...sealpostEntries])
+      if (!machine.has(name)) wantedCopies.set(join(this.#machineRegistry, name), entry);
     for (const { binding, service } of project.services ?? []) {
       // The stack runs the top level of wrangler.toml, but the app may run under any environment's name. Use the
       // first such Worker that runs, and prefer the app's own registry.
       const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
-      const entry = [appEntries, others].flatMap((entries) => targets.flatMap((name) => entries.get(name) ?? []))[0];
-      if (entry) wanted.set(join(stack, String(service)), entry);
+      const entry = [appEntries, unrelatedEntries].flatMap((entries) =>
+        targets.flatMap((name) => entries.get(name) ?? []),
+      )[0];
+      if (entry) wantedCopies.set(join(stack, String(service)), entry);
       else if (/^APP_EVENTS/.test(binding) && appEntries.size > 0) {
         warnings.push(
           `${binding} names the Worker ${service}, which does not run here, so its events wait. Vite runs ${[...appEntries.keys()].join(', ')}.`,
         );
       }
     }
-    this.#writeCopies(wanted);
+    this.#writeCopies(wantedCopies);
     return warnings;
   }
 
@@ -99,9 +105,9 @@ export class Registries {
     const original = this.#originals(stack).get(workerOf(project, ''));
     if (original) {
       const owner = { stack, pid: process.pid };
-      this.#worker = { ...original, text: JSON.stringify({ ...JSON.parse(original.text), sealpost: owner }) };
+      this.#workerEntry = { ...original, text: JSON.stringify({ ...JSON.parse(original.text), sealpost: owner }) };
     }
-    const entry = this.#worker;
+    const entry = this.#workerEntry;
     if (!entry) return [];
     return workersOf(project)
       .filter((name) => !this.#appNames.has(name))
@@ -109,26 +115,26 @@ export class Registries {
   }
 
   /** Writes these copies, by path. Deletes all earlier ones, unless another process has overwritten them. */
-  #writeCopies(wanted: Map<string, Entry>): void {
+  #writeCopies(wantedCopies: Map<string, Entry>): void {
     for (const [path, { text }] of this.#copies) {
-      if (wanted.has(path)) continue;
+      if (wantedCopies.has(path)) continue;
       if (entryAt(path)?.text === text) rmSync(path, { force: true });
       this.#copies.delete(path);
     }
-    for (const [path, entry] of wanted) {
-      const [present, last] = [entryAt(path), this.#copies.get(path)];
+    for (const [path, entry] of wantedCopies) {
+      const [onDisk, lastWritten] = [entryAt(path), this.#copies.get(path)];
       // Skip a copy that is current, or that another process has overwritten. So if two dev servers share a stack, the
       // one that started later keeps receiving the events.
-      if (present && last?.text === entry.text) {
-        const isOverwritten = present.text !== entry.text;
-        const isCurrent = +last.touched === +entry.touched;
+      if (onDisk && lastWritten?.text === entry.text) {
+        const isOverwritten = onDisk.text !== entry.text;
+        const isCurrent = +lastWritten.modifiedAt === +entry.modifiedAt;
         if (isOverwritten || isCurrent) continue;
       }
       ignoringErrors(() => {
         mkdirSync(dirname(path), { recursive: true });
-        if (present?.text !== entry.text) writeFileSync(path, entry.text);
+        if (onDisk?.text !== entry.text) writeFileSync(path, entry.text);
         this.#copies.set(path, entry);
-        utimesSync(path, entry.touched, entry.touched);
+        utimesSync(path, entry.modifiedAt, entry.modifiedAt);
       });
     }
   }
@@ -148,10 +154,10 @@ export class Registries {
 /** Reads an entry. Returns undefined if it is stale, half written, or left by a stack that was killed. */
 function entryAt(path: string): Entry | undefined {
   const entry = ignoringErrors((): Entry => {
-    const [touched, text] = [statSync(path).mtime, readFileSync(path, 'utf8')];
-    return { touched, text, owner: JSON.parse(text).sealpost };
+    const [modifiedAt, text] = [statSync(path).mtime, readFileSync(path, 'utf8')];
+    return { modifiedAt, text, owner: JSON.parse(text).sealpost };
   });
-  return entry && Date.now() - +entry.touched < STALE_MS && (!entry.owner || isRunning(entry.owner.pid))
+  return entry && Date.now() - +entry.modifiedAt < STALE_MS && (!entry.owner || isRunning(entry.owner.pid))
     ? entry
     : undefined;
 }

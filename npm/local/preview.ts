@@ -7,14 +7,14 @@ import { compileProject, filesIn } from '../lib/project.mjs';
 import { type Content, html, json, type Markup, type Reply, withQuery } from './pages/html.ts';
 import { link, type Page } from './pages/shell.ts';
 import {
-  choice,
-  chosen,
   clippingWarning,
   frameReply,
   SANDBOX,
   schemeOf,
-  switches,
+  selectedValue,
+  selectorLinks,
   textWithLinks,
+  viewSwitches,
 } from './pages/viewer.ts';
 
 /** A sandbox that lets the page measure a frame's height. The HTML is the project's own, and still runs no script. */
@@ -52,22 +52,22 @@ export class Preview {
   handle(url: URL): Page | Reply {
     this.#compile();
     const { previews, warnings } = this.#compiled;
-    const [, , named, part] = url.pathname.split('/');
-    const family = named || previews[0]?.family;
+    const [, , requestedFamily, part] = url.pathname.split('/');
+    const family = requestedFamily || previews[0]?.family;
     const variants = previews.filter((each) => each.family === family);
-    const mail = pick(url, variants);
+    const mail = selectVariant(url, variants);
     if (part)
       return mail && part === 'html'
         ? frameReply(url, mail.html, { key: PICTURES, sandbox: MEASURABLE_SANDBOX })
         : json({ error: 'there is no such preview' }, 404);
 
     const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, all]) => {
-      const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${pick(url, all)?.subject}</span>`;
+      const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${selectVariant(url, all)?.subject}</span>`;
       return html`<li>${link(withQuery(url, { sample: undefined }, `/preview/${name}`), line, name === family)}</li>`;
     });
     const errors = html`<div class="sheet bad" role="alert" tabindex="0"><p><strong>The templates do not build.</strong>
 ${mail && 'Below is the last version that did.'}</p><pre>${this.#errors}</pre></div>`;
-    const none = html`<div class="sheet"><h1>No template</h1><p>${named ? 'No family of this name' : 'No family'} in families.toml has a <code>template</code>.</p></div>`;
+    const noTemplateNotice = html`<div class="sheet"><h1>No template</h1><p>${requestedFamily ? 'No family of this name' : 'No family'} in families.toml has a <code>template</code>.</p></div>`;
     return {
       title: family ?? 'Templates',
       kind: 'preview',
@@ -75,9 +75,9 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#errors}</pre></
       main: [
         this.#errors && errors,
         warnings.map((warning) => html`<pre class="note">${warning}</pre>`),
-        mail ? renderPreview(url, mail, variants) : !this.#errors && none,
+        mail ? renderPreview(url, mail, variants) : !this.#errors && noTemplateNotice,
       ],
-      status: mail || !named || this.#errors ? 200 : 404,
+      status: mail || !requestedFamily || this.#errors ? 200 : 404,
     };
   }
 
@@ -114,12 +114,14 @@ function stampOf(folder: string): string {
 }
 
 /** Selects the sample and the language that the URL names, or else the family's first. */
-function pick(url: URL, all: Rendered[]): Rendered | undefined {
-  const [sample, lang] = (['sample', 'lang'] as const).map((name) => chosen(url, name, values(all, name)));
+function selectVariant(url: URL, all: Rendered[]): Rendered | undefined {
+  const [sample, lang] = (['sample', 'lang'] as const).map((name) =>
+    selectedValue(url, name, distinctValues(all, name)),
+  );
   return all.find((each) => each.sample === sample && each.lang === lang);
 }
 
-function values(all: Rendered[], name: 'sample' | 'lang'): string[] {
+function distinctValues(all: Rendered[], name: 'sample' | 'lang'): string[] {
   return [...new Set(all.map((each) => each[name]))];
 }
 
@@ -127,12 +129,12 @@ function renderPreview(url: URL, mail: Rendered, all: Rendered[]): Markup {
   const folder = `templates/${mail.template}/`;
   // The selectors for the language and the sample. Each is left out if it would have only one option.
   const [languageTabs, sampleSelector] = (['lang', 'sample'] as const).map((name) => {
-    const labels = values(all, name).map((value): [string, string] => [value, value]);
-    return labels.length > 1 && choice(url, name, labels, name === 'lang' ? 'tabs' : 'choice');
+    const labels = distinctValues(all, name).map((value): [string, string] => [value, value]);
+    return labels.length > 1 && selectorLinks(url, name, labels, name === 'lang' ? 'tabs' : 'choice');
   });
   const placeholder = html`<p class="note">${mail.error ?? 'The data are placeholders.'} Write your own into <code>${folder}sample.json</code>: <code>{ "data": { … } }</code></p>`;
   return html`<div class="head"><h1 dir="${mail.dir}" lang="${mail.lang}">${mail.subject || mail.family}</h1><p class="soft">${folder}</p></div>
-<div class="tools">${languageTabs || html`<span class="tabs"></span>`}${sampleSelector}${mail.html && switches(url, mail.html, PICTURES)}</div>
+<div class="tools">${languageTabs || html`<span class="tabs"></span>`}${sampleSelector}${mail.html && viewSwitches(url, mail.html, PICTURES)}</div>
 ${mail.isPlaceholder && placeholder}${mail.html && frames(url, mail)}
 ${mail.text && html`<section class="part"><h2>Text</h2>${textWithLinks(mail.text)}</section>`}`;
 }

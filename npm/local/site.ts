@@ -38,9 +38,9 @@ async function reply(inbox: Inbox, preview: Preview | undefined, request: Incomi
   const isPreview = url.pathname.startsWith('/preview');
   // Protect changes, previews and the JSON API from other sites in the developer's browser, which could send a
   // cross-site request or use DNS rebinding. The provider model protects its own `/_/` routes in the same way.
-  const isOurs =
+  const isLocalSameOrigin =
     ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname) && (origin === undefined || origin === url.origin);
-  if (!isOurs && (method !== 'GET' || isPreview || url.pathname.startsWith('/_/'))) {
+  if (!isLocalSameOrigin && (method !== 'GET' || isPreview || url.pathname.startsWith('/_/'))) {
     return json({ error: 'this is only served at 127.0.0.1 or localhost, and not to a page of another origin' }, 403);
   }
   const result = isPreview ? preview?.handle(url) : await inbox.handle(method, url);

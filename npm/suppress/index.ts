@@ -16,7 +16,7 @@ const FILE_BYTES_MAX = 200_000_000;
 const ADDRESSES_BYTES_MAX = 56_000;
 /** The length of an import's id. It is short because each imported suppression stores it. */
 const ID_CHARS = 16;
-const ONE_BY_ONE =
+const MANUAL_UNDO_ADVICE =
   'For such an import, check each address with `recipient`, and lift only those that it alone has suppressed.';
 /** Codes of `crates/command/src/exit.rs`. */
 const EXIT = { done: 0, notConfirmed: 4, linesLeftOut: 7 };
@@ -76,7 +76,7 @@ async function run(options: Options, send: (job: Job) => Promise<Outcome>): Prom
   const { file = '' } = options;
   const list = readList(bytesOf(file), basename(file), options.reason as Reason | undefined);
   const worker = new Worker(options, (part, text) => printNotice(`${part} ${text}`));
-  const job = { list, options, worker, importId: idOf(list, options), dryRun: options['dry-run'] === 'true' };
+  const job = { list, options, worker, importId: importIdOf(list, options), dryRun: options['dry-run'] === 'true' };
   if (!job.dryRun && options.yes !== 'true' && !(await isConfirmed(() => send({ ...job, dryRun: true })))) {
     printNotice('sealpost: nothing was changed. Say --yes to do it, or --dry-run to see what it would do.');
     return EXIT.notConfirmed;
@@ -91,7 +91,7 @@ async function run(options: Options, send: (job: Job) => Promise<Outcome>): Prom
 }
 
 /** Hashes the parsed entries, so that the undo finds the import even if the file has been sorted or reformatted. */
-function idOf({ entries }: List, { family = '' }: Options): string {
+function importIdOf({ entries }: List, { family = '' }: Options): string {
   const lines = entries.map(({ reason, address }) => `${reason} ${address}`).sort();
   return hash('sha256', `${family}\n${lines.join('\n')}`).slice(0, ID_CHARS);
 }
@@ -122,7 +122,7 @@ async function sendBatch(
   try {
     // The body is built anew for each attempt, because the client lowers `rowsMax` after repeated failures.
     const response = await worker.post<BatchResponse>('suppressions/import', () => {
-      addresses = fitting(waiting.slice(0, worker.rowsMax));
+      addresses = addressesThatFit(waiting.slice(0, worker.rowsMax));
       return {
         addresses,
         reason: waiting[0]?.reason,
@@ -138,7 +138,9 @@ async function sendBatch(
     // A Worker up to 0.5.0 refuses `importId` with the code `order_invalid`. An import is then repeated without it.
     if (!(error instanceof Failure) || error.cause !== 'order_invalid' || !importId) throw error;
     if (undo)
-      throw new Failure(`The Worker is of an earlier release, whose imports cannot be taken back. ${ONE_BY_ONE}`);
+      throw new Failure(
+        `The Worker is of an earlier release, whose imports cannot be taken back. ${MANUAL_UNDO_ADVICE}`,
+      );
     printNotice(
       `The Worker is of an earlier release. Only an import after ${worker.commands.deploy()} can be taken back.`,
     );
@@ -147,7 +149,7 @@ async function sendBatch(
   }
 }
 
-const interrupted = (error: unknown, done: number, { dryRun }: Job): unknown =>
+const withResumeAdvice = (error: unknown, done: number, { dryRun }: Job): unknown =>
   error instanceof Failure && !dryRun && done > 0
     ? new Failure(`${error.message}\n${formatCount(done)} addresses are done. Run the command again for the rest.`)
     : error;
@@ -159,7 +161,7 @@ async function sendUndo(job: Job): Promise<Outcome> {
   const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
   while (waiting.length > 0) {
     const [, { undone = 0, unchanged }] = await sendBatch(job, waiting, { undo: true }).catch((error) =>
-      Promise.reject(interrupted(error, report.undone, job)),
+      Promise.reject(withResumeAdvice(error, report.undone, job)),
     );
     report.undone += undone;
     report.stillSuppressed += unchanged;
@@ -172,7 +174,7 @@ async function sendUndo(job: Job): Promise<Outcome> {
     `${formatCount(report.addresses)} in the file: ${formatCount(report.undone)} ${dryRun ? 'would be ' : ''}taken back, ${formatCount(report.stillSuppressed)} still suppressed for another reason`,
     report.undone > 0
       ? `Mails that the import has stopped stay unsent. Find them with ${worker.commands.command('search --state suppressed')}, and use send-again.`
-      : `Nothing of this import is left. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import by a release up to 0.5.0 cannot be taken back. ${ONE_BY_ONE}`,
+      : `Nothing of this import is left. If you have not taken it back before, use the file as it was imported, with the same name, --reason and --family.\nAn import by a release up to 0.5.0 cannot be taken back. ${MANUAL_UNDO_ADVICE}`,
   ];
   return { report, lines, code: EXIT.done };
 }
@@ -198,7 +200,7 @@ async function sendImport(job: Job): Promise<Outcome> {
     try {
       while (waiting.length > 0) {
         const [sent, response] = await sendBatch(job, waiting);
-        add(report, reason, sent, response);
+        addToReport(report, reason, sent, response);
         done += sent.length;
         worker.progress(
           dryRun ? 'checked' : 'imported',
@@ -208,7 +210,7 @@ async function sendImport(job: Job): Promise<Outcome> {
     } catch (error) {
       // Without --family, `family_unknown` means that no family allows unsubscribing. Skip only these entries.
       if (!(error instanceof Failure) || error.cause !== 'family_unknown' || options.family !== undefined)
-        throw interrupted(error, done, job);
+        throw withResumeAdvice(error, done, job);
       for (const { at } of waiting)
         report.leftOut.push({
           at,
@@ -228,14 +230,14 @@ async function sendImport(job: Job): Promise<Outcome> {
 }
 
 /** Returns the first addresses, halving their number until they fit into one request. */
-function fitting(entries: Entry[]): string[] {
+function addressesThatFit(entries: Entry[]): string[] {
   const addresses = entries.map(({ address }) => address);
   return Buffer.byteLength(JSON.stringify(addresses)) <= ADDRESSES_BYTES_MAX
     ? addresses
-    : fitting(entries.slice(0, entries.length / 2));
+    : addressesThatFit(entries.slice(0, entries.length / 2));
 }
 
-function add(report: Report, reason: Reason, sent: Entry[], response: BatchResponse): void {
+function addToReport(report: Report, reason: Reason, sent: Entry[], response: BatchResponse): void {
   const { suppressed = 0, unchanged = 0 } = report.reasons[reason] ?? {};
   report.reasons[reason] = {
     families: response.families,

@@ -2,7 +2,7 @@
 // be any provider's export or a hand-written list, so columns and values are recognised by the patterns in words.ts. A
 // wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
-import { decoded, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.ts';
+import { decodeFile, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.ts';
 import {
   COLUMNS,
   FILES,
@@ -41,13 +41,13 @@ export interface List {
   leftOut: LeftOut[];
 }
 
-/** `given` is the value of `--reason`, which applies to rows without a reason of their own. */
-export function readList(bytes: Buffer, fileName: string, given?: Reason): List {
-  const text = decoded(bytes);
+/** `defaultReason` is the value of `--reason`, which applies to rows without a reason of their own. */
+export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason): List {
+  const text = decodeFile(bytes);
   const { unit, rows } = rowsOf(text);
   const mentionsReason = MENTIONED_REASON.test(text);
   const list: List = { unit, entries: [], repeated: 0, leftOut: [] };
-  const found: Entry[] = [];
+  const candidateEntries: Entry[] = [];
   const reactivated = new Set<string>();
   let layout = layoutOf([], fileName, mentionsReason);
   for (const row of rows) {
@@ -62,21 +62,21 @@ export function readList(bytes: Buffer, fileName: string, given?: Reason): List 
       list.leftOut.push({ at: row.at, why: addresses });
       continue;
     }
-    const reason = reasonOf(row, layout, given);
+    const reason = reasonOf(row, layout, defaultReason);
     if (typeof reason !== 'string') list.leftOut.push({ at: row.at, ...reason });
     for (const address of addresses) {
-      if (typeof reason === 'string') found.push({ at: row.at, address, reason });
+      if (typeof reason === 'string') candidateEntries.push({ at: row.at, address, reason });
       else if (reason.why === REACTIVATED) reactivated.add(address);
     }
-    refuseTooMany(found.length);
+    refuseTooMany(candidateEntries.length);
   }
-  if (found.length === 0 && list.leftOut.some(({ why }) => why === NO_REASON))
+  if (candidateEntries.length === 0 && list.leftOut.some(({ why }) => why === NO_REASON))
     throw new WrongArguments(
       `The file does not say why its addresses are suppressed; blocks, soft bounces and contacts should not be.\nIf you are sure of them, add --reason with one of: ${REASONS.join(', ')}.`,
     );
   // A second pass, because a row that reactivates an address also overrules the rows before it.
   const seen = new Set<string>();
-  for (const entry of found) {
+  for (const entry of candidateEntries) {
     const key = `${entry.reason} ${entry.address}`;
     if (reactivated.has(entry.address)) list.leftOut.push({ at: entry.at, why: REACTIVATED });
     else if (seen.has(key)) list.repeated += 1;
@@ -99,8 +99,10 @@ interface Layout {
 
 function layoutOf(names: string[], fileName: string, mentionsReason: boolean): Layout {
   const roles = names.map((name) => Object.entries(COLUMNS).find(([, column]) => column.test(name))?.[0]);
-  const [sorted, title] = [names.filter(Boolean).sort().join(' '), fileName.toLowerCase().replace(/[_\d]/g, ' ')];
-  const kinds = FILES.filter(({ name, columns }) => name.test(title) || columns?.test(sorted)).map(({ kind }) => kind);
+  const [sortedNames, title] = [names.filter(Boolean).sort().join(' '), fileName.toLowerCase().replace(/[_\d]/g, ' ')];
+  const kinds = FILES.filter(({ name, columns }) => name.test(title) || columns?.test(sortedNames)).map(
+    ({ kind }) => kind,
+  );
   if (kinds.includes('allowlist'))
     throw new WrongArguments('By its name or its columns, this is an allowlist: its addresses must not be suppressed.');
   const isPlain =
@@ -144,29 +146,37 @@ const reasonNamed = (word: string): Reason | undefined => REASONS.find((reason) 
  * Returns the reason for suppressing a row's addresses, or why the row is left out. For example, `status: Hard Bounce`
  * gives `bounced`, `unsubscribed_at: 2026-01-05` gives `unsubscribed`, and `status: delivered` is left out.
  */
-function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { why: string } {
+function reasonOf({ cells }: Row, layout: Layout, defaultReason?: Reason): Reason | { why: string } {
   // Without a header, every cell that is not an address may state a reason.
   const fields = layout.names.length
     ? layout.names.map((name, column) => ({ name, role: layout.roles[column], text: cells[column] ?? '' }))
     : cells.filter((text) => text && mailboxes(text).length === 0).map((text) => ({ name: '', role: 'reason', text }));
-  const of = (role: keyof typeof COLUMNS) =>
+  const fieldsWithRole = (role: keyof typeof COLUMNS) =>
     fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: normalise(text) }));
   const isYes = ({ word }: { word: string }): boolean => WORDS.yes.test(word);
   const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
-  const statedReasons = [...of('state'), ...of('reason')];
+  const statedReasons = [...fieldsWithRole('state'), ...fieldsWithRole('reason')];
 
   // First look for any sign that the address must not be suppressed. The roles of yes/no columns are `inForce` (such as
   // "suppressed"), `ended` ("reactivated") and `reachable` ("subscribed"). `SuppressSending` is Postmark's column.
-  const isSwitchedOff = of('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
-  if (isSwitchedOff || of('ended').some(mayBeYes) || statedReasons.some(({ word }) => WORDS.ended.test(word)))
+  const isSwitchedOff = fieldsWithRole('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
+  if (
+    isSwitchedOff ||
+    fieldsWithRole('ended').some(mayBeYes) ||
+    statedReasons.some(({ word }) => WORDS.ended.test(word))
+  )
     return { why: REACTIVATED };
-  if (statedReasons.some(({ text }) => REPLIES.passing.test(text)))
+  if (statedReasons.some(({ text }) => REPLIES.softBounce.test(text)))
     return { why: 'it is a soft bounce or a block, so the address may be good' };
   const harmless = statedReasons.find(({ word }) => WORDS.harmless.test(word));
   if (harmless) return { why: `"${harmless.word}" is no reason to suppress an address` };
-  const unknown = of('state').find(({ word }) => word && !reasonNamed(word) && !WORDS.neutral.test(word));
-  if (unknown) return { why: `its column "${unknown.name}" names no hard bounce, complaint or unsubscription` };
-  if (!of('inForce').every(isYes) || of('reachable').some(mayBeYes)) return { why: NOT_SUPPRESSED };
+  const unknownState = fieldsWithRole('state').find(
+    ({ word }) => word && !reasonNamed(word) && !WORDS.neutral.test(word),
+  );
+  if (unknownState)
+    return { why: `its column "${unknownState.name}" names no hard bounce, complaint or unsubscription` };
+  if (!fieldsWithRole('inForce').every(isYes) || fieldsWithRole('reachable').some(mayBeYes))
+    return { why: NOT_SUPPRESSED };
 
   // Then use the most specific evidence: a named reason, a yes/no column, a mail server's reply, the default.
   const named = REASONS.find((reason) => statedReasons.some(({ word }) => REASON_WORDS[reason].test(word)));
@@ -174,15 +184,17 @@ function reasonOf({ cells }: Row, layout: Layout, given?: Reason): Reason | { wh
   // suppression whose origin is the recipient.
   if (
     named === 'manual' &&
-    ((given ?? layout.reason) === 'unsubscribed' || statedReasons.some(({ word }) => word === 'recipient'))
+    ((defaultReason ?? layout.reason) === 'unsubscribed' || statedReasons.some(({ word }) => word === 'recipient'))
   )
     return 'unsubscribed';
   if (named) return named;
   // In columns such as "is_bounced" or "unsubscribed_at", the name gives the reason. If several are set, the last in
   // `REASONS` wins: a bounce over a complaint, and a complaint over an unsubscription.
-  const flags = of('happened');
-  const flagged = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));
-  if (flags.length > 0) return REASONS.findLast((reason) => flagged.includes(reason)) ?? { why: NOT_SUPPRESSED };
+  const flags = fieldsWithRole('happened');
+  const flaggedReasons = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));
+  if (flags.length > 0) return REASONS.findLast((reason) => flaggedReasons.includes(reason)) ?? { why: NOT_SUPPRESSED };
   if (statedReasons.some(({ text }) => REPLIES.noSuchAddress.test(text))) return 'bounced';
-  return given ?? layout.reason ?? (layout.isPlain && statedReasons.length === 0 ? 'manual' : { why: NO_REASON });
+  return (
+    defaultReason ?? layout.reason ?? (layout.isPlain && statedReasons.length === 0 ? 'manual' : { why: NO_REASON })
+  );
 }

@@ -37,7 +37,7 @@ export function rowsOf(text: string): { unit: 'line' | 'entry'; rows: Iterable<R
 }
 
 /** Decodes the file. UTF-16 is recognised by its byte order mark, or by a zero byte in the first character. */
-export function decoded(bytes: Buffer): string {
+export function decodeFile(bytes: Buffer): string {
   const [first, second] = bytes;
   // The byte order marks begin with 0xef (UTF-8), 0xff (UTF-16LE) and 0xfe (UTF-16BE).
   let encoding = isUtf8(bytes) || first === 0xef ? 'utf-8' : 'windows-1252';
@@ -71,8 +71,8 @@ function* jsonRows(text: string): Iterable<Row | LeftOut> {
     yield { at, names, cells };
   }
   // Providers' APIs announce a further page with one of these fields.
-  const last = Object(pages.at(-1));
-  if (last.has_more || last.NextToken || last.TotalCount > at)
+  const lastPage = Object(pages.at(-1));
+  if (lastPage.has_more || lastPage.NextToken || lastPage.TotalCount > at)
     yield { at: at + 1, why: 'the export goes on in another page: fetch and import that too' };
 }
 
@@ -167,12 +167,14 @@ function headerOf(
     delimiter,
     names: (cellsOf(line, [delimiter]) ?? []).map(normalise),
   }));
-  const { names, delimiter } = readings.reduce((best, one) => (one.names.length > best.names.length ? one : best));
-  const known = names.filter((name) => Object.values(COLUMNS).some((column) => column.test(name)));
+  const { names, delimiter } = readings.reduce((best, candidate) =>
+    candidate.names.length > best.names.length ? candidate : best,
+  );
+  const knownNames = names.filter((name) => Object.values(COLUMNS).some((column) => column.test(name)));
   const has = (column: RegExp): boolean => names.some((name) => column.test(name));
   const isHeader =
     has(COLUMNS.address) || has(COLUMNS.sender) || (names.length > 1 && [COLUMNS.state, COLUMNS.reason].some(has));
-  return isHeader ? { names, delimiter, isCertain: known.length > Math.max(1, names.length / 2) } : undefined;
+  return isHeader ? { names, delimiter, isCertain: knownNames.length > Math.max(1, names.length / 2) } : undefined;
 }
 
 /**
@@ -202,7 +204,7 @@ function cellsOf(line: string, delimiter: string[]): string[] | undefined {
     // The CSV parser is slow to start, and a line without quotation marks does not need it.
     const [cells] = line.includes('"')
       ? parse(line, { delimiter, relax_quotes: true, ltrim: true })
-      : [delimiter.reduce((parts, one) => parts.flatMap((part) => part.split(one)), [line])];
+      : [delimiter.reduce((parts, candidate) => parts.flatMap((part) => part.split(candidate)), [line])];
     return cells?.map((cell) => cell.trim());
   } catch {
     return undefined;

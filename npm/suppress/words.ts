@@ -59,7 +59,7 @@ export const WORDS = {
  * after which the address may still be good. `noSuchAddress` is a hard bounce.
  */
 export const REPLIES = {
-  passing:
+  softBounce:
     /^(smtp; *)?(4\d\d\b|(5\d\d[ -]+#?)?(4\.\d\.\d{1,3}|5\.7\.\d{1,3}|5\.2\.[23]|5\.1\.[78])\b)|mailbox (is )?full|over quota|\bsender (address|verif|rejected|domain)|mail from/i,
   noSuchAddress:
     /^(smtp; *)?(5\d\d[ -]+#?)?5\.(1\.([1236]|10)|2\.1)\b|user unknown|unknown user|no such (user|mailbox)|(mailbox|user) (not found|does not exist)/i,

@@ -13,7 +13,7 @@ import { findProject } from '../lib/folders.mjs';
 import { parseSettings } from '../lib/parser.mjs';
 import { serveClients } from './binding.ts';
 import { linksOf } from './links.ts';
-import { type Accepted, oneAtATime, openMemory } from './memory.ts';
+import { type AcceptedMail, oneAtATime, openMemory } from './memory.ts';
 
 export interface TestSettings {
   /** The folder with wrangler.toml, families.toml and templates/; by default the current one, or its mail/. */
@@ -92,11 +92,14 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   const withLock = oneAtATime();
   const [boundApp] = parseSettings({ BINDING_APPS: host.setting('BINDING_APPS') }).boundApps;
   // This client bypasses the lock, because `deliver` uses it while the lock is already held.
-  const direct = createClient({ token, fetcher: { fetch: (url, init) => respond(new Request(url, init), boundApp) } });
+  const unlockedClient = createClient({
+    token,
+    fetcher: { fetch: (url, init) => respond(new Request(url, init), boundApp) },
+  });
   // Each loop over this feed continues where the previous one ended.
-  const handlersFeed = settings.onEvent ? direct.events() : [];
-  const unhandled: MailEvent[] = [];
-  const thrown: unknown[] = [];
+  const handlersFeed = settings.onEvent ? unlockedClient.events() : [];
+  const pendingEvents: MailEvent[] = [];
+  const handlerErrors: unknown[] = [];
 
   /** Passes a request to the core. `app` is the caller's name if it comes through a service binding. */
   async function respond(request: Request, app: string | undefined): Promise<Response> {
@@ -117,19 +120,19 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   /** Sends the mails that are due, adds them to `mails`, and collects the new events for `onEvent`. */
   async function deliver(): Promise<void> {
     await core.deliver();
-    const fresh = host.accepted.slice(mails.length);
-    const families = new Map((await direct.status(fresh.map(idOf))).map(({ id, family }) => [id, family]));
-    mails.push(...fresh.map((mail) => testMail(mail, families.get(idOf(mail)) as FamilyName)));
-    for await (const event of handlersFeed) unhandled.push(event);
+    const newMails = host.accepted.slice(mails.length);
+    const families = new Map((await unlockedClient.status(newMails.map(idOf))).map(({ id, family }) => [id, family]));
+    mails.push(...newMails.map((mail) => testMail(mail, families.get(idOf(mail)) as FamilyName)));
+    for await (const event of handlersFeed) pendingEvents.push(event);
   }
 
   /** Runs outside the lock, because a handler may send a mail. As in the Worker, its errors fail no request. */
   async function handleEvents(): Promise<void> {
-    for (const event of unhandled.splice(0)) {
+    for (const event of pendingEvents.splice(0)) {
       try {
         await settings.onEvent?.(event);
       } catch (error) {
-        thrown.push(error);
+        handlerErrors.push(error);
       }
     }
   }
@@ -151,7 +154,8 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   // Without BINDING_APPS, requests through this binding are refused, as they are in production.
   const binding = { fetch: fetchAs(boundApp ?? 'app') };
   const client = createClient(boundApp ? { fetcher: binding } : { token, fetcher: { fetch } });
-  const sign = (event: MailEvent): Request => signed(WEBHOOK_URL, event.id, asPosted(event), secret, Date.now());
+  const sign = (event: MailEvent): Request =>
+    signedRequest(WEBHOOK_URL, event.id, webhookBody(event), secret, Date.now());
 
   /** Posts a signed Resend event to Sealpost's webhook, and returns the event that Sealpost creates from it. */
   async function report({ id }: { id: string }, type: ReportType, details?: unknown): Promise<Request> {
@@ -173,7 +177,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     // Skip the existing events, so that the loop below sees only new ones.
     for await (const _ of feed);
     const response = await fetch(
-      signed(
+      signedRequest(
         'http://localhost/v1/receipts/resend',
         randomUUID(),
         { type, created_at: at, data },
@@ -181,7 +185,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
         host.nowMs(),
       ),
     );
-    if (thrown.length > 0) throw thrown.shift();
+    if (handlerErrors.length > 0) throw handlerErrors.shift();
     for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
     throw new Error(`Sealpost created no event "${type}" from this report: ${await response.text()}`);
   }
@@ -193,7 +197,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
       return deliver();
     });
     return delivered.then(handleEvents).then(() => {
-      if (thrown.length > 0) throw thrown.shift();
+      if (handlerErrors.length > 0) throw handlerErrors.shift();
     });
   }
 
@@ -214,11 +218,11 @@ export function testBinding(settings: TestSettings = {}): TestBinding {
   return serveClients(() => createTestClient(settings)) as TestBinding;
 }
 
-function idOf({ tags }: Accepted): string {
+function idOf({ tags }: AcceptedMail): string {
   return tags.find(({ name }) => name === 'sealpost_id')?.value ?? '';
 }
 
-function testMail(mail: Accepted, family: FamilyName): TestMail {
+function testMail(mail: AcceptedMail, family: FamilyName): TestMail {
   const { from, to, cc = [], bcc = [], reply_to: replyTo = [], subject, html, text, headers = {} } = mail;
   const attachments = (mail.attachments ?? []).map(
     ({ filename, content_type: contentType, content_id: contentId, content, path }) => ({
@@ -247,12 +251,12 @@ function testMail(mail: Accepted, family: FamilyName): TestMail {
 }
 
 /** Returns an event's webhook body. If the mail's id is a UUID, the body imitates Resend's and has no `id`. */
-function asPosted({ id, ...rest }: MailEvent): object {
+function webhookBody({ id, ...rest }: MailEvent): object {
   return /^[\da-f-]{36}$/.test(rest.data.email_id) ? rest : { id, ...rest };
 }
 
 /** A request as Svix signs it. */
-function signed(url: string, id: string, event: object, secret: string, nowMs: number): Request {
+function signedRequest(url: string, id: string, event: object, secret: string, nowMs: number): Request {
   const [timestamp, body] = [String(Math.floor(nowMs / 1_000)), JSON.stringify(event)];
   const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
   const signature = createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64');

@@ -11,7 +11,7 @@ import { projectVariables, readSettings } from '../lib/settings.mjs';
 import { Hrana, type Pipeline } from '../local/hrana.ts';
 
 /** A mail as the Worker hands it to Resend. */
-export interface Accepted {
+export interface AcceptedMail {
   from: string;
   to: string | string[];
   cc?: string[];
@@ -57,13 +57,13 @@ const IN_MEMORY = {
 };
 
 /** The hash of the families and templates that are loaded into the Wasm, which accepts only one project. */
-let installed: string | undefined;
+let installedHash: string | undefined;
 
 /** The functions that the Wasm calls in place of Cloudflare's platform. */
 export class Host {
   readonly secrets = newSecrets();
   /** The mails that the fake provider has accepted, each with the message id that it returned. */
-  readonly accepted: (Accepted & { messageId: string })[] = [];
+  readonly accepted: (AcceptedMail & { messageId: string })[] = [];
   /** A SQLite database that speaks Hrana, Turso's HTTP protocol. */
   readonly #database = new Hrana(':memory:');
   /** Requests run one at a time, because a second connection to `:memory:` would open another database. */
@@ -111,7 +111,7 @@ export class Host {
 
   /** Handles one request to Resend, with one mail or a batch. */
   accept(body: string): string {
-    const sent = JSON.parse(body) as Accepted | Accepted[];
+    const sent = JSON.parse(body) as AcceptedMail | AcceptedMail[];
     const mails = [sent].flat().map((mail) => ({ ...mail, messageId: randomUUID() }));
     this.accepted.push(...mails);
     const data = mails.map(({ messageId }) => ({ id: messageId }));
@@ -137,12 +137,12 @@ export async function openMemory(
   const { families, templates } = compileProject(folder);
   const texts = [JSON.stringify(families), JSON.stringify(templates)] as const;
   const hash = createHash('sha256').update(texts.join()).digest('hex');
-  if (installed && installed !== hash)
+  if (installedHash && installedHash !== hash)
     throw new Error(
       'This process has other families or templates already. Restart the tests after changing them, and test each project in a process of its own.',
     );
-  if (!installed) program.installProject(...texts);
-  installed = hash;
+  if (!installedHash) program.installProject(...texts);
+  installedHash = hash;
   try {
     const config = JSON.parse(program.tomlToJson(readFileSync(configPath, 'utf8'))) as {
       vars?: object;

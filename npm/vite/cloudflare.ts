@@ -13,8 +13,9 @@ export function redirectRegistry({ root, plugins }: Config, folder: string): str
   const plugin = plugins.some(({ name }) => name === 'vite-plugin-cloudflare')
     ? installedFor(root, CLOUDFLARE_PLUGIN)
     : undefined;
-  const former = plugin && defaultRegistryOf(plugin);
+  const defaultRegistry = plugin && defaultRegistryOf(plugin);
   // Miniflare 5 reads the first variable, and Miniflare 4 the second.
-  if (former) Object.assign(process.env, { CLOUDFLARE_DEV_REGISTRY_PATH: folder, MINIFLARE_REGISTRY_PATH: folder });
-  return former;
+  if (defaultRegistry)
+    Object.assign(process.env, { CLOUDFLARE_DEV_REGISTRY_PATH: folder, MINIFLARE_REGISTRY_PATH: folder });
+  return defaultRegistry;
 }

@@ -38,22 +38,22 @@ export class Guard {
     return ({ url = '' }, response, next) => {
       // Check the URL both with and without the app's base path.
       const urls = url.startsWith(base) ? [url, url.slice(base.length - 1)] : [url];
-      if (!this.#privateAmong(urls.flatMap((each) => filesOf(each, [this.#root, publicDir])))) return next();
+      if (!this.#findPrivate(urls.flatMap((each) => filesOf(each, [this.#root, publicDir])))) return next();
       response.writeHead(403, { 'content-type': 'text/plain' }).end("Sealpost's secrets and backups are not served.\n");
     };
   }
 
   /** Throws if a module is private. Vite calls this for every module, whether for a page, a Worker or its WebSocket. */
   checkModule(id: string): void {
-    refuse(this.#privateAmong(filesOf(id, [this.#root])), 'Remove its import.');
+    throwIfFound(this.#findPrivate(filesOf(id, [this.#root])), 'Remove its import.');
   }
 
   /** Throws if the public folder holds a private file. A build copies that folder, and follows its symbolic links. */
   checkFolder(folder: string, seen = new Set<string>()): void {
-    if (seen.has(real(folder)) || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
-    seen.add(real(folder));
+    if (seen.has(realPath(folder)) || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
+    seen.add(realPath(folder));
     const paths = readdirSync(folder).map((name) => join(folder, name));
-    refuse(this.#privateAmong(paths), 'Move it out of the public folder.');
+    throwIfFound(this.#findPrivate(paths), 'Move it out of the public folder.');
     for (const path of paths) this.checkFolder(path, seen);
   }
 
@@ -64,7 +64,7 @@ export class Guard {
   checkBundle(bundle: Record<string, Output>): void {
     const secrets = [this.#folders.home, this.#folders.project]
       .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : []))
-      .filter((path) => this.#privateAmong([path]))
+      .filter((path) => this.#findPrivate([path]))
       .map((path) => ({ path, stats: statSync(path, { throwIfNoEntry: false }) }))
       .filter(({ stats }) => stats?.isFile() && stats.size > 0);
     for (const [name, { code, source }] of Object.entries(bundle)) {
@@ -77,30 +77,32 @@ export class Guard {
         const copied = secrets.find(
           ({ path, stats }) => stats?.size === bytes.length && readFileSync(path).equals(bytes),
         )?.path;
-        refuse(copied ?? (isDatabase(bytes) ? name : undefined), 'Remove the URL that names it.');
+        throwIfFound(copied ?? (isDatabase(bytes) ? name : undefined), 'Remove the URL that names it.');
       }
     }
   }
 
   /** Returns the first private path. Symbolic links are followed, and case is ignored. */
-  #privateAmong(paths: string[]): string | undefined {
-    const [home, project] = [real(this.#folders.home), real(this.#folders.project)];
+  #findPrivate(paths: string[]): string | undefined {
+    const [home, project] = [realPath(this.#folders.home), realPath(this.#folders.project)];
     const isIn = (folder: string, path: string): boolean =>
       (path + sep).toLowerCase().startsWith((folder + sep).toLowerCase());
-    const byName = (path: string): boolean =>
+    const isPrivateByName = (path: string): boolean =>
       PRIVATE_NAME.test(path) || isIn(home, path) || (isIn(project, path) && PRIVATE_IN_PROJECT.test(path));
     return [...new Set(paths)].find((path) => {
-      const file = real(path);
+      const file = realPath(path);
       // A journal such as `backup-wal` is private if its database `backup` is.
       return (
-        byName(path) ||
-        [...new Set([file, file.replace(BESIDE_DATABASE, '')])].some((each) => byName(each) || isDatabaseFile(each))
+        isPrivateByName(path) ||
+        [...new Set([file, file.replace(BESIDE_DATABASE, '')])].some(
+          (each) => isPrivateByName(each) || isDatabaseFile(each),
+        )
       );
     });
   }
 }
 
-function refuse(path: string | undefined, advice: string): void {
+function throwIfFound(path: string | undefined, advice: string): void {
   if (path)
     throw new Error(
       `${relative('', path)} holds Sealpost's secrets or mails, and must not become part of the app. ${advice}`,
@@ -134,28 +136,28 @@ function filesOf(url: string, folders: string[]): string[] {
 
 const withoutQuery = (url: string): string => url.replace(/[?#].*/s, '');
 
-const real = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
+const realPath = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
 
 /** Recognises a Sealpost database by its bytes, since a backup may have any name. Other SQLite files do not match. */
 function isDatabase(bytes: Buffer): boolean {
   try {
     // `Z_SYNC_FLUSH` lets gunzip accept a truncated stream.
-    const plain = begins(bytes, GZIP_HEADER)
+    const plain = hasHeader(bytes, GZIP_HEADER)
       ? gunzipSync(bytes.subarray(0, PACKED_SCHEMA_BYTES), { finishFlush: constants.Z_SYNC_FLUSH })
       : bytes;
-    return begins(plain, SQLITE_HEADER) && plain.includes(OWN_COLUMN);
+    return hasHeader(plain, SQLITE_HEADER) && plain.includes(OWN_COLUMN);
   } catch {
     return false;
   }
 }
 
-const begins = (bytes: Buffer, header: Buffer): boolean => bytes.subarray(0, header.length).equals(header);
+const hasHeader = (bytes: Buffer, header: Buffer): boolean => bytes.subarray(0, header.length).equals(header);
 
 function isDatabaseFile(path: string): boolean {
   try {
     if (!existsSync(path) || !statSync(path).isFile()) return false;
     const head = headOf(path, SQLITE_HEADER.length);
-    return (begins(head, SQLITE_HEADER) || begins(head, GZIP_HEADER)) && isDatabase(headOf(path, SCHEMA_BYTES));
+    return (hasHeader(head, SQLITE_HEADER) || hasHeader(head, GZIP_HEADER)) && isDatabase(headOf(path, SCHEMA_BYTES));
   } catch {
     // Vite cannot serve an unreadable file either.
     return false;

@@ -25,10 +25,10 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
   let guard: Guard;
 
   // These hooks throw if a private file is imported, inlined as a data URL, or emitted as an asset.
-  const guarding = {
+  const guardHooks = {
     name: 'sealpost',
     enforce: 'pre',
-    load: first((id: string) => guard.checkModule(id)),
+    load: earlyHook((id: string) => guard.checkModule(id)),
     transform: {
       order: 'post',
       handler: (code: string, id: string) =>
@@ -41,8 +41,8 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
   };
 
   // This hook must run before that of Cloudflare's plugin, which opens the dev registry and handles requests.
-  const serving = ({ isPreview }: { isPreview: boolean }) =>
-    first((server: Server) => {
+  const serverHook = ({ isPreview }: { isPreview: boolean }) =>
+    earlyHook((server: Server) => {
       server.middlewares.use(guard.middleware(server.config));
       const isTest = server.config.plugins.some(({ name }) => /^vitest\b/.test(name));
       // Do not start Sealpost in middleware mode, in tests, or for the preview server in which a build prerenders.
@@ -52,19 +52,20 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
     });
 
   const plugin = {
-    ...guarding,
+    ...guardHooks,
     config({ root = '', server }: { root?: string; server?: { watch?: unknown } }) {
       const project = [resolve(root, dir), resolve(dir)].find(isProject) ?? resolve(root, dir);
       folders = { project, home: resolve(process.env.SEALPOST_HOME || homeOf(project)) };
       guard = new Guard(resolve(root), folders);
       // Hide Sealpost's files from the watcher. Tailwind scans every file, and would reload the page on each change.
-      const own = [folders.home, ...[...SOURCES, ...GENERATED].map((name) => join(project, name))];
-      const isOwn = (path: string): boolean => own.some((each) => (resolve(path) + sep).startsWith(each + sep));
+      const sealpostPaths = [folders.home, ...[...SOURCES, ...GENERATED].map((name) => join(project, name))];
+      const isSealpostPath = (path: string): boolean =>
+        sealpostPaths.some((each) => (resolve(path) + sep).startsWith(each + sep));
       return {
         // Vite bundles web workers with a separate list of plugins.
-        worker: { plugins: () => [{ ...guarding }] },
+        worker: { plugins: () => [{ ...guardHooks }] },
         // `watch: null` means that the app has turned the watcher off.
-        ...(server?.watch !== null && { server: { watch: { ignored: [isOwn] } } }),
+        ...(server?.watch !== null && { server: { watch: { ignored: [isSealpostPath] } } }),
       };
     },
     configResolved({ command, publicDir }: Config) {
@@ -72,10 +73,10 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
       state.hasBuilt = true;
       if (publicDir) guard.checkFolder(publicDir);
     },
-    configureServer: serving({ isPreview: false }),
-    configurePreviewServer: serving({ isPreview: true }),
+    configureServer: serverHook({ isPreview: false }),
+    configurePreviewServer: serverHook({ isPreview: true }),
   };
   return plugin;
 }
 
-const first = <Handler>(handler: Handler) => ({ order: 'pre', handler });
+const earlyHook = <Handler>(handler: Handler) => ({ order: 'pre', handler });

@@ -43,7 +43,7 @@ export class Stack {
   readonly #root: string;
   #logger: Config['logger'];
   /** On a restart, Vite configures the new server before it closes the old one, which must not stop the stack. */
-  #newest: Server['httpServer'] = null;
+  #newestServer: Server['httpServer'] = null;
   #target: Target | undefined;
   #child: (ChildProcess & { home: string }) | undefined;
   /** Chains the calls of `#run`, so that a stack starts only after the previous one has ended. */
@@ -53,8 +53,8 @@ export class Stack {
   constructor(config: Config) {
     this.#logger = config.logger;
     const registry = mkdtempSync(join(tmpdir(), 'sealpost-registry-'));
-    const machine = redirectRegistry(config, registry);
-    this.#registries = machine ? [new Registries(machine, registry)] : registriesOf(config.root);
+    const machineRegistry = redirectRegistry(config, registry);
+    this.#registries = machineRegistry ? [new Registries(machineRegistry, registry)] : registriesOf(config.root);
     this.#root = config.root;
     setInterval(() => this.#syncRegistries(), POLL_MS).unref();
     process.once('exit', () => {
@@ -72,15 +72,15 @@ export class Stack {
         `There is no Sealpost project in ${folders.project}: run \`npx sealpost init --in-app\`, or name its folder with sealpost({ dir }).`,
       );
     }
-    const remote = remoteBinding(folders.project, config.root);
-    if (remote) throw new Error(remote);
-    this.#newest = httpServer;
+    const remoteBindingError = remoteBinding(folders.project, config.root);
+    if (remoteBindingError) throw new Error(remoteBindingError);
+    this.#newestServer = httpServer;
     // Hold the app's requests while the stack starts.
     middlewares.use((_request, _response, next) => void until(() => !this.#isStarting).then(next));
     httpServer?.once('listening', () => {
       this.#logger = config.logger;
       this.#setTarget({ ...folders, appPort: (httpServer.address() as AddressInfo).port });
-      httpServer.once('close', () => this.#newest === httpServer && this.#setTarget(undefined));
+      httpServer.once('close', () => this.#newestServer === httpServer && this.#setTarget(undefined));
     });
   }
 
@@ -102,11 +102,11 @@ export class Stack {
     const isReplaced = (): boolean => this.#target !== target;
     while (!isReplaced()) {
       this.#isStarting = true;
-      const other = supervisorOf(home);
+      const existingPid = stackPidOf(home);
       if (await isUp(home)) {
-        this.#logger.info(`Sealpost runs already (process ${other}), and the app uses it.`);
+        this.#logger.info(`Sealpost runs already (process ${existingPid}), and the app uses it.`);
         await this.#announce(home);
-        await until(() => isReplaced() || supervisorOf(home) !== other || !isRunning(Number(other)));
+        await until(() => isReplaced() || stackPidOf(home) !== existingPid || !isRunning(Number(existingPid)));
       } else if (!isReplaced()) {
         const sources = await this.#runChild(target);
         if (isReplaced()) return;
@@ -116,7 +116,7 @@ export class Stack {
         this.#giveUp(
           `It starts again when you save a template or a setting in ${relative('', project) || '.'}/, or restart Vite.`,
         );
-        await until(() => isReplaced() || sourcesStamp(project) !== sources || Boolean(supervisorOf(home)));
+        await until(() => isReplaced() || sourcesStamp(project) !== sources || Boolean(stackPidOf(home)));
       }
     }
   }
@@ -197,13 +197,13 @@ export class Stack {
     // On Windows, a signal would kill the child before it could stop its servers.
     if (process.platform === 'win32' || !child?.kill()) return;
     // `Atomics.wait` sleeps synchronously, since an exit handler cannot await.
-    while (supervisorOf(child.home) === child.pid && Date.now() < deadline)
+    while (stackPidOf(child.home) === child.pid && Date.now() < deadline)
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS);
   }
 }
 
 /** The process id of the `sealpost dev` that has written the record in `home`. */
-const supervisorOf = (home: string): number | undefined => readRecord(home)?.pids?.supervisor;
+const stackPidOf = (home: string): number | undefined => readRecord(home)?.pids?.supervisor;
 
 /** Returns a string that changes whenever one of the project's `SOURCES` does. */
 function sourcesStamp(project: string): string {

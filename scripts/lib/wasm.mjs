@@ -19,7 +19,7 @@ const METADATA_CHARS_MAX = 100_000_000;
 function cargo(args, options) {
   const offline =
     'The crates registry cannot be reached, and some crates are not on this machine yet: check the network and try again.';
-  const explain = (/** @type {string} */ said) => (looksOffline(said) ? offline : undefined);
+  const explain = (/** @type {string} */ output) => (looksOffline(output) ? offline : undefined);
   return mustRun(`cargo ${args[0]}`, 'cargo', [...args, '--locked'], { explain, ...options });
 }
 

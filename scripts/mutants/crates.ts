@@ -24,7 +24,7 @@ const INPUTS = [
   'Cargo.lock',
 ];
 
-const ALLOW = '#![allow(dead_code, unused_imports, missing_docs)]\n';
+const ALLOW_LINTS = '#![allow(dead_code, unused_imports, missing_docs)]\n';
 
 /** The module `provider` of the crate `smtp`. `ALL` makes the tests for all providers run on SMTP alone. */
 const SMTP_ALONE = `mod provider {
@@ -64,31 +64,31 @@ export function writeCrates(folder: string): void {
   // Assemble the manifests from sections of the real Cargo.toml, without the test dependencies that need a database.
   const sections = readFileSync(join(root, 'Cargo.toml'), 'utf8').split(/^(?=\[)/m);
   const section = (name: string) => sections.find((text) => text.startsWith(`[${name}]`)) ?? '';
-  const forTests = section('dev-dependencies').replace(/^(libsql-rusqlite|sealpost(?!-templates)).*\n/gm, '');
-  const upperManifest = (name: string) => [
+  const testDependencies = section('dev-dependencies').replace(/^(libsql-rusqlite|sealpost(?!-templates)).*\n/gm, '');
+  const dependentManifest = (name: string) => [
     section('package').replace('"sealpost"', `"${name}"`),
     '[lib]\npath = "lib.rs"',
     `${section('dependencies')}sealpost = { path = ".." }`,
-    forTests,
+    testDependencies,
   ];
   const files = {
-    'src/lib.rs': [ALLOW, ...PURE.map((name) => `pub mod ${name};`)],
+    'src/lib.rs': [ALLOW_LINTS, ...PURE.map((name) => `pub mod ${name};`)],
     'decisions/lib.rs': [
-      ALLOW,
+      ALLOW_LINTS,
       `use sealpost::{${PURE}, mail::*};`,
       'mod route;\n#[cfg(test)]\nmod next_step;',
       ...DECISIONS.map((name) => `mod ${name};`),
     ],
-    'smtp/lib.rs': [ALLOW, `use sealpost::{${PURE.filter((name) => name !== 'provider')}};`, SMTP_ALONE],
+    'smtp/lib.rs': [ALLOW_LINTS, `use sealpost::{${PURE.filter((name) => name !== 'provider')}};`, SMTP_ALONE],
     'Cargo.toml': [
       ...['package', 'features', 'dependencies', 'build-dependencies'].map(section),
-      forTests,
+      testDependencies,
       '[profile.dev]\ndebug = false\ndebug-assertions = false\noverflow-checks = true',
       '[workspace]\nmembers = ["decisions", "smtp"]',
       ...sections.filter((text) => text.startsWith('[workspace.')),
     ],
-    'decisions/Cargo.toml': upperManifest('decisions'),
-    'smtp/Cargo.toml': upperManifest('smtp'),
+    'decisions/Cargo.toml': dependentManifest('decisions'),
+    'smtp/Cargo.toml': dependentManifest('smtp'),
   };
   // Rewriting each lib.rs also forces a rebuild, or cargo could reuse the previous run's last mutant.
   for (const [path, parts] of Object.entries(files)) writeFileSync(join(folder, path), `${parts.join('\n')}\n`);

@@ -40,12 +40,16 @@ async function mutate(options: string[]): Promise<{ passed: number; survivors: s
   if (!FINISHED.includes(code))
     throw new Failure(`cargo-mutants ended with ${code}\n${withoutProgress(`${stdout}\n${stderr}`).slice(-4_000)}`);
   say(stdout);
-  const found = (name: string) => readFileSync(join(FOLDER, 'mutants.out', `${name}.txt`), 'utf8').match(/.+/g) ?? [];
-  if (found('caught').length === 0) throw new Failure('No mutant was caught.');
-  return { passed: found('caught').length, survivors: [...found('missed'), ...found('timeout')] };
+  const mutantsListedAs = (name: string) =>
+    readFileSync(join(FOLDER, 'mutants.out', `${name}.txt`), 'utf8').match(/.+/g) ?? [];
+  if (mutantsListedAs('caught').length === 0) throw new Failure('No mutant was caught.');
+  return {
+    passed: mutantsListedAs('caught').length,
+    survivors: [...mutantsListedAs('missed'), ...mutantsListedAs('timeout')],
+  };
 }
 
-async function decisions(): Promise<object> {
+async function mutateDecisions(): Promise<object> {
   // In place, so that the next run finds the dependencies compiled.
   const { passed, survivors } = await mutate(['--package', 'decisions', '--package', 'smtp', '--in-place']);
   // survivors.ts names files without the folders of the generated crates.
@@ -57,7 +61,7 @@ async function decisions(): Promise<object> {
   return { passed };
 }
 
-async function todaysShard(): Promise<object> {
+async function mutateTodaysShard(): Promise<object> {
   const day = Math.floor(Date.now() / 86_400_000) % DAYS;
   // The run for `decisions` covers the excluded folders.
   const files = [...SHARDED.flatMap((path) => ['--file', path]), '--exclude', 'src/{provider/smtp,mail/route}/**'];
@@ -72,4 +76,6 @@ async function todaysShard(): Promise<object> {
   };
 }
 
-await main(async () => say(JSON.stringify(await (process.argv[2] === 'decisions' ? decisions() : todaysShard()))));
+await main(async () =>
+  say(JSON.stringify(await (process.argv[2] === 'decisions' ? mutateDecisions() : mutateTodaysShard()))),
+);

@@ -11,7 +11,7 @@ const WAIT_MS_MAX = 120_000;
 const FILTERS = ['to', 'subject', 'search', 'since'];
 const LIST_PARAMETERS = ['before', 'limit', 'waitMs'];
 
-class Refusal extends Error {}
+class InvalidQuery extends Error {}
 
 /** Resolves when the inbox has changed, or when the signal is aborted. */
 export type UntilChanged = (signal: AbortSignal) => Promise<unknown>;
@@ -41,7 +41,7 @@ export async function handleJson(
     while (!deadline.aborted && store.list(filter, 1).length === 0) await untilChanged(deadline);
     return json(store.list(filter, limit).map((mail) => fullMail(store, url, mail)));
   } catch (error) {
-    if (error instanceof Refusal) return json({ error: error.message }, 400);
+    if (error instanceof InvalidQuery) return json({ error: error.message }, 400);
     throw error;
   }
 }
@@ -63,13 +63,14 @@ function fullMail(store: Store, { origin }: URL, mail: Mail) {
 }
 
 /** Parses the query. A misspelt or empty parameter is refused, because ignoring it would match all mails. */
-function filterOf({ searchParams }: URL, known: string[]): Filter {
-  if ([...searchParams].some(([name, value]) => !known.includes(name) || !value.trim())) {
-    throw new Refusal(`the query takes ${known.join(', ')}, each with a value`);
+function filterOf({ searchParams }: URL, allowedNames: string[]): Filter {
+  if ([...searchParams].some(([name, value]) => !allowedNames.includes(name) || !value.trim())) {
+    throw new InvalidQuery(`the query takes ${allowedNames.join(', ')}, each with a value`);
   }
   const { to, subject, search, since, before } = Object.fromEntries(searchParams);
   const sinceMs = since === undefined ? undefined : /^\d+$/.test(since) ? Number(since) : Date.parse(since);
-  if (Number.isNaN(sinceMs)) throw new Refusal('since is a time such as 2027-01-08T09:30:00Z, or Unix milliseconds');
+  if (Number.isNaN(sinceMs))
+    throw new InvalidQuery('since is a time such as 2027-01-08T09:30:00Z, or Unix milliseconds');
   // A bare address cannot contain a space, so a space is an unencoded plus, as in ada+one@example.com.
   return { to: to?.includes('<') ? to : to?.trim().replaceAll(' ', '+'), subject, search, sinceMs, before };
 }
@@ -78,6 +79,6 @@ function integerParameter({ searchParams }: URL, name: string, least: number, mo
   if (!searchParams.has(name)) return undefined;
   const value = Number(searchParams.get(name));
   if (!Number.isInteger(value) || value < least || value > most)
-    throw new Refusal(`${name} is a whole number from ${least} to ${most}`);
+    throw new InvalidQuery(`${name} is a whole number from ${least} to ${most}`);
   return value;
 }

@@ -22,8 +22,8 @@ const DISPLAYABLE: [string, RegExp, RegExp][] = [
 
 /** Returns the content type with which a browser can display the file, if any. The sender's is never echoed. */
 export function displayType({ contentType, filename }: Attachment): string | undefined {
-  const named = DISPLAYABLE.find(([, types]) => types.test(contentType?.toLowerCase() ?? ''));
-  return (named ?? DISPLAYABLE.find(([, , extensions]) => extensions.test(filename.toLowerCase())))?.[0];
+  const byContentType = DISPLAYABLE.find(([, types]) => types.test(contentType?.toLowerCase() ?? ''));
+  return (byContentType ?? DISPLAYABLE.find(([, , extensions]) => extensions.test(filename.toLowerCase())))?.[0];
 }
 
 export function filesPath({ id }: Mail): string {
@@ -51,11 +51,14 @@ export function withImages(mail: Mail, html: string): { html: string; missing: s
   const ids = (mail.attachments ?? []).map(({ contentId }) => contentId?.replace(/^<|>$/g, ''));
   const missing = new Set<string>();
   // Match only at the start of an attribute value or a `url()`. Elsewhere, "cid:" is ordinary text.
-  const shown = html.replace(/((?:=|url\()\s?["']?)cid:([^\s"'()<>]+)/gi, (whole, before: string, written: string) => {
-    const id = unescaped(written);
-    const index = ids.findIndex((each) => each !== undefined && (each === id || encodeURIComponent(each) === id));
-    if (index < 0) missing.add(id);
-    return index < 0 ? whole : before + filesPath(mail) + index;
-  });
-  return { html: shown, missing: [...missing] };
+  const rewrittenHtml = html.replace(
+    /((?:=|url\()\s?["']?)cid:([^\s"'()<>]+)/gi,
+    (whole, before: string, escapedId: string) => {
+      const id = unescaped(escapedId);
+      const index = ids.findIndex((each) => each !== undefined && (each === id || encodeURIComponent(each) === id));
+      if (index < 0) missing.add(id);
+      return index < 0 ? whole : before + filesPath(mail) + index;
+    },
+  );
+  return { html: rewrittenHtml, missing: [...missing] };
 }

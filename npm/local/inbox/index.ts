@@ -62,8 +62,8 @@ export class Inbox {
    * counters of `max_per_recipient`.
    */
   async delete(filter: Filter): Promise<number> {
-    const { to, ...narrower } = filter;
-    if (Object.values(narrower).every((value) => value === undefined)) await this.#limits?.reset(to);
+    const { to, ...otherFilters } = filter;
+    if (Object.values(otherFilters).every((value) => value === undefined)) await this.#limits?.reset(to);
     return this.#store.delete(filter);
   }
 
@@ -78,8 +78,8 @@ export class Inbox {
     this.#isUsed = true;
     this.keepUp();
     const store = this.#store;
-    const [, first, second, ...rest] = url.pathname.split('/');
-    if (first === '_') {
+    const [, section, idOrAction, ...rest] = url.pathname.split('/');
+    if (section === '_') {
       const untilChanged = (signal: AbortSignal) => once(this.#changes, 'change', { signal }).catch(() => {});
       return handleJson(
         store,
@@ -92,9 +92,9 @@ export class Inbox {
     }
     // The remaining paths are /inbox/delete and /inbox/{id}, which /delete, /html or /files/{index} may follow.
     const subpath = rest.join('/');
-    if (method === 'POST' && (subpath || second) === 'delete') {
+    if (method === 'POST' && (subpath || idOrAction) === 'delete') {
       // /inbox/{id}/delete deletes one mail, and /inbox/delete all that match the search.
-      await this.delete(subpath ? { id: second } : { search: url.searchParams.get('search')?.trim() || undefined });
+      await this.delete(subpath ? { id: idOrAction } : { search: url.searchParams.get('search')?.trim() || undefined });
       return {
         status: 303,
         headers: { location: withQuery(url, subpath ? {} : { search: undefined }, '/') },
@@ -102,9 +102,9 @@ export class Inbox {
       };
     }
     if (method !== 'GET') return json({ error: 'use GET' }, 405);
-    if (!subpath) return inboxPage(store, url, await this.#notes(), this.#limits?.notes ?? [], second || undefined);
+    if (!subpath) return inboxPage(store, url, await this.#notes(), this.#limits?.notes ?? [], idOrAction || undefined);
 
-    const mail = store.find(second ?? '');
+    const mail = store.find(idOrAction ?? '');
     const body = mail && subpath === 'html' && store.body(mail).html;
     if (body)
       return frameReply(url, withImages(mail, body).html, { key: mail.id, sources: url.origin + filesPath(mail) });

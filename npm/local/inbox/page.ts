@@ -4,14 +4,14 @@ import { linksOf } from '../../testing/links.ts';
 import { type Content, html, type Markup, pluralise, size, withQuery } from '../pages/html.ts';
 import { definitionList, link, type Page } from '../pages/shell.ts';
 import {
-  choice,
-  chosen,
   clippingWarning,
   externalLink,
   SANDBOX,
   schemeOf,
-  switches,
+  selectedValue,
+  selectorLinks,
   textWithLinks,
+  viewSwitches,
 } from '../pages/viewer.ts';
 import { displayType, filesPath, withImages } from './files.ts';
 import type { Attachment, Mail, Store } from './store.ts';
@@ -63,8 +63,8 @@ ${found.length > PAGE_MAILS && html`<a href="${withQuery(url, { before: mails.at
       main: mail ? mailView(store, url, mail) : emptyView(url, search),
     };
   if (mail) return { title: mail.subject, kind: 'reading', side, main: mailView(store, url, mail) };
-  const gone = html`<div class="sheet"><h1>No such mail</h1><p>It was deleted, or it never was in this <a href="/">inbox</a>.</p></div>`;
-  return { title: 'No such mail', kind: 'reading', side, main: gone, status: 404 };
+  const notFoundNotice = html`<div class="sheet"><h1>No such mail</h1><p>It was deleted, or it never was in this <a href="/">inbox</a>.</p></div>`;
+  return { title: 'No such mail', kind: 'reading', side, main: notFoundNotice, status: 404 };
 }
 
 function listItem({ subject, to, cc, bcc, snippet, acceptedAt, lastEvent, attachments = [] }: Mail): Markup {
@@ -111,7 +111,7 @@ function mailView(store: Store, url: URL, mail: Mail): Markup {
     links: () => html`<ol class="sheet links">${links.map((address) => html`<li>${externalLink(address)}</li>`)}</ol>`,
     details: () => details(mail, body, text),
   };
-  const part = chosen(url, 'part', Object.keys(labels) as (keyof typeof parts)[]) ?? 'details';
+  const part = selectedValue(url, 'part', Object.keys(labels) as (keyof typeof parts)[]) ?? 'details';
   const people = { From: [mail.from], To: mail.to, Cc: mail.cc, Bcc: mail.bcc, 'Reply-To': mail.replyTo };
   return html`<div class="head">
 <a class="back" href="${withQuery(url, {}, '/')}">All mails</a>
@@ -120,15 +120,15 @@ function mailView(store: Store, url: URL, mail: Mail): Markup {
 ${definitionList(Object.entries(people).map(([name, list]) => [name, mailboxes(list)]))}
 ${mail.attachments && html`<ul class="files" aria-label="Files">${mail.attachments.map((file, index) => html`<li>${attachment(file, filesPath(mail) + index)}</li>`)}</ul>`}
 </div>
-<div class="tools">${choice(url, 'part', Object.entries(labels), 'tabs')}
-${part === 'html' && [switches(url, body ?? '', mail.id), choice(url, 'width', Object.entries({ desktop: 'Desktop', phone: 'Phone' }), 'choice wide')]}</div>
+<div class="tools">${selectorLinks(url, 'part', Object.entries(labels), 'tabs')}
+${part === 'html' && [viewSwitches(url, body ?? '', mail.id), selectorLinks(url, 'width', Object.entries({ desktop: 'Desktop', phone: 'Phone' }), 'choice wide')]}</div>
 ${parts[part]()}`;
 }
 
 function frame(url: URL, mail: Mail, body: string): Markup {
   const { missing } = withImages(mail, body);
   const source = withQuery(url, { search: undefined, before: undefined, width: undefined }, `/inbox/${mail.id}/html`);
-  const style = `${schemeOf(url)} ${chosen(url, 'width', ['desktop', 'phone'])}`;
+  const style = `${schemeOf(url)} ${selectedValue(url, 'width', ['desktop', 'phone'])}`;
   return html`${clippingWarning(body)}${missing.length > 0 && html`<p class="note">The mail has no file for ${missing.map((id) => `cid:${id}`).join(', ')}. Give an attachment this content id.</p>`}
 <iframe class="${style}" title="The HTML of this mail" sandbox="${SANDBOX}" src="${source}"></iframe>`;
 }
@@ -136,10 +136,10 @@ function frame(url: URL, mail: Mail, body: string): Markup {
 function attachment(file: Attachment, path: string): Markup {
   if (file.bytes === null)
     return html`<bdi>${file.filename}</bdi> <span class="soft">not fetched: <bdi>${file.path}</bdi></span>`;
-  const opens = displayType(file) !== undefined;
-  return html`<a dir="auto" href="${path}"${opens && html` target="_blank"`}>${file.filename}</a>
+  const isDisplayable = displayType(file) !== undefined;
+  return html`<a dir="auto" href="${path}"${isDisplayable && html` target="_blank"`}>${file.filename}</a>
 <span class="soft">${size(file.bytes)}${file.contentId && ', inline'}</span>
-${opens && html`<a href="${path}?download" aria-label="Save ${file.filename}">Save</a>`}`;
+${isDisplayable && html`<a href="${path}?download" aria-label="Save ${file.filename}">Save</a>`}`;
 }
 
 function details(mail: Mail, body: string | null, text: string | null): Markup {

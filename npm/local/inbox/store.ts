@@ -179,7 +179,7 @@ export class Store {
       text ?? '',
     ];
     // The search columns, from `sender` to `words`, in the order of `SCHEMA`.
-    const searched = [
+    const searchColumns = [
       [mail.from],
       recipients,
       // The empty strings put a line break on both sides of every address, so that whole addresses can be matched.
@@ -190,8 +190,16 @@ export class Store {
       words,
     ].map((texts) => texts.map(normalise).join('\n'));
     const bytes = contents.reduce((sum, content) => sum + (content?.length ?? 0), Buffer.byteLength(body));
-    const snippet = (visible || plain(text ?? '')).slice(0, SNIPPET_CHARS).toWellFormed();
-    const values = [id, Date.parse(mail.acceptedAt) || 0, bytes, lastEvent, JSON.stringify(mail), snippet, ...searched];
+    const snippet = (visible || cleanText(text ?? '')).slice(0, SNIPPET_CHARS).toWellFormed();
+    const values = [
+      id,
+      Date.parse(mail.acceptedAt) || 0,
+      bytes,
+      lastEvent,
+      JSON.stringify(mail),
+      snippet,
+      ...searchColumns,
+    ];
     const seq = Number(
       this.#run(`INSERT INTO mails VALUES (NULL${', ?'.repeat(values.length)})`, values).lastInsertRowid,
     );
@@ -223,20 +231,20 @@ export class Store {
 
 /** Translates a filter into a WHERE condition and its parameters. */
 function conditions({ id, to, subject, search = '', sinceMs, before }: Filter): [string, unknown[]] {
-  const found: [string, unknown][] = [];
-  if (id !== undefined) found.push(['id = ?', id]);
-  if (to !== undefined) found.push(['instr(addresses, ?)', `\n${normalise(addressOf(to))}\n`]);
-  if (subject !== undefined) found.push(['instr(subject, ?)', normalise(subject)]);
-  if (sinceMs !== undefined) found.push(['at >= ?', sinceMs]);
-  if (before !== undefined) found.push(['coalesce(seq < (SELECT seq FROM mails WHERE id = ?), 1)', before]);
+  const clauses: [string, unknown][] = [];
+  if (id !== undefined) clauses.push(['id = ?', id]);
+  if (to !== undefined) clauses.push(['instr(addresses, ?)', `\n${normalise(addressOf(to))}\n`]);
+  if (subject !== undefined) clauses.push(['instr(subject, ?)', normalise(subject)]);
+  if (sinceMs !== undefined) clauses.push(['at >= ?', sinceMs]);
+  if (before !== undefined) clauses.push(['coalesce(seq < (SELECT seq FROM mails WHERE id = ?), 1)', before]);
   // A term is an optional "-", an optional prefix such as "from:", and then a "quoted phrase" or a word.
   const terms = normalise(search).matchAll(
     new RegExp(`(-?)(?:(${Object.keys(FIELDS).join('|')}):)?(?:"([^"]*)"?|(\\S+))`, 'g'),
   );
   for (const [, not, field = '', phrase, word] of [...terms].slice(0, TERMS_MAX)) {
-    found.push([`${not && 'NOT '}instr(${FIELDS[field] ?? 'words'}, ?)`, phrase ?? word]);
+    clauses.push([`${not && 'NOT '}instr(${FIELDS[field] ?? 'words'}, ?)`, phrase ?? word]);
   }
-  return [found.map(([condition]) => condition).join(' AND ') || '1', found.map(([, value]) => value)];
+  return [clauses.map(([condition]) => condition).join(' AND ') || '1', clauses.map(([, value]) => value)];
 }
 
 function addressOf(mailbox: string): string {
@@ -247,11 +255,11 @@ function addressOf(mailbox: string): string {
 function visibleText(html: string): string {
   const inline = /<\/?(?:a|b|bdi|em|i|span|strong|u)\b[^<>]*>/gi;
   const shown = html.replace(/<!--.*?(?:-->|$)|<(style|script|title)\b.*?(?:<\/\1>|$)/gis, ' ').replace(inline, '');
-  return plain(unescaped(shown.replace(/<[^<>]*>|&(?:nbsp|zwnj|shy);/g, ' ')));
+  return cleanText(unescaped(shown.replace(/<[^<>]*>|&(?:nbsp|zwnj|shy);/g, ' ')));
 }
 
 /** Collapses white space, and removes invisible characters. */
-function plain(text: string): string {
+function cleanText(text: string): string {
   return text
     .replace(/\p{Cf}|\u034f/gu, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
@@ -259,5 +267,5 @@ function plain(text: string): string {
 }
 
 function normalise(text: string): string {
-  return plain(text).normalize().toLowerCase().toWellFormed();
+  return cleanText(text).normalize().toLowerCase().toWellFormed();
 }

@@ -40,17 +40,21 @@ export class MimeProviders {
     this.#callModel = callModel;
     // The model posts Resend events for every mail with the global `fetch`. Intercept them: an SES mail's events become
     // SNS notifications, and an SMTP mail's are dropped, since SMTP has none.
-    const post = fetch;
+    const realFetch = fetch;
     globalThis.fetch = async (url, init) => {
       const event = JSON.parse(String(init?.body)) as Partial<ResendEvent>;
       const provider = event.data?.tags?.[TAG];
-      if (!provider) return post(url, init);
+      if (!provider) return realFetch(url, init);
       const body =
         provider === 'ses' &&
         this.#topic?.notification(event as ResendEvent, new Headers(init?.headers).get('svix-id') ?? '');
       // The Worker's webhook for SES is beside that for Resend: the URL's last segment becomes "ses".
       return body
-        ? post(new URL('ses', String(url)), { ...init, headers: { 'x-amz-sns-message-type': 'Notification' }, body })
+        ? realFetch(new URL('ses', String(url)), {
+            ...init,
+            headers: { 'x-amz-sns-message-type': 'Notification' },
+            body,
+          })
         : new Response();
     };
   }

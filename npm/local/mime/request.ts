@@ -31,37 +31,37 @@ export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recip
     headers,
     attachments,
   } = await PostalMime.parse(mime, { forceRfc822Attachments: true });
-  const named = mailboxes([...to, ...cc]).map(({ address }) => address.toLowerCase());
-  const others = headers.filter(({ key }) => !OWN_HEADERS.test(key));
+  const visibleAddresses = mailboxes([...to, ...cc]).map(({ address }) => address.toLowerCase());
+  const customHeaders = headers.filter(({ key }) => !OWN_HEADERS.test(key));
   return {
     from: formatAddresses(from ? [from] : [])[0],
     to: formatAddresses(to),
     cc: formatAddresses(cc),
-    bcc: envelope.filter((one) => !named.includes(bare(one).toLowerCase())),
+    bcc: envelope.filter((recipient) => !visibleAddresses.includes(withinBrackets(recipient).toLowerCase())),
     reply_to: formatAddresses(replyTo),
     subject,
     html,
     text,
     headers: Object.fromEntries(
-      others.map(({ originalKey, value }) => [originalKey, decodeWords(value).replaceAll('\t', ' ')]),
+      customHeaders.map(({ originalKey, value }) => [originalKey, decodeWords(value).replaceAll('\t', ' ')]),
     ),
     attachments: attachments.map(({ filename, mimeType, method, contentId, content }) => ({
       filename,
       // A calendar invitation has a `method`, such as REQUEST.
       content_type: method ? `${mimeType}; method=${method}` : mimeType,
-      content_id: contentId && bare(contentId),
+      content_id: contentId && withinBrackets(contentId),
       content: Buffer.from(content as ArrayBuffer).toString('base64'),
     })),
   };
 }
 
 /** Returns the part in angle brackets, or the whole text if it has none. */
-export function bare(text: string): string {
+export function withinBrackets(text: string): string {
   return text.replace(/^.*<|>$/g, '');
 }
 
 function mailboxes(list: Address[]): Mailbox[] {
-  return list.flatMap((one) => one.group ?? one);
+  return list.flatMap((recipient) => recipient.group ?? recipient);
 }
 
 function formatAddresses(list: Address[]): string[] {

@@ -2,7 +2,7 @@
 // them in signed SNS notifications.
 import { generateKeyPairSync, type KeyObject, randomUUID, sign, X509Certificate } from 'node:crypto';
 import { SES_EVENTS } from '../../lib/settings.mjs';
-import { bare } from './request.ts';
+import { withinBrackets } from './request.ts';
 
 export interface ResendEvent {
   type: string;
@@ -30,19 +30,22 @@ export class Topic {
 
   /** Returns the body that SNS would post for an event, or undefined if SES has no such event type. */
   notification({ type, created_at: timestamp, data }: ResendEvent, id: string): string | undefined {
-    const recipients = data.to.map(bare);
-    const named = recipients.map((emailAddress) => ({ emailAddress }));
+    const recipients = data.to.map(withinBrackets);
+    const recipientObjects = recipients.map((emailAddress) => ({ emailAddress }));
     const bounce = (bounceType?: string, bounceSubType = 'General') => ({
       eventType: 'Bounce',
-      bounce: { bounceType, bounceSubType, bouncedRecipients: named, timestamp },
+      bounce: { bounceType, bounceSubType, bouncedRecipients: recipientObjects, timestamp },
     });
     const event = {
       'email.sent': { eventType: 'Send', send: {} },
       'email.delivered': { eventType: 'Delivery', delivery: { recipients, timestamp } },
-      'email.delivery_delayed': { eventType: 'DeliveryDelay', deliveryDelay: { delayedRecipients: named, timestamp } },
+      'email.delivery_delayed': {
+        eventType: 'DeliveryDelay',
+        deliveryDelay: { delayedRecipients: recipientObjects, timestamp },
+      },
       'email.bounced': bounce(data.bounce?.type, data.bounce?.subType),
       'email.suppressed': bounce('Permanent', 'OnAccountSuppressionList'),
-      'email.complained': { eventType: 'Complaint', complaint: { complainedRecipients: named, timestamp } },
+      'email.complained': { eventType: 'Complaint', complaint: { complainedRecipients: recipientObjects, timestamp } },
       'email.failed': { eventType: 'Reject', reject: { reason: 'Bad content' } },
       'email.opened': { eventType: 'Open', open: { timestamp } },
       'email.clicked': { eventType: 'Click', click: { timestamp, ...data.click } },

@@ -6,7 +6,7 @@
 export function live(): void {
   const INTERVAL_MS = 700;
   const partsOf = (page: Document) => [...page.querySelectorAll('[data-live]')];
-  const drawn = new Map(partsOf(document).map((part) => [part.id, part.outerHTML]));
+  const shownHtml = new Map(partsOf(document).map((part) => [part.id, part.outerHTML]));
   let latestRequest = 0;
 
   async function refresh() {
@@ -19,12 +19,12 @@ export function live(): void {
     }
     if (thisRequest !== latestRequest) return;
     document.getElementById('away')?.toggleAttribute('hidden', text !== '');
-    const fresh = new DOMParser().parseFromString(text, 'text/html');
+    const newPage = new DOMParser().parseFromString(text, 'text/html');
     const focused = document.activeElement;
-    for (const part of partsOf(fresh)) {
+    for (const part of partsOf(newPage)) {
       const old = document.getElementById(part.id);
-      if (!old || drawn.get(part.id) === part.outerHTML) continue;
-      drawn.set(part.id, part.outerHTML);
+      if (!old || shownHtml.get(part.id) === part.outerHTML) continue;
+      shownHtml.set(part.id, part.outerHTML);
       // The new frames keep the old heights until they have loaded, which preserves the scroll position.
       const heights = [...old.querySelectorAll('iframe')].map((frame) => frame.style.height);
       for (const [index, frame] of [...part.querySelectorAll('iframe')].entries())
@@ -32,11 +32,11 @@ export function live(): void {
       old.replaceWith(part);
     }
     if (focused?.id && !focused.isConnected) document.getElementById(focused.id)?.focus({ preventScroll: true });
-    if (fresh.title) document.title = fresh.title;
+    if (newPage.title) document.title = newPage.title;
   }
 
   /** Resizes each frame of the preview to the height of its mail. */
-  function fit() {
+  function fitFrames() {
     for (const frame of document.querySelectorAll<HTMLIFrameElement>('iframe.whole')) {
       if (frame.contentDocument?.readyState !== 'complete' || frame.contentDocument.URL === 'about:blank') continue;
       const mail = frame.contentDocument.documentElement;
@@ -52,10 +52,10 @@ export function live(): void {
   }
 
   setTimeout(poll, INTERVAL_MS);
-  fit();
+  fitFrames();
   // A frame's `load` event does not bubble, so listen in the capture phase.
-  document.addEventListener('load', fit, true);
-  addEventListener('resize', fit);
+  document.addEventListener('load', fitFrames, true);
+  addEventListener('resize', fitFrames);
   document.getElementById('search')?.addEventListener('input', ({ target }) => {
     const url = new URL(location.href);
     url.searchParams.set('search', (target as HTMLInputElement).value);

@@ -14,15 +14,20 @@ const REMOTE =
   /(?:\s(?:src|srcset|background)\s*=|url\(|@import\s(?!\s*url))(?!(?:[\s"']|&[#\w]+;)*(?:cid:|data:|#))|<link\b[^<>]*stylesheet/i;
 
 /** Renders one link for each value of the query parameter `name`. The first value is the default. */
-export function choice(url: URL, name: string, labels: [value: string, label: string][], style = 'choice'): Markup {
+export function selectorLinks(
+  url: URL,
+  name: string,
+  labels: [value: string, label: string][],
+  style = 'choice',
+): Markup {
   const values = labels.map(([value]) => value);
-  const current = chosen(url, name, values);
+  const current = selectedValue(url, name, values);
   const links = labels.map(([value, label]) => link(withQuery(url, { [name]: value }), label, value === current));
   return html`<nav class="${style}" aria-label="${name}">${links}</nav>`;
 }
 
 /** Returns the query parameter `name` if it is one of `values`, and otherwise the first of them. */
-export function chosen<Value extends string>(url: URL, name: string, values: Value[]): Value | undefined {
+export function selectedValue<Value extends string>(url: URL, name: string, values: Value[]): Value | undefined {
   return values.find((value) => value === url.searchParams.get(name)) ?? values[0];
 }
 
@@ -30,10 +35,10 @@ export function chosen<Value extends string>(url: URL, name: string, values: Val
  * Renders the switches for dark mode and remote pictures. Pictures load only if `?pictures=` equals `key`, such as a
  * mail's id, so allowing them for one mail does not allow them for the next.
  */
-export function switches(url: URL, body: string, key: string): Markup {
+export function viewSwitches(url: URL, body: string, key: string): Markup {
   const loads = url.searchParams.get('pictures') === key;
   const pictures = html`<a class="button" href="${withQuery(url, { pictures: loads ? undefined : key })}">${loads ? 'Block' : 'Load'} remote pictures</a>`;
-  return html`${REMOTE.test(body) && pictures}${choice(url, 'scheme', Object.entries({ light: 'Light', dark: 'Dark' }))}`;
+  return html`${REMOTE.test(body) && pictures}${selectorLinks(url, 'scheme', Object.entries({ light: 'Light', dark: 'Dark' }))}`;
 }
 
 export function clippingWarning(body: string): Markup | false {
@@ -61,9 +66,12 @@ export function frameReply(
   const loads = `img-src data: ${sources} ${remote}; font-src data: ${remote}; style-src 'unsafe-inline' ${remote}`;
   // Not every browser applies a frame's `color-scheme` to the media queries inside it. So each `prefers-color-scheme`
   // is replaced by a condition that is always true or always false.
-  const decided = (_: string, before: string, scheme: string) =>
+  const forceScheme = (_: string, before: string, scheme: string) =>
     before + (scheme.toLowerCase() === schemeOf(url) ? '(min-width:0)' : '(max-width:0)');
-  const shown = body.replace(/(@media[^{}<@]*)\(\s*prefers-color-scheme\s*:\s*(light|dark)\s*\)/gi, decided);
+  const rewrittenHtml = body.replace(
+    /(@media[^{}<@]*)\(\s*prefers-color-scheme\s*:\s*(light|dark)\s*\)/gi,
+    forceScheme,
+  );
   return {
     status: 200,
     headers: {
@@ -71,7 +79,7 @@ export function frameReply(
       'content-security-policy': `default-src 'none'; ${loads}; base-uri 'none'; form-action 'none'; frame-ancestors 'self'; sandbox ${sandbox}`,
       'x-dns-prefetch-control': 'off',
     },
-    body: `<!doctype html><base target="_blank">${shown}`,
+    body: `<!doctype html><base target="_blank">${rewrittenHtml}`,
   };
 }
 
