@@ -28,7 +28,7 @@ const OUTCOMES: Record<Status, Outcome> = {
   enqueued: 'on_its_way',
   processing: 'on_its_way',
   retry: 'waiting',
-  // Its retries are used up, but an operator can still retry it.
+  // Nothing went out, and the mail can continue once an operator has fixed the cause.
   dead_letter: 'waiting',
   sent: 'sent',
   external: 'sent',
@@ -71,8 +71,8 @@ export async function withStoredEnd(
 }
 
 export function outcomeOf(receipt: Receipt): Pick<SendResult, 'outcome' | 'reason'> {
-  // `stoppedBy` is why a mail has ended unsent, and `waitsFor` is what holds it back. Both are preferred to the more
-  // general `cause` of its state.
+  // `stoppedBy` is why a mail has ended unsent, and `waitsFor` is what holds it back. `cause` is set only if
+  // a limit for the recipient or the app applies.
   const { status, cause, stoppedBy, waitsFor } = receipt;
   // Nothing was recorded for this request, and the receipt describes the other mail that has its `id`.
   if (receipt.duplicateOf === 'id') return { outcome: 'merged' };

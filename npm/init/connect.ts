@@ -100,7 +100,7 @@ function excludeFromAssets({ config, wranglerConfig }: WorkerApp, project: strin
 
 /**
  * Adds the binding SEALPOST to one environment of the app, or explains how to add it by hand. An environment is bound
- * only to the project's environment of the same name, and an existing binding (`existingBinding`) is never changed.
+ * only to the project's environment of the same name, and an existing binding is never changed.
  */
 function bind(
   app: WorkerApp,
