@@ -1,9 +1,9 @@
-//! Simulated apps ("callers") that submit mails to the intake. They repeat requests, race each other and give up
-//! waiting.
+//! Simulated apps ("callers") that submit intents (requests for a mail) to the Worker's intake. They repeat requests,
+//! race each other and give up waiting.
 //!
 //! A *fact* is a business event that must lead to at most one mail. Sometimes a caller *contradicts* a fact: it submits
-//! the same key with different data, which must be reported as a conflict. Each response is passed to the oracle, the
-//! simulation's invariant checker. `report.rs` explains invariant ids such as `I1`.
+//! `fact.other`, the same key with different data, which must be reported as a conflict. Each submission and response
+//! is passed to the oracle, the simulation's invariant checker, for I1 (nothing is lost) and I2 (one fact, one mail).
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -64,6 +64,7 @@ pub fn start(sim: &Rc<Sim>) {
     for fact in &setting.facts {
         let times = 1 + sim.choices.below(Subject::Callers, 3);
         for _ in 0..times {
+            // Chances are out of 1,000: 6% of the requests conflict, and 30% carry a second fact.
             let contradicts = sim.choices.chance(Subject::Callers, 60);
             let mut facts = vec![(fact.clone(), contradicts)];
             if sim.choices.chance(Subject::Callers, 300) {
@@ -94,7 +95,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// Submits the run's backlog of mails whose family is on hold, if it has one. They must not delay other mails.
+/// Submits the run's backlog, if it has one: many mails of a family (mail type) on hold, which must not delay others.
 fn crowd(sim: &Rc<Sim>) {
     for chunk in crate::setting::crowd(sim.setting.crowd).chunks(60) {
         let facts = chunk.iter().map(|fact| (fact.clone(), false)).collect();
@@ -135,6 +136,7 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
 /// Sends a request, retries it with back-off, and passes the result to the oracle.
 async fn call(sim: &Rc<Sim>, request: Request) {
     for attempt in 0..ATTEMPTS_MAX {
+        // While faults are on, one caller in ten times out before a response is likely.
         let impatient = sim.mix().is_some() && sim.choices.chance(Subject::Callers, 100);
         let wait = if impatient { 40 } else { WAIT_MAX_MS };
         let asked_at = sim.now();
@@ -181,6 +183,7 @@ async fn call(sim: &Rc<Sim>, request: Request) {
 
 /// Checks a conflict response: it is correct only if both versions of one of the facts were submitted.
 fn check_conflict(sim: &Rc<Sim>, request: &Request) {
+    // Count the conflict for the coverage report.
     sim.count_fault(OTHER_FAULTS[7]);
     sim.oracle.report().checked(Invariant::I2);
     let stated = sim
@@ -194,7 +197,7 @@ fn check_conflict(sim: &Rc<Sim>, request: &Request) {
 
 /// Makes one attempt on a random instance, which may crash. Returns `None` if no response came within `wait_ms`.
 async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerResponse> {
-    // Replayed mails wait for the relay, which may not run while a scenario measures latency, so avoid replays then.
+    // Avoid replays while a scenario measures latency: replayed mails wait for the cron job, which may not run then.
     let replayed = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
     for (fact, other) in &request.facts {
         sim.oracle.stated(&fact.name, *other);
@@ -221,6 +224,7 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
         )
     });
     let response = Rc::new(RefCell::new(None));
+    // The await, from the first to the ninth, at which the handler crashes, if it does.
     let crashes_in = sim.mix().and_then(|mix| {
         sim.choices
             .chance(Subject::Crashes, mix.crash_permille)
@@ -228,6 +232,7 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
     });
     let (cut, world) = (Rc::clone(&response), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+        // Count the crash for the coverage report.
         world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
         cut.borrow_mut().get_or_insert(CallerResponse::Cut);
@@ -273,6 +278,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
     let config = apps::config_of_caller(worker);
     let body = json!({ "intents": intents }).to_string();
     let mut items = Vec::new();
+    // `planted.intake` is a deliberately faulty replacement for the intake, used to test the simulation itself.
     let recorded = match worker.sim.planted.intake {
         None if replayed => {
             let batch = format!("b{}", worker.who.invocation);
@@ -305,6 +311,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
     } else {
         CallerResponse::Accepted(ids)
     }));
+    // Start the apps' webhook, unless every mail was left to the queue, whose consumer starts it.
     if !after_the_response(worker, &config, &accepted.to_publish).await {
         apps::wake(&worker.sim);
     }

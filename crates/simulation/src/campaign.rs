@@ -1,5 +1,5 @@
 //! Turns some simulated runs into a campaign, to exercise batched provider calls. All of the run's *facts* (the
-//! business events for which apps request mails) get a batching family, and are submitted together.
+//! business events for which apps request mails) get a mail type that is sent in batches, and are submitted together.
 
 use std::rc::Rc;
 

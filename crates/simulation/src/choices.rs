@@ -40,13 +40,13 @@ pub enum Subject {
     Ledger,
     /// Rate limits, operators' pauses, and the recovery from a pause.
     RateLimits,
-    /// Intents that apps write into the letterbox table.
+    /// Mail requests that apps write directly into the database.
     Letterbox,
     /// Several recipients, large files and their store, Resend's API.
     Whole,
-    /// Events for apps, and faults of their webhook and feed.
+    /// Events for apps, and faults in posting or polling them.
     Apps,
-    /// Urgent families, batched provider calls, and crashes after a response.
+    /// Urgent mails, batched provider calls, and crashes after a response.
     Urgent,
     /// Deployments with other settings, and the requests that are repeated across them.
     Deploys,
@@ -113,6 +113,7 @@ impl Choices {
     pub fn from_seed(seed: u64) -> Self {
         Self::new(|subject| {
             (
+                // Hash the seed with the subject's index, so that each subject gets its own sequence.
                 Seeded::new(mix(seed.wrapping_mul(31).wrapping_add(subject as u64 + 1))),
                 None,
             )
@@ -147,6 +148,7 @@ impl Choices {
 
     /// Returns true with a probability of `permille` in 1,000.
     pub fn chance(&self, subject: Subject, permille: u32) -> bool {
+        // The high numbers mean true, so that a zero on the tape means false.
         self.below(subject, 1_000) >= 1_000 - permille.min(1_000)
     }
 

@@ -162,6 +162,7 @@ const MODES: [&str; 9] = [
 /// Parses the arguments into a mode, `Ok(Ok(..))`, or into name filters for the self-tests, `Ok(Err(..))`.
 fn parse_arguments(mut words: Vec<String>) -> Result<Result<Cli, Vec<String>>, clap::Error> {
     let first = words.first().map(String::as_str).unwrap_or_default();
+    // These three flags imply the mode `seeds`.
     let seeds = first
         .split('=')
         .next()
@@ -169,6 +170,7 @@ fn parse_arguments(mut words: Vec<String>) -> Result<Result<Cli, Vec<String>>, c
     if seeds {
         words.insert(0, "seeds".to_owned());
     } else if !MODES.contains(&first) {
+        // Run by `cargo test`: ignore its flags, such as `--nocapture`.
         words.retain(|word| !word.starts_with('-'));
         return Ok(Err(words));
     }
@@ -195,6 +197,7 @@ pub fn main() -> ExitCode {
         Mode::Finds => exit_code(replay()),
         Mode::Same(RangeArgs { from, seeds }) => exit_code(compare(from, seeds)),
         Mode::Planted(words) => exit_code(hunt(&words)),
+        // Both searches return 0 if they found no failure.
         Mode::Exhaustive(TrailingArgs { words }) => {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
             exit_code(
@@ -229,6 +232,7 @@ fn exit_code(good: bool) -> ExitCode {
     if good { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
+/// Replays the saved runs, and returns whether all of them pass.
 fn replay() -> bool {
     let (count, wrong) = finds::replay(&finds::folder(), &planted::NOTHING);
     for line in &wrong {
@@ -238,6 +242,7 @@ fn replay() -> bool {
     wrong.is_empty()
 }
 
+/// Searches for a seed that exposes each planted bug, and returns whether all were caught.
 fn hunt(words: &PlantedArgs) -> bool {
     let lines = planted::run_all(words.seeds, &words.only);
     let caught = lines.iter().filter(|line| line.caught).count();

@@ -20,6 +20,7 @@ pub fn digest(seeds: Range<u64>, lane: Lane) -> String {
     digest_of(traced(seeds, lane))
 }
 
+/// Runs each seed and keeps its trace, which the argument `true` requests.
 fn traced(seeds: Range<u64>, mut lane: Lane) -> impl Iterator<Item = Ran> {
     seeds.map(move |seed| lane.seed(seed, true))
 }
@@ -33,7 +34,7 @@ fn digest_of(runs: impl IntoIterator<Item = Ran>) -> String {
     hex::encode(bytes)
 }
 
-/// Runs the seeds in each of these ways. The error describes the first difference.
+/// Runs the seeds in each way that the module comment lists. The error describes the first difference.
 pub fn compare(seeds: Range<u64>) -> Result<(), String> {
     let run = || traced(seeds.clone(), Lane::new(&NOTHING)).collect::<Vec<Ran>>();
     let (all, others) = std::thread::scope(|scope| {
@@ -43,7 +44,8 @@ pub fn compare(seeds: Range<u64>) -> Result<(), String> {
     let mut used = Lane::new(&NOTHING);
     for (((seed, first), second), mirror) in seeds.clone().zip(&all).zip(&others).zip(all.iter().rev()) {
         same(seed, "on another thread", first, second)?;
-        // Run another seed first: what it leaves in the database must not affect the next run.
+        // First run the seed from the opposite end of the range: what it leaves in the database must not affect the
+        // next run. Its trace is not kept, which must not change the number of trace lines.
         let other = seeds.end - 1 - (seed - seeds.start);
         if used.seed(other, false).lines != mirror.lines {
             return Err(format!("seed {other} runs otherwise where nobody keeps its trace"));

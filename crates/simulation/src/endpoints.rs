@@ -44,14 +44,14 @@ pub struct SimRequest {
     pub is_permissive: bool,
     /// The `Origin` header, for a form that a web page posts.
     pub origin: Option<&'static str>,
-    /// Id, timestamp and signature of an event.
+    /// The id, timestamp and signature headers of a provider's webhook request.
     pub signature: Option<[String; 3]>,
 }
 
 /// A response's status and body, or `None` after a crash or timeout.
 pub type Responded = Option<(u16, Json)>;
 
-/// Makes a request to some instance, and waits for its response.
+/// Sends a request to a random instance, and waits for its response. While faults are on, the handler may crash.
 pub async fn send_request(sim: &Rc<Sim>, role: Role, what: &SimRequest) -> Responded {
     let (_, instance) = sim.any_instance();
     let crashes_in = sim.mix().and_then(|mix| {
@@ -73,9 +73,11 @@ pub async fn request_instance(
     let worker = Worker::new(sim, role, instance);
     let invocation = worker.who.invocation;
     sim.note(|| format!("{} to #{invocation} ({})", what.path, instance.program.name()));
+    // `None` while the handler runs, `Some(None)` after a crash, and `Some(Some(..))` once it has responded.
     let responded: Rc<RefCell<Option<Responded>>> = Rc::default();
     let (cut, world) = (Rc::clone(&responded), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+        // Count the crash for the coverage report.
         world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
         cut.borrow_mut().get_or_insert(None);
@@ -110,6 +112,7 @@ async fn handle(worker: &Worker, instance: Instance, what: &SimRequest, response
         };
         let decisions = consume_events(worker, &config, &Cloudflare, &[event]).await;
         apps::wake(&worker.sim);
+        // Express the queue decision as an HTTP status, so that callers treat both transports alike.
         let status = match decisions[..] {
             [AckOrRetry::Acknowledge] => 200,
             // Too early: a provider call is still running whose response may identify the event's mail.
@@ -156,7 +159,8 @@ async fn handle(worker: &Worker, instance: Instance, what: &SimRequest, response
         apps::wake(&worker.sim);
     }
     if response.sweeps {
-        // The sweep is the relay's work, so it runs in that role and the relay's invariants apply.
+        // A sweep queues the mails that are due. That is normally done by the relay (the cron job), so it runs in that
+        // role and the relay's invariants apply.
         let relay = Worker::new(&worker.sim, Role::Relay, instance);
         sweep(&relay, &relay.broker(), &relay.config()).await;
     }

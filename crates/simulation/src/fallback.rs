@@ -45,7 +45,7 @@ pub struct Routes {
 }
 
 impl Routes {
-    /// The families with `at_least_once`.
+    /// The families (mail types) with `at_least_once`, which prefer a possible duplicate to a possibly lost mail.
     pub const fn twice(self) -> &'static [&'static str] {
         if self.at_least_once {
             &["invitation", "notice"]
@@ -88,6 +88,7 @@ impl Fallback {
         }
         let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != own));
         let other = choices.one(Subject::Routes, &others);
+        // The last two kinds of outage refuse the mails themselves, so only the fallback gets them.
         let mut down = BTreeMap::from([(own, choices.one(SUBJECT, &OUTAGES[..4]))]);
         down.extend(
             choices
@@ -95,6 +96,7 @@ impl Fallback {
                 .then(|| (other, choices.one(SUBJECT, &OUTAGES))),
         );
         for (provider, kinds) in &mut down {
+            // `PROVIDERS[2..]` is SES and SMTP.
             if PROVIDERS[2..].contains(provider) && choices.chance(Subject::Routes, 500) {
                 *kinds = choices.one(Subject::Routes, &MORE_OUTAGES);
             }
@@ -115,7 +117,8 @@ impl Fallback {
         }
     }
 
-    /// The configuration for a scripted run, which makes no random decisions.
+    /// The configuration for a scripted run, which makes no random decisions. Only `SecondCopy`, the profile that tests
+    /// `at_least_once`, has a fallback.
     pub fn calm(profile: Profile) -> Self {
         let has_one = profile == Profile::SecondCopy;
         Self {
@@ -140,6 +143,7 @@ impl Fallback {
         }
     }
 
+    /// Whether this version of the Worker sets `FALLBACK_PROVIDER`.
     pub const fn is_set_in(&self, program: Program) -> bool {
         self.versions[match program {
             Program::First => 0,
@@ -150,6 +154,7 @@ impl Fallback {
 
     /// Returns the fault and its name for the next call to `provider`, if that provider has an outage.
     pub fn fault_of(&self, sim: &Sim, provider: &str) -> Option<(Fault, &'static str)> {
+        // `quiet` is set once the run's fault phase is over.
         let is_on = !sim.quiet.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
         let kinds = self.down.get(provider).filter(|_| is_on);
         let in_the_scene = self.in_the_scene.borrow().get(provider).copied();

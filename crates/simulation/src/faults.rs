@@ -97,7 +97,7 @@ pub const QUEUE: [&str; 6] = [
     "queue: input that nobody understands",
 ];
 
-/// Crashes, outages, and faults of cron, clocks and callers.
+/// Crashes ("death"), outages, and faults of cron, clocks and callers. "Other meaning" is a key reused with other data.
 pub const OTHER_FAULTS: [&str; 13] = [
     "death: at an await",
     "death: of an instance with all it does",
@@ -207,6 +207,7 @@ impl Outage {
 }
 
 impl Mix {
+    /// Selects a run's faults. Each `chance` is the number of runs in 1,000 that enable a kind of fault.
     pub fn draw(choices: &Choices) -> Self {
         let setting = Subject::Setting;
         let mut mix = Self::default();

@@ -45,6 +45,7 @@ impl Find {
             field("fixed by", &self.fixed_by),
             field("seed", &self.seed.to_string()),
         ];
+        // Writing to a `String` cannot fail.
         assert!(written.iter().all(Result::is_ok), "a text takes everything");
         for (name, tape) in NAMES.iter().zip(&self.tapes) {
             if !tape.is_empty() {
@@ -78,6 +79,7 @@ impl Find {
             tapes: Tapes::default(),
             trace: trace.lines().map(|line| line.trim_start().to_owned()).collect(),
         };
+        // The fields above were removed as they were read, so all remaining ones must be tapes.
         for (name, tape) in fields {
             let subject = name
                 .strip_prefix("tape ")
@@ -128,7 +130,8 @@ pub fn keep(folder: &Path, name: &str, find: &Find) -> Result<PathBuf, String> {
     Ok(path)
 }
 
-/// Replays every find in a folder. Returns their number, and a message for each violation or invalid file.
+/// Replays every find in a folder. Returns their number, and a message for each violation or invalid file. `planted` is
+/// a bug to insert on purpose, or `NOTHING`.
 pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) {
     let (mut lane, mut wrong) = (Lane::new(planted), Vec::new());
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
@@ -144,6 +147,7 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
                 wrong.push(format!("{name}: say \"why\" and \"fixed by\" in {}", path.display()));
             }
             Ok(find) => {
+                // `false`: the trace is not needed.
                 let ran = lane.tapes(&find.tapes, false);
                 let broken = ran
                     .broken
@@ -175,6 +179,7 @@ pub fn check_text() {
          tape latency: 0 5\ntrace:\n  00:00:00.001 #1 dies\n"
     );
     assert_eq!(Find::read(&find.text()), Ok(find.clone()));
+    // Each case replaces `from` with `to` in the valid text, and expects this error.
     for (from, to, error) in [
         ("trace:", "steps:", "there is no \"trace:\""),
         ("panic", "I13", "nothing is called I13"),
@@ -191,6 +196,7 @@ pub fn check_text() {
 /// Self-test: a saved run fails while a deliberately planted bug is present, and passes without that bug.
 pub fn check_replay() {
     let folder = tempfile::tempdir().expect("a folder");
+    // With this bug, the consumer acknowledges messages that need a retry. Find the first seed that exposes it.
     let (bug, kind) = (&super::shrink::FORGETS, Kind::Promise(super::shrink::FORGETS.breaks));
     let (seed, ran) = super::shrink::first_broken(&mut Lane::new(bug), kind, 0);
     let mut find = Find {
@@ -202,16 +208,19 @@ pub fn check_replay() {
         trace: Vec::new(),
     };
     assert!(keep(folder.path(), "../up", &find).is_err());
+    // A find without a `why` can be saved, but its replay reports one problem in one file.
     keep(folder.path(), "no-reason", &find).expect("a good name");
     let (count, wrong) = replay(folder.path(), bug);
     assert_eq!((count, wrong.len()), (1, 1));
     assert!(wrong[0].contains("say \"why\""), "{wrong:?}");
+    // An existing file is never overwritten.
     find.why = "everything was acknowledged".to_owned();
     assert!(
         keep(folder.path(), "no-reason", &find).is_err(),
         "never over another one"
     );
     std::fs::remove_file(folder.path().join("no-reason.txt")).expect("its file");
+    // The complete find fails with the bug, and passes without it.
     keep(folder.path(), "forgets", &find).expect("a good name");
     let (_, wrong) = replay(folder.path(), bug);
     assert!(

@@ -21,7 +21,7 @@ use super::schedule::{self, TICK_MS};
 use super::setting::{Fact, MARKER, Program, Setting, fact_of, hash_of};
 use super::sim::Sim;
 
-/// The family with the option `requested`, whose mails are sent despite a complaint about another family.
+/// The family (mail type) with the option `requested`, whose mails are sent despite a complaint about another family.
 pub const REQUESTED_FAMILY: &str = "notice";
 /// `ALLOWED_RECIPIENTS`, where it is set.
 pub const ALLOWED: &str = "@example.org";
@@ -37,7 +37,7 @@ const FACTS_FROM: u32 = 500;
 const LATER_MS: i64 = 300_000;
 /// The most attempts that an app makes for one request.
 const ATTEMPTS_MAX: u32 = 5;
-/// The hour after which the relay deletes an unused file, plus a minute, in ms.
+/// The hour after which the cron job deletes an unused file, plus a minute, in ms.
 const GRACE_MS: i64 = 3_660_000;
 
 /// One run's options for these features.
@@ -62,6 +62,7 @@ impl Whole {
 impl Setting {
     /// Randomly enables these features, and replaces all facts but the first with ones that use them.
     pub fn perhaps_whole(mut self, choices: &Choices) -> Self {
+        // Runs with a large backlog (`crowd`) are left as they are.
         if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
             return self;
         }
@@ -72,6 +73,7 @@ impl Setting {
             let not_before = waits.then_some(self.start_ms + LATER_MS);
             self.facts.push(fact(choices, number, family, not_before));
         }
+        // The facts above use the numbers 0 to 2. Up to three more go through Resend's API.
         let emails = 3..3 + choices.below(SUBJECT, 4);
         let is_restricted = choices.chance(SUBJECT, 250);
         self.whole = Whole {
@@ -85,15 +87,17 @@ impl Setting {
     }
 }
 
-/// The address of a person as this fact spells it.
+/// A person's address, capitalised for this fact: `Person` for fact 0, `pErson` for fact 1, and so on.
 fn address(person: usize, fact: u32) -> String {
     let mut word = "person".to_owned();
     word[fact as usize..=fact as usize].make_ascii_uppercase();
     format!("{MARKER}.{word}.{person}{}", PEOPLE[person])
 }
 
+/// Draws a fact that may have further recipients and, if it is a `report`, large attachments.
 fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option<i64>) -> Fact {
     let mut fact = fact_of(FACTS_FROM + number, family, (not_before, None), true);
+    // Facts 0 and 1 share their first recipient, so that a complaint about one concerns the other.
     let (first, intent) = (number as usize / 2, &mut fact.intent);
     fact.to = address(first, number);
     intent["to"] = json!([fact.to]);
@@ -106,6 +110,7 @@ fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option
             }
         }
     }
+    // Randomly make each of a report's two attachments just too large to count as a small file.
     for position in 0..intent["attachments"].as_array().map_or(0, Vec::len) {
         if choices.chance(SUBJECT, [600, 150][position]) {
             let bytes = [number as u8, position as u8].repeat(SMALL_FILE_BYTES_MAX / 2 + 1);
@@ -113,12 +118,13 @@ fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option
                 Bytes::from(&bytes[..]).base64_pieces().collect::<String>().into();
         }
     }
+    // The conflicting variant: the same key with different content.
     fact.other = fact.intent.clone();
     fact.other["content"]["text"] = json!("Other news.");
     fact
 }
 
-/// A fact whose intent is a mail in Resend's form.
+/// Draws a fact whose request has Resend's format. Those based on a `report` have attachments.
 fn email(choices: &Choices, number: u32) -> Fact {
     let like = if choices.chance(SUBJECT, 250) {
         "report"
@@ -142,6 +148,7 @@ pub fn start(sim: &Rc<Sim>) {
     super::ports::take_memory(sim);
     let active = u32::try_from(sim.setting.active_ms).expect("hours");
     let some_time = || i64::from(sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[20_000, active])));
+    // Send the request once or twice, or not at all if it has no mails.
     for _ in 0..(1 + sim.choices.below(SUBJECT, 2)) * u32::from(!whole.emails.is_empty()) {
         let (world, at) = (Rc::clone(sim), some_time());
         sim.kernel.spawn(0, async move {
@@ -159,7 +166,8 @@ pub fn start(sim: &Rc<Sim>) {
             if !forgets {
                 world.suppress(&to);
             } else if world.letterbox_rows.borrow().is_empty() {
-                // Skipped in runs with a letterbox: forgetting would delete quarantine entries that are checked later.
+                // Skipped if apps write requests directly into the database (the letterbox): forgetting would delete
+                // the records of refused ones, which are checked later.
                 forget(&world, &to).await;
             }
         });
@@ -194,6 +202,7 @@ async fn send_emails(sim: &Rc<Sim>) {
             Some((200, response)) => {
                 sim.oracle.report().event(event);
                 for (position, fact) in facts.iter().enumerate() {
+                    // A batch's response lists the ids under `data`, while a single mail's has its id at the top.
                     let id = &response["data"].get(position).unwrap_or(&response)["id"];
                     let id = id.as_str().unwrap_or_default();
                     sim.oracle.told(&fact.name, id, asked_at, sim.now());
@@ -223,6 +232,7 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
     {
         return;
     }
+    // Check the mails that were sent before the erasure, except those that an operator only declared sent.
     for row in rows
         .values()
         .filter(|row| row.status == "sent" && row.cause != "verdict_sent")
@@ -268,6 +278,7 @@ impl Fact {
     pub fn truth(&self, config: &Config) -> ExpectedMail {
         let list = |name: &str| self.intent[name].as_array().into_iter().flatten();
         let text = |value: &Json| value.as_str().expect("a text").to_owned();
+        // Skip the first address, which is `self.to` and is added below.
         let others = ["to", "cc", "bcc"]
             .into_iter()
             .flat_map(|field| list(field).map(move |one| (field, text(one))))

@@ -39,8 +39,8 @@ const FACTS_FROM: u32 = 3_000;
 const WITHIN_MS: u32 = 40;
 /// An injected crash happens within this many awaits: the arrival, two waits, and a round trip.
 const AWAITS: u32 = 5;
-/// The time allowed for a response without faults, in ms. It covers two crashed group leaders and a separate
-/// transaction.
+/// The time allowed for a response without faults, in ms. It covers two crashes of a group's leader (the request that
+/// runs the shared transaction), and then a separate transaction.
 const RESPONSE_MS: i64 = 3_000;
 /// When the events come, in ms after the requests: while the calls run, or after them.
 const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];
@@ -62,6 +62,7 @@ impl Sharing {
 /// Adds a call to a group of its isolate, and counts the case for the report. `None` means that it runs alone.
 pub fn join(sim: &Sim, isolate: u64, mut call: Call, now: Millis) -> Option<Member> {
     let (mut all, kernel) = (sim.sharing.0.as_ref()?.borrow_mut(), Rc::clone(&sim.kernel));
+    // A hook for bugs that are planted to test the simulation. Normally it does nothing.
     (sim.planted.call)(&mut call);
     let groups = all
         .entry(isolate)
@@ -69,6 +70,7 @@ pub fn join(sim: &Sim, isolate: u64, mut call: Call, now: Millis) -> Option<Memb
     let (lane, member) = (call.lane.clone(), groups.join(call, now));
     match &member {
         None => sim.oracle.report().event("group: a call ran alone"),
+        // Any place after the first means that the call shares a transaction. The lane is its kind of work.
         Some(member) if member.place() > 0 => sim.oracle.report().event(match lane.as_str() {
             "publications" => "group: of publications",
             "ordinary events" => "group: of ordinary events",
@@ -114,6 +116,7 @@ pub fn start(sim: &Rc<Sim>) {
 /// Runs the rush that follows the fault phase.
 pub fn play(sim: &Rc<Sim>) {
     if has_rushes(sim) && !recovery::has_other_delays(sim) {
+        // Disable slow round trips, because response times are checked.
         sim.recovery.is_timed.set(true);
         sim.kernel.spawn(0, rush(Rc::clone(sim), true));
         scenes::wait(sim, 2 * EVENTS_AFTER_MS[0]);
@@ -132,9 +135,11 @@ struct Caller {
     /// Whether no other request has its fact.
     is_only: bool,
     crashes_in: Option<u32>,
+    /// Whether random faults are off, so that the request must succeed promptly.
     is_quiet: bool,
 }
 
+/// Sends one rush to the first instance. `is_quiet` selects the second rush, which has its own facts and keys.
 async fn rush(sim: Rc<Sim>, is_quiet: bool) {
     sim.note(|| "a rush".to_owned());
     let (choices, instance, mut facts) = (&sim.choices, sim.instances.borrow()[0], Vec::new());
@@ -193,6 +198,7 @@ pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, event_ty
         .oracle
         .row_of(&fact.name)
         .filter(|_| gets_provider_events(sim, fact));
+    // Look up each accepted message in all provider accounts. The `true` below tags the event with its mail's id.
     let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
     for id in row.iter().flat_map(|row| sim.oracle.mails_of(&row.id)) {
         for scope in scopes
@@ -216,6 +222,8 @@ impl Caller {
         };
         let (path, body) = match self.key {
             None => ("/v1/intents", json!({ "intents": [intent] })),
+            // The conflicting intent differs only in the recipient's name, so use that as the text to keep the
+            // conflict.
             Some(_) => (
                 "/emails",
                 json!({ "from": "App <app@example.com>", "to": self.fact.to,
@@ -237,6 +245,7 @@ impl Caller {
 
     fn check_response(&self, sim: &Sim, responded: Responded, asked_at: i64) {
         let (oracle, name) = (&sim.oracle, &self.fact.name);
+        // Status 0 stands for no response.
         let ((status, body), row) = (responded.unwrap_or((0, Json::Null)), oracle.row_of(name));
         let is_contested = oracle.stated_both([name.as_str()].into_iter());
         match status {
@@ -250,6 +259,7 @@ impl Caller {
                 }
             }
             409 if !is_contested => oracle.violation(I2, format!("{name} was refused for another's conflict")),
+            // These two errors promise that nothing was recorded, and no other request can have recorded this fact.
             _ if self.is_only
                 && row.is_some()
                 && (body["code"] == "database_busy" || body["code"] == "database_refused") =>
@@ -267,6 +277,7 @@ impl Caller {
             if !(200..300).contains(&status) || ms > RESPONSE_MS {
                 oracle.violation(G1, format!("{name} did nothing wrong, and got {status} after {ms} ms"));
             } else if ms > 1_000 {
+                // Without faults, such a delay shows that the request waited for a crashed leader.
                 oracle.report().event("group: a caller outlived its leader");
             }
         }

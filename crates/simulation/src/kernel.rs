@@ -22,6 +22,7 @@ pub type TaskId = u64;
 type Work = Pin<Box<dyn Future<Output = ()>>>;
 
 struct Task {
+    /// The task's future. `None` while it is being polled.
     work: Option<Work>,
     /// The Worker instance whose crash kills this task. 0 marks the simulation's own tasks, which never crash.
     group: u64,
@@ -32,6 +33,7 @@ struct Task {
     ready: Arc<Ready>,
 }
 
+/// A task's waker: a flag which says that the task needs a poll.
 struct Ready(AtomicBool);
 
 impl Wake for Ready {
@@ -40,6 +42,7 @@ impl Wake for Ready {
     }
 }
 
+/// A scheduled wake-up. `fired` is shared with the `Sleep` future that waits for it.
 struct Sleeper {
     waker: Waker,
     fired: Rc<Cell<bool>>,
@@ -53,8 +56,10 @@ pub type Scheduler = Box<dyn FnMut(&[TaskId]) -> usize>;
 #[derive(Default)]
 pub struct Kernel {
     now: Cell<i64>,
+    /// The last id given to a task or sleeper.
     order: Cell<u64>,
     tasks: RefCell<BTreeMap<TaskId, Task>>,
+    /// The time and id of each sleeper, earliest first. Equal times wake in the order of their creation.
     heap: RefCell<BinaryHeap<Reverse<(i64, u64)>>>,
     sleepers: RefCell<BTreeMap<u64, Sleeper>>,
     running: Cell<TaskId>,
@@ -246,6 +251,7 @@ impl Kernel {
         true
     }
 
+    /// Removes the sleeper to wake next, and returns it with its time.
     fn pop(&self) -> Option<(i64, Sleeper)> {
         let mut heap = self.heap.borrow_mut();
         let mut sleepers = self.sleepers.borrow_mut();
@@ -283,6 +289,7 @@ impl Kernel {
         }
     }
 
+    /// Polls a task if it was woken. The future is taken out of `tasks` meanwhile, because it may spawn or kill tasks.
     fn poll(self: &Rc<Self>, id: TaskId) {
         let (work, ready) = match self.tasks.borrow_mut().get_mut(&id) {
             Some(task) => (task.work.take(), Arc::clone(&task.ready)),

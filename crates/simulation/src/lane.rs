@@ -40,6 +40,7 @@ impl Kind {
             .find(|kind| kind.name() == name)
     }
 
+    /// The violated invariant in words.
     pub const fn promise(self) -> &'static str {
         match self {
             Self::Promise(invariant) => invariant.promise(),
@@ -131,6 +132,7 @@ impl Lane {
     pub fn run(&mut self, choices: Choices, keep_trace: bool) -> Ran {
         let planted = self.planted;
         let store = self.store.take().unwrap_or_else(|| Rc::new(self.open()));
+        // Clones share their state, so this one still has the recorded decisions after a panic.
         let made = choices.clone();
         IS_IN_RUN.set(true);
         let outcome = catch_unwind(AssertUnwindSafe(|| run::run(choices, &store, planted, keep_trace)));

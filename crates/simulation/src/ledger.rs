@@ -1,7 +1,7 @@
 //! Adds features to a simulated run that stress duplicate detection.
 //!
-//! - App-chosen `id`s that several intents share.
-//! - Revisions of one mail, each with a secret link.
+//! - App-chosen `id`s that several intents (requests for a mail) share.
+//! - Revisions: corrected versions of one mail, each with a secret link.
 //! - Replays: intents that are submitted through the bulk replay API.
 //! - Backfills, which record a mail as sent by another system, while apps submit the same mail.
 //!
@@ -26,7 +26,7 @@ use super::times::Times;
 
 const DAY: i64 = 86_400_000;
 
-/// The family whose mails carry a secret link, which is different in every request.
+/// The family (mail type) whose mails carry a secret link, which is different in every request.
 pub const SECRET_FAMILY: &str = "renewal_notice";
 /// The prefix of that link.
 pub const LINK: &str = "https://example.org/cancel?t=";
@@ -85,7 +85,8 @@ fn revised(number: usize, revision: u32, start: i64) -> Fact {
         "{MARKER}.{}@example.org",
         ["rest", "REST", "else"][revision as usize % 3]
     );
-    // This opens the send window from a day before the start of the run until a day after it.
+    // A renewal notice may be sent from three days to one day before the charge. So this window runs from a day before
+    // the start of the run until a day after it.
     let charge = start + 2 * DAY;
     let intent = json!({
         "family": SECRET_FAMILY, "to": to, "revision": revision,
@@ -94,6 +95,7 @@ fn revised(number: usize, revision: u32, start: i64) -> Fact {
         "data": { "company": "Example", "customerName": "Ada", "plan": "Tea", "renewsOn": "soon", "amount": "EUR 1",
             "manageUrl": "https://example.org/manage" }
     });
+    // The conflicting variant: the same key with different data.
     let mut other = intent.clone();
     other["data"]["plan"] = json!("Coffee");
     Fact {
@@ -137,6 +139,7 @@ pub async fn take(
 ) -> Result<(Vec<Replayed>, Accepted), IntakeError> {
     let mut intents = intents.to_vec();
     for intent in &mut intents {
+        // A hook for bugs that are planted to test the simulation. Normally it does nothing.
         (worker.sim.planted.replayed)(batch, intent);
     }
     let body = json!({ "batch": batch, "intents": intents }).to_string();
@@ -170,6 +173,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
+/// Records the fact's mail as sent by another system, and reports to the oracle whether that created its row.
 async fn backfill(sim: &Rc<Sim>, fact: &Fact) {
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Intake, instance);

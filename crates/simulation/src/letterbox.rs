@@ -1,8 +1,10 @@
-//! Simulated apps that use the letterbox, a table into which an app writes intents in its own transaction.
+//! Simulated apps that use the letterbox, a table into which an app writes intents (requests for a mail) in its own
+//! transaction.
 //!
 //! They write some of the run's *facts* (business events that must each lead to at most one mail), which other callers
-//! also submit by HTTP. Some then call `/v1/wake`; most leave the row to the relay. At the end, a lost row is reported
-//! to the oracle, the invariant checker, as a violation of I1 (nothing accepted is lost).
+//! also submit by HTTP. Some then call `/v1/wake` to have the row processed at once; most leave it to the cron job. At
+//! the end, a lost row is reported to the oracle, the invariant checker, as a violation of I1 (nothing accepted is
+//! lost).
 
 use std::rc::Rc;
 
@@ -20,7 +22,7 @@ use super::sim::Sim;
 const RUNS_PERMILLE: u32 = 300;
 /// How many facts in 1,000 such a run writes into the letterbox.
 const FACTS_PERMILLE: u32 = 400;
-/// Keeps the caller numbers in the secret links of letterbox rows apart from those of HTTP requests.
+/// Some mails have a secret link that contains a caller number. This offset keeps ours apart from HTTP callers'.
 const MINTED_FROM: u64 = 1_000_000;
 
 /// Starts the apps of a run.
@@ -50,6 +52,7 @@ pub fn start(sim: &Rc<Sim>) {
 /// Writes a fact into the letterbox. With `other`, writes its conflicting intent: the same key with different data.
 pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     sim.oracle.stated(&fact.name, other);
+    // Hash the row's id into a caller number, so that each row has its own secret link.
     let number = id
         .bytes()
         .fold(MINTED_FROM, |sum, byte| sum * 7 % 1_000_003 + u64::from(byte));
@@ -79,7 +82,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     }
 }
 
-/// Whether every letterbox row has become a mail or has been refused.
+/// Whether every letterbox row has either a mail id or a refusal code.
 pub fn are_closed(sim: &Rc<Sim>) -> bool {
     sim.letterbox_rows
         .borrow()
@@ -98,6 +101,8 @@ pub fn end(sim: &Rc<Sim>) {
             }
             (None, Some(code)) => {
                 sim.oracle.report().event("letter: refused");
+                // A refusal is valid for a real conflict, for a mail type that a rolled-back version lacks, or for a
+                // new mail in a run whose deployments change the settings.
                 let contradicted =
                     code == "key_known_with_other_meaning" && sim.oracle.stated_both([fact.as_str()].into_iter());
                 let too_old = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
@@ -118,4 +123,5 @@ pub fn end(sim: &Rc<Sim>) {
     }
 }
 
+/// Counts a letterbox row's entries in the quarantine (`parking`), where operators see refused input.
 const QUARANTINED: &str = "SELECT count(*) FROM parking WHERE hash = 'box-' || ?1";

@@ -1,8 +1,11 @@
 //! A scenario at the end of some simulated runs: a provider outage for an app with little traffic.
 //!
 //! The app sends one mail every three minutes while its provider keeps failing in the same way. Nothing else fails, the
-//! relay ticks every minute, and no operator helps. The oracle (the invariant checker) records the provider calls of
-//! each mail, here called a *fact*. These invariants are checked against that record:
+//! cron job runs every minute (a *tick*), and no operator helps. The Worker should pause the provider, and *probe* it
+//! with a health check or a single mail until it works again.
+//!
+//! The oracle (the invariant checker) records the provider calls of each mail, here called a *fact*. These invariants
+//! are checked against that record:
 //!
 //! - A1: A mail fails only by a refusal that is about that mail.
 //! - A3: A mail that was certainly not accepted goes out soon while some provider works. With `at_least_once`, so does
@@ -99,13 +102,15 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         family: sim.choices.one(SUBJECT, &[PLAIN_FAMILY, "invitation"]),
         facts: Vec::new(),
     };
+    // A provider in this map fails every call with the given fault.
     let down = &sim.setting.fallback.in_the_scene;
     sim.recovery.is_timed.set(true);
     if is_untimed {
         // Rate limits or pauses may rightly delay the mail, so check only that it is sent eventually.
         down.borrow_mut().extend(fallback.map(|_| (own, Kind::InvalidKey)));
         let fact = scene.new_mail();
-        // A tick may revive a dead letter with two reply addresses, which Cloudflare cannot send. Do not wait for it.
+        // A tick may retry an earlier mail that was given up. If that has two reply addresses, Cloudflare cannot send
+        // it, so do not wait for it.
         run::settle_all_but(sim, |row| {
             let content = sim
                 .store
@@ -114,6 +119,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         });
         sim.oracle.check_sent(&fact, A3, "although a provider works");
     } else {
+        // First let any pause from the fault phase end, so that the outage starts from a healthy state.
         scene.check_return_to_primary();
         scene.check_refused_mail();
         sim.note(|| format!("an outage of {own} begins"));
@@ -121,6 +127,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         down.borrow_mut()
             .extend(sandboxed_fallback.map(|fallback| (fallback, Kind::Conflict)));
         let began = sim.now();
+        // The outage lasts 3, 12 or 39 minutes. The longest exceeds F2's half hour.
         for _ in 0..sim.choices.one(SUBJECT, &[1, 4, 13]) {
             scene.sends_in_the_outage(began);
         }
@@ -197,6 +204,7 @@ impl Scene<'_> {
             );
         }
         let is_in_doubt = self.is_in_doubt(&fact);
+        // This fault only delays the last reply, so a client that waits long enough is never in doubt.
         if is_in_doubt && (self.own, self.fault) == ("smtp", Kind::Slow) {
             sim.oracle
                 .violation(A3, format!("nobody has waited for the last reply to {fact}"));
@@ -206,6 +214,7 @@ impl Scene<'_> {
                 sim.oracle.check_sent(&fact, A3, "although the fallback works");
             }
             sim.oracle.report().checked(F2);
+            // One mail may end up in doubt at the start of the outage, and one more every half hour.
             let allowed = 1 + (began - since) / (BLIND_TICKS * TICK_MS);
             if is_in_doubt && self.facts.iter().filter(|fact| self.is_in_doubt(fact)).count() as i64 > allowed {
                 let how = if was_paused {
@@ -233,7 +242,7 @@ impl Scene<'_> {
                 .iter()
                 .any(|call| call.accepted || call.is_unclear())
         };
-        // Greylisting concerns the recipient, so it uses up the mail's attempts.
+        // For SMTP, `NoContent` simulates greylisting. That concerns the recipient, so it uses up the mail's attempts.
         let is_greylisting = (self.own, self.fault) == ("smtp", Kind::NoContent);
         let ticks = if is_greylisting {
             GREYLISTED_TICKS
@@ -257,11 +266,13 @@ impl Scene<'_> {
         run::run_until(self.sim, end.unwrap_or_default());
     }
 
-    /// Checks F3 while all providers work. A health check must end the pause or, if it is inconclusive, the next mail.
+    /// Checks F3 while all providers work. The pause must be ended by a health check or, failing that, by the next
+    /// mail.
     fn check_return_to_primary(&mut self) {
         let sim = self.sim;
         self.waits_for_the_pauses();
         self.ticks(APART_TICKS, || sim.store.pauses().is_empty());
+        // If a pause remains, wait until it allows a mail as its probe.
         if let Some(at) = sim
             .store
             .pauses()

@@ -1,4 +1,4 @@
-//! Simulated operators who pause all mail or one family through the API, and lift the pause again.
+//! Simulated operators who pause all mail or one family (mail type) through the API, and lift the pause again.
 //!
 //! To provoke races, they wait for critical moments, such as a running provider call. They inform the oracle, the
 //! simulation's invariant checker, which verifies that nothing is sent during a pause.
@@ -27,11 +27,11 @@ const BUSY_MS: u32 = 240_000;
 enum Moment {
     /// No waiting.
     Now,
-    /// A consumer has claimed a mail.
+    /// A queue consumer has claimed (locked) a mail in order to send it.
     Claimed,
     /// A provider call is running.
     Calling,
-    /// A probe is testing whether a pause can end.
+    /// A trial call is testing whether a pause can end.
     Probing,
     /// A mail is waiting for a pause to end.
     Waiting,
@@ -67,6 +67,7 @@ async fn operator(sim: &Rc<Sim>) {
     let about = Subject::RateLimits;
     let scope = sim.choices.one(about, &SCOPES);
     for _ in 0..=sim.choices.below(about, 2) {
+        // The last two moments need an existing pause. `quiet` means that the fault phase ended during the wait.
         moment(sim, &MOMENTS[..3]).await;
         if sim.quiet.get() {
             return;
@@ -86,6 +87,7 @@ async fn moment(sim: &Rc<Sim>, kinds: &[Moment]) {
     let kind = sim.choices.one(about, kinds);
     let after = sim.choices.one(about, &[0, 0, 5, 20, 200]);
     for _ in 0..POLLS_MAX {
+        // Whether some mail has this status and cause. An empty cause matches any.
         let has = |status: &str, cause: &str| {
             let rows = sim.oracle.rows();
             let mut alike = rows.values().filter(|row| row.status == status);
@@ -116,7 +118,7 @@ async fn pause(sim: &Rc<Sim>, scope: &'static str, lasts: i64) {
     }
 }
 
-/// Lifts a pause, as an operator does.
+/// Lifts a pause, as an operator does. 404 is tolerated, because the pause may already be gone.
 pub async fn lift(sim: &Rc<Sim>, scope: &'static str) {
     sim.oracle.lift_requested(scope);
     let path = format!("/v1/pauses/{scope}/lift");

@@ -1,8 +1,12 @@
 //! Simulated people who call the API while mails are being sent.
 //!
-//! Operators resolve `unknown` mails, retry dead letters, purge the queue, suppress addresses and replay quarantined
-//! input. Apps cancel mails, and recipients unsubscribe. The oracle, the simulation's invariant checker, supplies the
-//! mails' rows and what the provider really accepted. A valid request that is refused counts as a violation of I1.
+//! Operators resolve `unknown` mails (which may or may not have been sent), retry dead letters (mails that were given
+//! up), purge the queue (cancel in bulk), suppress addresses and replay quarantined input. Apps cancel mails, and
+//! recipients unsubscribe.
+//!
+//! The oracle, the simulation's invariant checker, supplies the mails' rows and what the provider really accepted. A
+//! valid request that is refused violates I1 (nothing is lost), unless its status is listed as tolerated, as in
+//! `&[409]`.
 
 use std::rc::Rc;
 
@@ -141,6 +145,7 @@ async fn act(sim: &Rc<Sim>) {
                 json!({ "scope": scope, "limit": 1 + sim.choices.below(Subject::EventsAndPeople, 3), "note": "over" });
             let path = "/v1/queues/main/purge".to_owned();
             post_operation(sim, "operator: purges", path, &order, &[]).await;
+            // Undo some of the purges. The condition is only a way to select them.
             if scope == "pending" || order["limit"] == 1 {
                 undo(sim).await;
             }
@@ -163,6 +168,7 @@ async fn act(sim: &Rc<Sim>) {
 async fn undo(sim: &Rc<Sim>) {
     sim.kernel.sleep(RETRY_MS).await;
     let rows = sim.oracle.rows();
+    // An even `seq` selects about half of the mails.
     let has_ended = |row: &&OutboxRow| (row.cause == "purged" || row.status == "failed") && row.seq % 2 == 0;
     if let Some(row) = rows.values().find(has_ended) {
         send_again(sim, &row.id).await;
@@ -239,6 +245,7 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     let order: Json = serde_json::from_str(order).expect("an order is JSON");
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
+        // The mail's id in `/v1/unknown/{id}/resolve`. If the response names a resent copy, the oracle checks it.
         let row = path.split('/').nth(3).unwrap_or_default().to_owned();
         let response = post_operation(&world, "operator: judges", path, &order, &[409]).await;
         if let Some(again) = response
@@ -250,8 +257,8 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     });
 }
 
-/// Posts an operation as an operator, with retries. Returns the body of a 2xx response, or of one whose status is in
-/// `also`.
+/// Posts an operation as an operator, with retries, and counts it under `name` in the coverage report. Returns the body
+/// of a 2xx response, or of one with a tolerated status.
 pub async fn post_operation(
     sim: &Rc<Sim>,
     name: &'static str,

@@ -58,7 +58,7 @@ impl Progress {
         self.done as f64 / self.began.elapsed().as_secs_f64().max(0.001)
     }
 
-    /// Whether it has taken so many minutes.
+    /// Whether the job has been running for at least this many minutes.
     pub fn took(&self, minutes: u64) -> bool {
         self.began.elapsed().as_secs() >= minutes.saturating_mul(60)
     }

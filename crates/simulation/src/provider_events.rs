@@ -35,7 +35,9 @@ const BINDINGS_EVENT: &str = "cf.email.sending.message.";
 /// How the provider's events behave in one run.
 pub struct Webhooks {
     active: Cell<bool>,
+    /// Which of the faults in `WEBHOOKS` are enabled.
     faults: [bool; WEBHOOKS.len()],
+    /// The number of event ids issued so far.
     ids: Cell<u64>,
 }
 
@@ -174,6 +176,7 @@ fn event(
     let at = sim.now();
     let kind = format!("email.{}", item.event_type);
     let (body, is_binding, is_named) = sim.with_provider(scope, |model| {
+        // "Binding" means that the mail went through Cloudflare, and not Resend.
         let sent = model.ledger().find(message_id);
         let is_binding = sent.is_some_and(|sent| sent.is_binding);
         // Resend's event about a cc or bcc recipient lists `to` instead. If `to` has a single address, the Worker
@@ -187,6 +190,7 @@ fn event(
             is_named,
         )
     });
+    // Convert the event to Cloudflare's format, which never has tags.
     let (body, tagged) = if is_binding {
         (
             event_of(&body?, &format!("{message_id}-{}-{at}", item.event_type))?,
@@ -212,7 +216,7 @@ fn event(
     Some((body, told))
 }
 
-/// Creates an event and delivers it with random faults: without tags (5), never (1) or twice (0).
+/// Creates an event and delivers it. It may lose its tags (fault 5), get lost (fault 1) or arrive twice (fault 0).
 async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &str) {
     let tagged = !draws_fault(sim, 5, 200);
     let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
@@ -248,7 +252,7 @@ async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item:
     send(sim, &event_id, &body, Some(told)).await;
 }
 
-/// Draws an event's delivery delay.
+/// Draws an event's delivery delay: none (fault 4), hours (fault 2), days (fault 3), or normally up to 3 s.
 fn wait_ms(sim: &Sim) -> i64 {
     if draws_fault(sim, 4, 400) {
         0
@@ -265,6 +269,7 @@ fn wait_ms(sim: &Sim) -> i64 {
 fn send_foreign_events(sim: &Rc<Sim>) {
     let time = Millis::new(sim.now()).to_string();
     let mut bodies = Vec::new();
+    // An event from another environment that names one of our mails.
     if draws_fault(sim, 6, 100) {
         let rows = sim.oracle.rows();
         let id = rows.keys().next().cloned().unwrap_or_default();
@@ -272,10 +277,12 @@ fn send_foreign_events(sim: &Rc<Sim>) {
             "email_id": "of-staging", "to": ["a@example.org"],
             "tags": { "sealpost_env": "staging", "sealpost_id": id } } }));
     }
+    // An event about a mail that the Worker never sent.
     if draws_fault(sim, 7, 100) {
         bodies.push(json!({ "type": "email.bounced", "created_at": time, "data": {
             "email_id": format!("unknown-{}", sim.now()), "to": ["b@example.org"], "bounce": { "type": "Permanent" } } }));
     }
+    // An unknown event type, and a body that is no event.
     if draws_fault(sim, 8, 100) {
         bodies.push(json!({ "type": "email.teleported", "created_at": time, "data": null }));
         bodies.push(json!(["what?"]));
@@ -309,6 +316,7 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<ReportedEv
             }
             // The signature expired on the way. The retry is signed again.
             Some(401) if sim.now() - signed_at > TOLERANCE_MS => {}
+            // Too early: the provider call that will identify the event's mail is still running.
             Some(425) => {}
             Some(status @ 400..=499) => {
                 let what = format!("a right event was refused with {status}");

@@ -95,6 +95,7 @@ impl Queue {
             due_at,
             deliveries,
         });
+        // Add up to 2 s of random latency, unless the fault phase is over (`quiet`).
         let wait = if sim.quiet.get() {
             1
         } else {
@@ -179,6 +180,7 @@ impl Queue {
                 instance.program.name()
             )
         });
+        // The await, from the first to the sixteenth, at which the consumer crashes, if it does.
         let crashes_in = sim.mix().and_then(|mix| {
             sim.choices
                 .chance(Subject::Crashes, mix.crash_permille)
@@ -186,10 +188,12 @@ impl Queue {
         });
         let (world, messages) = (Rc::clone(sim), batch.clone());
         let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+            // Count the crash for the coverage report.
             world.count_fault(OTHER_FAULTS[0]);
             world.note(|| format!("#{invocation} dies with {} messages", messages.len()));
             let queue = Self::of(&world, role);
             queue.consumers.set(queue.consumers.get() - 1);
+            // This deliberately planted bug has already acknowledged the messages, so they are lost.
             if world.planted.acknowledges_first {
                 return;
             }
@@ -202,7 +206,8 @@ impl Queue {
             .spawn_crashable(instance.group, crashes_in, Some(on_crash), handle(worker, role, batch))
     }
 
-    /// Takes the due messages and injects faults. The numbers are indexes into the fault list `QUEUE`.
+    /// Takes the due messages and injects faults, numbered as in `QUEUE`: 2 duplicates a message, 3 loses one, 4
+    /// reorders the batch, and 5 adds an invalid message.
     fn batch(&self, sim: &Rc<Sim>) -> Vec<Message> {
         let now = Millis::new(sim.now());
         let chance = |at: usize| {
@@ -266,7 +271,8 @@ impl Queue {
     }
 }
 
-/// Imitates the Worker's queue handler for one batch.
+/// Imitates the Worker's queue handler for one batch. The `planted` hooks do nothing unless a bug is inserted on
+/// purpose, to test the simulation.
 async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let sim = Rc::clone(&worker.sim);
     let config = worker.config();

@@ -1,5 +1,5 @@
-//! Gives some simulated runs rate limits that are low enough to delay mails: for the provider, for each family, or for
-//! each recipient domain. The `PACE_…` settings are these rate limits.
+//! Gives some simulated runs rate limits that are low enough to delay mails: for the provider, for each family (mail
+//! type), or for each recipient domain. The `PACE_…` settings are these rate limits.
 //!
 //! Some of these runs also submit a burst of *facts* (business events, one for each mail). The oracle, the invariant
 //! checker, compares the provider calls with the `Intervals` computed here.
@@ -30,7 +30,7 @@ pub enum Buckets {
     Provider,
     /// A mail to a domain every ten seconds.
     Domain,
-    /// A mail of a family every half minute, so that the relay queues four bulk mails at a time.
+    /// A mail of a family every half minute, so that the relay (the cron job) queues four bulk mails at a time.
     Family,
     /// Limits for the provider, domains and families together.
     Each,
@@ -62,6 +62,7 @@ impl Buckets {
         }
     }
 
+    /// Each family's mails per minute; 0 for no limit.
     const fn family_rate(self) -> u32 {
         match self {
             Self::AsTheProfile | Self::Provider | Self::Domain | Self::Defaults | Self::Tight => 0,
@@ -94,6 +95,7 @@ impl Setting {
         if !choices.chance(about, RATE_LIMITED_PERMILLE) || self.crowd > 0 {
             return self;
         }
+        // From `Provider` to `Each`. The last two are for runs with urgent mails.
         self.rate_limit = choices.one(about, &RATE_LIMITS[1..5]);
         if choices.chance(about, BURSTS_PERMILLE) {
             let count = 4 + choices.below(about, 6);
@@ -120,6 +122,7 @@ impl Setting {
 
 /// Submits the run's burst, if it has one, in a single request.
 pub fn start(sim: &Rc<Sim>) {
+    // A fact's name ends in its number, as in "fact 301".
     let is_in_burst = |fact: &&Fact| {
         let number = fact
             .name
@@ -170,6 +173,7 @@ impl Intervals {
         let version = setting.version(Program::First);
         // The rolled-back version lacks the family `invitation`, so that family's limit cannot be checked.
         let rolled_back = setting.programs.contains(&Program::RolledBack);
+        // The interval for `count` sends per period, rounded up.
         let every = |within: i64, count: u32| {
             if count == 0 {
                 0

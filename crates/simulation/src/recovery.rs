@@ -1,9 +1,9 @@
 //! A scenario at the end of some simulated runs: recovery from a pause.
 //!
-//! A wrong API key pauses some new mails (*facts*). The key is fixed, and an operator lifts the pause. The next probes,
-//! the calls that test whether the pause can end, may still fail. The oracle then checks invariant P4: every mail that
-//! met no fault itself is sent within seconds of the last fault. No relay tick runs meanwhile, because in production
-//! the next one may be a minute away.
+//! A wrong API key makes the Worker pause sending, so some new mails (*facts*) wait. The key is fixed, and an operator
+//! lifts the pause. The next probes, the calls that test whether the pause can end, may still fail. The oracle, the
+//! invariant checker, then verifies P4: every mail that met no fault itself is sent within seconds of the last fault.
+//! The cron job does not run meanwhile, because in production its next run may be a minute away.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -99,6 +99,7 @@ impl Recovery {
             ProbeFailure::Crash => (REDELIVERY_MS, "recovery: a prober died"),
             ProbeFailure::Provider(FaultKind::Refuse) => (0, "recovery: a probe was refused"),
             ProbeFailure::Provider(kind) => (
+                // A stalled call costs the whole timeout; the other faults cost no time.
                 i64::try_from(timeout.as_millis()).expect("short") * i64::from(kind == FaultKind::Stall),
                 "recovery: a probe had no result",
             ),
@@ -171,6 +172,7 @@ pub fn has_other_delays(sim: &Sim) -> bool {
 
 fn new_mails(sim: &Rc<Sim>) -> Vec<Fact> {
     let facts: Vec<Fact> = FACTS
+        // Each mail has no send window, and complete data.
         .map(|number| fact_of(number, "notice", (None, None), true))
         .collect();
     callers::submit_new(sim, &facts);

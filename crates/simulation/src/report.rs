@@ -2,6 +2,9 @@
 //!
 //! The report counts injected faults, state transitions of mails ("arrows"), invariant checks and notable situations. A
 //! long simulation fails if an expected count is zero, because that case was never tested.
+//!
+//! A *family* is a mail type. A *claim* is a queue consumer's temporary lock on a mail. The *relay* is the cron job,
+//! and a *tick* is one run of it. A *probe* is a trial call that tests whether a pause can end.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +30,7 @@ pub enum Invariant {
     /// A consumer that has lost its claim writes only its own attempt and the proof that the provider accepted the
     /// mail.
     I9,
-    /// The states add up to the intents recorded, and the event log replays to the current state.
+    /// The counts of all states add up to the mails recorded, and the event log replays to the current state.
     I10,
     /// Each queue message is either acknowledged or retried, and is acknowledged only after the database write.
     I11,
@@ -54,7 +57,7 @@ pub enum Invariant {
     E1,
     /// An event for an app is true, has one id and a valid signature, and goes to no other app.
     E2,
-    /// The feed has each event once, or says that the cursor is too old.
+    /// The feed, from which apps poll their events, has each event once, or reports that the cursor is too old.
     E3,
     /// Without faults, the webhook posts an event within 2 s, even if other events are refused, and retries only after
     /// its back-off.
@@ -138,6 +141,7 @@ pub const INVARIANTS: [Invariant; 40] = [
 ];
 
 impl Invariant {
+    /// The invariant's short label in reports. The variants above give the full statements.
     pub const fn promise(self) -> &'static str {
         match self {
             Self::I1 => "nothing accepted is lost",
@@ -184,8 +188,11 @@ impl Invariant {
     }
 }
 
-/// Situations that a long simulation must reach at least once. Otherwise the invariants about them would hold
-/// trivially.
+/// Situations that a long simulation must reach at least once, or the invariants about them would hold trivially.
+///
+/// Each label is counted where its situation occurs. Of the prefixes, `pace` means rate limits, `letter` a request that
+/// an app wrote into the database, `at once` a send without the queue, `shared` a batched provider call, and `group` a
+/// shared transaction.
 pub const REQUIRED_EVENTS: &[&str] = &[
     "pace: the provider's kept a call back",
     "pace: a family's kept a call back",

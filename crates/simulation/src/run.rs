@@ -4,8 +4,9 @@
 //! 2. In the quiet phase, faults stop, the last version is deployed, and every mail must reach a final state.
 //! 3. Some runs then play scripted scenarios, or skip ahead past the retention period.
 //!
-//! Throughout, the *oracle* checks invariants, whose ids such as `I12` are explained in `report.rs`. A *row* is a
-//! mail's row in `outbox`; it is unfinished while `relay_at` is set.
+//! Throughout, the *oracle* checks invariants, whose ids such as `I12` are explained in `report.rs`. The *relay* is the
+//! Worker's cron job, and a *tick* is one run of it. A *row* is a mail's row in `outbox`. Its `relay_at` is when the
+//! relay must next look at it, and is unset once the mail is finished.
 
 use std::rc::Rc;
 
@@ -67,6 +68,7 @@ pub struct Outcome {
 /// Executes one run. `planted` is a bug that is inserted on purpose to test the simulation, or `NOTHING`.
 pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_trace: bool) -> Outcome {
     store.clear();
+    // One run in ten instead follows its own script, which checks that problematic mail does not delay other mail.
     let setting = bystander::setting(&choices).unwrap_or_else(|| Setting::draw(&choices));
     let sim = Sim::new(choices, setting, Rc::clone(store), planted, keep_trace);
     match &sim.setting.bystander {
@@ -79,6 +81,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
 }
 
 fn play(sim: &Rc<Sim>) {
+    // Each module schedules its actors for the fault phase, if this run uses its feature.
     callers::start(sim);
     ledger::start(sim);
     letterbox::start(sim);
@@ -100,6 +103,7 @@ fn play(sim: &Rc<Sim>) {
         run_until(sim, sim.now() + TIDY_MS);
         settle(sim);
     }
+    // A scenario returns whether it ran, so at most one of these two does.
     if !is_caught(sim) && (outage::play(sim) || recovery::play(sim)) {
         settle(sim);
     }
@@ -142,7 +146,7 @@ pub fn settle(sim: &Rc<Sim>) {
     settle_all_but(sim, |_| false);
 }
 
-/// Like `settle`, but does not wait for the mails that `is_stuck` selects because no provider can send them.
+/// Runs the quiet phase, but does not wait for the mails that `is_stuck` selects because no provider can send them.
 pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
     sim.quiet.set(true);
     sim.note(|| "all is quiet".to_owned());
@@ -213,7 +217,7 @@ fn waits_for_a_pause(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     ["pending", "retry"].contains(&row.status.as_str()) && row.bulk && paused_until(sim, row) > 0
 }
 
-/// Whether a bulk mail waits because its family is not live in some running version.
+/// Whether a bulk mail waits because some running version has sending turned off for its family (mail type).
 fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     let holds = |program| {
         sim.config(program)
@@ -253,6 +257,7 @@ fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     const PAUSED_UNTIL: &str = "SELECT coalesce(max(until), 0) FROM pauses WHERE scope IN ('*', ?1)";
     let (pauses, instances) = (sim.store.pauses(), sim.instances.borrow());
     let end_of = |provider| pauses.get(&pause_scope(provider)).map_or(0, |pause| pause.until);
+    // A mail can go as soon as one of its providers is free. Take the latest such time over all instances.
     let of_providers = instances.iter().filter_map(|one| {
         sim.config(one.program)
             .providers
@@ -263,8 +268,8 @@ fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
     of_providers.fold(sim.store.one_number(PAUSED_UNTIL, &row.family), i64::max)
 }
 
-/// Deploys the last version. If the run used two provider accounts, each keeps an instance to send the mails frozen for
-/// it.
+/// Deploys the last version. If the run used two provider accounts, each keeps an instance, because a mail whose
+/// request was prepared for one account must be sent through it.
 fn deploy_last(sim: &Rc<Sim>) {
     let both = sim.setting.programs.contains(&Program::OtherAccount);
     let mut instances = sim.instances.borrow_mut();
@@ -273,6 +278,7 @@ fn deploy_last(sim: &Rc<Sim>) {
         instances.push(one);
     }
     for (number, instance) in instances.iter_mut().enumerate() {
+        // An unused task group, which makes this a new isolate.
         instance.group += 500;
         instance.program = if both && number % 2 == 1 {
             Program::LastOtherAccount
@@ -291,6 +297,7 @@ fn after_retention(sim: &Rc<Sim>) {
     schedule::fire(sim);
     run_until(sim, sim.now() + schedule::TICK_MS);
     for id in sim.oracle.rows().keys() {
+        // No delay, and no earlier deliveries.
         sim.main.put(sim, Envelope::to_row(id).to_body(), 0, 0);
     }
     callers::repeat_everything(sim);
@@ -312,6 +319,7 @@ pub fn finish(sim: &Rc<Sim>) -> Outcome {
     report.seeds = 1;
     report.steps = sim.kernel.steps();
     report.violations = violations.len() as u64;
+    // For the coverage report: `arrows` are the state transitions seen, and a held mail makes this one.
     let held = report.arrows.keys().any(|arrow| arrow == "pending -> retry");
     if held && sim.setting.facts.iter().any(|fact| fact.family == HELD_FAMILY) {
         report.event("a held family was put aside");

@@ -69,6 +69,7 @@ pub fn run(
                 }
             });
         }
+        // The channel closes when the last thread ends. Until then, buffer the chunks that finish out of order.
         drop(send);
         let (mut early, mut due) = (BTreeMap::new(), seeds.start);
         loop {
@@ -97,8 +98,8 @@ fn chunk(lane: &mut Lane, seeds: Range<u64>) -> Chunk {
     Chunk { seeds, report, found }
 }
 
-/// Calls `work` for each index below `count` on all cores, and returns the results in order. `own` creates each
-/// thread's state.
+/// Calls `work` for each index below `count` on all cores, and returns the results in order. Each thread creates its
+/// own state once, and passes it to `work`.
 pub fn parallel_map<L, T: Send>(
     count: usize,
     own: impl Fn() -> L + Sync,
@@ -129,6 +130,7 @@ pub fn check_threads() {
     let never = AtomicBool::new(false);
     let all = |threads| {
         let (mut report, mut found, mut due) = (Report::default(), Vec::new(), 5);
+        // These 17 seeds make two full chunks and a partial one. `PANICS` is a deliberate bug that makes runs panic.
         run(
             5..22,
             threads,
@@ -154,6 +156,7 @@ pub fn check_threads() {
 
 /// Self-test: after a request to stop, the reported seeds are a prefix of the range, without gaps.
 pub fn check_stop() {
+    // A deliberate bug that makes each run panic early, which keeps this test fast.
     static ENDS_AT_ONCE: Planted = Planted {
         config: |_| panic!("planted panic"),
         ..NOTHING
@@ -173,5 +176,6 @@ pub fn check_stop() {
             }
         },
     );
+    // At least the first chunk is reported, and those that were under way, but nowhere near all seeds.
     assert!((CHUNK..1_000).contains(&due));
 }

@@ -1,4 +1,5 @@
-//! Scripted scenarios at the end of simulated runs that have urgent families. Random faults are off by then.
+//! Scripted scenarios at the end of simulated runs that have urgent families (mail types). Random faults are off by
+//! then.
 //!
 //! Each scenario submits new mails (*facts*), and has the oracle, the invariant checker, verify one of these:
 //!
@@ -70,8 +71,9 @@ pub fn play(sim: &Rc<Sim>) {
     let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
     // One call a second leaves no share for urgent mails, and a family's rate limit applies to urgent mails too.
     let has_a_slot = ![Buckets::Provider, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
-    // Even a pause that has run out makes all mails wait for its probe.
+    // Even a pause that has run out makes all mails wait for one trial call.
     let is_free = sim.store.pauses().is_empty();
+    // Disable slow round trips, because the scenarios check deadlines.
     sim.recovery.is_timed.set(true);
     match sim.choices.below(SUBJECT, 4) {
         0 if is_free && sends_at_once && has_a_slot => behind_a_backlog(sim),
@@ -88,9 +90,10 @@ pub fn play(sim: &Rc<Sim>) {
     }
 }
 
-/// One operator retries a dead letter, and two send it again.
+/// Makes a dead letter (a mail that was given up). One operator then retries it, while two request a new copy.
 fn over_a_dead_letter(sim: &Rc<Sim>) {
     sim.note(|| "a dead letter, and three operators".to_owned());
+    // Throttle the first call, so that the mail is still unfinished below.
     sim.scenes.next.set(Some(FaultKind::RateLimit));
     let fact = submit(sim, 1_400..1_401, PLAIN_FAMILY).remove(0);
     wait(sim, STOPPED_AFTER_MS);
@@ -116,7 +119,7 @@ fn over_a_dead_letter(sim: &Rc<Sim>) {
     settle(sim);
 }
 
-/// Submits one new mail for each number, in one request, and returns their facts.
+/// Submits one new mail for each number, in one request, and returns their facts. The numbers only identify the mails.
 pub fn submit(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
     let facts = facts(numbers, family);
     callers::submit_new(sim, &facts);
@@ -127,6 +130,7 @@ pub fn wait(sim: &Rc<Sim>, ms: i64) {
     run_until(sim, sim.now() + ms);
 }
 
+/// Checks that two urgent mails each go out at once, although 30 ordinary mails were submitted too.
 fn behind_a_backlog(sim: &Rc<Sim>) {
     sim.note(|| "a backlog, and urgent mails".to_owned());
     // Enough requests to keep every consumer busy.
@@ -145,8 +149,10 @@ fn behind_a_backlog(sim: &Rc<Sim>) {
     }
 }
 
+/// Checks that two ordinary mails get through while urgent mails arrive faster than the rate limit allows.
 fn in_a_flood(sim: &Rc<Sim>) {
     sim.note(|| "a flood of urgent mails".to_owned());
+    // The second in which the ordinary mails arrive. The flood continues until their deadline.
     let comes_in = sim
         .choices
         .below(SUBJECT, FLOOD_SECONDS - THROUGH_A_FLOOD_MS as u32 / 1_000 + 1);
@@ -167,6 +173,10 @@ fn in_a_flood(sim: &Rc<Sim>) {
     }
 }
 
+/// Submits four mails for one batched call, and checks that three are sent whatever happens to the fourth.
+///
+/// With a `stop`, the first call fails, and the fourth mail is canceled, suppressed or unsubscribed before the retry.
+/// Without one, the provider refuses that mail.
 fn in_a_shared_call(sim: &Rc<Sim>) {
     sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
     let scene = &sim.scenes;
@@ -211,7 +221,10 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
         (None, _) if sim.oracle.has_a_first_copy(&one.name) => (&["unknown"], "shared: a second copy was refused"),
         (None, None) => (&["failed"], "shared: one mail was refused"),
         (None, Some(_)) => (&["failed"], "shared: one was refused in a repetition"),
+        // The mail was not waiting for a batch's retry, so either outcome is valid.
         (Some(_), None) => return,
+        // A throttled call was certainly not accepted, so the mail can still be removed. After the other faults, the
+        // batch may have been accepted and must be repeated unchanged.
         (Some(_), Some(_)) if first == FaultKind::RateLimit => (&["canceled", "suppressed"], "shared: one was stopped"),
         (Some(_), Some(_)) => (&["sent"], "shared: too late to stop one"),
     };

@@ -1,7 +1,8 @@
-//! Schedules the background activity of a simulated run's fault phase: cron ticks of the relay, crashes and restarts of
-//! Worker instances, and operators' suppressions and pauses.
+//! Schedules the background activity of a simulated run's fault phase: ticks (runs) of the relay, which is the Worker's
+//! cron job, crashes and restarts of Worker instances, and operators' suppressions and pauses.
 //!
-//! Each injected fault is counted for the coverage report, under its name from the lists in `faults.rs`.
+//! Each injected fault is counted for the coverage report, under its name in `OTHER_FAULTS`: 0 is a crashed
+//! invocation, 1 a crashed instance, 2 a skipped tick, 3 overlapping ticks, 4 clock skew, and 5 mixed versions.
 
 use std::rc::Rc;
 
@@ -25,6 +26,7 @@ const SPARSE_FROM_MS: i64 = 40 * TICK_MS;
 /// Spawns the tasks for all of this activity.
 pub fn start(sim: &Rc<Sim>) {
     let world = Rc::clone(sim);
+    // Tick until the fault phase ends (`quiet`). Task group 0 belongs to no instance, so this task never crashes.
     sim.kernel.spawn(0, async move {
         while !world.quiet.get() {
             // A long run sees fewer ticks: most would find nothing.
@@ -64,6 +66,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
     for _ in 0..sim.setting.pauses {
         let at = i64::from(sim.choices.below(Subject::Operators, active));
+        // Pause all mail (`*`) or one mail type.
         let scope = sim
             .choices
             .one(Subject::Operators, &["*", "notice", "invitation", HELD_FAMILY]);
@@ -97,6 +100,7 @@ pub fn fire(sim: &Rc<Sim>) -> TaskId {
     let worker = Worker::new(sim, Role::Relay, instance);
     let invocation = worker.who.invocation;
     sim.note(|| format!("the schedule fires #{invocation} ({})", instance.program.name()));
+    // The await, from the first to the tenth, at which the tick crashes, if it does.
     let crashes_in = sim.mix().and_then(|mix| {
         sim.choices
             .chance(Subject::Crashes, mix.crash_permille)
@@ -133,6 +137,7 @@ fn restart(sim: &Rc<Sim>) {
     sim.kernel.kill_group(instance.group);
     {
         let mut instances = sim.instances.borrow_mut();
+        // An unused task group, which makes this a new isolate.
         instances[at].group += 1_000;
         instances[at].program = program;
     }

@@ -167,6 +167,7 @@ impl Scripted {
         }
     }
 
+    /// The planned provider fault, with its name in the coverage report.
     pub fn provider(self) -> Option<(Fault, &'static str)> {
         match self.0 {
             Some(Injection::Provider(kind, name)) => Some((Fault::once(kind), name)),

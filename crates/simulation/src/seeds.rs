@@ -95,6 +95,7 @@ fn range(args: &SeedArgs) -> Total {
                 progress.add(chunk.report.seeds, chunk.report.violations);
                 report.add(&chunk.report);
                 for one in chunk.found {
+                    // Report each kind of failure once per seed. Seeds arrive in order, so this seed's are at the end.
                     let mut of_seed = found.iter().rev().take_while(|other: &&Found| other.seed == one.seed);
                     if of_seed.all(|other| other.broken.kind != one.broken.kind) {
                         print_failure(&one);
@@ -156,6 +157,7 @@ fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
         if shrunk.len() < SHRUNK_MAX && !shrunk.contains(&found.broken.kind) && !total.interrupted {
             shrunk.push(found.broken.kind);
             let mut lane = args.lane();
+            // Run the seed again, without keeping its trace, to get its tapes.
             let ran = lane.seed(found.seed, false);
             show(
                 found.seed,
@@ -209,6 +211,7 @@ fn one(seed: u64, args: &SeedArgs) -> Result<Total, String> {
     })
 }
 
+/// Prints the shrunk trace, how much smaller it is than the original run, and the commands that repeat it.
 fn show(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) {
     if let Some(shrunk) = shrunk {
         println!(

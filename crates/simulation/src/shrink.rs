@@ -70,6 +70,7 @@ struct Shrinker<'a> {
 
 /// Shrinks the tapes of a failing run. Returns `None` if they produce no failure of this kind.
 pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Option<Shrunk> {
+    // The flag says whether to keep the trace's text, which only the final replay needs.
     let first = lane.tapes(tapes, false);
     let line = first.first(kind)?.line;
     let runs_max = runs_max.min(STEPS_MAX / first.report.steps.max(1));
@@ -117,6 +118,7 @@ fn trimmed(mut tapes: Tapes) -> Tapes {
 
 impl Shrinker<'_> {
     fn is_out_of_runs(&self) -> bool {
+        // Stop a little early, so that the final replay fits in the budget.
         self.runs + 2 >= self.runs_max
     }
 
@@ -143,6 +145,7 @@ impl Shrinker<'_> {
         better
     }
 
+    /// Returns a copy of the best tapes, with `change` applied to the tape at index `subject`.
     fn with(&self, subject: usize, change: impl FnOnce(&mut Vec<u32>)) -> Tapes {
         let mut tapes = self.best.clone();
         change(&mut tapes[subject]);
@@ -210,6 +213,7 @@ impl Shrinker<'_> {
                     .into_iter()
                     .filter(|lower| *lower > 0 && *lower < value)
                     .any(|lower| self.try_one(self.with(subject, |tape| tape[at] = lower)));
+                // Stay on an entry while it shrinks. A 2 has just become 1, and zero is tried by another pass.
                 if !lowered || value <= 2 {
                     at += 1;
                 }
@@ -286,6 +290,7 @@ pub fn check_shrinks() {
     assert_eq!(shrunk.ran, again.ran, "shrinking is no game of chance");
     assert!(shrunk.runs <= CHECK_RUNS_MAX);
     assert!(shrunk.ran.first(kind).is_some());
+    // At most half of the trace lines and a quarter of the non-zero decisions may remain.
     assert!(
         shrunk.line() * 2 <= long.first(kind).expect("broken").line,
         "{}",
@@ -293,6 +298,7 @@ pub fn check_shrinks() {
     );
     assert!(weight(&shrunk.ran.tapes) * 4 <= weight(&long.tapes));
     assert!(shrunk.trace().last().is_some_and(|line| line.contains("BROKEN I11")));
+    // Without the bug, the same decisions give a clean run.
     assert!(Lane::new(&NOTHING).tapes(&shrunk.ran.tapes, false).broken.is_empty());
 }
 

@@ -29,7 +29,8 @@ use super::setting::{Program, Setting, hash_of};
 use super::store::Store;
 use super::trace::Trace;
 
-/// Invocations of the app webhook and feed are numbered from here, so that enabling them does not renumber the others.
+/// Invocations that deliver events to apps, by webhook or by the polled feed, are numbered from here. Enabling them
+/// therefore does not renumber the others.
 const FOR_APPS_FROM: u64 = 1_000_000;
 
 /// A running instance of the Worker. When it crashes, all its invocations end.
@@ -45,9 +46,11 @@ pub struct Instance {
 
 /// The shared state of one run.
 pub struct Sim {
+    /// The async executor, with the virtual clock.
     pub kernel: Rc<Kernel>,
     pub choices: Choices,
     pub store: Rc<Store>,
+    /// The plan of the run: its mails, Worker versions and enabled faults.
     pub setting: Setting,
     pub oracle: Oracle,
     pub trace: Trace,
@@ -63,7 +66,7 @@ pub struct Sim {
     pub objects: RefCell<Objects>,
     /// The memory budgets. Unlike in production, all instances share them.
     pub memory: sealpost::ports::memory::Memory,
-    /// The state of group commit.
+    /// The transactions that concurrent requests share.
     pub sharing: Sharing,
     /// The delivery of provider events.
     pub webhooks: Webhooks,
@@ -71,6 +74,7 @@ pub struct Sim {
     pub people: People,
     /// The apps that receive events about their mails.
     pub apps: Apps,
+    /// The queue of mails to send, and its dead-letter queue.
     pub main: Queue,
     pub dead: Queue,
     pub instances: RefCell<Vec<Instance>>,
@@ -99,6 +103,7 @@ impl Sim {
         planted: &'static Planted,
         keep_trace: bool,
     ) -> Rc<Self> {
+        // Randomly add further features, except to a bystander run, which follows its own script.
         let (setting, apps) = if setting.bystander.is_some() {
             (setting, Apps::default())
         } else {
@@ -110,6 +115,7 @@ impl Sim {
         let config = &setting.version(Program::First).config;
         let timing = config.timing_of(config.providers.usual);
         let oracle = Oracle::new(Limits {
+            // How long each provider's idempotency keys can be relied on.
             windows_ms: config
                 .providers
                 .accounts
@@ -127,6 +133,7 @@ impl Sim {
             },
         });
         oracle.rate_limited_by(super::rate_limited::Intervals::of(&setting));
+        // Register every planned mail with the oracle, including the backlog of held mails (`crowd`).
         let crowd = super::setting::crowd(setting.crowd);
         for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
             oracle.fact(&fact.name, fact.truth(config));
@@ -141,6 +148,7 @@ impl Sim {
         Rc::new(Self {
             trace: Trace::begin(keep_trace, setting.start_ms),
             main: Queue::new("main", Role::Consumer, setting.max_retries),
+            // 100 is the queue's retry limit.
             dead: Queue::new("dead letters", Role::DeadLetters, 100),
             kernel,
             sharing: Sharing::draw(&choices, !setting.stages.is_empty()),
@@ -213,11 +221,12 @@ impl Sim {
         mix(self.randomness.get())
     }
 
-    /// Crashes the running task because it handles a poison mail.
+    /// Crashes the running task because it handles a poison mail, one that crashes every invocation that sends it.
     pub async fn crash_on_poison(&self, who: Who) {
         self.count_fault(super::faults::OTHER_FAULTS[12]);
         self.note(|| format!("#{} touches the row that kills", who.invocation));
         self.kernel.kill(self.kernel.current());
+        // The kernel drops the running task at its next await, which is this one.
         self.kernel.sleep(0).await;
     }
 
@@ -238,7 +247,7 @@ impl Sim {
     fn latency_from(&self, about: Subject, is_timed: bool) -> i64 {
         let ms = 1 + i64::from(self.choices.below(about, 30));
         if ms == 30 && !is_timed {
-            // Once in a while something takes long.
+            // One message in 30 takes up to 3 s longer, unless a deadline is being checked.
             ms + i64::from(self.choices.below(about, 3_000))
         } else {
             ms

@@ -3,6 +3,9 @@
 //! Its helpers bring mails into a starting state, such as "claimed by a crashed consumer". They do so by running the
 //! real Worker code, so that the oracle (the invariant checker) sees the whole history. `begin` and `end` then enclose
 //! the *path*, the code under test. A `number` is an index into the run's *facts*, each of which stands for one mail.
+//!
+//! A *claim* is a queue consumer's temporary lock on a mail. The *relay* is the cron job, and a *tick* is one run of
+//! it.
 
 use std::rc::Rc;
 
@@ -53,6 +56,7 @@ impl Setting {
             instances: 1,
             skews: vec![0],
             fallback: Fallback::calm(profile),
+            // Without recorded decisions, every random choice takes its harmless default.
             ..Self::draw(&Choices::from_tapes(&Tapes::default()))
         }
     }
@@ -87,7 +91,7 @@ impl Stage {
         callers::submit(&self.sim, numbers.iter().map(|number| self.fact(*number)).collect());
     }
 
-    /// The row of a fact.
+    /// The `outbox` row of a fact, found by its recipient's address in the stored content (`letters`).
     pub fn row(&self, number: usize) -> OutboxRow {
         let to = self.fact(number).to;
         let id = self
@@ -121,6 +125,7 @@ impl Stage {
     /// Sends a provider event about an accepted mail. `tagged` includes the tags that name the mail's id.
     pub fn tell(&self, number: usize, event_type: &'static str, tagged: bool) {
         let to = self.fact(number).to;
+        // "main" is the default provider account.
         let id = self.sim.with_provider("main", |model| {
             let mut sent = model.ledger().sent().iter();
             sent.find(|sent| sent.mail.to.iter().any(|one| one.contains(&to)))
@@ -135,7 +140,7 @@ impl Stage {
         people::order(&self.sim, format!("/v1/unknown/{}/resolve", self.row(number).id), order);
     }
 
-    /// Dead letters are tried once more.
+    /// Has an operator retry the dead letters, the mails that were given up.
     pub fn retry_dead(&self) {
         people::order(&self.sim, "/v1/queues/outbox/retry-dead".to_owned(), r#"{"limit":100}"#);
     }
@@ -238,6 +243,7 @@ impl Stage {
     /// Waits until the claims on these mails have expired.
     pub fn until_claims_end(&self, numbers: &[usize]) {
         let end = numbers.iter().filter_map(|number| self.row(*number).expires_at).max();
+        // The extra 2 s put the clock safely past the expiry.
         self.until(end.expect("a claim") + 2_000);
     }
 
@@ -262,6 +268,7 @@ impl Stage {
         self.wait(wait);
     }
 
+    /// Asserts that the preparation has left these mails in this status.
     pub fn are(&self, numbers: &[usize], status: &str) {
         for number in numbers {
             let row = self.row(*number);
@@ -279,6 +286,7 @@ impl Stage {
     /// faults injected.
     pub fn end(self) -> (Outcome, Vec<Taken>, usize) {
         let sim = self.sim;
+        // Undo a search's control over scheduling: wake tasks in time order again, and at every await.
         sim.kernel.schedule_by(None);
         sim.script.coarse.set(false);
         sim.main.hold(&sim, false);

@@ -1,8 +1,9 @@
-//! Generates simulated mails with time constraints: send windows relative to `businessAt`, delays and quiet hours. Many
-//! runs begin near a daylight saving change.
+//! Generates simulated mails with time constraints: send windows relative to `businessAt` (the time of the business
+//! event, such as a charge), delays and quiet hours. Many runs begin near a daylight saving change.
 //!
-//! Each mail is described by a *fact*, which holds its intent and the times at which it may be sent. Those times are
-//! computed here with the `jiff` library, independently of the Worker, so that the Worker can be checked against them.
+//! Each mail is described by a *fact*, which holds its intent (the app's request) and the times at which it may be
+//! sent. Those times are computed here with the `jiff` library, independently of the Worker, so that the Worker can be
+//! checked against them.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZoneDatabase;
@@ -16,7 +17,7 @@ use super::setting::{Fact, MARKER, START_MS, fact_of};
 const MINUTE: i64 = 60_000;
 const HOUR: i64 = 60 * MINUTE;
 
-/// A sample family that has quiet hours at night.
+/// A sample family (mail type) that has quiet hours at night.
 const NIGHT_FAMILY: &str = "campaign";
 /// From nine in the evening to seven in the morning.
 pub const NIGHT: (u16, u16) = (21 * 60, 7 * 60);
@@ -76,6 +77,7 @@ impl Start {
             STARTS[0]
         };
         let at = at.parse::<Timestamp>().expect("a time").as_millisecond();
+        // The default entry must agree with the start time that other modules assume.
         assert!(zone != STARTS[0].1 || at == START_MS);
         Self { at, zone, family }
     }
@@ -90,6 +92,8 @@ impl Start {
         (0..count).map(|number| self.fact(choices, 100 + number)).collect()
     }
 
+    /// Draws a fact with quiet hours, a delay or a send window. Each starts as `fact_of(.., (None, None), true)`: a
+    /// mail without a window and with complete data.
     fn fact(self, choices: &Choices, number: u32) -> Fact {
         let about = Subject::Times;
         match choices.below(about, 8) {
@@ -105,7 +109,7 @@ impl Start {
         }
     }
 
-    /// A fact with quiet hours. `otherwise` is the family's zone, which applies if the intent names none.
+    /// A fact with quiet hours. The family's default zone applies if the intent names none.
     fn quiet(
         self,
         choices: &Choices,
@@ -126,6 +130,7 @@ impl Start {
         }
         let zone = zone.unwrap_or(otherwise);
         fact.times.quiet = Some((from, until, zone));
+        // If quiet hours begin within the first 20 minutes, note when, so that callers can submit just before.
         fact.last_moment = (self.at..self.at + 20 * MINUTE)
             .step_by(MINUTE as usize)
             .find(|at| is_quiet((from, until, zone), *at))
@@ -151,6 +156,7 @@ impl Start {
         let mut fact = fact_of(number, WINDOW_FAMILY, (None, None), true);
         fact.set_field("businessAt", &json!(Millis::new(charge).to_string()));
         let (mut opens, mut closes) = (charge + WINDOW.0, charge + WINDOW.1);
+        // Sometimes the intent narrows the family's window by a few minutes, with ISO 8601 offsets from the charge.
         if choices.chance(about, 300) {
             fact.set_field("notBefore", &json!("-PT71H58M"));
             opens = opens.max(charge - 71 * HOUR - 58 * MINUTE);

@@ -1,4 +1,4 @@
-//! Gives some simulated runs urgent families, and families whose mails share a batched provider call.
+//! Gives some simulated runs urgent families (mail types), and families whose mails share a batched provider call.
 //!
 //! It also simulates the work after an intake's response, which is when urgent mails are sent. A *fact* is a business
 //! event that must lead to at most one mail; the oracle is the simulation's invariant checker.
@@ -25,19 +25,19 @@ const URGENT_FACTS: std::ops::Range<u32> = 600..603;
 const SHARED_FACTS: std::ops::Range<u32> = 610..614;
 /// The platform ends an invocation this long after its response, in ms.
 const AFTER_THE_RESPONSE_MS: i64 = 30_000;
-/// About how long claim, open, call and settle take together, in ms.
+/// About how long sending one mail takes, including its database writes, in ms.
 const SENDING_MS: u32 = 200;
 /// Urgent whenever any family is. A version that lacks `invitation` then still reserves part of the rate limit for
 /// urgent mails.
 const ALWAYS_URGENT: &str = "pledge_receipt";
 
-/// Which families are urgent, and which have `batch` without `bulk`.
+/// Which families are urgent, and which are sent in batched calls without being bulk mail.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Urgency {
     #[default]
     None,
     Invitations,
-    /// Also mails with files and with several recipients.
+    /// Covers urgent mails with attachments and with several recipients.
     NoticesAndReports,
     /// Urgent mails share calls, too.
     SharedNotices,
@@ -75,6 +75,7 @@ impl Urgency {
         for FamilyVersion { family, .. } in &mut kinds {
             family.batch |= self.shared().contains(&family.name);
             if self.urgent().contains(&family.name) {
+                // 0 is the highest priority.
                 (family.urgent, family.priority) = (true, 0);
             }
         }
@@ -82,6 +83,7 @@ impl Urgency {
     }
 }
 
+/// Builds one fact for each number, without a send window and with complete data.
 pub fn facts(numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
     numbers
         .map(|number| fact_of(number, family, (None, None), true))
@@ -91,6 +93,7 @@ pub fn facts(numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
 impl Setting {
     /// Randomly adds urgent and batching families, usually with a rate limit that reserves a share for urgent mails.
     pub fn perhaps_urgent(mut self, choices: &Choices) -> Self {
+        // Runs with a large backlog (`crowd`) are left as they are.
         if !choices.chance(SUBJECT, RUNS_PERMILLE) || self.crowd > 0 {
             return self;
         }
@@ -149,6 +152,7 @@ impl Stop {
 /// An invocation that sends may crash, and is killed at Cloudflare's time limit.
 pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reservation]) -> bool {
     let sim = &worker.sim;
+    // An inline send is made by this invocation itself, without waiting for the queue.
     let sends = mails.iter().any(|mail| mail.inline_send != InlineSend::None);
     // Dropped when this function ends, so that the timer below can detect that.
     let alive = Rc::new(());

@@ -23,13 +23,14 @@ use crate::sim::Sim;
 const VISITS_MAX: u32 = 8;
 /// The most pages of one poll. No run has this many events.
 const PAGES_MAX: u32 = 2_000;
-/// The ticks allowed for the final poll, which may have to wait for an earlier, suspended request.
+/// The minutes (cron ticks) allowed for the final poll, which may have to wait for an earlier, suspended request.
 const END_TICKS_MAX: u32 = 60;
 
 #[derive(Default)]
 pub struct Reader {
     /// Whether the reader uses the token of the second app, the shop.
     is_shop: bool,
+    /// The page size.
     limit: u32,
     cursor: RefCell<String>,
     /// The ids that it has read.
@@ -41,6 +42,7 @@ pub struct Reader {
     is_reading: Cell<bool>,
 }
 
+/// Gives each of the two apps a reader in 60% of the runs, and schedules its polls at random times.
 pub fn start(sim: &Rc<Sim>) {
     let active = u32::try_from(sim.setting.active_ms).expect("hours");
     for is_shop in [false, true] {
@@ -77,6 +79,7 @@ pub fn end(sim: &Rc<Sim>) {
     }
 }
 
+/// After a delay, reads pages until the feed ends, unless this reader is already reading.
 fn visit(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
     let (world, reader) = (Rc::clone(sim), Rc::clone(reader));
     sim.kernel.spawn(0, async move {
@@ -123,6 +126,7 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
     }
     match response.status {
         200 => {}
+        // A cursor may expire only if the reader has been behind for longer than events are kept. It then starts over.
         410 if reader.caught_up_at.get() + KEPT_MS < sim.now() && !cursor.is_empty() => {
             sim.oracle.report().event("app: a cursor expired");
             reader.cursor.take();
@@ -152,6 +156,7 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
     if !has_more {
         reader.caught_up_at.set(asked_at);
         let times = reader.since.get()..asked_at;
+        // The oracle checks that the reader has seen every event recorded in that period.
         sim.oracle.caught_up(reader.is_shop, &reader.seen.borrow(), &times);
     }
     has_more

@@ -1,8 +1,8 @@
-//! Simulated apps that receive events about their mails, by webhook, from the feed, or both.
+//! Simulated apps that receive events about their mails: by webhook, by polling the event feed, or both.
 //!
-//! Besides the default app there is a second one, the shop, which may have its own endpoint and may be isolated
-//! (`mails=own`). The oracle, the invariant checker, verifies that events arrive, and that they are posted in time
-//! (E4).
+//! Besides the default app there is a second one, the shop, which may have its own endpoint and may be isolated, so
+//! that it sees only its own mails (`mails=own`, here `is_apart`). The oracle, the invariant checker, verifies that
+//! events arrive, and that they are posted in time (invariant E4). A *tick* is one run of the Worker's cron job.
 //!
 //! All random decisions here use a separate sequence, so enabling apps does not change what happens to a run's mails.
 
@@ -81,6 +81,7 @@ pub struct Apps {
 }
 
 impl Apps {
+    /// Randomly plans the apps of a run. Chances are out of 1,000, and times are in ms.
     pub fn draw(choices: &Choices) -> Self {
         if !choices.chance(SUBJECT, RUNS_PERMILLE) {
             return Self::default();
@@ -130,6 +131,7 @@ impl Apps {
 
     /// Adds the apps' tokens, rules and endpoints to a configuration.
     pub fn configure(&self, config: &mut Config) {
+        // Parse the settings once with every option on. Each run copies the parts that it uses.
         static ALL: LazyLock<Config> = LazyLock::new(|| {
             let hash = |token: &str| hex::encode(Sha256::digest(token));
             let [producer, shop]: [String; 2] = ["producer", SHOP].map(hash);
@@ -174,6 +176,7 @@ pub fn config_of_caller(worker: &Worker) -> Config {
     config.for_app(SHOP)
 }
 
+/// Starts the feed readers, and a task that keeps starting the webhook after the fault phase (`quiet`).
 pub fn start(sim: &Rc<Sim>) {
     if !sim.apps.is_on {
         return;
@@ -209,6 +212,7 @@ pub fn wake(sim: &Rc<Sim>) {
         let (world, started) = (Rc::clone(sim), sim.now());
         sim.kernel.spawn(0, async move {
             let hanging = world.apps.hanging;
+            // Only the events beyond `SOON_EVENTS` may still be unposted at the deadline. One more is a violation.
             let may_wait = world
                 .oracle
                 .unposted(started, hanging)
@@ -227,6 +231,7 @@ fn any_instance(sim: &Sim) -> Instance {
     sim.choices.one(SUBJECT, &sim.instances.borrow())
 }
 
+/// Runs one webhook invocation, which may crash or start a successor. `before` is its predecessor's state.
 fn run(sim: &Rc<Sim>, before: RunState) {
     let instance = any_instance(sim);
     let worker = Worker::new(sim, Role::Webhook, instance);
@@ -238,10 +243,12 @@ fn run(sim: &Rc<Sim>, before: RunState) {
     });
     let world = Rc::clone(sim);
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
+        // Count the crash for the coverage report.
         world.count_fault(OTHER_FAULTS[0]);
         world.oracle.report().event("app: a run of the webhook died");
         world.note(|| format!("#{invocation} dies"));
     });
+    // Task group 0 belongs to no instance, so it survives the crashes of instances.
     let group = if sim.apps.is_calm { 0 } else { instance.group };
     sim.kernel
         .spawn_crashable(group, crashes_in, Some(on_crash), async move {

@@ -1,7 +1,8 @@
 //! The simulated app of the bystander runs, which check that problematic mail does not harm legitimate mail.
 //!
 //! The app submits sign-in codes and other mails, and advances the clock. Each mail is registered as a *fact* with the
-//! oracle, the invariant checker, which records its provider calls. `report.rs` explains invariant ids such as `B1`.
+//! oracle, the invariant checker, which records its provider calls. The main invariants are B1 (a legitimate code goes
+//! out within seconds) and B2 (no legitimate mail is lost).
 
 use std::rc::Rc;
 
@@ -31,6 +32,7 @@ pub(super) enum To {
     /// The same person each time.
     SameGood,
     SameJunk,
+    /// A valid address that gets a copy of many mails.
     Archive,
 }
 
@@ -62,6 +64,8 @@ impl App<'_> {
     pub(super) fn submit(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
         let (sim, from) = (self.sim, self.facts.len());
         for number in from as u32..(from + count) as u32 {
+            // `fact_of` cannot build a mailing, so build a code and change its family (mail type). The mail has no send
+            // window, and complete data.
             let like = if family == PLAIN_FAMILY { family } else { CODES };
             let mut fact = fact_of(number, like, (None, None), true);
             (fact.family, fact.intent["family"]) = (family, family.into());
@@ -71,6 +75,7 @@ impl App<'_> {
                 fact.intent[field] = those.map(|one| one.1.address(number)).collect();
             }
             sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::Last)));
+            // `true`: the mail comes from the app `metered`, which may have a daily limit.
             sim.oracle.subject_to_limits(&fact.name, true);
             self.facts.push(fact);
         }
@@ -89,12 +94,13 @@ impl App<'_> {
             authorization: Some("Bearer metered"),
             ..SimRequest::default()
         };
+        // Send the request in the background, with retries.
         sim.kernel
             .spawn(0, async move { flood::call(&world, &what, &facts).await });
         self.facts[from..].to_vec()
     }
 
-    /// Lets time pass, with a tick at each full minute.
+    /// Lets time pass, and runs the Worker's cron job at each full minute.
     pub(super) fn waits(&self, ms: i64) {
         let (sim, end) = (self.sim, self.sim.now() + ms);
         for minute in sim.now() / TICK_MS + 1..=end / TICK_MS {

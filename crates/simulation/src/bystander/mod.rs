@@ -1,8 +1,8 @@
 //! Plans simulated runs which check that protective limits and pauses do not harm *bystanders*: legitimate mails that
 //! are sent at the same time as problematic ones.
 //!
-//! One app sends sign-in codes, ordinary mail and bulk mailings. The relay ticks every minute, and no operator helps.
-//! The invariants are:
+//! One app sends sign-in codes, ordinary mail and bulk mailings. The cron job runs every minute (a *tick*), and no
+//! operator helps. The invariants are:
 //!
 //! - B1: A code for a valid address goes out within seconds while a provider would accept it.
 //! - B2: No legitimate mail is lost. An exhausted provider quota raises an alarm and gets few calls.
@@ -27,9 +27,10 @@ use super::setting::{Profile, Program, START_MS, Setting};
 use super::urgent::Urgency;
 
 const SUBJECT: Subject = Subject::Bystander;
-/// Any salt selects one run in ten. This one leaves alone the seeds that catch other bugs in `planted/seen.txt`.
+/// Salts the hash that selects one run in ten. Any value would do, but this one selects none of the seeds that
+/// `planted/seen.txt` relies on to expose other deliberately planted bugs.
 const SALT: u64 = 3_366;
-/// The family of the codes, which is urgent here, and that of the mailings.
+/// The family (mail type) of the codes, which is urgent here, and that of the mailings.
 const CODES: &str = "notice";
 const MAILINGS: &str = "announcement";
 /// The codes' `expires_after`, and their `max_per_recipient` in an hour.
@@ -65,6 +66,7 @@ pub struct Bystander {
 
 /// Randomly decides whether this is a bystander run, and returns its parameters if so.
 pub fn setting(choices: &Choices) -> Option<Setting> {
+    // `mix` is a hash function. Nine runs in ten are not bystander runs.
     if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 10 < 9 {
         return None;
     }
@@ -75,6 +77,7 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
         8 | 9 => Trouble::Mailing,
         _ => Trouble::HourlyLimit,
     };
+    // The primary provider: `Binding` is Cloudflare, and `Usual` is Resend.
     let profile = match trouble == Trouble::PartlyJunk {
         true => Profile::Smtp,
         false => choices.one(
@@ -84,18 +87,21 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
     };
     let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != profile.provider()));
     let fallback = choices.chance(SUBJECT, 400).then(|| choices.one(SUBJECT, &others));
-    // Not for `PartlyJunk`: an HTTP provider cannot refuse only some of a mail's recipients.
+    // The fallback may refuse junk too. Not for `PartlyJunk`: an HTTP provider cannot refuse only some recipients.
     let refuses_too = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(SUBJECT, 700));
     let per_day = (trouble == Trouble::Mailing && choices.chance(SUBJECT, 800)).then_some(PER_DAY);
+    // A `Stage` holds one deployment's limits. These runs have only one, number 0.
     let mut stage = Stage::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);
     stage.expires_after_s = Some(EXPIRES_AFTER_S);
     Some(Setting {
         start_ms: START_MS - EVENING_TICKS * TICK_MS,
         programs: vec![Program::Last],
         instances: 2,
+        // The second instance's clock may be off by 900 ms.
         skews: vec![0, choices.one(SUBJECT, &[0, 0, -900, 900])],
         mix: Mix::draw(choices),
         rate_limit: choices.one(SUBJECT, &[Buckets::AsTheProfile, Buckets::Defaults]),
+        // This makes `CODES` urgent.
         urgency: Urgency::NoticesAndReports,
         fallback: fallback.map(Fallback::steady).unwrap_or_default(),
         stages: vec![stage],

@@ -67,6 +67,7 @@ pub struct Refusal {
 }
 
 impl Refusals {
+    /// Picks one reply to junk addresses for the primary provider and one for the fallback, where they are given.
     pub(super) fn draw(choices: &Choices, providers: [Option<&str>; 2]) -> Self {
         let ways = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|way| way.0 == provider));
         Self {
@@ -90,6 +91,7 @@ impl Refusals {
 }
 
 impl Refusal {
+    /// The error message or SMTP reply.
     pub const fn words(&self) -> &'static str {
         self.way.3
     }

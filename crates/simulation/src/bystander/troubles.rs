@@ -17,20 +17,23 @@ use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program};
 use crate::sim::Sim;
 
 const GOOD: &[(&str, To)] = &[("to", To::Good)];
-/// Delays between the problem and the next code, in ms: at once, during a pause, around its end, and after some probes.
+/// Delays between the problem and the next code, in ms. The Worker may react with a one-minute pause, so they fall at
+/// once, during that pause, around its end, and well after it.
 const AFTER_MS: [i64; 5] = [300, 5_000, 58_000, 61_000, 200_000];
 /// The size of a mailing in the `hourly_limit` scenario.
 const MAILING: usize = 12;
 /// The most calls a minute that mailings may make once the provider has reported its quota exhausted.
 const PROBES_PER_TICK: i64 = 1;
-/// The ticks allowed for sending all mails once the quota is back: the longest wait of five minutes, a pause, and two
-/// ticks.
+/// The minutes (cron ticks) allowed for sending all mails once the quota is back: the longest wait of five minutes, a
+/// pause, and two ticks.
 const RECOVERED_TICKS: i64 = 8;
 
+/// Runs the scenario that `run` names, and then the final checks.
 pub fn play(sim: &Rc<Sim>, run: &Bystander) {
     sim.note(|| format!("{run:?}"));
     let (is_calm, facts) = (!run.has_faults, Vec::new());
     let app = &mut App { sim, is_calm, facts };
+    // A calm run has no random faults and no slow round trips, so that deadlines can be checked.
     sim.quiet.set(is_calm);
     sim.recovery.is_timed.set(is_calm);
     sim.webhooks.stop_random_events();
@@ -76,6 +79,7 @@ fn junk(app: &mut App) {
 /// Sends mails with a valid and a junk recipient. After a clearly permanent refusal, the valid one must get the mail at
 /// once.
 fn partly_junk(app: &mut App, refusals: &Refusals) {
+    // Look up this run's SMTP reply to junk. 5.1.1 is an unknown user, and 5.2.2 a full mailbox.
     let refusal = refusals.of("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
     let says = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
     for field in ["cc", "bcc", "to"] {
@@ -95,7 +99,7 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
 
 /// Sends one person more codes than `max_per_recipient` allows, each with a copy to an archive address.
 ///
-/// Invariants L1 and L2 check that only ten go out, and that the archive gets each of those.
+/// The oracle's own checks of that limit verify that only ten go out, and that the archive gets each of those.
 fn in_a_loop(app: &mut App, refusals: &Refusals) {
     let archive = (app.sim.choices.one(SUBJECT, &["bcc", "cc"]), To::Archive);
     for _ in 0..CODES_PER_PERSON + 3 {
@@ -103,7 +107,8 @@ fn in_a_loop(app: &mut App, refusals: &Refusals) {
         app.waits(app.sim.choices.one(SUBJECT, &[300, 5]));
     }
     app.expect_prompt_code(&[GOOD[0], archive], "beside a loop");
-    // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal.
+    // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal. An
+    // exhausted quota (`full`) for one second provokes the refusal.
     refusals.full.set(Some(app.sim.setting.profile.provider()));
     app.submit(1, CODES, &[GOOD[0], ("to", To::SameGood)]);
     app.waits(1_000);
@@ -113,6 +118,7 @@ fn in_a_loop(app: &mut App, refusals: &Refusals) {
 /// Submits more than two days' worth of `per_day`. A code must still go out that evening, and another after midnight.
 fn mailing(app: &mut App) {
     let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
+    // Bulk mail only, ordinary mail only, or both in either order.
     let all = [MAILINGS, PLAIN_FAMILY, MAILINGS];
     let families = sim.choices.one(SUBJECT, &[&all[..1], &all[1..2], &all[..2], &all[1..]]);
     for family in families {
@@ -147,6 +153,7 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
         None => drop(app.submit(1, CODES, GOOD)),
     }
     app.waits(ticks * TICK_MS);
+    // Count the calls to the exhausted provider since the Worker noticed. The set counts a batched call only once.
     let calls = mails.iter().flat_map(|fact| oracle.calls_for(&fact.name));
     let is_a_probe = |call: &Call| call.provider == providers.usual && call.at >= known_at;
     let probes = std::collections::BTreeSet::from_iter(calls.filter(is_a_probe).map(|call| (call.at, call.key))).len();

@@ -43,10 +43,12 @@ pub struct Deploys {
 impl Setting {
     /// Randomly adds deployments. Their requests and one plain mail then replace the run's facts.
     pub fn perhaps_deploying(mut self, choices: &Choices, has_apps: bool) -> Self {
+        // The other special features: events for apps, full-featured messages, urgent mails and a large backlog.
         let has_theme = has_apps || self.whole.is_on || self.urgency != Urgency::None || self.crowd > 0;
         if choices.below(SUBJECT, 20) < 20 - RUNS_OF_TWENTY || has_theme {
             return self;
         }
+        // The plain mail has no send window, and complete data.
         self.facts = vec![fact_of(0, PLAIN_FAMILY, (None, None), true)];
         self.programs = PROGRAMS.to_vec();
         let deployments = Deployment::draw_all(choices);
@@ -99,6 +101,8 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
+/// Switches all instances to this deployment's version, and counts its changes for the coverage report. The first
+/// deployment is compared with itself, so it has none.
 fn deploy(sim: &Sim, number: usize) {
     let all = &sim.setting.deploys.deployments;
     sim.note(|| format!("deployed: {}", all[number]));

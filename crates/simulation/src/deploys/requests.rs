@@ -1,8 +1,9 @@
 //! Builds the requests that simulated apps repeat across deployments, for each way of submitting mail.
 //!
 //! There are two apps, the shop and the blog. The blog is isolated, and may send the same keys to the same people as
-//! the shop. Each expected mail is a *fact*. Each app and revision capitalises the address differently, so that the
-//! oracle (the invariant checker) can match a sent mail to its fact.
+//! the shop. Each expected mail is a *fact*, and its *intent* is the JSON that requests it. Each app and revision
+//! (corrected version of a mail) capitalises the address differently, so that the oracle (the invariant checker) can
+//! match a sent mail to its fact.
 
 use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use sealpost::mail::time::Millis;
@@ -24,13 +25,15 @@ const NOTICE_MS: i64 = 72 * 3_600_000;
 /// The id of the application form in the `Decision` flow.
 pub const APPLICATION: &str = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
 
-/// A way of submitting mail: an endpoint, a ready-made flow, or the letterbox table.
+/// A way of submitting mail: an endpoint, a ready-made flow such as a form, or the letterbox, a table that apps write
+/// to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
     /// `/v1/intents`, or sometimes `/v1/replays`.
     Intents,
     /// Like `Intents`, with revisions of one mail that has a secret link.
     Revisions,
+    /// The Resend-compatible API: one mail, an all-or-nothing batch, or a batch that may be accepted in part.
     Email,
     StrictBatch,
     PermissiveBatch,
@@ -96,6 +99,7 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
             way,
             is_blogs: false,
             mails: std::array::from_fn(mail),
+            // The notice's window opens at once, or ten minutes into the run, so that a correction can overtake it.
             charge_at: Millis::new(start + NOTICE_MS + choices.one(SUBJECT, &[0, 600_000])),
         };
         requests.extend(builder.requests());
@@ -115,6 +119,7 @@ impl RequestBuilder {
             Way::Intents => {
                 let all = [(0, "invitation"), (1, "report"), (2, PLAIN_FAMILY)].map(|(at, of)| self.intent(at, of));
                 let list = |mails: &[Fact]| self.request(json!({ "intents": intents(mails) }), mails.to_vec());
+                // Two requests that overlap in the invitation, so that one request can mix a new and a recorded mail.
                 vec![list(&all[..2]), list(&[all[2].clone(), all[0].clone()])]
             }
             Way::Letterbox => {
@@ -133,8 +138,8 @@ impl RequestBuilder {
                 vec![self.request(form, vec![mail])]
             }
             Way::Demo => {
-                // The team's mail also contains the visitor's address. The oracle uses the first fact that matches, so
-                // the team's gets index 0.
+                // The two constants name the demo flow's mail types. The team's mail also contains the visitor's
+                // address. The oracle uses the first fact that matches, so the team's gets index 0.
                 let (visitor, mut to_team) = (self.mail(1, 0, SHADOW_FAMILY), self.mail(0, 0, HELD_FAMILY));
                 to_team.to = team();
                 let form = json!({ "id": "1b4e28ba-2fa1-41d2-883f-0016d3cca427", "name": "Ada", "email": visitor.to });
@@ -169,13 +174,15 @@ impl RequestBuilder {
         if self.is_blogs { "blog" } else { "shop" }
     }
 
-    /// A fact whose intent has the same key, whichever app sends it.
+    /// Builds the fact for this way's mail at index `at` (0 to 2). Its intent has the same key, whichever app sends it.
     fn mail(self, at: usize, revision: usize, family: &'static str) -> Fact {
         let number = FACTS_FROM + 3 * self.way as u32 + at as u32;
+        // Revision 0 is `person` for the shop and `Person` for the blog; revision 1 is `pErson` and `peRson`.
         let mut word = "person".to_owned();
         if let Some(capital) = (2 * revision + usize::from(self.is_blogs)).checked_sub(1) {
             word[capital..=capital].make_ascii_uppercase();
         }
+        // Only `example.org` is on the allow list.
         let domain = if self.mails[at].1 { "org" } else { "net" };
         let mut fact = fact_of(number, family, (None, None), true);
         fact.name = format!("{:?} {at} of the {}", self.way, self.app());
@@ -184,6 +191,7 @@ impl RequestBuilder {
         fact
     }
 
+    /// Builds a fact with its drawn sender, and possibly a large file or two reply addresses.
     fn intent(self, at: usize, family: &'static str) -> Fact {
         let (mut fact, (from, _, is_special)) = (self.mail(at, 0, family), self.mails[at]);
         fact.intent["from"] = json!(from);
@@ -196,6 +204,7 @@ impl RequestBuilder {
         fact
     }
 
+    /// Builds a fact whose request has Resend's format.
     fn email(self, at: usize) -> Fact {
         let (mut fact, (from, _, is_special)) = (self.mail(at, 0, "notice"), self.mails[at]);
         fact.family = "emails";
@@ -245,6 +254,7 @@ fn two_addresses() -> Json {
     json!(["help@example.com", "sales@example.com"])
 }
 
+/// Whether the mail has two reply addresses, so that a version which uses Cloudflare may refuse it.
 pub fn needs_resend(mail: &Fact) -> bool {
     mail.intent["replyTo"].is_array() || mail.intent["reply_to"].is_array()
 }

@@ -28,9 +28,10 @@ const ATTEMPTS_MAX: u32 = 4;
 pub struct Seen {
     /// The id in the link of each invitation, by its fact.
     invitations: RefCell<BTreeMap<String, Json>>,
-    /// By fact, when a notice's correction was first confirmed while no consumer had claimed the notice.
+    /// By fact, when a notice's correction was first confirmed while no consumer was already sending the notice.
     corrected: RefCell<BTreeMap<String, i64>>,
-    /// The ids of the letterbox rows whose mail was not yet recorded when they were written.
+    /// The ids of letterbox rows (requests that an app writes into the database) whose mail was new when they were
+    /// written.
     new_letterbox_rows: RefCell<BTreeSet<String>>,
 }
 
@@ -54,6 +55,7 @@ struct Attempt<'a> {
 /// Sends a request, retries it after a 5xx or a lost response, and checks the response.
 pub async fn call(sim: &Rc<Sim>, request: &Request) {
     let is_recorded = |mail: &Fact| sim.oracle.row_of(&mail.name).is_some();
+    // Count a repeated request for the coverage report.
     if request.mails.iter().all(is_recorded) {
         sim.oracle.report().event(WAYS[request.way as usize].1);
     }
@@ -68,6 +70,7 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
         }
         return letterbox::put(sim, first, &id, false).await;
     }
+    // A decision needs its application form to be submitted first.
     let mut has_applied = request.way != Way::Decision;
     for attempt in 0..ATTEMPTS_MAX {
         if !has_applied {
@@ -94,6 +97,7 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
     }
 }
 
+/// Builds the HTTP request for the endpoint that `request.way` names.
 fn what(sim: &Sim, request: &Request, is_other_way: bool) -> SimRequest {
     let to = |path: &str| build_post(sim, request, false, path, &request.body);
     let form = |path| build_post(sim, request, is_other_way, path, &request.body);
@@ -143,9 +147,11 @@ impl Attempt<'_> {
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
         let lists = ["intents", "data", "mails", "colleagues", "notices"];
         let list = lists.iter().find_map(|name| response[name].as_array());
+        // Without a list, the response describes a single mail, either under `mail` or at its top level.
         let one = (!is_form).then(|| response.get("mail").unwrap_or(response));
         let mut items = list.into_iter().flatten().chain(one.filter(|_| list.is_none()));
         for (at, mail) in request.mails.iter().enumerate() {
+            // A permissive batch lists a refused mail under `errors`, and has no item for it.
             let mut errors = response["errors"].as_array().into_iter().flatten();
             if errors.any(|error| error["index"] == at) {
                 self.refused(200, &json!("an entry in errors"), at..at + 1);
@@ -158,6 +164,7 @@ impl Attempt<'_> {
             sim.oracle
                 .told(&mail.name, id.unwrap_or("nothing"), self.asked_at, sim.now());
             sim.oracle.report().checked(D1);
+            // A repetition must not be reported as changed, and must return the first response's invitation id.
             let (mut invitations, link) = (sim.seen.invitations.borrow_mut(), &item["invitationId"]);
             if item["outcome"] == "changed" || invitations.entry(mail.name.clone()).or_insert(link.clone()) != link {
                 let what = format!("{} is said to be another mail than before", mail.name);
@@ -191,6 +198,7 @@ impl Attempt<'_> {
         let has_reason = is_first_response
             || self.deployment.may_refuse(!request.is_blogs)
             || request.mails[mails.clone()].iter().any(needs_resend);
+        // All these mails were already recorded, so no setting justifies the refusal.
         if !self.recorded[mails].contains(&false) {
             oracle.violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));
         } else if status == 409 || !has_reason {
@@ -205,6 +213,7 @@ impl Attempt<'_> {
 /// other app's link.
 pub fn end(sim: &Sim) {
     let (oracle, requests) = (&sim.oracle, &sim.setting.deploys.requests);
+    // Whether an app or an operator tried to cancel mails in this run, which excuses any canceled mail.
     let by_people = ["producer: cancels", "operator: purges"].map(|order| oracle.report().events.contains_key(order));
     for (request, mail) in requests
         .iter()
@@ -229,6 +238,7 @@ pub fn end(sim: &Sim) {
                         .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
                 !by_people.contains(&true) && !requests.iter().any(corrects) && !is_replaced
             }
+            // Recorded but deliberately not sent, which is configured for only these two mail types.
             "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
             _ => false,
         };

@@ -1,5 +1,5 @@
-//! The settings that change from one simulated deployment to the next: tokens, app rules, families, the allow list and
-//! the file store. A repeated request must be recognised despite all of them.
+//! The settings that change from one simulated deployment to the next: tokens, app rules, families (mail types), the
+//! allow list and the file store. A repeated request must be recognised despite all of them.
 //!
 //! There are two apps. The shop's token and rules change, while the blog is always isolated (`mails=own`).
 
@@ -63,6 +63,7 @@ enum Token {
     New,
 }
 
+/// What a deployment does to the `CHANGED_FAMILIES`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Families {
     Usual,
@@ -74,6 +75,7 @@ enum Families {
 
 #[derive(Clone, Debug)]
 pub struct Deployment {
+    /// The base version of the Worker, which determines the provider and the sender.
     pub(super) program: Program,
     token: Token,
     /// The shop's `mails=own`, `families=` and `senders=`; empty where it has no such rule.
@@ -89,8 +91,8 @@ pub struct Deployment {
 impl Deployment {
     /// Draws three to five deployments. The last refuses nothing and has every family, so that all mails can finish.
     pub(super) fn draw_all(choices: &Choices) -> Vec<Self> {
-        // A token that was used without a name is never removed, because Sealpost could not link its keys to the app
-        // then.
+        // The sequences through which the shop's token can go; each deployment may advance one step. A token that was
+        // used without a name is never removed, because Sealpost could not link its keys to the app then.
         let lives: [&[Token]; 4] = [
             &[Token::Named, Token::Both, Token::New],
             &[Token::Unnamed, Token::Named, Token::Both],
@@ -110,6 +112,7 @@ impl Deployment {
                 rule(&["senders=example.com", "senders=shop.example"]),
             ];
             let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
+            // Two draws raise the chance from 30% to about half.
             let families = (now_and_then() || now_and_then()).then(|| choices.one(SUBJECT, &other));
             let is_restricted = now_and_then() && choices.chance(SUBJECT, 500);
             Self {
@@ -143,12 +146,14 @@ impl Deployment {
         self.families == Families::Removed
     }
 
-    /// Whether the shop's rules deny it access to the applications flow.
+    /// Whether the shop has `mails=own` or `families=`, either of which denies it access to the applications flow.
     pub(super) fn hides_applications(&self) -> bool {
         self.rules[..2] != ["", ""]
     }
 
+    /// The names in `CHANGES` of everything that differs from the deployment `old`.
     pub(super) fn changes_from(&self, old: &Self) -> impl Iterator<Item = &'static str> {
+        // An absent rule is the empty string, which sorts first. So `>` means added, and `<` removed.
         let gets_own = self.rules[0] > old.rules[0];
         let gets_name = old.token == Token::Unnamed && self.token != old.token;
         let gets = |families| self.families == families && old.families != families;
@@ -184,7 +189,8 @@ impl Deployment {
         config.policy = self.policy(config.policy);
     }
 
-    /// Returns `usual` with this deployment's changes to the families. The result is leaked, and therefore cached.
+    /// Returns `usual` with this deployment's changes to the families. The result is leaked to make it `'static`, so it
+    /// is cached by the address of `usual` to leak only once.
     pub fn policy(&self, usual: &'static Policy) -> &'static Policy {
         static MADE: Mutex<BTreeMap<(usize, Families), &Policy>> = Mutex::new(BTreeMap::new());
         let make = || {
@@ -207,6 +213,7 @@ impl std::fmt::Display for Deployment {
 }
 
 impl Families {
+    /// Returns the family as this deployment has it, or `None` if it is removed.
     fn changed(self, mut kind: FamilyVersion) -> Option<FamilyVersion> {
         let family = &mut kind.family;
         match self {
@@ -240,10 +247,12 @@ pub fn team() -> String {
     format!("{MARKER}.team@example.org")
 }
 
+/// Writes these choices as the Worker's settings, and parses them.
 fn read(token: Token, rules: &str, is_restricted: bool) -> Config {
     let hash = |token: &str| hex::encode(Sha256::digest(token));
     let [producer, blog, old, new]: [String; 4] = ["producer", "blog", "old", "new"].map(hash);
     let (name, tokens) = match token {
+        // Rules refer to an unnamed token by the first eight digits of its hash.
         Token::Unnamed => (&old[..8], old.clone()),
         Token::Named => ("shop", format!("shop:{old}")),
         Token::Renamed => ("store", format!("store:{old}")),

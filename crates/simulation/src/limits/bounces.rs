@@ -1,4 +1,5 @@
-//! A simulated scenario for the family option `pause_on_bounces` (invariant L5).
+//! A simulated scenario for `pause_on_bounces`, which pauses a family (mail type) when too many of its mails bounce or
+//! get complaints (invariant L5).
 //!
 //! It first stays one mail or one event below the threshold, where the family must not be paused. Then it reaches the
 //! threshold, where it must be. After the pause is lifted, further events about the same mails must not pause it again.
@@ -20,12 +21,15 @@ use crate::{callers, group_commit, pausing, recovery, scenes, urgent};
 pub(super) const FAMILY: &str = "announcement";
 /// How many runs with limits in 1,000 have the scenario, if their rate limit and provider allow it.
 const RUNS_PERMILLE: u32 = 400;
-/// The least mails and events for a pause (docs/families.md). With so few mails, these events also exceed both rates.
+/// The fewest mails and events that cause a pause (docs/families.md). With so few mails, these counts also exceed the
+/// bounce rate and the complaint rate that a pause requires.
 const MAILS_MIN: u32 = 50;
 const EVENTS_MIN: [(&str, usize); 2] = [("bounced", 5), ("complained", 3)];
 
 pub fn play(sim: &Rc<Sim>) {
     let (setting, choices) = (&sim.setting, &sim.choices);
+    // The option is set only in runs with limits (`stages`). The provider must send events, and no slow rate limit may
+    // apply.
     let is_possible = !setting.stages.is_empty()
         && ["resend", "cloudflare"].contains(&setting.profile.provider())
         && ![Buckets::Domain, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
@@ -35,6 +39,7 @@ pub fn play(sim: &Rc<Sim>) {
     sim.note(|| "mails that bounce".to_owned());
     sim.webhooks.stop_random_events();
     let (event_type, events_min) = choices.one(SUBJECT, &EVENTS_MIN);
+    // 49 mails of the family, and two of another. The numbers only identify mails; 5,000 is kept for the 50th.
     let (own, others) = (
         submit(sim, 5_001..5_000 + MAILS_MIN),
         urgent::facts(5_100..5_102, PLAIN_FAMILY),
@@ -49,8 +54,10 @@ pub fn play(sim: &Rc<Sim>) {
     if !own.iter().all(|fact| group_commit::gets_provider_events(sim, fact)) {
         return;
     }
+    // With 49 mails, send enough events; with 50, one too few. The first event is sent twice. Expect no pause.
     let (first, rest) = own.split_at(events_min - usize::from(!lacks_a_mail));
     report(sim, &[first, &first[..1], &others].concat(), event_type, false);
+    // Add the 50th mail (a harmless repetition if it exists) and one more event. Expect the pause.
     submit(sim, 5_000..5_001);
     settle(sim);
     report(sim, &rest[..1], event_type, true);
@@ -58,6 +65,7 @@ pub fn play(sim: &Rc<Sim>) {
     // Other invariants check that these mails wait during the pause (P3) and are sent eventually (I1).
     submit(sim, 5_200..5_202);
     report(sim, &[], event_type, true);
+    // After the lift, even enough new events about the earlier mails must not pause the family again.
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move { pausing::lift(&world, FAMILY).await });
     scenes::wait(sim, TICK_MS);
@@ -65,6 +73,7 @@ pub fn play(sim: &Rc<Sim>) {
     settle(sim);
 }
 
+/// Submits one mail of `FAMILY` for each number. They are built as notices, whose requests have the same shape.
 fn submit(sim: &Rc<Sim>, numbers: Range<u32>) -> Vec<Fact> {
     let mut facts = urgent::facts(numbers, "notice");
     for fact in &mut facts {

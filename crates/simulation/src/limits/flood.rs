@@ -1,9 +1,9 @@
 //! Bursts of simulated requests that exceed `max_per_recipient` and `per_day`. Only the app `metered` has a daily
 //! limit.
 //!
-//! Each mail is a *fact*. All go to the same three people, so each fact capitalises their addresses differently. That
-//! lets the oracle, the invariant checker, match a sent mail to its fact. `report.rs` explains invariant ids such as
-//! `L2`.
+//! Each mail is a *fact*, and its *intent* is the JSON that requests it. All go to the same three people, so each fact
+//! capitalises their addresses differently. That lets the oracle, the invariant checker, match a sent mail to its fact.
+//! The invariants here are I1 (nothing is lost) and L2 (a recipient's limit is applied and reported correctly).
 
 use std::rc::Rc;
 
@@ -36,6 +36,7 @@ pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
     let within = choices.one(SUBJECT, &[5, 20, 5_000]);
     for number in stage * REQUESTS..(stage + 1) * REQUESTS {
         let (what, facts) = request(sim, number);
+        // One delay for each send: once, twice together, or again under the next deployment.
         for after in choices.one(SUBJECT, &[&[0][..], &[0], &[0, 0], &[0, STAGE_MS]]) {
             let at = from + after + choices.below(SUBJECT, within);
             let (world, what, facts) = (Rc::clone(sim), what.clone(), facts.clone());
@@ -48,6 +49,7 @@ pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
     }
 }
 
+/// Draws a request for `/v1/intents` or the Resend-compatible `/emails`, and registers its facts with the oracle.
 fn request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
     let (is_emails, is_metered) = (sim.choices.chance(SUBJECT, 250), sim.choices.chance(SUBJECT, 750));
     let mails = 0..sim.choices.one(SUBJECT, &[1, 1, 1, 1, MAILS_MAX]);
@@ -77,7 +79,7 @@ fn request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
     (what, facts)
 }
 
-/// Returns "flooded" with a capitalisation that encodes the fact's number in binary.
+/// Returns "flooded" with capitals that encode `fact + 1` in binary: `Flooded`, `fLooded`, `FLooded`, and so on.
 pub fn capitalised(fact: u32) -> String {
     let capitalised = |(at, letter): (usize, char)| match ((fact + 1) >> at) & 1 {
         0 => letter,
@@ -90,6 +92,7 @@ fn address(person: u32, fact: u32) -> String {
     format!("{MARKER}.{}.{}@example.org", capitalised(fact), person % PEOPLE)
 }
 
+/// Draws a mail to one or two of the people, sometimes with an earliest or latest send time.
 fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
     let choices = &sim.choices;
     let some_time = |from: i64| {
@@ -122,6 +125,7 @@ pub async fn call(sim: &Rc<Sim>, what: &SimRequest, facts: &[Fact]) {
         match send_request(sim, Role::Intake, what).await {
             Some((200 | 202, response)) => {
                 for (at, fact) in facts.iter().enumerate() {
+                    // The id is under `intents`, under `data` for `/emails/batch`, or at the top for `/emails`.
                     let intent = response["intents"].get(at);
                     let id = intent.or(response["data"].get(at)).unwrap_or(&response)["id"].as_str();
                     sim.oracle.told(&fact.name, id.unwrap_or_default(), asked_at, sim.now());
@@ -155,9 +159,11 @@ async fn intervene(sim: &Rc<Sim>, fact: &Fact) {
     else {
         return;
     };
+    // `relay_at` is set while the mail is unfinished.
     if row.relay_at.is_some() {
         people::cancel(sim, &row).await;
     } else if ["sent", "suppressed"].contains(&row.status.as_str()) {
+        // `orderId` makes the operation idempotent. A conflict (409) is tolerated.
         let (path, order) = (
             format!("/v1/intents/{}/send-again", row.id),
             json!({ "orderId": row.id }),

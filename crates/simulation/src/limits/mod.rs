@@ -22,15 +22,16 @@ use super::setting::Setting;
 use super::sim::Sim;
 
 const SUBJECT: Subject = Subject::Limits;
-/// Any salt selects one run in five. This one leaves alone the seeds that catch other bugs in `planted/seen.txt`.
+/// Salts the hash that selects one run in five. Any value would do, but this one selects none of the seeds that
+/// `planted/seen.txt` relies on to expose other deliberately planted bugs.
 const SALT: u64 = 2_315_015;
-/// The families that get `max_per_recipient`.
+/// The families (mail types) that get `max_per_recipient`.
 const FAMILIES: [&str; 2] = ["notice", "emails"];
 /// The number of stages, and the time between two of them in ms.
 const STAGES: u32 = 3;
 const STAGE_MS: u32 = 40_000;
 
-/// The names of each limit's changes in the coverage report, indexed by the result of `change`.
+/// The names of each limit's changes in the coverage report: added, removed, raised and lowered, in this order.
 pub const CHANGES: [[&str; 4]; 2] = [
     [
         "max_per_recipient: added",
@@ -63,6 +64,7 @@ pub struct Stage {
 impl Setting {
     /// Randomly adds limits, unless the run already tests a conflicting feature.
     pub fn perhaps_limited(mut self, choices: &Choices) -> Self {
+        // Those features are full-featured messages, a large backlog, and other deployments. `mix` is a hash function.
         let has_theme = self.whole.is_on || self.crowd > 0 || self.deploys.any(|_| true);
         if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 5 < 4 || has_theme {
             return self;
@@ -111,6 +113,8 @@ impl Stage {
 
     /// Applies this stage's limits to a base configuration.
     pub fn configure(&self, config: &mut Config) {
+        // The policy (the set of families) must be `'static`, so it is leaked. This cache, keyed by the base policy's
+        // address and the limits, leaks each variant only once.
         type Key = (usize, Option<(u32, u32)>, Option<u32>);
         static MADE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
         config.producers.clone_from(&self.read.producers);
@@ -132,6 +136,7 @@ impl Stage {
                 let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
                 family.max_per_recipient = limit.map(|(mails, window_s)| RecipientLimit { mails, window_s });
                 family.expires_after_s = self.expires_after_s.filter(|_| FAMILIES.contains(&family.name));
+                // The scenario in `bounces.rs` needs these options.
                 if family.name == bounces::FAMILY {
                     (family.pause_on_bounces, family.batch) = (true, true);
                 }
@@ -158,6 +163,7 @@ pub fn start(sim: &Rc<Sim>) {
                 stage.per_recipient, stage.per_day
             )
         });
+        // The first stage is compared with itself, so it has no changes.
         let old = mails(&sim.setting.stages[at.saturating_sub(1)]);
         for ((old, new), names) in old.into_iter().zip(mails(stage)).zip(CHANGES) {
             if let Some(way) = change(old, new) {

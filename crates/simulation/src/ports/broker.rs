@@ -28,6 +28,7 @@ impl SimBroker {
 
 impl Broker for SimBroker {
     async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError> {
+        // The `planted` hooks pass their input through, unless a bug is inserted on purpose to test the simulation.
         (self.sim.planted.broker)(self.send(messages).await)
     }
 }
@@ -45,6 +46,7 @@ impl SimBroker {
             .and_then(|mix| mix.queue_outage)
             .is_some_and(|outage| outage.covers(sim.now() - sim.setting.start_ms));
         if is_down {
+            // Count the outage for the coverage report.
             sim.count_fault(OTHER_FAULTS[10]);
         }
         let scripted = sim.script.next(self.who, Io::Queue);
@@ -52,6 +54,7 @@ impl SimBroker {
         let drawn = || (is_down || chance(0), chance(1));
         let (refused, stored_but_failed) = scripted.queue().unwrap_or_else(drawn);
         sim.kernel.sleep(sim.latency()).await;
+        // A script may crash the invocation here, or at `after` below, when the messages are already stored.
         scripted.before(sim).await;
         if refused {
             sim.count_fault(crate::faults::QUEUE[0]);
@@ -61,6 +64,7 @@ impl SimBroker {
         for message in messages {
             sim.oracle.check_no_personal_data("a message", &message.body);
             sim.oracle.handed_over(self.who, &message.body);
+            // The 0 is the number of earlier deliveries.
             sim.main
                 .put(sim, message.body, i64::from(message.delay_seconds) * 1_000, 0);
         }

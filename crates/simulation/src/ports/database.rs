@@ -39,6 +39,7 @@ impl SimDatabase {
             .database_outage
             .is_some_and(|outage| outage.covers(self.sim.now() - self.sim.setting.start_ms))
         {
+            // Count the outage for the coverage report.
             self.sim.count_fault(OTHER_FAULTS[8]);
             return Some(DatabaseFault::Refused);
         }
@@ -52,13 +53,15 @@ impl SimDatabase {
 
     /// Randomly suspends the Worker. Returns the time in ms, and true for before the request or false for after it.
     ///
-    /// Provider calls are never stretched like this, because the length of a claim relies on their timeout.
+    /// Provider calls are never stretched like this, because the length of a claim (a consumer's temporary lock on a
+    /// mail) relies on their timeout.
     fn suspension(&self) -> Option<(i64, bool)> {
         let mix = self.sim.mix_for(self.who.role)?;
         let choices = &self.sim.choices;
         if mix.freeze_permille == 0 || !choices.chance(self.about(), mix.freeze_permille) {
             return None;
         }
+        // Count the suspension for the coverage report.
         self.sim.count_fault(OTHER_FAULTS[11]);
         // Each length is a minimum and a random extra. The last two outlast the claim, so another consumer may take
         // over.
@@ -77,6 +80,7 @@ impl SimDatabase {
     }
 }
 
+/// Runs a transaction in the engine, adds it to the trace, and has the oracle check a committed write.
 fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
     let result = sim.store.execute(transaction);
     sim.note(|| {
@@ -90,6 +94,7 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
     });
     if result.is_ok() && transaction.mode == Mode::Write {
         sim.oracle.committed(who, sim.now(), &sim.store);
+        // Only runs with `stages` have daily limits.
         if !sim.setting.stages.is_empty() && releases(transaction) {
             sim.oracle.check_daily_release(who, sim.now());
         }
@@ -97,7 +102,7 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
     result
 }
 
-/// The first words of a transaction's statements, without the guards, for the trace.
+/// The first words of a transaction's statements, for the trace. Guards, which only assert a condition, are omitted.
 fn shape(transaction: &Transaction) -> String {
     let words = |sql: &str| {
         let words: Vec<&str> = sql.split_whitespace().take(3).collect();
@@ -124,7 +129,8 @@ fn outcome(result: &Result<Vec<Rows>, WireError>) -> String {
     }
 }
 
-/// Whether a transaction stores the provider request of the poison mail, which crashes every Worker that handles it.
+/// Whether the Worker must crash at this transaction, because it stores the provider request of the run's poison mail.
+/// With `by_call`, that mail crashes the Worker at the provider call instead.
 fn freezes(transaction: &Transaction, poison: &Poison) -> bool {
     !poison.by_call
         && transaction.statements.iter().any(|statement| {
@@ -138,6 +144,7 @@ fn freezes(transaction: &Transaction, poison: &Poison) -> bool {
         })
 }
 
+/// Whether a transaction records that mails were put into the queue.
 fn marks_as_published(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements.any(|statement| statement.sql.contains("cause = 'published'"))
@@ -150,7 +157,7 @@ fn releases(transaction: &Transaction) -> bool {
         .any(|statement| statement.sql.starts_with("WITH owners AS") && statement.sql.contains("cause = 'released'"))
 }
 
-/// Whether this is the transaction just before the final dot of an SMTP message.
+/// Whether this is the write just before an SMTP message's final dot, which records that the mail may be accepted.
 fn hands_over(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements.any(|statement| statement.sql.starts_with("UPDATE attempts SET ruled_out_at = NULL"))
@@ -176,6 +183,7 @@ impl SimDatabase {
     async fn exchange(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
         let sim = &self.sim;
+        // A test's script may plan a fault for this request, or a crash at `before` or `after` below.
         let scripted = sim.script.next(self.who, Io::Database);
         let fault = scripted.database().or_else(|| self.fault());
         let (mut there, mut back) = (sim.latency_for(self.who.role), sim.latency_for(self.who.role));
@@ -200,6 +208,7 @@ impl SimDatabase {
         scripted.before(sim).await;
         let result = match fault {
             None => self.execute(transaction),
+            // The client cannot distinguish a request that never arrived from a lost response.
             Some(DatabaseFault::Refused) => Err(AMBIGUOUS),
             Some(DatabaseFault::ResponseLost) => {
                 let _ = self.execute(transaction);

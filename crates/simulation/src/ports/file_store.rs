@@ -16,7 +16,7 @@ use crate::oracle::Who;
 use crate::report::Invariant;
 use crate::sim::Sim;
 
-/// The interval in ms, and the number of rounds, of `take_memory`.
+/// The interval in ms, and the number of rounds, of the memory reservations below.
 const MEMORY_PRESSURE: (i64, u32) = (7_000, 12);
 
 /// In runs with store faults, imitates other invocations that reserve all memory for files and are killed before
@@ -27,6 +27,7 @@ pub fn take_memory(sim: &Rc<Sim>) {
     }
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
+        // Dropping a holder would release its memory, so keep them all. Each round requests everything, and then 4 MiB.
         let mut ended = Vec::new();
         for _ in (0..MEMORY_PRESSURE.1).take_while(|_| !world.quiet.get()) {
             for bytes in [usize::MAX, 4 * 1024 * 1024] {
@@ -62,6 +63,8 @@ impl Bucket for SimFileStore {
             Operation::Delete(_) => "file store: delete",
             Operation::List => "file store: list",
         };
+        // Faults stop when the run becomes `quiet`. `Whole` is the random sequence for attachments and related
+        // features.
         let fails = !sim.quiet.get() && choices.chance(Subject::Whole, sim.setting.whole.store_permille);
         let fault = fails.then(|| choices.one(Subject::Whole, &FILE_STORE));
         sim.kernel.sleep(sim.latency()).await;

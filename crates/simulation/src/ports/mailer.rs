@@ -35,7 +35,7 @@ pub struct SimMailer {
     pub(super) scope: String,
     /// The primary provider and the fallback, if this version has a fallback.
     pub(super) ways: Option<[&'static str; 2]>,
-    /// This version's families.
+    /// This version's families (mail types).
     pub(super) policy: &'static Policy,
     /// Whether this version has `ALLOWED_RECIPIENTS`.
     pub(super) is_restricted: bool,
@@ -50,11 +50,14 @@ struct PendingSend {
     sim: Rc<Sim>,
     scope: String,
     call: CallId,
+    /// The model's handle for the send. `None` once the send is finished.
     ticket: Option<Ticket>,
     timeout: i64,
 }
 
 impl PendingSend {
+    /// Completes the send, reports the newly accepted mails, and schedules their events. Returns the reply and how the
+    /// connection delivers it (`Wire`), or `None` if the send was already finished.
     fn finish(&mut self) -> Option<(Reply, Wire)> {
         let ticket = self.ticket.take()?;
         let sim = &self.sim;
@@ -102,6 +105,7 @@ impl Drop for PendingSend {
 }
 
 impl SimMailer {
+    /// Draws a random fault for a call, with its name in the coverage report.
     fn fault(&self, provider: &str) -> Option<(Fault, &'static str)> {
         let mix = self
             .sim
@@ -111,6 +115,7 @@ impl SimMailer {
         if let Some((outage, (kind, name))) = mix.provider_outage
             && outage.covers(self.sim.now() - self.sim.setting.start_ms)
         {
+            // Count the outage for the coverage report.
             self.sim.count_fault(OTHER_FAULTS[9]);
             return Some((Fault::once(kind), name));
         }
@@ -168,6 +173,8 @@ impl SimMailer {
             .provider()
             .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
             .or_else(|| self.fault(request.provider));
+        // An HTTP provider that validates first rejects the missing recipient. Only a wrong key or a refused connection
+        // fails earlier than that.
         let is_blind = sim.setting.fallback.blinds_checks && request.provider != "smtp";
         let shows =
             |fault: &Fault| !is_blind || [FaultKind::InvalidKey, FaultKind::RefuseConnection].contains(&fault.kind);
@@ -178,6 +185,7 @@ impl SimMailer {
             "ses" => return ses::exchange(self, (None, &body), met).await,
             _ => scripted.before(sim).await,
         }
+        // The model must respond at once. Otherwise it has started to send a mail.
         let Next::Responded(outcome) = self.arrives(fault, request.idempotency_key, &body, request) else {
             sim.oracle
                 .violation(Invariant::I2, "a health check is taken for a mail".to_owned());
@@ -191,6 +199,8 @@ impl SimMailer {
         response
     }
 
+    /// Makes one provider call, and reports its start and end to the oracle. `handover` is the Worker's database write
+    /// just before an SMTP message's final dot.
     async fn call(
         &self,
         key: &str,
@@ -338,6 +348,7 @@ impl SimMailer {
     async fn offer(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> CallResult {
         let sim = &self.sim;
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
+        // A poison mail crashes every invocation that sends it. The recovery scenario can plan such a crash too.
         let poison = sim.setting.poison.as_ref();
         if poison.is_some_and(|poison| poison.by_call && body.contains(&poison.to)) {
             sim.crash_on_poison(self.who).await;

@@ -45,13 +45,17 @@ use super::sim::{Instance, Sim};
 /// The environment of one invocation of a handler.
 pub struct Worker {
     pub sim: Rc<Sim>,
+    /// The invocation's number, role and clock offset.
     pub who: Who,
+    /// The version of the Worker.
     pub program: Program,
     /// Identifies the isolate. Only invocations of the same isolate can share a transaction.
     isolate: u64,
+    /// The settings when the invocation began, in runs that deploy changed settings.
     deployed: Option<Deployment>,
     /// The values of `max_per_recipient` and `per_day` when the invocation began.
     stage: Option<Stage>,
+    /// The simulated connection, inside the Worker's real retry layer (`Repeating`) and the planted bug's hooks.
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
     file_store: Option<Files<SimFileStore>>,
@@ -62,6 +66,7 @@ pub struct Worker {
 }
 
 impl Worker {
+    /// Starts an invocation, and records with the oracle which fallback, families (mail types) and limits it has.
     pub fn new(sim: &Rc<Sim>, role: Role, instance: Instance) -> Self {
         let who = Who {
             role,
@@ -122,7 +127,7 @@ impl Worker {
             zones: SimZones(Rc::clone(sim), who),
             clock,
             program: instance.program,
-            // Two versions never share an isolate.
+            // Deployments with different limits never share an isolate, so the stage's number goes into the high bits.
             isolate: instance.group + stage.map_or(0, |stage| u64::from(stage.number) << 32),
             stage: stage.cloned(),
             deployed: deployed.cloned(),
@@ -147,6 +152,7 @@ impl Worker {
 fn build_config(sim: &Sim, program: Program, deployed: Option<&Deployment>, stage: Option<&Stage>) -> Config {
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
+    // `restricts` is true if this version has an allow list of recipients.
     if sim.setting.whole.restricts(program) {
         config.allowed.clone_from(&RESTRICTED.allowed);
     }
@@ -222,6 +228,7 @@ impl Clock for SimClock {
     }
 
     async fn sleep(&self, duration: Duration) {
+        // A test's script may crash or suspend the invocation before or after the sleep.
         let scripted = self.sim.script.next(self.who, Io::Sleep);
         scripted.before(&self.sim).await;
         let planted = (self.who.role == Role::Intake).then(|| (self.sim.planted.intake_sleep)(ms(duration)));

@@ -23,7 +23,8 @@ pub enum Act {
     },
 }
 
-/// Maps the simulation's generic fault kinds to a name for the report and a behaviour of SES.
+/// Maps the simulation's generic fault kinds to a name for the report and a behaviour of SES. Kinds that SES lacks,
+/// such as `OkHtml`, are reused for unrelated faults that only SES has.
 #[rustfmt::skip]
 pub const FAULTS: [(&[Kind], &str, Act); 14] = [
     (&[Kind::InvalidKey], "ses: wrong key", Error(403, "UnrecognizedClientException", "The security token is invalid.")),
@@ -44,9 +45,11 @@ pub const FAULTS: [(&[Kind], &str, Act); 14] = [
     (&[Kind::AcceptThenStall, Kind::StallBodyAccepted, Kind::HoldAccepted, Kind::Slow], "ses: accepted, never answered", Hang { accepts: true }),
 ];
 
+/// The response to a health check, which is a request without a recipient.
 const NO_RECIPIENT: Act = Error(400, "BadRequestException", "Missing required header 'To'.");
 
-/// Handles one request. `call` is the oracle's id for it, or `None` for a health check.
+/// Handles one request. `call` is the oracle's id for it, or `None` for a health check. `scripted` lets a test crash
+/// the Worker just before or after the request takes effect.
 pub(super) async fn exchange(
     mailer: &SimMailer,
     (call, body): (Option<CallId>, &str),
@@ -66,6 +69,7 @@ pub(super) async fn exchange(
         .inspect(|(_, name, _)| mailer.record_fault(name))
         .map(|(.., act)| *act);
     let id = format!("0102-{}-000000", call.unwrap_or_default());
+    // A real mail is accepted if there is no fault, or if the fault strikes only after acceptance.
     if let (Some(call), None | Some(Cut { accepts: true } | Hang { accepts: true })) = (call, act) {
         sim.note(|| format!("the provider accepts {id}"));
         sim.oracle.accepted(call, &to, &id);

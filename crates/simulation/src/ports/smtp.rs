@@ -1,7 +1,8 @@
 //! A simulated SMTP server, to which the Worker's real SMTP client talks through an in-memory socket.
 //!
 //! Each call has its own connection, and every second one offers PIPELINING. The server reports to the oracle (the
-//! invariant checker) when the final dot arrives, because only from then on can the mail have been accepted.
+//! invariant checker) when the final dot that ends a message arrives, because only from then on can the mail have been
+//! accepted. The *handover* is the Worker's database write just before that dot.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -30,7 +31,7 @@ pub enum Step {
     Login,
     Sender,
     Recipient,
-    /// A recipient who gets this reply.
+    /// A recipient whom the server refuses with this reply.
     Refused(&'static str),
     Data,
     /// The final dot of a mail that the server does not accept.
@@ -87,11 +88,13 @@ struct Dialogue<'a> {
     /// None for a health check.
     call: Option<CallId>,
     fault: Option<Kind>,
+    /// A crash that a test may have planned before the connection or before the last reply.
     scripted: Scripted,
     /// The commands that still need a reply.
     steps: RefCell<VecDeque<Step>>,
     is_in_the_message: Cell<bool>,
     recipients: RefCell<Vec<String>>,
+    /// Whether the server has refused a recipient.
     has_refused: Cell<bool>,
     /// The server's id for the mail.
     queue_id: String,
@@ -110,6 +113,7 @@ pub(super) async fn converse(
         key: SMTP_URL.to_owned(),
         ..Access::default()
     };
+    // Let the Worker's own code turn the request into a server address and a message.
     let Some(Call::Smtp(server, mail)) = Smtp.sending(&access, request, Millis::new(0)) else {
         panic!("a request for a mail server has its form");
     };
@@ -127,6 +131,7 @@ pub(super) async fn converse(
         message_id: format!("{}.{queue_id}", frozen["id"].as_str().unwrap_or_default()),
         queue_id,
     };
+    // Until the final dot, any failure certainly leaves the mail unsent.
     dialogue.shows(Some(Learned::NotAccepted));
     mailer.sim.kernel.sleep(mailer.sim.latency()).await;
     scripted.before(&mailer.sim).await;
@@ -157,6 +162,7 @@ impl Dialogue<'_> {
         found.map(|(_, name, _, act)| (*name, *act))
     }
 
+    /// Handles `RCPT TO`: accepts the address, unless the run has arranged its refusal.
     fn gets_a_recipient(&self, address: &str) -> Step {
         let Some((call, refusal)) = self.call.zip(self.mailer.refusal("smtp", address)) else {
             self.recipients.borrow_mut().push(address.to_owned());
@@ -167,6 +173,7 @@ impl Dialogue<'_> {
         Step::Refused(refusal.words())
     }
 
+    /// Handles the final dot: accepts the mail, unless the fault strikes at this step.
     fn gets_the_dot(&self) {
         let (sim, who) = (&self.mailer.sim, self.mailer.who);
         let call = self.call.expect("a health check has no message");
@@ -240,6 +247,7 @@ impl Socket for &Dialogue<'_> {
             }
             None => self.usual_reply(step),
         };
+        // After 354, the client writes the message instead of commands.
         self.is_in_the_message.set(reply.starts_with("354"));
         if step == Step::Dot {
             self.shows(Some(Learned::NotAccepted));

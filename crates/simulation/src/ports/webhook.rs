@@ -21,7 +21,8 @@ impl WebhookSender for Worker {
         let endpoint = ENDPOINTS.iter().position(|(url, _)| *url == post.url);
         let endpoint = endpoint.expect("a post goes to an endpoint");
         let mut event: Json = serde_json::from_str(post.body).expect("an event is JSON");
-        // As at Resend, only the headers have the id of an event about a mail with a UUID.
+        // If the mail's id is a UUID, the event follows Resend's format, which has the event's id only in a header.
+        // Copy it into the body for the checks below.
         if event["data"]["email_id"].as_str().is_some_and(is_uuid) {
             event["id"] = header(&post, "svix-id").into();
         }
@@ -30,8 +31,11 @@ impl WebhookSender for Worker {
             sim.oracle.violation(Invariant::E2, format!("{id} is signed wrongly"));
         }
         sim.kernel.sleep(sim.latency_for(self.who.role)).await;
+        // The oracle numbers the distinct events. `is_calm` marks a run without random webhook faults.
         let number = sim.oracle.posted(endpoint, &event, sim.now(), sim.apps.is_calm);
         let fault = fault(sim, endpoint, number);
+        // Whether the app processes the event, and what the Worker sees. The faults are 0 a refusal, 1 a hang, 2 a lost
+        // response, 3 an outage (which hangs or fails at once), and 4 the permanent refusal of one event.
         let (is_taken, result) = match fault {
             None => (true, Ok(sim.choices.one(SUBJECT, &[200, 204]))),
             Some(0) => (false, Ok(sim.choices.one(SUBJECT, &[500, 429, 404, 302]))),
@@ -60,9 +64,8 @@ impl WebhookSender for Worker {
     }
 }
 
-/// Picks the fault for a post of the event `number`, as an index into [`APP_ENDPOINT`].
-///
-/// 0 is a refusal, 1 a hang, 2 a lost response, 3 an outage, and 4 the permanent refusal of one event.
+/// Picks the fault for a post of the event `number`, as an index into [`APP_ENDPOINT`]: an outage (3), the event's
+/// permanent refusal (4), or a random one of the others until the fault phase ends (`quiet`).
 fn fault(sim: &Sim, endpoint: usize, number: usize) -> Option<usize> {
     let (apps, since_start) = (&sim.apps, sim.now() - sim.setting.start_ms);
     if apps

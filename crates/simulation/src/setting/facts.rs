@@ -17,11 +17,12 @@ use crate::times::{self, Times};
 /// A zone in which most runs begin outside quiet hours.
 const MORNING_ZONE: &str = "Asia/Tokyo";
 
-/// A business event, with the intent that requests its mail.
+/// A business event, with its intent: the JSON with which an app requests the mail.
 #[derive(Clone, Debug)]
 pub struct Fact {
     pub name: String,
     pub to: String,
+    /// The mail type, which determines the intent's key fields and template.
     pub family: &'static str,
     pub intent: Json,
     /// A conflicting intent: the same key with different data.
@@ -48,6 +49,7 @@ pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
             "report",
         ],
     );
+    // Three facts in eight have an earliest send time, a latest one, or both.
     let (not_before, not_after) = match choices.below(about, 8) {
         5 => (Some(start + 3 * MINUTE), None),
         6 => (
@@ -72,6 +74,7 @@ pub fn fact_of(
     let name = format!("fact {number}");
     let to = format!("{MARKER}.{number}@example.org");
     let mut intent = json!({ "family": family, "to": { "email": to, "name": format!("{MARKER} Ada") } });
+    // Two families with time constraints get their key and data from `times.rs`.
     let with_times = times::content(family, &name);
     match family {
         _ if with_times.is_some() => {
@@ -107,10 +110,12 @@ pub fn fact_of(
             intent["data"] = json!({ "company": "Example", "inviterName": format!("{MARKER} Eve"), "programme": "it",
                 "acceptUrl": "https://example.org/accept" });
             if !complete {
+                // The simulated database drops a field with this value when it stores the mail.
                 intent["data"]["programme"] = json!(SOON_GONE);
             }
         }
         _ => {
+            // The remaining families are those of web forms.
             intent["key"] = json!({ "submissionId": name });
             intent["data"] = json!({ "name": format!("{MARKER} Eve"), "email": "eve@example.org", "company": "Example",
                 "submittedAt": "today", "replyWithin": "a day" });

@@ -24,7 +24,7 @@ use super::urgent::Urgency;
 
 /// Part of all simulated personal data, so that a leak can be found by searching for this text.
 pub const MARKER: &str = "zq7pd";
-/// The family on hold until the last version runs.
+/// A family (mail type) that is on hold: its mails wait until the last version is deployed.
 pub const HELD_FAMILY: &str = "demo_request_team";
 /// A family that is in shadow mode in `Program::Changed`, and live in the other versions.
 pub const SWITCHED_FAMILY: &str = "report";
@@ -36,10 +36,11 @@ pub const BATCH_FAMILY: &str = "campaign";
 /// A family that is never urgent, and whose mails share no call.
 pub const PLAIN_FAMILY: &str = "report_test";
 
-/// Any value gives one run in five SMTP or SES. This one leaves alone the rare seeds in `planted/seen.txt`.
+/// Scales the draw that gives one run in five SMTP or SES. Any value would do, but with this one the rare seeds in
+/// `planted/seen.txt` keep exposing their deliberately planted bugs.
 const LOTS: u32 = 655;
 
-/// The size of a backlog of held mails: more than the relay reads in one page.
+/// The size of a backlog of held mails: more than the cron job reads in one page.
 const CROWD: u32 = 120;
 
 const MINUTE: i64 = 60_000;
@@ -50,6 +51,7 @@ const HOUR: i64 = 60 * MINUTE;
 pub struct Setting {
     /// When the run begins.
     pub start_ms: i64,
+    /// The provider and timing settings that all versions share.
     pub profile: Profile,
     pub facts: Vec<Fact>,
     /// The Worker versions that run during the fault phase.
@@ -59,11 +61,13 @@ pub struct Setting {
     pub skews: Vec<i64>,
     /// The enabled faults.
     pub mix: Mix,
+    /// The queue's retry limit for one message.
     pub max_retries: u32,
     /// How long faults last, in ms.
     pub active_ms: i64,
     /// Whether the run ends by skipping past retention and repeating all requests.
     pub after_retention: bool,
+    /// How many addresses an operator suppresses, and how many pauses they set, during the fault phase.
     pub suppressions: u32,
     pub pauses: u32,
     /// The number of extra mails of a family on hold, which must not delay other mails. Usually 0.
@@ -94,14 +98,17 @@ pub struct Setting {
 pub struct Poison {
     /// The recipient, by which the mail is recognised.
     pub to: String,
-    /// Whether the crash happens at the provider call. Otherwise it happens earlier, when the request is frozen.
+    /// Whether the crash happens at the provider call. Otherwise it happens earlier, when that call's request is
+    /// stored.
     pub by_call: bool,
 }
 
 impl Setting {
+    /// Draws a plan. Each `chance` is out of 1,000.
     pub fn draw(choices: &Choices) -> Self {
         let about = Subject::Setting;
         let profile = choices.one(about, &PROFILES);
+        // A number below 20: one value selects SES, and three select SMTP.
         let profile = match choices.below(Subject::Routes, 20 * LOTS) / LOTS {
             16 => Profile::Ses,
             17.. => Profile::Smtp,
@@ -114,6 +121,7 @@ impl Setting {
         let instances = 1 + choices.below(about, 3) as usize;
         let mut programs = vec![Program::First];
         if choices.chance(about, 400) {
+            // Any version other than the first and the two that are deployed after the fault phase.
             programs.push(choices.one(about, &PROGRAMS[1..5]));
         }
         let skewed = choices.chance(about, 400);
@@ -168,6 +176,7 @@ impl Setting {
         .perhaps_urgent(choices)
     }
 
+    /// The configuration of one Worker version in this run.
     pub fn version(&self, program: Program) -> &'static Version {
         version(
             self.profile,

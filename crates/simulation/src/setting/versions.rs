@@ -121,7 +121,8 @@ fn access(provider: &str) -> &'static [(&'static str, &'static str)] {
 pub enum Program {
     /// The baseline version.
     First,
-    /// A changed template and sender, a second key secret, and `SWITCHED_FAMILY` in shadow mode.
+    /// A changed template and sender, a second key secret, and one family (mail type) in shadow mode, where mails are
+    /// recorded but not sent.
     Changed,
     /// An older version that lacks the family `invitation`.
     RolledBack,
@@ -159,9 +160,11 @@ impl Program {
         }
     }
 
+    /// This version's families: the built-in ones, with the options and modes that the simulation needs.
     fn kinds(self) -> Vec<FamilyVersion> {
         let mut kinds = Policy::built_in_kinds();
         for kind in &mut kinds {
+            // Give one family quiet hours, and let another be sent despite complaints about other mail.
             times::change(&mut kind.family);
             kind.family.requested = kind.family.name == REQUESTED_FAMILY;
             let last = matches!(self, Self::Last | Self::LastOtherAccount);
@@ -180,10 +183,11 @@ impl Program {
     }
 
     fn settings(self) -> &'static [(&'static str, &'static str)] {
+        /// A new key secret followed by the old one, as during a rotation.
         const BOTH: (&str, &str) = ("KEY_SECRETS", "k2:bmV3LXNlY3JldC1vZi0xNg==,k1:MDEyMzQ1Njc4OWFiY2RlZg==");
-        /// Lets the last version send mails whose requests were frozen for Cloudflare.
+        /// Lets the last version send mails whose stored requests were prepared for Cloudflare.
         const BINDING: (&str, &str) = ("EMAIL", "a binding");
-        /// Lets the relay look up `unknown` mails at Resend.
+        /// Lets the cron job look up at Resend whether `unknown` mails were sent.
         const READS: (&str, &str) = ("RESEND_READ_KEY", "re_reads");
         const UUIDS: (&str, &str) = ("RESEND_IDS", "uuid");
         match self {
@@ -200,7 +204,8 @@ impl Program {
     }
 }
 
-/// Builds a version's configuration. The result is leaked, and therefore cached.
+/// Builds a version's configuration. It is leaked to make it `'static`, and cached so that each variant leaks only
+/// once.
 pub fn version(
     profile: Profile,
     rate_limit: Buckets,
@@ -219,6 +224,7 @@ pub fn version(
     ];
     let mut made = MADE.lock().expect("nothing panics with it");
     made.entry((key, routes)).or_insert_with(|| {
+        // `OtherProvider` switches the primary provider, and makes the run's usual one its fallback.
         let (own, fallback) = match (program == Program::OtherProvider, profile.provider()) {
             (true, "resend") => ("cloudflare", "resend"),
             (true, first) => ("resend", first),
@@ -232,7 +238,7 @@ pub fn version(
         ]
         .concat();
         settings.extend(has_fallback.then_some(("FALLBACK_PROVIDER", fallback)));
-        // The last version needs the fallback's credentials too, for mails whose requests were frozen for it.
+        // The last version needs the fallback's credentials too, for mails whose stored requests were prepared for it.
         if has_fallback || matches!(program, Program::Last | Program::LastOtherAccount) {
             settings.extend(access(routes.other));
         }

@@ -27,6 +27,7 @@ pub struct Cache {
     pub outbox: Cached<BTreeMap<String, OutboxRow>>,
     pub attempts: Cached<BTreeMap<String, AttemptRow>>,
     pub pauses: Cached<BTreeMap<String, PauseRow>>,
+    /// Pairs of a recipient's hash and the mail type that is suppressed, or `*` for all.
     pub suppressions: Cached<BTreeSet<(String, String)>>,
 }
 

@@ -30,14 +30,17 @@ pub struct OutboxRow {
     pub family: String,
     pub status: String,
     pub cause: String,
+    /// The token and expiry of the claim, a consumer's temporary lock on the mail.
     pub token: Option<String>,
     pub expires_at: Option<i64>,
+    /// When the relay (the cron job) must next look at the mail. `None` once the mail is finished.
     pub relay_at: Option<i64>,
     pub next_attempt_at: Option<i64>,
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
+    /// The hash of the mail's stored provider request.
     pub sha256: Option<String>,
-    /// The provider account of the mail's frozen (stored) request.
+    /// The provider account of that request.
     pub scope: Option<String>,
     /// The provider of that request.
     pub provider: Option<String>,
@@ -67,8 +70,10 @@ pub struct OutboxRow {
 pub struct PauseRow {
     pub reason: String,
     pub until: i64,
+    /// The token of the invocation that is testing whether the pause can end.
     pub probe: Option<String>,
     pub strikes: i64,
+    /// From when a real mail may be used for that test.
     pub mail_probes_at: Option<i64>,
     pub created_at: i64,
     /// When a mail last failed for the pause's reason.
@@ -76,7 +81,8 @@ pub struct PauseRow {
 }
 
 impl PauseRow {
-    /// Whether it holds only bulk mail, and refused mail that is not urgent.
+    /// Whether the pause lets most mail through. It then holds only bulk mail, and non-urgent mail that was refused
+    /// before.
     pub fn is_partial(&self) -> bool {
         ["refusal_unexplained", "testing_recipient", "provider_refuses"].contains(&self.reason.as_str())
     }
@@ -102,7 +108,7 @@ impl AttemptRow {
     }
 }
 
-/// One event, as the triggers wrote it.
+/// A mail's change of status, as the database's triggers logged it.
 pub struct EventRow {
     pub seq: i64,
     pub outbox_id: String,
@@ -128,15 +134,16 @@ pub struct Store {
     connection: &'static Connection,
     /// Whether transactions go through the protocol's bytes and not straight to the engine.
     protocol: bool,
-    /// Empties every table.
+    /// The SQL that empties every table.
     clearing: String,
     rewrites: Rewrites,
-    /// Keyed by the address of their text, which is a constant of the program. Most texts are thousands of characters
-    /// long.
+    /// The compiled statements, keyed by the address and length of their constant SQL text. That avoids hashing texts
+    /// of thousands of characters.
     prepared: RefCell<HashMap<(usize, usize), Prepared>>,
     /// Which rewrites found their text at least once.
     pub hits: RefCell<Vec<bool>>,
     cache: Cache,
+    /// Collects the tables that a statement may write while it is compiled, for invalidating `cache`.
     targets: Targets,
 }
 
@@ -146,6 +153,7 @@ pub const SOON_GONE: &str = "soon gone";
 
 /// Removes the `SOON_GONE` field from any content that the transaction inserts.
 fn outdated(transaction: &Transaction) -> Cow<'_, Transaction> {
+    // The content is JSON inside a JSON string, hence the escaped quotes. Its table is `letters`.
     let member = format!(r#",\"programme\":\"{SOON_GONE}\""#);
     let is_contents = |statement: &Statement| statement.sql.starts_with("INSERT INTO letters ");
     let has = |arg: &libsql::Value| matches!(arg, libsql::Value::Text(text) if text.contains(&member));
@@ -172,7 +180,7 @@ fn outdated(transaction: &Transaction) -> Cow<'_, Transaction> {
 }
 
 impl Store {
-    /// A fresh database with all migrations, some of their text replaced.
+    /// A fresh database with all migrations. `schema` is applied to the migrations, and `rewrites` to the Worker's SQL.
     pub fn open(schema: Rewrites, rewrites: Rewrites) -> Self {
         let connection = engine::open();
         // Each written page is copied twice to allow a rollback, so small pages are faster.
@@ -273,6 +281,7 @@ impl Store {
     /// Compiles a statement of the program, with the planted bug's replacements.
     fn prepare(&self, Statement { sql, names, args, .. }: &Statement) -> rusqlite::Result<Prepared> {
         let text = self.rewritten(sql);
+        // Discard the tables that earlier statements left in the collector.
         self.targets.take();
         let statement = self.connection.prepare(&text)?;
         let columns = statement.column_names().into_iter().map(str::to_owned).collect();
@@ -329,6 +338,7 @@ impl Store {
             .expect("a transaction begins and ends");
     }
 
+    /// Runs one statement, compiling it on first use, and invalidates the cached tables that it may have changed.
     fn statement(&self, asked: &Statement) -> rusqlite::Result<Rows> {
         let Statement { sql, names, args, .. } = asked;
         let mut prepared = self.prepared.borrow_mut();

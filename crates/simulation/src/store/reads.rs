@@ -16,6 +16,7 @@ impl Store {
     }
 
     fn read_outbox(&self) -> BTreeMap<String, OutboxRow> {
+        // A mail sent alone has its own key as `request_id`, so the `iif` yields an id only for a batch.
         let mut statement = self
             .connection
             .prepare_cached(
@@ -67,10 +68,10 @@ impl Store {
             .collect()
     }
 
-    /// The active permanent suppressions, as pairs of recipient hash and family.
+    /// The active permanent suppressions, as pairs of recipient hash and family (mail type), or `*` for all families.
     ///
-    /// A family with the option `requested` is exempt from some `*` suppressions. So a `*` suppression that does apply
-    /// to `REQUESTED_FAMILY` is also listed under that name.
+    /// `REQUESTED_FAMILY` is exempt from a `*` suppression that has `spares_from`, unless the comma-separated list
+    /// `complained_about` names it. Each `*` suppression that does apply to it is also listed under its name.
     pub fn suppressed(&self) -> Rc<BTreeSet<(String, String)>> {
         self.cache.suppressions.or_read(|| self.read_suppressed())
     }
@@ -144,7 +145,7 @@ impl Store {
         rows.map(|row| row.expect("an attempt")).collect()
     }
 
-    /// The events after a sequence number, without the rows that are only for apps.
+    /// The status changes after a sequence number. Rows with `news` (an event type) are only for apps, and are omitted.
     pub fn events(&self, after: i64) -> Vec<EventRow> {
         let sql = "SELECT seq, outbox_id, from_status, to_status, cause, at FROM events WHERE seq > ?1 AND news IS NULL ORDER BY seq";
         self.read_events(sql, [after])
@@ -184,6 +185,7 @@ impl Store {
     /// Each tuple has a unique name, the mail's id, the event type, the time of the event, and the time when it was
     /// recorded.
     pub fn provider_events(&self) -> Vec<(String, String, String, i64, i64)> {
+        // `receipts` holds the provider events, and `news` is their type.
         const EVENT: &str = "SELECT event_id || ' ' || received_at, outbox_id, news, at, processed_at FROM receipts
             WHERE processed_at IS NOT NULL
           UNION ALL SELECT outbox_id || ' ' || created_at, outbox_id, reason, created_at, created_at FROM suppressions
@@ -224,9 +226,9 @@ impl Store {
         found.expect("the letter is there")
     }
 
-    /// Every stored text that must be free of personal data, with its table. Three columns are exempt while the mail's
-    /// content exists.
+    /// Every stored text that must be free of personal data, with its table.
     pub fn public_texts(&self) -> Vec<(String, String)> {
+        // These tables are exempt. `letters` holds the mails' content, and `parking` is the quarantine.
         const PERSONAL: [&str; 11] = [
             "attachments",
             "letters",
@@ -252,6 +254,8 @@ impl Store {
             .collect();
         let mut texts = Vec::new();
         for table in tables {
+            // Three tables have one column that may hold personal data, but only while the mail's content exists. The
+            // query appends that condition as a last column.
             let (personal, id) = match table.as_str() {
                 "outbox" => ("search_text", "t.id"),
                 "attempts" => ("reply", "t.outbox_id"),
