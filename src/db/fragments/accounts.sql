@@ -1,13 +1,17 @@
--- Defines the recursive table `s`: every account (`scope`) under which a provider in the table `event` has accepted a
--- mail. Statements use it to find a message id in former accounts too, because the index of message ids can only be
--- searched with an account. Each account costs one index lookup.
+-- Used when delivery events arrive from a mail provider. An event may be about a mail that was sent through an earlier
+-- account at that provider, and the index of message ids can only be searched with an account.
+--
+-- This defines the recursive table `s`, which lists every account (`scope`) that has sent a mail, for each provider in
+-- the table `event` (the incoming events).
 s (provider, scope) AS MATERIALIZED (
+  -- Start with '', which sorts before every account.
   SELECT DISTINCT provider, ''
   FROM event
   UNION ALL
   SELECT
     provider,
     (
+      -- Find the next account with one index lookup. NULL ends the recursion.
       SELECT min(o.provider_scope)
       FROM outbox o
       WHERE o.provider = s.provider AND o.provider_scope > s.scope AND o.provider_message_id IS NOT NULL

@@ -1,11 +1,13 @@
--- Expression: how many attempts with the current request of the mail `o` are in doubt, which means that the provider
--- may have accepted them. The column `doubts` also counts the attempts of an earlier copy.
+-- Expression: how many attempts to send the current provider request of the mail `o` have an unknown outcome, so that
+-- the provider may have accepted it.
 --
--- `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- Normally the column `doubts` has that number. But the setting `at_least_once` sends such a mail again with a new
+-- request, and sets `first_copy_provider`. `doubts` then covers both requests, so the attempts are counted here.
 iif(
   o.first_copy_provider IS NULL, o.doubts,
   (
     SELECT count(*)
+    -- This view has the attempts that were, or may have been, accepted.
     FROM possible_attempts own
     WHERE own.outbox_id = o.id AND own.request_id = o.request_id AND own.outcome IS NOT 'accepted'
   )

@@ -1,5 +1,8 @@
--- Subquery: the apps that have mails waiting for their daily quota (`per_day`), each with the `seq` of its next mail.
--- An `owner` is an app's name joined with its tokens, so an app appears once for each set of tokens.
+-- Subquery: the apps that have mails waiting because their daily quota is used up. Each row has the `seq` (row number)
+-- of the app's next mail, `sample`.
+--
+-- The view `outbox_over_limit` lists those mails. Its `owner` is the app's name joined with the ids of its API tokens,
+-- so an app appears once for each set of tokens.
 --
 -- `> ''` matches every value, and makes SQLite search an index instead of scanning.
 (

@@ -1,17 +1,18 @@
--- Condition: the mail `again` counts for the id of the mail `o`, because it is `o` or an operator sent it in place of
--- `o`.
+-- Condition: a status query or a cancellation for the mail `o` also covers the mail `again`.
 --
--- - `first_id` links an original mail and the mails that operators sent in its place.
--- - A unary plus keeps SQLite from using an index on that column.
+-- Example: mail A fails, and an operator sends mail B in its place. The app has only A's id, so that id must cover B
+-- too. Both rows then have A's id as `first_id`. If B was made by copying A, its `copy_of` is A's id too.
+--
+-- A unary plus keeps SQLite from using an index on that column.
 (
   again.first_id = o.first_id
   AND (
-    -- The original's id, which the app was given, covers all the linked mails.
+    -- `o` is the original, which covers all its replacements.
     o.first_id = o.id
-    -- The id of a resend or copy covers that mail and its own copies.
+    -- `o` is a replacement, which covers itself and its own copies. `seq` numbers the mails in order of creation.
     OR +again.seq = o.seq
     OR +again.copy_of = o.id
-    -- Once that mail has ended, its id also covers the later linked mails to the same person.
+    -- Once `o` has reached a final state or an operator has resolved it, it also covers later ones to the same person.
     OR (
       coalesce(o.settled_at, o.resolved_at) IS NOT NULL
       AND +again.seq > o.seq

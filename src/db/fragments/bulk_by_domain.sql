@@ -1,8 +1,9 @@
--- Subquery: the bulk mails that wait to be queued. These are the rows of the view `bulk_waiting`, read through the
--- index by family and domain. Without the hint, a Durable Object's SQLite would choose `outbox_due_bulk`.
+-- Subquery: the bulk mails, such as newsletters, that wait to be queued. It equals the view `bulk_waiting`, but forces
+-- the index by family (kind of mail) and recipient domain. In a Durable Object, SQLite would otherwise choose an index
+-- without the domain.
 --
 -- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 (
   SELECT *
   FROM outbox INDEXED BY outbox_due_domain

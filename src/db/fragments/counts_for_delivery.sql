@@ -1,9 +1,11 @@
--- Condition: the provider event `r` counts for the delivery state of its mail `o`. Normally it does unless it has a
--- different message id. A mail that was sent twice has two ids, of which its row stores one.
+-- Condition: the provider event `r`, such as a bounce, affects the delivery state of its mail `o`. Normally it does,
+-- unless its message id differs from the one stored with the mail.
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- The exception is a mail that was deliberately sent twice, because the first outcome was unknown
+-- (`first_copy_provider` is then set). Each copy has a message id, but only one is stored. If one copy fails and the
+-- other is delivered, the mail must count as delivered.
+--
+-- `receipts` holds the events that providers report, and `news` is their type, such as 'bounced'.
 iif(
   o.first_copy_provider IS NOT NULL AND r.news IN ('failed', 'suppressed'),
   -- The failure of either copy counts only until the other copy is delivered.
@@ -12,8 +14,9 @@ iif(
     FROM receipts other
     WHERE other.outbox_id = o.id AND other.news = 'delivered' AND other.message_id <> r.message_id
   ),
+  -- The normal case: the event has the stored message id, or none.
   coalesce(r.message_id, o.provider_message_id) = o.provider_message_id
-  -- For the copy whose id is not stored, only events that are final for the recipient count.
+  -- For the copy whose id is not stored, only final outcomes count. 'permanent' is the `detail` of a hard bounce.
   OR (
     o.first_copy_provider IS NOT NULL
     AND coalesce(r.detail, r.news) IN ('delivered', 'opened', 'clicked', 'complained', 'permanent')

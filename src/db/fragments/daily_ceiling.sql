@@ -1,6 +1,9 @@
--- Expression: how much of its daily quota an app may have used before the mail `o` has to wait. It is the quota minus a
--- reserve for more urgent mail. `rule` is an item of :limits, the apps' daily quotas (`per_day`). :day is the UTC day,
--- in days since 1970.
+-- Expression: how much of its daily quota an app may have used before the mail `o` has to wait. Part of the quota is
+-- reserved for more urgent mail: with a quota of 1000, bulk mail stops at 800, ordinary mail at 900, and urgent mail at
+-- 1000.
+--
+-- `rule.value` has the app's quota (`per_day`) and lists its `urgent` families (kinds of mail). :day is today (UTC), in
+-- days since 1970.
 --
 -- 86400000 is a day in ms.
 (

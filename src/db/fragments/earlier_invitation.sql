@@ -1,5 +1,8 @@
--- Expression: the id under which the calling app has already invited the colleague `j` to :programme_id, or NULL. The
--- id is a hash that changes if, for example, the app is renamed. `before` is the invitation's mail.
+-- Expression: the id under which the calling app has already invited a person to :programme_id, or NULL. It prevents a
+-- second invitation when the id, which is a hash, has changed: for example, after the app `shop` was renamed to
+-- `store`.
+--
+-- `j.value` describes the person to invite. `before` is the mail of the earlier invitation.
 coalesce(
   -- A stored `programme_id` may begin with an app's name and a slash, which are ignored. If the mail's app is
   -- uncertain, the programme's name must match too.
@@ -9,12 +12,15 @@ coalesce(
     CROSS JOIN outbox before ON before.id = i.outbox_id
     WHERE i.email = j.value ->> 'email'
       AND substr(i.programme_id, instr(i.programme_id, '/') + 1) = :programme_id
+      -- {is_callers} is true if the mail `before` belongs to the calling app.
+      -- {may_be_callers} is true if it is unknown which app that mail belongs to.
       AND ({is_callers} OR ({may_be_callers} AND i.programme = :programme))
     ORDER BY i.seq
     LIMIT 1
   ),
-  -- An invitation that `forget` has deleted is found by the former keys of its mail.
+  -- If the person's data was erased, the invitation is gone, but its mail can still be found.
   (
+    -- `former` lists the ids that the invitation may have had, each with its mail's deduplication `keys`.
     SELECT f.value ->> 'id'
     FROM json_each(j.value, '$.former') f, json_each(f.value, '$.keys') k
     CROSS JOIN intent_keys known ON known.key = k.value

@@ -1,18 +1,19 @@
 -- The columns that the Resend-compatible API (`/emails`) shows for the mail `o`. Most come from `told`, which is `o`
 -- itself or the mail that an operator sent in its place.
 --
--- - `receipts` holds the provider events.
--- - `news` is the event type.
+-- - `receipts` holds the events that providers report, and `news` is their type, such as 'bounced'.
 -- - `left_out` lists the positions of the recipients who are excluded from the mail.
 o.id, told.family, told.template, told.template_version, told.revision,
 -- As at Resend, a recipient who bounced is still shown, even if the mail server refused them at once.
 (
   SELECT json_group_array(j.value)
+  -- `j.value` is the position of an excluded recipient, and `one` is that recipient.
   FROM json_each(told.left_out) j
   WHERE NOT EXISTS (
     SELECT 1
     FROM outbox_recipients one
     CROSS JOIN receipts r
+      -- `is_exact` means that the event reliably names the affected recipient.
       ON r.outbox_id = told.id AND r.recipient_hash = one.recipient_hash AND r.news = 'bounced' AND r.is_exact
     WHERE one.outbox_id = told.id AND one.position = j.value
   )

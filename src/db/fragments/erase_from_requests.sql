@@ -1,5 +1,5 @@
--- Erases the personal data of finished mails from stored batch requests. The including statement lists the mails in the
--- table `mail`.
+-- Erases the personal data of finished mails from stored batch requests. A batch request sends several mails in one
+-- provider call, and its body is stored for retries. The including statement lists the mails in the table `mail`.
 --
 -- `request_id` differs from `idempotency_key` only for a mail in a batch request.
 UPDATE provider_requests
@@ -14,11 +14,12 @@ FROM (
   SELECT o.request_id, json_group_array(o.request_position) AS positions
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
+  -- A mail is finished if it is in a final state, or an operator has resolved its unknown outcome.
   WHERE coalesce(o.settled_at, o.resolved_at) IS NOT NULL AND o.request_id <> o.idempotency_key
   GROUP BY o.request_id
 ) AS finished
 WHERE provider_requests.id = finished.request_id
-  -- Only a request that will never be sent again may change. It is kept only to look up its `unknown` mails.
+  -- A request may change only if it will never be sent again: each of its mails (`mate`) is final or `unknown`.
   AND NOT EXISTS (
     SELECT 1
     FROM outbox mate

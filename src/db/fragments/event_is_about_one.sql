@@ -1,5 +1,5 @@
--- Condition: the provider event `r` is certainly about the recipient that it names. Some providers list the mail's `to`
--- even if the event is about somebody in `cc` or `bcc`.
+-- Condition: the provider event `r` is certainly about the recipient that it names. For example, if a mail to Ann with
+-- Bob in `cc` bounces for Bob, some providers still name Ann, because they just repeat the mail's `to`.
 --
 -- `left_out` lists the positions of the recipients who are excluded from the mail.
 (
@@ -10,6 +10,7 @@
   -- The named person got the mail, and either nobody else did, or `to` has another address, so the event does not
   -- merely repeat `to`.
   OR (
+    -- `got` ranges over the recipients to whom the mail was sent. max() of a condition means "for any of them".
     SELECT coalesce(
       max(got.recipient_hash = r.recipient_hash)
       AND (count(DISTINCT got.recipient_hash) = 1 OR max(got.is_to AND got.recipient_hash <> r.recipient_hash)),

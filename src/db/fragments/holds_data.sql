@@ -1,4 +1,5 @@
--- Condition: the database is not empty. It has a mail, a letterbox row, a suppression, a form or an unsubscribe link.
+-- Condition: the database is not empty. It has a mail, a request for a mail that an app wrote directly (`letterbox`), a
+-- blocked address, a submitted form or an unsubscribe link.
 (
   EXISTS (SELECT 1 FROM outbox)
   OR EXISTS (SELECT 1 FROM letterbox)

@@ -1,5 +1,7 @@
--- Condition: an imported suppression would block more mail than the existing suppression `s`. An import is permanent,
--- so that is the case if `s` expires, or if `s` exempts `requested` families and the import (:spares) does not.
+-- Condition, used when an operator imports a list of addresses to block: the import would block more mail than the
+-- address's existing suppression `s`. An import never expires, so that is true in two cases:
 --
--- From `spares_from` on, a suppression lets `requested` families, such as password resets, through.
+-- - `s` expires (`until`).
+-- - `s` exempts mail that recipients request themselves, such as password resets (`spares_from` is set), and the import
+--   does not (:spares is false).
 (s.until IS NOT NULL OR (s.spares_from IS NOT NULL AND NOT :spares))

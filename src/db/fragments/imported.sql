@@ -1,6 +1,9 @@
--- Subquery: the effect that importing a suppression list will have on each recipient in :hashes, for :families.
--- `is_new` means that more of their mail will be blocked. `is_lifted` means that they have a lifted suppression, which
--- the import leaves lifted.
+-- Subquery: predicts the effect of importing a list of addresses to block (:hashes) for the :families (kinds of mail).
+-- It has a row for each address:
+--
+-- - `is_lifted`: a suppression of the address was lifted earlier. The import leaves it lifted.
+-- - `is_new`: more mail will be blocked. Either there is no suppression `s` yet (`s.reason` is NULL), or the import
+--   lasts longer or has fewer exemptions ({import_stops_more}).
 (
   SELECT
     h.value AS recipient_hash,

@@ -1,7 +1,8 @@
--- Condition for undoing the import :import: the suppression `s` belongs to one of the recipients :hashes, is not
--- lifted, and is based on that import. A key in its JSON begins with the import's id and a space.
+-- Condition, used when an operator undoes the import of a list of addresses to block: the suppression `s` is for one of
+-- the addresses :hashes, has not been lifted, and has the import with the id :import among its sources.
 --
--- `grounds` records which imports a suppression is based on, so that an import can be undone.
+-- `grounds` lists those sources as a JSON object with keys of the form "IMPORT_ID REASON". instr() looks for the start
+-- of such a key.
 (
   s.recipient_hash IN (SELECT value FROM json_each(:hashes))
   AND s.lifted_at IS NULL

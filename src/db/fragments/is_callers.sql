@@ -1,5 +1,7 @@
--- Condition: the recorded mail `before` belongs to the calling app. `own` in :owners lists the caller's names and token
--- ids. A match by token recognises an app that has been renamed.
+-- Condition: the stored mail `before` belongs to the app that makes the current request.
+--
+-- `own` in the JSON object :owners lists that app's name and the ids of its API tokens. A mail stores the name (`app`)
+-- and token ids (`app_tokens`) that its app had at the time, so a renamed app is still recognised by a token.
 (
   before.app IN (SELECT value FROM json_each(:owners, '$.own'))
   OR EXISTS (

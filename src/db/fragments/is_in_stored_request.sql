@@ -1,5 +1,6 @@
--- Condition: a stored provider request still contains the recipients and the text of the mail `o`. A mail that has been
--- erased from a batch request is an empty object there.
+-- Condition: the request body that was stored for sending the mail `o` to the provider still contains the mail's
+-- recipients and text. A batch request is a JSON array, in which an erased mail is an empty object. A body that is not
+-- JSON is assumed to contain the mail.
 EXISTS (
   SELECT 1
   FROM provider_requests stored

@@ -1,6 +1,8 @@
--- Condition: the mail `o` was recorded under a former name of an app in :kept_apart. Its app name is not among the
--- current names (:apps), but its token matches. An app that is "kept apart" shares neither keys nor events with other
--- apps.
+-- Condition: the mail `o` belongs to an app that keeps its deduplication keys and events private, and was stored before
+-- that app was renamed.
+--
+-- Example: `shop` is renamed to `store`. Its old mails still have the name `shop`, which is not among the current names
+-- (:apps). They are recognised by the id of an API token, which :kept_apart lists for all such apps.
 (
   o.app NOT IN (SELECT value FROM json_each(:apps))
   AND EXISTS (

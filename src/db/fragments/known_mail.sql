@@ -1,5 +1,8 @@
--- Expression: the id of the recorded mail that the intent `j` (an app's request for one mail) repeats, or NULL. An
--- intent has several hashes of its key, such as one for each accepted secret. The first one that is stored decides.
+-- Expression: the id of the stored mail that has the same deduplication key (such as `order-7`) as the requested mail
+-- `j`, or NULL.
+--
+-- `intent_keys` maps hashes of keys to mails. `keys` in `j` lists several hashes of the one key, because the hashing
+-- secret or the app's name may have changed. The first match in list order (`k.key` is the array index) wins.
 (
   SELECT known.outbox_id
   FROM json_each(j.value, '$.keys') k

@@ -1,7 +1,7 @@
--- Expression: a JSON list of the hashes of the recipients whom `max_per_recipient` excludes from the mail `o`. It is
--- NULL if the mail excludes nobody.
+-- Expression: a JSON list of the address hashes that were dropped from the mail `o` because they have had too many
+-- mails (the setting `max_per_recipient`). `stopped_at` marks those recipients.
 --
--- `left_out` lists the positions of the recipients who are excluded from the mail.
+-- It is NULL if no recipient was dropped for any reason, which is when `left_out` is NULL.
 iif(
   o.left_out IS NULL, NULL,
   (

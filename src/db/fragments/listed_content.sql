@@ -1,5 +1,7 @@
--- Expression: the mail content `l` reduced for a list, without HTML and text. If the content is larger than
--- :data_bytes_max, the template data is dropped too, except for its `secret`.
+-- Expression: a mail's JSON content `l.body`, without HTML and text, for showing in a list of mails. If the content is
+-- larger than :data_bytes_max, the template data is dropped too, except for its `secret` (one-time codes and links).
+--
+-- {content_size} is the content's uncompressed size in bytes.
 iif(
   json_valid(l.body),
   json_remove(

@@ -1,5 +1,5 @@
--- Expression: the provider to query about the mail `o`, whose outcome is unknown. Only Resend supports such a look-up,
--- so Resend is chosen even if it only got the first of two copies.
+-- Expression: the provider to ask whether it accepted the mail `o`, whose outcome is unknown.
 --
--- `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
+-- A mail that was deliberately sent twice went first to `first_copy_provider` and then to `provider`. Only the provider
+-- Resend supports such a look-up, so it is chosen even if it got only the first copy.
 iif(o.first_copy_provider IS 'resend', o.first_copy_provider, o.provider)

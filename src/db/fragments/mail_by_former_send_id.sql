@@ -1,8 +1,12 @@
--- Query: the id of the calling app's unfinished mail that has the same collapse key as the intent `j`, but hashed as it
--- was before the app's name or settings changed.
+-- Query: the id of the unfinished mail (`before`) into which the requested mail `j` must be merged, after its app's
+-- name or settings have changed.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
+-- Example: the app `shop` submits a mail with the `id` "digest", whose hash is stored as `send_id`. While that mail
+-- waits, another request with that `id` creates no second mail. Renaming the app can change the hash, so
+-- `former_send_ids` lists the hashes under its earlier settings.
+--
+-- - {is_callers} is true if the mail `before` belongs to the calling app.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 SELECT before.id
 FROM json_each(j.value, '$.former_send_ids') h
 CROSS JOIN outbox before ON before.send_id = h.value AND before.relay_at IS NOT NULL

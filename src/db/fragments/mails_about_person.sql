@@ -1,7 +1,9 @@
--- Subquery for erasing a person's data: the ids of the mails to :recipient_hash, of the mails linked to those (such as
--- a copy to a corrected address), and of :naming_mails, which went to others but mention the person.
+-- Subquery for erasing a person's data. It returns the ids of:
 --
--- `first_id` links an original mail and the mails that operators sent in its place.
+-- - the mails addressed to the person (`own`), which {mails_to_recipient} finds by :recipient_hash;
+-- - the originals and operators' resends of those mails (`again`), such as a copy to a corrected address, which all
+--   share a `first_id`;
+-- - the mails :naming_mails, which went to others but mention the person.
 (
   SELECT coalesce(again.id, own.id)
   FROM outbox own

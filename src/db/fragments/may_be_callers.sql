@@ -1,4 +1,7 @@
--- Condition: the recorded mail `before` may belong to the calling app, because nothing assigns it to another app
--- (`others` in :owners). It may come from an earlier release, from the letterbox, or from an unnamed token that has
--- been removed.
+-- Condition: the stored mail `before` may belong to the app that makes the current request, because nothing assigns it
+-- to another app. It has no ids of API tokens, and its `app` is not among the other apps' names (`others` in the JSON
+-- object :owners).
+--
+-- Such a mail was stored by an earlier release, was requested directly through the database, or came with an unnamed
+-- token that has since been removed.
 (before.app_tokens IS NULL AND coalesce(before.app, '') NOT IN (SELECT value FROM json_each(:owners, '$.others')))

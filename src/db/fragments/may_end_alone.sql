@@ -1,10 +1,10 @@
--- Condition: the mail `o` can be ended without affecting other mails. It is in no stored batch request, or in one that
--- the provider has certainly not accepted.
---
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `request_id` differs from `idempotency_key` only for a mail in a batch request.
+-- Condition: the mail `o` can be ended, for example canceled, without affecting other mails. Several mails can share
+-- one batch request to the provider. Once that request may have been accepted, it can only be repeated unchanged, so no
+-- mail can leave it.
 (
+  -- The mail has no request yet (`request_id` is NULL), or a request of its own, which is named after its key.
   coalesce(o.request_id = o.idempotency_key, 1)
+  -- Or no mail of the batch (`mate`) may have been accepted. `doubts` counts attempts with an unknown outcome.
   OR NOT EXISTS (
     SELECT 1
     FROM outbox mate

@@ -1,4 +1,6 @@
--- The text after a FROM that selects the daily quotas of which at least four fifths are used. `rule` is an item of
--- :limits, the apps' daily quotas (`per_day`). :day is the UTC day, in days since 1970.
+-- Selects the apps that have used at least 80% of their daily quota of mail, for an alarm. A statement includes this
+-- text after the word FROM. Each `rule` is one app's entry in the JSON list :limits, and `per_day` is its quota.
+--
+-- {used_today} is how much of the quota `rule` the app has used today.
 json_each(:limits) rule
 WHERE rule.value ->> 'per_day' > 0 AND 5 * {used_today} >= 4 * (rule.value ->> 'per_day')

@@ -1,10 +1,11 @@
--- Defines the table `event`: the incoming provider events in the JSON list :listed.
+-- Defines the table `event` from the JSON list :listed: the reports about mails that a provider has just sent us.
 --
--- `tagged_id` is our mail id from the event's tag. `of_the_row` means that the event names nobody, so it is about the
--- mail's only recipient. `is_exact` means that the named recipient is reliable even if the mail has several.
--- `is_refusal` marks a bounce that is certainly not an out-of-office reply.
---
--- `news` is the event type.
+-- - `news` is the event type, such as 'bounced', and `detail` the kind of bounce.
+-- - `provider_scope` identifies our account at the provider.
+-- - `message_id` is the provider's id for the mail. `tagged_id` is ours, which the provider returns in a tag.
+-- - `of_the_row` means that the event names no recipient, so it is about the mail's only one.
+-- - `is_exact` means that the named recipient is reliable even if the mail has several.
+-- - `is_refusal` marks a bounce that is certainly not an out-of-office reply.
 event AS MATERIALIZED (
   SELECT
     value ->> 'event_id' AS event_id, value ->> 'news' AS news, value ->> 'detail' AS detail, value ->> 'at' AS at,

@@ -1,11 +1,10 @@
--- Expression: when the longest-waiting unsent mail became due, or NULL. A mail whose deadline passed in the last two
--- minutes (120000 ms) does not count as late, because the relay is about to have it expired.
---
--- `owed_since` is when a mail became due.
+-- Expression for monitoring delays: when the longest-waiting unsent mail became due, or NULL. The view `owed_mails` has
+-- the unsent mails that are not held back on purpose, and `owed_since` is when each is due.
 (
   SELECT owed_since
   FROM owed_mails
   WHERE owed_since <= :now
+    -- Ignore a mail whose deadline passed in the last two minutes, because it is about to be marked as expired.
     AND NOT EXISTS (
       SELECT 1
       FROM outbox o

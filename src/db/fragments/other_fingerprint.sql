@@ -1,8 +1,9 @@
--- Condition: the intent `j` has a different fingerprint than the recorded mail `before`. A fingerprint is the hash of a
--- mail's recipient, content, attachments and sending window.
+-- Condition: the requested mail `j` differs from the stored mail `before`. They are compared by fingerprint, a keyed
+-- hash of recipient, content, attachments and sending window.
 --
--- The comparison uses the secret and the encoding version of the stored fingerprint. If either is retired, the
--- condition is false, and the key alone decides that the intent is a duplicate.
+-- Hashing secrets can be rotated, so `keys` in `j` has an item `s` with a fingerprint for each secret. Only
+-- fingerprints with the same secret and format version are comparable. If there is no such pair, the condition is
+-- false, and the mails count as equal.
 (
   before.fingerprint_version = j.value ->> 'fingerprint_version'
   AND EXISTS (

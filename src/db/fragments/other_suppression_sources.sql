@@ -1,13 +1,15 @@
--- Subquery for undoing the import :import: the other sources of the suppression `s`, the oldest first.
+-- Subquery, used when an operator undoes the import (:import) of a list of addresses to block: the remaining sources of
+-- the suppression `s`. For example, an address that was in two imported lists stays blocked when one is undone.
 --
--- `grounds` is a JSON object that maps "IMPORT_ID REASON", or "before" for the state before the imports, to [reason,
--- until, spares_from]. Each source blocks mail until `ends_at`, and `requested` families until `spares_at`.
+-- `s.grounds` is a JSON object of all sources, the oldest first. A key is "IMPORT_ID REASON", or "before" for a
+-- suppression that preceded the imports. A value is [reason, end time, time from which requested mail is exempt].
 --
 -- 9223372036854775807, the largest integer, stands for "no end".
 (
   SELECT
     id, key, value, value ->> 0 AS reason,
     coalesce(value ->> 1, 9223372036854775807) AS ends_at,
+    -- When the source stops blocking mail that recipients request themselves, such as password resets.
     coalesce(value ->> 2, value ->> 1, 9223372036854775807) AS spares_at
   FROM json_each(s.grounds)
   WHERE instr(key, :import || ' ') <> 1

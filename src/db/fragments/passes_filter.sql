@@ -9,6 +9,7 @@
   -- In a search for a person, a mail whose state can differ by recipient always passes. Rust filters it afterwards.
   AND (
     :state IS NULL
+    -- {state} is the state that operators see, such as 'waiting' or 'bounced'.
     OR {state} = :state
     OR (
       :recipient_hash IS NOT NULL

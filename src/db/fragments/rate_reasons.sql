@@ -1,2 +1,3 @@
--- The reasons with which the setting `pause_on_bounces` pauses a family, as a list for IN.
+-- A list for IN: the reasons with which the setting `pause_on_bounces` suspends a family (kind of mail) whose rate of
+-- bounces or spam complaints is too high.
 ('bounces_high', 'complaints_high')

@@ -1,13 +1,13 @@
--- Defines the recursive table `mail`: the mails under :keys that a higher revision replaces, and the mails that
--- operators sent in their place. A fact is what a key identifies, such as an order, and a higher revision corrects the
--- mail about it.
+-- Defines the recursive table `mail`: the mails that a correction has made obsolete. For example, an app submits
+-- revision 1 of a mail with the key `order-7`, and corrects it with revision 2. Revision 1 is then obsolete.
 --
--- `first_id` links an original mail and the mails that operators sent in its place.
+-- {revisions} lists the stored revisions for the current request. Those of the same mail have the same `fact`.
 mail (id) AS (
   SELECT page.id
   FROM (SELECT id, revision, max(revision) OVER (PARTITION BY fact) AS highest FROM ({revisions})) AS page
   WHERE page.revision < page.highest
   UNION
+  -- Add the mails that operators sent in place of an obsolete one. Their `first_id` is the original's id.
   SELECT again.id
   FROM mail
   JOIN outbox again ON again.first_id = mail.id

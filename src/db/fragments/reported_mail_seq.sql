@@ -1,8 +1,9 @@
--- Expression: the `seq` of the mail whose state is reported for the id of the mail `o`. That is `o` itself, unless
--- operators sent other mails in its place. The view `outbox_weights` then ranks them: accepted first, then possibly
--- accepted, then unfinished, then the last that ended.
+-- Expression: the `seq` (row number) of the mail whose state is reported when somebody asks about the mail `o`.
+-- Normally that is `o` itself, and `first_id` is NULL.
 --
--- `first_id` links an original mail and the mails that operators sent in its place.
+-- But if `o` failed and an operator sent a replacement successfully, the app should see "sent". So among `o` and its
+-- replacements, which {belongs_to_id} selects, the highest `weight` wins: accepted by the provider, then possibly
+-- accepted, then unfinished, then the last that ended.
 iif(
   o.first_id IS NULL, o.seq,
   (SELECT again.seq FROM outbox_weights again WHERE {belongs_to_id} ORDER BY again.weight DESC LIMIT 1)

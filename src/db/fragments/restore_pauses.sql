@@ -1,12 +1,12 @@
--- Subquery: the families that a restore has paused, and that resume when an operator lifts the pause of all mail ('*').
--- It is empty if all mail was paused after the restore, because the operator then means that later pause.
---
--- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- Subquery: the families (kinds of mail) that also resume when an operator resumes all mail. They are those whose
+-- sending was paused by restoring a backup. A pause's `scope` is a family, or '*' for all mail.
 (
   SELECT scope
   FROM pauses
   WHERE reason = 'restored'
     AND scope <> '*'
+    -- `strikes` is 0 if an operator has already lifted the pause.
     AND strikes > 0
+    -- If all mail was paused after the restore, the operator means to end only that later pause.
     AND created_at >= coalesce((SELECT created_at FROM pauses WHERE scope = '*' AND strikes > 0), 0)
 )

@@ -1,8 +1,9 @@
--- The columns from which Rust rebuilds the recipient and subject of a mail `o` that was sent twice, because the stored
--- request of its first copy is gone. For any other mail, `content` is NULL.
+-- The columns from which Rust rebuilds the recipient and subject of a mail `o` that was deliberately sent twice,
+-- because its first outcome was unknown. They cannot be read from the first request to the provider, which has been
+-- deleted. For any other mail, `first_copy_provider` is NULL, and so is `content`.
 --
+-- - {stored_mail} is the mail's id, template and other columns needed to display it.
 -- - `letters` holds each mail's content.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
 {stored_mail},
 (
   SELECT iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), NULL)

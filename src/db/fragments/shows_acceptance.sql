@@ -1,10 +1,13 @@
--- Condition: there is evidence that the provider accepted the request of the mail `m`: an event, a 2xx status, or a
--- response that the idempotency key is in use. No later refusal outweighs that evidence.
+-- Condition: there is a sign that the provider accepted the mail `m`, so a later refusal of the same request does not
+-- prove that the mail was never sent.
 (
   m.status IN ('sent', 'unknown')
   OR EXISTS (
     SELECT 1
+    -- This view has the attempts that were, or may have been, accepted.
     FROM possible_attempts sign
+    -- Its outcomes other than 'ambiguous' mean "accepted" or "this idempotency key is already in use". An ambiguous
+    -- attempt is a sign only if it got a 2xx status.
     WHERE sign.outbox_id = m.id AND (sign.outcome <> 'ambiguous' OR sign.http_status < 300)
   )
 )

@@ -1,10 +1,13 @@
--- The FROM and WHERE of a subquery that finds the replacement of the mail `o`, but only if both are for the same single
--- recipient. The dashboard shows a state beside a recipient, for whom a copy to somebody else is irrelevant.
+-- The FROM and WHERE of a subquery that finds the mail (`told`) whose state the dashboard shows for the mail `o`, after
+-- an operator has sent a replacement. `first_id` is set only if there is a replacement.
 --
--- - `first_id` links an original mail and the mails that operators sent in its place.
--- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- Both mails must be for the same single recipient. If a mail to Ann failed and its copy to Bob was delivered, the
+-- dashboard must not show "delivered" beside Ann.
+--
+-- {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 FROM outbox told
 WHERE o.first_id IS NOT NULL
   AND told.seq = {reported_mail_seq}
   AND told.recipient_hash = o.recipient_hash
+  -- Only a mail with several recipients has rows in this table.
   AND NOT EXISTS (SELECT 1 FROM outbox_recipients several WHERE several.outbox_id = o.id)

@@ -1,7 +1,6 @@
--- Condition: every `to` recipient of the intent `j` is suppressed, for its family or for all ('*'). In Rust this is
+-- Condition: every `to` address of the requested mail `j` is suppressed (blocked), for the mail's family (kind of mail)
+-- or for all mail ('*'). The double NOT EXISTS reads "no recipient is without a suppression". In Rust this is
 -- `Suppression::stops`.
---
--- From `spares_from` on, a suppression lets `requested` families, such as password resets, through.
 NOT EXISTS (
   SELECT 1
   FROM json_each(j.value, '$.to_hashes') recipient
@@ -10,8 +9,10 @@ NOT EXISTS (
     FROM suppressions s
     WHERE s.recipient_hash = recipient.value
       AND s.family IN ('*', j.value ->> 'family')
+      -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
       AND {suppression_in_force}
-      -- A `requested` family can be exempt, unless the recipient complained about that very family.
+      -- Mail that recipients have `requested` themselves, such as a password reset, is exempt from the time
+      -- `spares_from` on, unless they reported that family as spam (`complained_about`, a comma-separated list).
       AND NOT coalesce(
         j.value ->> 'requested'
         AND s.spares_from <= :now

@@ -1,5 +1,6 @@
--- Query: the amounts that the next :window uncounted rows of `events` add to the delivery statistics, in the column
--- order of `outbox_rates`. The trigger `outbox_rates_taken_back` subtracts outcomes that change later.
+-- Query: the amounts to add to the delivery statistics (`outbox_rates`, in its column order), by day and family (kind
+-- of mail). They come from the next :window rows of `events`, the history of all mails, that have not been counted yet.
+-- If an outcome changes later, the trigger `outbox_rates_taken_back` subtracts it again.
 --
 -- 86400000 is a day in ms.
 SELECT
@@ -9,25 +10,29 @@ SELECT
   sum(cause IN ('delivery_delivered', 'delivery_complained')) AS delivered,
   sum(cause = 'delivery_bounced') AS bounced,
   sum(cause = 'delivery_complained') AS complained,
+  -- `ms` is how long a mail waited from being due until the provider accepted it, or NULL if that is unknown.
   count(ms) AS timed,
   coalesce(sum(ms), 0) AS waited_ms,
-  -- A histogram of the time until acceptance. `IS 1` counts an unknown time as 0.
+  -- A cumulative histogram of those waits. `IS 1` turns NULL into 0.
   sum(ms <= 250 IS 1),
   sum(ms <= 500 IS 1), sum(ms <= 1000 IS 1), sum(ms <= 2000 IS 1), sum(ms <= 5000 IS 1), sum(ms <= 15000 IS 1),
   sum(ms <= 60000 IS 1), sum(ms <= 300000 IS 1), sum(ms <= 3600000 IS 1), sum(ms <= 86400000 IS 1)
 FROM (
   SELECT
-    -- An operator's verdict may be disproved, which clears `settled_at`, so it counts on the day of its event.
+    -- A mail counts on the day it was sent (`settled_at`). If an operator merely declared it sent ('verdict_sent'),
+    -- that column may be cleared later, so the event's time is used.
     iif(e.cause = 'verdict_sent', e.at, coalesce(o.settled_at, e.at)) / 86400000 AS day,
     o.family, e.cause, e.from_status IS NOT 'sent' AS is_sent,
     -- The time of acceptance is known only from a provider's response.
     iif(e.cause = 'accepted', max(0, o.settled_at - max(o.created_at, coalesce(o.not_before, 0))), NULL) AS ms
   FROM events e
   CROSS JOIN outbox o ON o.id = e.outbox_id
+  -- {counted_events} is the `seq` of the last event that has been counted.
   WHERE e.seq > {counted_events}
     AND e.seq <= {counted_events} + :window
     AND e.to_status = 'sent'
     AND (
+      -- Either the mail has just become `sent`, or the provider has reported on its delivery.
       e.from_status IS NOT 'sent' OR e.cause IN ('delivery_delivered', 'delivery_bounced', 'delivery_complained')
     )
 ) AS change

@@ -1,6 +1,8 @@
--- Expression: how much of the quota `rule` its app has used on :day. `rule` is an item of :limits, the apps' daily
--- quotas (`per_day`). :day is the UTC day, in days since 1970. The count is stored under the app's name and under each
--- token, so that either may change; the highest applies.
+-- Expression: how much of its daily quota of mail an app has used today. `rule.value` is the app's quota setting as
+-- JSON. :day is today (UTC), in days since 1970.
+--
+-- The count is stored under each of the app's `names`: its name and the ids of its API tokens. Taking the highest keeps
+-- the count when the app is renamed or a token is replaced.
 (
   SELECT coalesce(max(counted.used), 0)
   FROM json_each(rule.value, '$.names') own

@@ -1,22 +1,23 @@
--- Expression: a code for why an operator cannot retry the mail `o`, or NULL if they can. A dead letter can always be
--- retried, and a failed or purged mail under the conditions below.
+-- Expression: a code for why an operator cannot retry the mail `o`, or NULL if they can. A dead letter (an unsent mail
+-- that waits for an operator) can always be retried. A mail that failed, or that an operator canceled in bulk
+-- ('purged'), can be retried unless it might arrive twice or is obsolete.
 --
--- - `letters` holds each mail's content.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `first_id` links an original mail and the mails that operators sent in its place.
--- - `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
--- - A unary plus keeps SQLite from using an index on that column.
+-- A unary plus keeps SQLite from using an index on that column.
 CASE
   WHEN o.status = 'dead_letter' THEN NULL
   WHEN o.status <> 'failed' AND o.cause <> 'purged' THEN 'not_dead'
   -- The mail was canceled or replaced.
   WHEN o.called_off_at IS NOT NULL THEN 'called_off'
+  -- Its content, in `letters`, has been deleted.
   WHEN NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = o.id) THEN 'letter_gone'
-  -- The provider may have accepted the mail after all.
+  -- The provider may have accepted it after all: it failed only by an operator's judgement, or it is part of a batch
+  -- request that may have been accepted (NOT {may_end_alone}).
   WHEN o.cause = 'verdict_not_sent' OR NOT {may_end_alone} THEN 'was_unknown'
-  -- Another mail has taken its place.
+  -- Another mail has taken its place: an operator's copy,
   WHEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND +cause <> 'canceled_by_operator')
+    -- or an unfinished mail (`relay_at` is set) to which the app gave the same `id` (hashed in `send_id`),
     OR EXISTS (SELECT 1 FROM outbox WHERE send_id = o.send_id AND relay_at IS NOT NULL)
+    -- or a newer, sent or unfinished mail to this person that stems from the same original (`first_id`).
     OR EXISTS (
       SELECT 1
       FROM outbox other
@@ -25,8 +26,8 @@ CASE
         AND (other.seq > o.seq OR other.status = 'sent' OR coalesce(other.settled_at, other.resolved_at) IS NULL)
     )
     THEN 'already_sent_again'
-  -- One of the next 100 mails to the recipient may replace it. That is uncertain, because keys are hashed with their
-  -- revision. A higher revision from before a purge does not count: without the purge, both mails would have been sent.
+  -- One of the next 100 mails to the recipient may replace it: one with the same `send_id`, or one of the same kind
+  -- with a higher `revision`. The stored hashes do not show whether that revision corrects this very mail.
   WHEN EXISTS (
     SELECT 1
     FROM outbox later
@@ -43,6 +44,7 @@ CASE
         OR (
           +later.family = o.family
           AND later.revision > o.revision
+          -- A revision from before the bulk cancellation does not count, because both mails would have been sent.
           AND (o.status = 'failed' OR +later.created_at >= o.settled_at)
         )
       )

@@ -1,26 +1,29 @@
--- Reads the columns from which Rust decides a mail's next step, for the mails :ids and those that the claim :token
--- holds, the most urgent first.
+-- Reads the columns from which Rust decides whether to send, postpone or end a mail. It covers the mails :ids, and
+-- those that the calling Worker has claimed (locked for sending) with :token, the most urgent first.
 --
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `lone_deaths` counts the crashes while the mail ran in isolation.
+-- - `first_copy_provider` is set if the mail is deliberately sent twice, because its first outcome was unknown.
 -- - `window_anchor_at` is when the provider may first have seen the request.
--- - `first_id` links an original mail and the mails that operators sent in its place.
 -- - `left_out` lists the positions of the recipients who are excluded from the mail.
 -- - A unary plus keeps SQLite from using an index on that column.
 SELECT
   o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.idempotency_key, o.status, o.cause,
   o.delivery,
+  -- Only another Worker's claim is reported.
   iif(o.claim_token IS :token, NULL, o.claim_expires_at) AS claim_expires_at,
+  -- `called_off_at` is when a cancellation was requested. `goes_alone` keeps the mail out of batch calls.
   o.next_attempt_at, o.not_before, o.not_after, o.called_off_at, o.resolved_at, o.bulk, o.goes_alone,
-  -- An expired claim in isolation (`lone_claim`) counts as a crash at once.
+  -- A mail suspected of crashing Workers is run in isolation (`lone_claim`), and `lone_deaths` counts its crashes
+  -- there. An isolated run that another Worker has left unfinished counts as one more.
   o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
   o.attempt_count,
-  -- Earlier claims that ended without a counted attempt. They lengthen the backoff.
+  -- Earlier claims that ended without a counted attempt, which lengthen the backoff. `claims_before` is the number of
+  -- claims to ignore, and the 1 is the current claim.
   max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS idle_claims,
+  -- {ambiguous_attempts} counts the attempts with the mail's current request that may have been accepted.
   o.claim_count, o.last_error, {ambiguous_attempts} AS doubts, o.first_copy_provider, o.refusals, o.window_anchor_at,
   o.request_id, o.request_position, o.request_sha256, o.provider, o.provider_scope, o.batch_of, o.left_out,
   (
+    -- All recipients in order, or NULL for a mail that has only one.
     SELECT nullif(
       json_group_array(
         json_object(
@@ -31,7 +34,8 @@ SELECT
     )
     FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r
   ) AS recipients,
-  -- Whether an `unknown` mail that this one repeats has turned out to be sent.
+  -- Whether an operator sent this mail in place of a mail `e` with an unknown outcome, which has since turned out to be
+  -- sent. An original and its replacements share a `first_id`.
   EXISTS (
     SELECT 1
     FROM outbox e
@@ -43,13 +47,15 @@ SELECT
   ) AS earlier_was_sent,
   -- How many of the recipients have got, or may still get, an operator's copy of this mail.
   (
+    -- `own` is a recipient of this mail. A sole recipient has no such row, and counts as position 0.
     SELECT count(DISTINCT coalesce(own.position, 0))
     FROM (
       SELECT recipient_hash
+      -- {live_copies} lists the recipients of the copies of `o` that were sent or still may be.
       FROM ({live_copies})
       UNION ALL
-      -- Earlier releases made several copies of a dead letter for one person. Such a sibling counts once it was sent to
-      -- all its recipients, because until then it may still fail.
+      -- If this mail is itself a copy, add the other copies (`again`) of its original (`mail`): earlier releases could
+      -- make several for one person. They count only once sent to all recipients, because until then they may fail.
       SELECT coalesce(named.recipient_hash, again.recipient_hash)
       FROM outbox mail
       CROSS JOIN outbox again ON again.copy_of = mail.id
@@ -57,6 +63,7 @@ SELECT
       WHERE mail.id = o.copy_of
         AND again.id <> o.id
         AND again.first_id = o.first_id
+        -- The original was closed by being copied, or had not ended when the other copy was made.
         AND (mail.cause = 'replaced_by_copy' OR coalesce(mail.settled_at > again.created_at, 1))
         AND again.status = 'sent'
         AND again.left_out IS NULL

@@ -1,7 +1,8 @@
 -- Guard at the start of a transaction: refuses it unless the database fits this Worker. The schema must be at least
 -- :version, and no migration may have dropped support for that version (`serves_from`).
 --
--- Any row inserted into `guards` violates a constraint, which aborts the transaction.
+-- Any row inserted into `guards` violates a constraint, which aborts the transaction. The inserted word is only a
+-- label.
 INSERT INTO guards (broken)
 SELECT 'schema'
 WHERE NOT EXISTS (

@@ -1,24 +1,25 @@
--- Marks mails as `sent`. This statement runs when the consumer records its results: :changes lists the mails that the
--- provider accepted. Acceptance counts whatever the mail's state is, and whoever holds its claim.
+-- Marks mails as `sent` after the provider has accepted them. Each item `c` of :changes has a mail's `id`, the id of
+-- the `attempt`, and the provider's `message_id`. Acceptance counts whatever the mail's state is, even if another
+-- Worker has claimed (locked) the mail meanwhile.
 --
 -- OR IGNORE skips a mail whose message id belongs to another mail; accept_conflict.sql handles that case.
---
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `suspect` and the `lone_` columns track whether a mail crashes Workers.
 UPDATE OR IGNORE outbox
 SET
   status = 'sent', cause = 'accepted', provider_message_id = c.value ->> 'message_id',
+  -- A mail that was deliberately sent twice (`first_copy_provider` is set) may have used two providers. Store the one
+  -- that accepted this attempt.
   provider = iif(
     first_copy_provider IS NULL, provider,
     coalesce((SELECT a.provider FROM attempts a WHERE a.id = c.value ->> 'attempt'), provider)
   ),
   settled_at = coalesce(settled_at, :now),
+  -- Clear the sending lock (`claim_`), the marks for a mail that may crash Workers (`suspect`, `lone_`) and the timers.
   dead_class = NULL, last_error = NULL, claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0,
   lone_deaths = 0, next_attempt_at = NULL, relay_at = NULL,
+  -- `counts_as_try` is 1 if the attempt counts towards the mail's maximum number of attempts.
   attempt_count = attempt_count + (c.value ->> 'counts_as_try'),
-  -- The open attempt was counted as in doubt. Subtracting it here saves a second write of the mail when the attempt is
-  -- closed.
+  -- `doubts` counts the attempts with an unknown outcome, which includes this one unless it is closed or marked as
+  -- certainly not accepted (`ruled_out_at`). Subtracting it here saves a trigger from writing the mail again.
   doubts = doubts - EXISTS (
     SELECT 1
     FROM attempts a

@@ -1,11 +1,10 @@
--- Marks a mail as `unknown` if the provider accepted it under a message id that belongs to another mail. Those are the
--- mails that accept.sql has just left without a message id. This statement runs when the consumer records its results:
--- :changes lists the mails that the provider accepted.
---
--- `suspect` and the `lone_` columns track whether a mail crashes Workers.
+-- Marks a mail as `unknown` if the provider accepted it under a message id that belongs to another mail. :changes lists
+-- the mails that the provider has just accepted. accept.sql runs first and stores their message ids, so a mail that
+-- still has none had such a conflict.
 UPDATE outbox
 SET
   status = 'unknown', cause = 'message_id_conflict', last_error = 'message_id_conflict', settled_at = NULL,
+  -- Clear the sending lock (`claim_`), the marks for a mail that may crash Workers (`suspect`, `lone_`) and the timers.
   pruned_at = NULL, dead_class = NULL, claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0,
   next_attempt_at = NULL, relay_at = NULL, updated_at = :now
 FROM json_each(:changes) c

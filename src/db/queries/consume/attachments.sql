@@ -1,9 +1,8 @@
--- Reads the attachments of the mails that the claim :token holds and still has to render. Each is a row of its own,
--- because together they may exceed a Durable Object's limit for one value. A mail that keeps crashing Workers is
--- skipped.
+-- Reads the attachments of the mails that a Worker has claimed (locked for sending) with :token. Each is a row of its
+-- own, because together they may exceed a Durable Object's limit for one value.
 --
--- - `lone_deaths` counts the crashes while the mail ran in isolation.
--- - `request_sha256` is NULL until the mail's provider request is frozen (stored for all attempts).
+-- A mail is skipped if it is already rendered (`request_sha256` is set), or if it has crashed too many Workers while it
+-- was processed alone (`lone_deaths`).
 SELECT a.outbox_id, a.position, a.body
 FROM outbox o
 CROSS JOIN attachments a ON a.outbox_id = o.id

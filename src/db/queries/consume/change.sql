@@ -1,23 +1,26 @@
--- Releases claimed mails that the provider did not accept, and moves each to the state that the consumer has decided on
--- in :changes. Only mails that the claim :token still holds are changed.
+-- Stores the new state of mails that a Worker claimed (locked for sending), but that were postponed, stopped or not
+-- accepted by the provider. It also releases the claim. Each item `c` of :changes is the Worker's decision for one
+-- mail, and applies only if its claim, :token, still holds that mail.
 --
 -- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `lone_deaths` counts the crashes while the mail ran in isolation.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 UPDATE outbox
 SET
   status = change.status, cause = change.cause,
   last_error = coalesce(change.error, last_error),
+  -- A dead letter waits for an operator. `dead_class` is whether our side or the recipient's was at fault.
   dead_class = iif(change.status = 'dead_letter', change.dead_class, NULL),
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
+  -- `counts_as_try` is 1 if the attempt counts towards the mail's maximum number of attempts.
   attempt_count = attempt_count + change.counts_as_try,
-  -- Backoff grows with the claims beyond `claims_before`, so a cause in :without_backoff does not lengthen later waits.
+  -- The retry delay grows with the number of claims, minus `claims_before`. Raising that number keeps a cause in
+  -- :without_backoff from lengthening later delays.
   claims_before = claims_before + (change.cause IN (SELECT value FROM json_each(:without_backoff))),
   refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
-  -- A mail that ran in isolation (`lone_claim`) because it may crash Workers stays `suspect` if it is postponed without
-  -- an attempt.
+  -- A mail that is `suspect` of crashing Workers runs in isolation (`lone_claim`), and `lone_deaths` counts its crashes
+  -- there. Getting as far as an attempt (`was_opened`) clears the suspicion; merely being postponed does not.
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim),
   lone_claim = 0,
   lone_deaths = iif(change.was_opened, 0, lone_deaths),

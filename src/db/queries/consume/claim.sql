@@ -1,22 +1,20 @@
--- Claims the dequeued mails :ids for one consumer, so that no other sends them until :expires_at. It takes the mails
--- that are due and unclaimed, the most urgent first, up to the limits of one invocation.
+-- Claims mails for a Worker that has received their :ids from the queue. A claim is a lock, identified by :token, that
+-- keeps other Workers from sending the mails until :expires_at. Due mails are claimed, the most urgent first, up to
+-- :calls_max provider calls, :mails_max mails and :bytes_max bytes.
 --
 -- A mail whose last claim ended without a result may have crashed its Worker (`is_poison`). Such mails are claimed only
--- with :alone, which runs them in isolation (`lone_claim`) and claims no others.
+-- when :alone is true, and then no others are, so that another crash harms no other mail.
 --
--- - `letter_bytes` is the size of the content and its attachments.
--- - `pace` holds each rate limit bucket with the time of its next free slot.
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `lone_deaths` counts the crashes while the mail ran in isolation.
--- - `suspect` marks a mail that may have crashed a Worker.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 -- - A unary plus keeps SQLite from using an index on that column.
 WITH mails AS MATERIALIZED (
   -- Step 1: collect the candidates.
   SELECT
     o.id, o.priority, o.seq,
+    -- A rendered mail has a stored provider request, which several mails share if it is a batch.
     coalesce(o.request_id, o.id) AS unit,
+    -- Before rendering, the size is that of content and attachments (`letter_bytes`).
     coalesce(o.request_bytes, o.letter_bytes) AS bytes,
     -- The part of the size that is in the file store, as base64.
     (
@@ -26,9 +24,11 @@ WITH mails AS MATERIALIZED (
     ) AS stored,
     -- The cost in hundredths of a provider call: a hundred mails can share one batch call.
     iif(
+      -- A mail is batched if it was submitted in a batch or its kind of mail uses batches, unless it `goes_alone`.
       o.goes_alone = 0 AND (o.batch_of IS NOT NULL OR o.family IN (SELECT value FROM json_each(:batch_families))),
       1, 100
     ) AS hundredths,
+    -- Both `suspect` and a due mail that is still 'processing' mean that the last claim ended without a result.
     o.suspect = 1 OR o.status = 'processing' AS is_poison,
     max(
       coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)
@@ -37,7 +37,7 @@ WITH mails AS MATERIALIZED (
     SELECT value AS id
     FROM json_each(:ids)
     UNION
-    -- The other mails of the same frozen (stored) requests.
+    -- The other mails of the same stored requests.
     SELECT id
     FROM outbox
     WHERE request_id IN (
@@ -59,7 +59,7 @@ WITH mails AS MATERIALIZED (
   WHERE o.relay_at IS NOT NULL
 ),
 units AS (
-  -- Step 2: group them into units. The mails of one frozen request are claimed together or not at all.
+  -- Step 2: group them into units. The mails of one stored request are claimed together or not at all.
   SELECT
     unit,
     min(priority) AS priority,
@@ -70,13 +70,14 @@ units AS (
     count(*) AS mails
   FROM mails
   GROUP BY unit
+  -- All mails of the unit must be due, and one poison mail makes the whole unit poison.
   HAVING min(is_due) AND max(is_poison) = :alone
 ),
 ranked AS (
   -- Step 3: keep urgent or large mails from starving the others.
   SELECT
     *,
-    -- Priority 0 goes first only for half of the calls (50 hundredths each), and then yields.
+    -- Urgent units (priority 0) go first until they fill half of :calls_max. The rest (`yields`) go last.
     priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS yields,
     -- Files in the store have a separate budget of :bytes_max.
     stored = 0 OR sum(stored) OVER (ORDER BY priority, seq) <= max(stored, :bytes_max) AS files_fit
@@ -98,9 +99,11 @@ UPDATE outbox
 SET
   status = 'processing', cause = 'claimed', claim_token = :token, claim_expires_at = :expires_at,
   claim_count = claim_count + 1,
+  -- `lone_claim` marks an isolated run, and `lone_deaths` counts those that crashed.
   lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1),
   lone_claim = :alone, suspect = 0, next_attempt_at = NULL, relay_at = :relay_at, updated_at = :now,
-  -- A bulk mail can arrive before it is marked as queued. Its lateness counts from now.
+  -- Monitoring measures a bulk mail's delay from `kept_until`, which is set when the mail is marked as queued. Set it
+  -- here if the mail arrived before that. A mail that may have been accepted (`doubts`) keeps its time.
   kept_until = iif(bulk = 1 AND doubts = 0 AND status IN ('pending', 'retry'), :now, kept_until)
 WHERE
   id IN (
@@ -121,8 +124,9 @@ WHERE
   )
   -- If this statement is repeated after a lost response, it claims nothing more.
   AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token)
-  -- With :slot_by, every non-urgent bucket in :lanes must have a slot by then, and fewer than :claimed_max mails may be
-  -- claimed already, because they are about to use the next slots.
+  -- With :slot_by, claim only if the providers' ordinary rate limits (named in :lanes) allow a call by that time.
+  -- `pace` has the time of each limit's next free call. Also, fewer than :claimed_max mails may be claimed already,
+  -- because they are about to use the next calls.
   AND (
     :slot_by IS NULL
     OR (

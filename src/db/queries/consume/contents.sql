@@ -1,10 +1,6 @@
--- Reads the content of the mails that the claim :token holds. For a mail that is already rendered, only the time zone
--- is needed, and whether it names its own sender. A mail with too many crashes is skipped, because reading it may be
--- what crashed the Workers.
---
--- - `letters` holds each mail's content.
--- - `lone_deaths` counts the crashes while the mail ran in isolation.
--- - `request_sha256` is NULL until the mail's provider request is frozen (stored for all attempts).
+-- Reads the content (the table `letters`) of the mails that a Worker has claimed (locked for sending) with :token. For
+-- a mail that is already rendered (`request_sha256` is set), only the time zone is needed, and whether it names its own
+-- sender.
 SELECT
   o.id,
   iif(o.request_sha256 IS NULL, l.body, NULL) AS content,
@@ -12,4 +8,5 @@ SELECT
   iif(json_valid(l.body), coalesce(l.body ->> '$.content.from', l.body ->> '$.from') IS NOT NULL, 0) AS own_sender
 FROM outbox o
 LEFT JOIN letters l ON l.outbox_id = o.id
+-- Skip a mail that has crashed too many Workers while processed alone (`lone_deaths`): reading it may be the cause.
 WHERE o.claim_token = :token AND o.lone_deaths < :isolated_crashes_max

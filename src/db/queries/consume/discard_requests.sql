@@ -1,21 +1,21 @@
--- Discards frozen (stored) provider requests that cannot be used any more, so that their mails are rendered again under
--- a new idempotency key. This statement runs when the consumer records its results: :changes has an item `c` for each
--- mail concerned.
+-- Discards stored provider requests that cannot be used any more, when a Worker saves its results. A request is stored
+-- so that every retry sends the same bytes. Without it, its mails are rendered again.
 --
--- A request that may have been accepted is kept, with one exception: with `gives_up` = 'first_copy', a mail is sent a
--- second time on purpose. That happens at most once for a mail.
+-- Each item `c` of :changes has a mail's `id`, and the reason in `gives_up`. Two reasons are special:
 --
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `left_out` lists the positions of the recipients who are excluded from the mail.
+-- - 'refused': the provider refused a batch because of one mail, so each mail is then sent separately.
+-- - 'first_copy': the outcome is unknown, and the setting `at_least_once` prefers a duplicate to a lost mail. This
+--   happens at most once for a mail, and `first_copy_provider` records who got the first copy.
 UPDATE outbox
 SET
+  -- {without_request} clears the columns about the request, and replaces an idempotency key that has been used.
   {without_request},
   first_copy_provider = coalesce(first_copy_provider, iif(doubts > 0, provider, NULL)),
-  -- A mail in doubt keeps its provider, whose response or event may still arrive.
+  -- If an attempt may have been accepted (`doubts`), keep the provider and account: a response or event may still come.
   provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
   provider_scope = iif(doubts > 0, provider_scope, NULL),
-  -- The next request excludes the recipients in `leaves_out`, and those over `max_per_recipient`.
+  -- `left_out` lists the positions of the recipients to omit next time: those that the Worker chose (`leaves_out`), and
+  -- those who have had too many mails (`stopped_at`).
   left_out = (
     SELECT nullif(json_group_array(r.position), '[]')
     FROM outbox_recipients r
@@ -39,9 +39,11 @@ FROM (
 ) AS given_up
 WHERE outbox.request_id = given_up.request_id
   AND outbox.settled_at IS NULL
+  -- Keep a request that is being sent or may have been accepted. Only 'first_copy' overrides an uncertain attempt.
   AND NOT EXISTS (
     SELECT 1
     FROM outbox o
     WHERE o.request_id = given_up.request_id
+      -- {ambiguous_attempts} counts the attempts with the mail's current request that may have been accepted.
       AND (({ambiguous_attempts} > 0 AND NOT given_up.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing'))
   )

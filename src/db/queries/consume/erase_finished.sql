@@ -1,6 +1,10 @@
--- Erases finished mails from a stored batch request when another of its mails has become `unknown`. Otherwise their
--- text would stay until an operator resolves that mail. This statement runs when the consumer records its results:
--- :changes has an item `c` for each mail concerned.
+-- Erases personal data from a stored batch request, which holds the text of several mails for one provider call. It
+-- runs when a Worker saves its results, which :changes lists by mail.
+--
+-- If one mail of the batch has become `unknown`, the request is kept until an operator resolves that mail. The text of
+-- the batch's finished mails must not be kept that long.
+--
+-- {erase_from_requests} is the UPDATE that removes the finished mails in the table `mail` from their requests.
 WITH mail (id) AS (
   SELECT id
   FROM outbox

@@ -1,8 +1,11 @@
--- Links the rendered :mails to their new provider requests before the first attempt, so that every attempt sends the
--- same bytes. freeze_bodies.sql stores the bytes.
+-- Links newly rendered mails to their provider requests, before the first attempt. This "freezes" a request: every
+-- retry sends the same bytes, which freeze_bodies.sql stores.
 --
--- - `request_sha256` is NULL until the mail's provider request is frozen (stored for all attempts).
--- - `left_out` lists the positions of the recipients who are excluded from the mail.
+-- Each item of :mails has a mail's `id`, the id of its `request`, and its `position` there, because a batch request has
+-- several mails. `is_new` is false if the request was stored earlier. `provider_scope` identifies our account at the
+-- provider.
+--
+-- `left_out` lists the positions of the recipients who are excluded from the mail.
 UPDATE outbox
 SET
   request_id = new.value ->> 'request', request_position = new.value ->> 'position',
@@ -10,12 +13,14 @@ SET
   template_version = new.value ->> 'template_version',
   provider = new.value ->> 'provider', provider_scope = :provider_scope, left_out = new.value ->> 'left_out',
   updated_at = :now,
-  -- Marks a request that has no unsubscribe link which depends on this row. See relay/keep_links.sql.
+  -- An older release's unsubscribe link needs this row to find the recipient (`link_needs_row`). A request without such
+  -- a link is marked with the start of its hash, so that nothing has to be kept when the mail is deleted.
   standalone_request = iif(new.value ->> 'link_needs_row', NULL, substr(new.value ->> 'sha256', 1, 8))
 FROM json_each(:mails) new
 WHERE outbox.id = new.value ->> 'id'
   AND new.value ->> 'is_new'
-  -- A request is frozen for all its mails or none: each must be held by the claim :token and have no request yet.
+  -- Link all mails of a request or none. Each must still be locked by this Worker (:token), and have no request yet
+  -- (`request_sha256` is NULL).
   AND new.value ->> 'request' NOT IN (
     SELECT m.value ->> 'request'
     FROM json_each(:mails) m

@@ -1,6 +1,7 @@
 -- Marks SMTP attempts as possibly accepted, just before the step at which the mail server can accept the mail. Until
--- then they are "ruled out", so that a crash leaves no mail in doubt. Returns the attempts that may proceed: those
--- whose mail the claim :token still holds.
+-- then `ruled_out_at` is set, which means "certainly not accepted", so the mail can safely be retried after a crash.
+--
+-- Returns the attempts that may proceed: those whose mail this Worker still has locked with :token.
 UPDATE attempts
 SET ruled_out_at = NULL
 WHERE id IN (SELECT value FROM json_each(:attempts))

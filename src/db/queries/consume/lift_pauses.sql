@@ -1,6 +1,8 @@
--- Deletes the pauses of :scopes after a successful probe, if the probe still belongs to :token. A probe is a single
--- call that tests whether a pause can end. A partial pause holds only bulk mail and retries. It needs no probe, so an
--- empty :token deletes only partial pauses.
+-- Ends the pauses of :scopes after a successful call to the provider. A pause suspends sending, typically after a
+-- fault, for its `scope`: a kind of mail, a provider, or '*' for all mail.
+--
+-- Normally only the Worker that reserved the test call (`probe_token`) may end a pause. A pause that stops only bulk
+-- mail and retries ({is_partial_pause}) needs no reservation, so an empty :token deletes only those.
 DELETE FROM pauses
 WHERE (probe_token = :token OR {is_partial_pause}) AND scope IN (SELECT value FROM json_each(:scopes))
 RETURNING scope

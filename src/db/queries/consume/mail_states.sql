@@ -1,13 +1,16 @@
--- Reads the states of the mails :ids, from which the consumer decides to acknowledge or retry their queue messages.
--- `is_poison` means that a mail must run in isolation, because a Worker may have crashed on it.
+-- Reads the states of the mails :ids, from which a Worker decides to acknowledge or retry their queue messages. A claim
+-- is a Worker's temporary lock on a mail, and :token identifies this Worker's claim.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
--- - `suspect` marks a mail that may have crashed a Worker.
+-- `is_poison` means that a mail must run in isolation, because a Worker may have crashed on it: its claim expired
+-- without a result, or it is already marked as `suspect`.
+--
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- - `first_copy_provider` is set if the mail is deliberately sent twice, because its first outcome was unknown.
 WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
   -- A batch request is sent as a whole: it is due when all its unfinished mails are, and isolated if one has to be.
   SELECT
     m.request_id, max(m.claim_expires_at),
+    -- The inner max() is one mail's due time, and the outer one is the latest in the request.
     max(max(coalesce(m.next_attempt_at, 0), coalesce(m.not_before, 0))),
     max(m.suspect = 1 OR coalesce(m.claim_expires_at <= :now, 0))
   FROM outbox m
@@ -23,6 +26,7 @@ WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
 SELECT
   o.id, o.status, o.cause, o.updated_at, o.provider_message_id, o.request_id, o.claim_token IS :token AS is_ours,
   o.status = 'sent' AND o.first_copy_provider IS NOT NULL AS is_sent_twice,
+  -- The later of the two times, or whichever is set: max() is NULL if either argument is.
   coalesce(max(o.claim_expires_at, r.claim_expires_at), o.claim_expires_at, r.claim_expires_at) AS claim_expires_at,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0), coalesce(r.due_at, 0)) AS due_at,
   o.suspect = 1 OR coalesce(o.claim_expires_at <= :now, 0) OR coalesce(r.is_poison, 0) AS is_poison

@@ -1,17 +1,20 @@
--- Records an attempt for each of :mails before the consumer calls the provider, so that a crash during the call leaves
--- evidence. A mail that gets no attempt here must not be sent.
+-- Records an attempt for each mail before a Worker calls the provider, so that a crash during the call leaves evidence.
+-- A mail that gets no attempt here must not be sent. :token identifies the Worker's claim (its lock on the mails).
 --
--- - `pace` holds each rate limit bucket with the time of its next free slot.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- Each item `m` of :mails has the ids of the mail, the new `attempt` and the stored provider `request`, and the time at
+-- which the rate limits allow the call (`planned_at`). `urgent_lane` is whether it uses the rate limit for urgent mail.
+--
+-- `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
 SELECT
   m.value ->> 'attempt', o.id, :token, :now,
   (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', late.urgent, late.ordinary),
   o.request_id, o.provider,
-  -- An SMTP attempt (a dialogue) cannot have been accepted until hand_over.sql clears this column.
+  -- An SMTP attempt (`has_dialogue`) starts as "certainly not accepted", until hand_over.sql clears this column.
   iif(m.value ->> 'has_dialogue', :now, NULL)
--- :takes lists the rate limit slots that the calls planned to use. If other Workers have taken slots since, `late` is
--- the delay in ms for all urgent and for all ordinary calls.
+-- Other Workers may have used the rate limits since the calls were planned. :takes has each limit (`bucket`) with the
+-- time from which the plan uses it (`begins_at`), and `pace` has the time at which it is really free. `late` is the
+-- largest difference in ms, by which all urgent or all ordinary calls are delayed.
 FROM
   (
     SELECT
@@ -40,8 +43,9 @@ WHERE o.claim_token = :token
       AND mate.relay_at IS NOT NULL
       AND mate.claim_token IS NOT :token
   )
-  -- Even an expired pause blocks every claim but the one that probes it. A partial pause (of bulk mail and retries) is
-  -- not checked again, because a race with it does no harm.
+  -- Sending must not be paused for all mail ('*'), this kind of mail or this provider, unless this Worker makes the
+  -- test call for that pause (`probe_token`). A pause of only bulk mail and retries ({is_partial_pause}) is not checked
+  -- again here, because a race with it does no harm.
   AND NOT EXISTS (
     SELECT 1
     FROM pauses p

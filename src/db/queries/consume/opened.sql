@@ -1,5 +1,7 @@
--- Returns the attempts that open_attempts.sql has opened for :mails, each with the earliest time for its call. CROSS
--- JOIN fixes the join order, so that the list is read once.
+-- Returns the attempts that open_attempts.sql has just recorded for :mails, each with the earliest time for its call.
+-- The Worker calls the provider only for these. Their mails must still be locked with its :token.
+--
+-- CROSS JOIN fixes the join order, so that the list is read once.
 SELECT a.id, a.planned_at
 FROM json_each(:mails) m
 CROSS JOIN attempts a ON a.id = m.value ->> 'attempt'

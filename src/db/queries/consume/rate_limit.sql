@@ -1,7 +1,8 @@
--- Reads the rate limits that apply to the mails of the claim :token: those of the providers (:lanes), of the mails'
--- families, and of their recipients' domains.
+-- Reads the rate limits for the mails that a Worker has claimed (locked for sending) with :token, so that it can
+-- schedule its provider calls. There are limits for providers (named in :lanes), for families (kinds of mail) and for
+-- recipients' domains.
 --
--- `pace` holds each rate limit bucket with the time of its next free slot.
+-- `pace` has a row for each rate limit, with the earliest time at which it allows the next call.
 SELECT p.name, p.next_free_at
 FROM (
   SELECT value AS name

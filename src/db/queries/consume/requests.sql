@@ -1,13 +1,15 @@
--- Reads the frozen (stored) provider requests of the mails that the claim :token holds. The flags summarise all mails
--- `m` of each request, so that the consumer can decide whether to repeat or discard it.
+-- Reads the stored provider requests of the mails that a Worker has claimed (locked for sending) with :token. A request
+-- is stored so that a retry sends the same bytes, and may hold a batch of mails `m`. From the flags, where max() means
+-- "for any of its mails", the Worker decides whether to repeat or discard it.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `lone_deaths` counts the crashes while the mail ran in isolation.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- - `lone_deaths` counts the Workers that crashed while processing only this mail.
 -- - `window_anchor_at` is when the provider may first have seen the request.
 SELECT
   r.id, r.mails, r.body,
   min(m.window_anchor_at) AS first_call_at,
   max(m.status IN ('sent', 'unknown')) AS may_be_accepted,
+  -- {shows_acceptance} is true if the state of `m`, or a response to an attempt, suggests that it was accepted.
   max({shows_acceptance}) AS shows_acceptance,
   max(m.relay_at IS NULL AND m.status <> 'sent') AS has_ended_mails
 FROM (

@@ -1,7 +1,7 @@
--- Schedules a retry for waiting mails whose queue messages ended up in the dead-letter queue, never before their
--- `not_before`.
+-- Schedules a retry for waiting mails whose queue messages have used up their retries and arrived in the dead-letter
+-- queue. The retry is never before a mail's earliest sending time, `not_before`.
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 UPDATE outbox
 SET
   status = 'retry', cause = 'queue_exhausted',

@@ -1,6 +1,11 @@
--- Marks earlier attempts as certainly not accepted, after the provider has refused their request for its bytes.
--- Ambiguous and open attempts carried the same bytes, so they were refused too, and triggers stop counting them as in
--- doubt. This statement runs when the consumer records its results: :changes has an item `c` for each mail concerned.
+-- Marks earlier attempts as certainly not accepted (`ruled_out_at`), when a Worker saves its results.
+--
+-- Example: the first attempt times out, so the mail may have been sent. The provider refuses the second because the
+-- request is invalid. Both sent the same bytes, so the first cannot have been accepted either, and the mail's outcome
+-- is certain again.
+--
+-- Each item `c` of :changes has a mail's `id` and the `attempt` that was refused in this way. The Worker must still
+-- have the mail locked with :token.
 UPDATE attempts
 SET ruled_out_at = :now
 WHERE
@@ -17,9 +22,11 @@ WHERE
           CROSS JOIN attempts a ON a.id = c.value ->> 'attempt'
         ) AS refused
         -- Evidence that any mail of the request was accepted outweighs the refusal.
+        -- {shows_acceptance} is true if the state of `m`, or a response to an attempt, suggests that it was accepted.
         WHERE NOT EXISTS (SELECT 1 FROM outbox m WHERE m.request_id = refused.request_id AND {shows_acceptance})
       )
   )
+  -- Only attempts that sent the mail's current request, and whose outcome is missing or unclear.
   AND request_id = (SELECT request_id FROM outbox WHERE id = attempts.outbox_id)
   AND ruled_out_at IS NULL
   AND (outcome IS NULL OR outcome = 'ambiguous')

@@ -1,15 +1,15 @@
--- Reserves the expired pauses of providers (:scopes) for the relay run :token, which then tests each provider with a
--- health check. `is_proof` is whether a passing check proves that the fault is gone.
---
--- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- Chooses the paused providers (among :scopes) that the relay (the job that runs every minute) will now test with a
+-- health check, to see whether they have recovered. Each pause is reserved for this run (:token) and extended to
+-- :probe_ends, so that nobody else tests it meanwhile.
 UPDATE pauses
 SET probe_token = :token, until = :probe_ends
 WHERE scope IN (SELECT value FROM json_each(:scopes))
+  -- `strikes` is 0 if an operator has already lifted the pause.
   AND strikes > 0
-  -- From `mail_probes_at` on, a real mail tests the provider instead. The :standby provider gets no mail while the
-  -- others work, so it is always checked.
+  -- `mail_probes_at` is set if a health check may miss the fault. From that time on, a real mail is the test instead.
+  -- The fallback provider (:standby) gets no mail while the others work, so it is always checked.
   AND (coalesce(mail_probes_at > :now, 1) OR scope = :standby)
-  -- If a mail is waiting for the pause to expire, the test is left to that mail.
+  -- Either this statement is being repeated, or the pause has expired and no mail is waiting to be the test.
   AND (
     probe_token = :token
     OR (
@@ -21,4 +21,5 @@ WHERE scope IN (SELECT value FROM json_each(:scopes))
       )
     )
   )
+-- `is_proof` is whether a passing check is enough to end the pause.
 RETURNING scope, coalesce(mail_probes_at <= :now, 1) AS is_proof

@@ -1,10 +1,14 @@
--- Lets the claim :token probe the expired pauses of :scopes, if it holds a mail that they cover. A probe is a single
--- call that tests whether a pause can end. The pause holds for all other claims until :probe_ends, when the response is
--- overdue, so a crashed Worker does not block the next probe for its whole lease.
+-- Reserves for one Worker the probe of each expired pause in :scopes. A pause suspends sending, typically after a
+-- fault, for its `scope`: a kind of mail, a provider, or '*' for all mail. The probe is a single call that tests
+-- whether the fault is gone.
+--
+-- Other Workers stay paused until :probe_ends, when the response is overdue. If this Worker crashes, another can probe
+-- from then on.
 UPDATE pauses
 SET probe_token = :token, until = :probe_ends
 WHERE scope IN (SELECT value FROM json_each(:scopes))
   AND until <= :now
+  -- The Worker needs a mail to test with: one that it has locked with :token, and that the pause applies to.
   AND EXISTS (
     SELECT 1
     FROM outbox o

@@ -1,7 +1,8 @@
--- Advances the rate limits past the attempts that were just opened. Each item of :takes names an attempt, a bucket, and
--- how many ms the next call in that bucket must wait.
+-- Charges the rate limits for the provider calls that a Worker is about to make. Each item `t` of :takes has an
+-- `attempt`, the name of a rate limit (`bucket`), and how many `ms` after that attempt the limit allows the next call.
+-- The join drops attempts that were planned but not recorded.
 --
--- `pace` holds each rate limit bucket with the time of its next free slot.
+-- `pace` has a row for each rate limit, with the earliest time at which it allows the next call.
 INSERT INTO pace (name, next_free_at)
 SELECT t.value ->> 'bucket', max(a.planned_at + (t.value ->> 'ms'))
 FROM json_each(:takes) t

@@ -1,19 +1,23 @@
--- Adds the recipients of :mails, whose attempts were just opened, to their apps' usage for the day. A mail that is
--- already counted is skipped. `rule` is an item of :limits, the apps' daily quotas (`per_day`). :day is the UTC day, in
--- days since 1970.
+-- Charges mails to their apps' daily quotas, just before the provider is called. A mail costs one for each recipient,
+-- and is charged only once a day. :day is today (UTC), in days since 1970.
+--
+-- Each item `m` of :mails has the id of its `attempt`, its number of `recipients`, and in `app` the index of its app's
+-- quota (`rule`) in :limits.
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO outbox_daily_counts (kind, day, name, used)
 WITH totals AS MATERIALIZED (
+  -- {used_today} is how much of the quota `rule` the app has used today.
   SELECT rule.value -> 'names' AS names, {used_today} + sum(m.value ->> 'recipients') AS used
   FROM json_each(:mails) m
   CROSS JOIN attempts a ON a.id = m.value ->> 'attempt'
   CROSS JOIN outbox o ON o.id = a.outbox_id
   CROSS JOIN json_each(:limits) rule ON rule.key = m.value ->> 'app'
+  -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
   WHERE {daily_used_before} IS NULL
   GROUP BY rule.key
 )
--- The total is stored under the app's name and under each token, so that either may change.
+-- The total is stored under each of `names`, the app's name and API token ids, so that it survives a change of either.
 SELECT 'app', :day, one.value, used
 FROM totals, json_each(names) one
 WHERE true

@@ -1,8 +1,10 @@
--- Holds back the newly recorded mails :ids that are due while their app's daily quota is used up. They wait until
--- release.sql frees them, or until their deadline. This only keeps a flood out of the queue: the consumer would hold
--- them too. `rule` is an item of :limits, the apps' daily quotas (`per_day`). :day is the UTC day, in days since 1970.
+-- Holds back the newly stored mails :ids if they are due and their app has used up its daily quota (`rule`). They wait
+-- until release.sql frees them, or until their deadline (`not_after`); :never is a time in the far future. This only
+-- keeps a flood out of the queue, because the quota is checked again before sending.
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- - {used_today} is how much of the quota `rule` the app has used today.
+-- - {daily_ceiling} is the usage at which `o` has to wait: the quota minus a reserve for more urgent mail.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 UPDATE outbox AS o
 SET
   status = 'retry', cause = 'app_limit',

@@ -1,5 +1,8 @@
--- Records the mails that release.sql has just released, so that the relay's next run does not give their share of the
--- daily quota to other mails. Rows of this kind always have 0 as `day` and `used`.
+-- Reserves daily quota for the mails that release.sql has just made due again, after they had waited for their app's
+-- quota. A mail is charged only when it is sent, so without this row the next run would give the same quota to other
+-- mails. `day` and `used` have no meaning in such a row, and are 0.
+--
+-- {limit_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
 INSERT OR IGNORE INTO outbox_daily_counts (kind, day, name, used)
 SELECT 'released', 0, o.id, 0
 FROM outbox o INDEXED BY outbox_tries

@@ -1,6 +1,10 @@
--- Cleans up the bookkeeping of the daily quotas (`per_day`), before the relay releases held mails.
+-- Deletes obsolete rows from the bookkeeping of the apps' daily mail quotas, before mails that wait for quota are
+-- released. :day is today (UTC), in days since 1970.
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- A row's `kind` is 'app' for an app's total, 'mail' for a mail that has been charged, or 'released' for quota that is
+-- reserved for a mail about to be sent. For the last two, `name` is the mail's id.
+--
+-- `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 DELETE FROM outbox_daily_counts
 WHERE (kind, day, name) IN (
   SELECT kind, day, name
@@ -14,7 +18,7 @@ WHERE (kind, day, name) IN (
       LIMIT :rows_max
     )
     UNION ALL
-    -- The quota reserved for released mails that have since been counted, have ended, or wait again for a cause in
+    -- Reservations, except those whose mail is unfinished, not yet charged, and not held back for a cause in
     -- :kept_back.
     SELECT kind, day, name
     FROM outbox_daily_counts noted
@@ -25,9 +29,10 @@ WHERE (kind, day, name) IN (
         WHERE o.id = noted.name
           AND o.relay_at IS NOT NULL
           AND o.cause NOT IN (SELECT value FROM json_each(:kept_back))
+          -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
           AND {daily_used_before} IS NULL
-          -- A bulk mail gets no such cause before it is queued, so its family is checked: it must be live (0) and not
-          -- paused.
+          -- A bulk mail gets no such cause before it is queued, so check that its family (kind of mail) is not paused,
+          -- and is enabled for sending: :held_families maps such families to 0.
           AND (
             o.bulk = 0
             OR (

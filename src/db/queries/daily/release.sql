@@ -1,24 +1,33 @@
--- Makes mails that wait for their app's daily quota due again, as far as the quota allows. The relay runs it before it
--- queues mails. `rule` is an item of :limits, the apps' daily quotas (`per_day`). :day is the UTC day, in days since
--- 1970.
+-- Makes mails that wait for their app's daily quota due again, as far as the quota allows. It runs every minute. For
+-- example, if an app may use 100, has used 70, and has 10 released but not yet sent, mails for 20 more recipients are
+-- released.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- `rule` is an app's quota in the JSON list :limits, and `position` is its index there. The view `outbox_over_limit`
+-- lists the waiting mails by app (`owner`).
+--
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH owners AS MATERIALIZED (
   -- Step 1: each app with held mails, its usage, and the recipients released earlier but not yet counted (`under_way`).
   SELECT
+    -- {daily_ceiling} is the usage at which `o` has to wait: the quota minus a reserve for more urgent mail.
+    -- {used_today} is how much of the quota `rule` the app has used today.
     waiting.name, rule.key AS position, {daily_ceiling} AS first_ceiling, {used_today} AS used,
     (
+      -- {daily_weight} is the mail's number of recipients, or 0 if it has already been charged today.
       SELECT coalesce(sum({daily_weight}), 0)
       FROM outbox_daily_counts noted
       CROSS JOIN outbox o ON o.id = noted.name
+      -- {limit_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
       WHERE noted.kind = 'released' AND {limit_of_mail} = rule.key
     ) AS under_way,
+    -- Whether one of the API tokens that the app had for this mail is still valid (in :tokens).
     EXISTS (
       SELECT 1
       FROM json_each(coalesce(o.app_tokens, json_array(o.app)))
       WHERE value IN (SELECT value FROM json_each(:tokens))
     ) AS has_token
+  -- {apps_over_quota} lists the apps with waiting mails, each with the `seq` of its next mail.
   FROM {apps_over_quota} waiting
   CROSS JOIN outbox o ON o.seq = waiting.seq
   LEFT JOIN json_each(:limits) rule ON rule.key = {limit_of_mail}
@@ -27,6 +36,7 @@ in_turn AS (
   -- Step 2: the apps' next mails, each with the free quota (`room`) and the recipients `ahead` of it.
   SELECT
     o.seq,
+    -- :rows_max caps the recipients that one run releases for an app, with or without a quota.
     coalesce(min(:rows_max, {daily_ceiling} - used) - under_way, :rows_max) AS room,
     sum({daily_weight}) OVER (
       PARTITION BY owners.position
@@ -42,11 +52,12 @@ in_turn AS (
       ORDER BY bulk, priority, seq
       LIMIT :rows_max
     )
-  -- An app whose first mail does not fit is skipped cheaply. If an app has no quota any more, a leaked token may have
-  -- been removed with it, so the mail's token must be among the current :tokens.
+  -- Skip an app if not even its first mail fits. The comparison is NULL if the app has no quota any more. The app may
+  -- then have been removed because its token leaked, so its mails are released only if the token is still valid.
   WHERE coalesce(first_ceiling > used + under_way, has_token)
 )
 UPDATE outbox
 SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
+-- The first condition skips all the work in the usual case that no mail waits.
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
   AND seq IN (SELECT seq FROM in_turn WHERE coalesce(ahead, 0) < room)

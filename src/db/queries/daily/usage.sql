@@ -1,20 +1,26 @@
--- Reads, for each mail of the claim :token whose app has a daily quota, how much of the quota is used. `rule` is an
--- item of :limits, the apps' daily quotas (`per_day`). :day is the UTC day, in days since 1970.
+-- Reads how much of its app's daily quota is used, for each of the mails that a Worker has claimed (locked for sending)
+-- with :token. `rule` is an app's quota in the JSON list :limits, and `position` is its index there. :day is today
+-- (UTC), in days since 1970.
 --
--- `used` includes the mails of other claims, which may be about to be counted. Of two claims, the later always sees the
--- earlier, which makes the quota exact.
+-- `used` includes the mails that other Workers have claimed and may be about to send. Of two Workers, the later always
+-- sees the earlier one's mails, so together they cannot exceed the quota.
 --
 -- - `doubts` counts the attempts that the provider may have accepted.
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH own_mails AS MATERIALIZED (
+  -- {limit_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
+  -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
   SELECT o.id, {limit_of_mail} AS position, {daily_used_before} AS place
   FROM outbox o
   WHERE o.claim_token = :token
 ),
 gone AS MATERIALIZED (
+  -- For each app: the quota already charged (`counted`), and what other Workers may add (`claimed`).
   SELECT
+    -- {used_today} is how much of the quota `rule` the app has used today.
     rule.key AS position, {used_today} AS counted,
     (
+      -- {daily_weight} is the mail's number of recipients, or 0 if it has already been charged today.
       SELECT coalesce(sum({daily_weight}), 0)
       FROM outbox o INDEXED BY outbox_claimed
       WHERE o.claim_token > '' AND o.claim_token <> :token AND o.doubts = 0 AND {limit_of_mail} = rule.key
@@ -22,6 +28,7 @@ gone AS MATERIALIZED (
   FROM json_each(:limits) rule
   WHERE rule.key IN (SELECT position FROM own_mails)
 )
+-- {daily_ceiling} is the usage at which `o` has to wait: the quota minus a reserve for more urgent mail.
 SELECT o.id, position AS app, :day AS day, {daily_ceiling} AS ceiling, counted, counted + claimed AS used, place
 FROM own_mails
 JOIN gone USING (position)

@@ -1,8 +1,10 @@
--- Lists an app's mails after the mail :id, the oldest first, without HTML and text. This statement serves the
--- Resend-compatible API (`/emails`).
+-- Lists a page of an app's mails for the Resend-compatible API (`/emails`): those after the mail :id, the oldest first,
+-- without HTML and text. Only mails that came through that API (`via_emails`) and whose content has not been deleted
+-- (`pruned_at`) are listed.
 --
+-- - {email} is the list of columns that this API shows, from `o` and `told`.
+-- - {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 -- - `letters` holds each mail's content.
--- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
 SELECT {email}, iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), '') AS content
 FROM outbox o
 CROSS JOIN outbox told ON told.seq = {reported_mail_seq}

@@ -1,8 +1,9 @@
--- Reads one mail of the app with these :names, as long as its content is kept. This statement serves the
--- Resend-compatible API (`/emails`).
+-- Reads the mail :id for the Resend-compatible API (`/emails`). There is no row unless the mail came through that API
+-- (`via_emails`), belongs to the app with these :names, and still has its content.
 --
+-- - {email} is the list of columns that this API shows, from `o` and `told`.
+-- - {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 -- - `letters` holds each mail's content.
--- - `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
 SELECT {email}, l.body AS content
 FROM outbox o
 CROSS JOIN outbox told ON told.seq = {reported_mail_seq}

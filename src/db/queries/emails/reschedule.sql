@@ -1,17 +1,19 @@
--- Moves a scheduled mail of the app with these :names to the time :at. This statement serves the Resend-compatible API
--- (`/emails`). A message that is already in the queue cannot send the mail early, because the consumer checks
--- `not_before`.
+-- Moves the scheduled mail :id to the time :at, for the Resend-compatible API (`/emails`). The mail must have come
+-- through that API (`via_emails`), from the app with these :names. A message that is already in the queue cannot send
+-- the mail early, because `not_before` is checked again before sending.
 --
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `request_sha256` is NULL until the mail's provider request is frozen (stored for all attempts).
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
+-- - `request_sha256` is NULL until the mail has been rendered into a request to the provider.
 UPDATE outbox
 SET
   not_before = :at,
   relay_at = max(:at, :now),
   next_attempt_at = iif(status = 'retry', max(:at, :now), NULL),
-  -- That API has no deadlines, so the family's default deadline moves with the mail.
+  -- That API cannot set a deadline, so the default moves with the mail. :deadlines has it for each family (kind of
+  -- mail).
   not_after = :deadlines ->> ('$.' || family),
-  -- This keeps a publication that is in progress from marking the mail as queued.
+  -- If the mail is being queued right now, the changed count keeps publish/mark_published.sql from overwriting these
+  -- times.
   publish_count = publish_count + 1,
   updated_at = :now
 WHERE id = :id

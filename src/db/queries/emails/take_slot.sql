@@ -1,7 +1,7 @@
--- Reserves a rate limit slot of :ms for a request that is passed through to Resend. Returns the slot's time, or no row
--- if it would be after :latest.
+-- Reserves a turn under the rate limit :bucket, for an app's request that is forwarded to the provider Resend. Calls
+-- must be :ms apart. Returns the time at which this call may be made, or no row if that would be after :latest.
 --
--- `pace` holds each rate limit bucket with the time of its next free slot.
+-- `pace` has a row for each rate limit, with the earliest time at which it allows the next call.
 INSERT INTO pace (name, next_free_at)
 VALUES (:bucket, :now + :ms)
 ON CONFLICT (name) DO UPDATE

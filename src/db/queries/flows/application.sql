@@ -1,7 +1,7 @@
--- Reads one application to a programme, with the state of the mail about its latest decision. `round` counts its
--- decisions.
+-- Reads one application that a person has submitted through a form to join a programme, with the state of the mail `o`
+-- that notifies them of the latest decision. `round` counts the decisions made about it.
 --
--- `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 SELECT
   a.seq, a.id, a.email, a.name, a.programme, a.message, a.received_at, a.decision, a.round, a.decided_at,
   a.outbox_id, o.seq AS mail_seq, told.status, told.delivery

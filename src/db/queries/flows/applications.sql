@@ -1,7 +1,7 @@
--- Lists a page of applications to programmes, the newest first, each with the state of the mail about its latest
--- decision.
+-- Lists a page of the applications that people have submitted to join a programme, the newest first. Each has the state
+-- of the mail `o` that announces its latest decision. `round` counts its decisions, and :before is the page cursor.
 --
--- `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 SELECT
   a.seq, a.id, a.email, a.name, a.programme, a.message, a.received_at, a.decision, a.round, a.decided_at,
   a.outbox_id, o.seq AS mail_seq, told.status, told.delivery

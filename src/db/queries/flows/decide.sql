@@ -1,5 +1,6 @@
--- Stores a decision about an application, and links the mail that this transaction has recorded for it under :key.
--- `round` counts the decisions.
+-- Stores a decision about a person's application to a programme. `round` counts its decisions. This transaction has
+-- already stored the mail that notifies the applicant, and `intent_keys` finds it by its hashed deduplication key,
+-- :key.
 UPDATE applications
 SET
   decision = :decision, round = round + 1, decided_at = :now,

@@ -1,5 +1,8 @@
--- Returns the invitation id to use for each colleague in :invited, in order: that of the calling app's existing
--- invitation, or else the id given. They differ if, for example, the app has been renamed.
+-- Returns the invitation id to use for each person `j` in :invited, in order, so that nobody is invited to a programme
+-- twice. Normally that is the `id` that Rust has computed. But the id is a hash that can change, for example when the
+-- app is renamed, and an existing invitation keeps its old id.
+--
+-- {earlier_invitation} is the id of the calling app's existing invitation of `j` to this programme, or NULL.
 SELECT iif(
   EXISTS (SELECT 1 FROM invitations WHERE id = j.value ->> 'id'),
   j.value ->> 'id',

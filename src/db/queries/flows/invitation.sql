@@ -1,7 +1,7 @@
 -- Reads one invitation, for the page behind its link. Unless :owner is JSON null, it must come from an app with one of
 -- those names.
 --
--- `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 SELECT
   i.seq, i.id, i.programme, i.email, i.name, i.inviter_name, i.invited_at, i.outbox_id, told.status, told.delivery
 FROM invitations i

@@ -1,6 +1,6 @@
 -- Lists a page of a programme's invitations with the states of their mails, the newest first.
 --
--- `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 SELECT
   i.seq, i.id, i.programme, i.email, i.name, i.inviter_name, i.invited_at, i.outbox_id, told.status, told.delivery
 FROM invitations i

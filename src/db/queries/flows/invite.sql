@@ -1,5 +1,6 @@
--- Stores an invitation for each colleague in :invited, linked to the mail recorded under their key. An existing
--- invitation only changes to point at a newer mail.
+-- Stores an invitation to a programme for each person `j` in :invited. This transaction has already stored their mails,
+-- and `intent_keys` finds each by its hashed deduplication `key`. If a person is invited again, the existing invitation
+-- only changes to point at the newer mail (the one with the higher `seq`).
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO invitations (id, programme_id, programme, email, name, inviter_name, invited_at, outbox_id)

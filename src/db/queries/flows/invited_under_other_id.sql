@@ -1,7 +1,9 @@
--- Guard: refuses to store a second invitation for a colleague whom the caller has invited under another id. That
--- happens if, for example, the app has been renamed, because the id is a hash.
+-- Refuses to store a second invitation for a person `j` in :invited, whom the calling app has already invited under
+-- another id. The id is a hash that can change, for example when the app is renamed.
 --
--- Any row inserted into `guards` violates a constraint, which aborts the transaction.
+-- - {earlier_invitation} is the id of the calling app's existing invitation of `j` to this programme, or NULL.
+-- - Any row inserted into `guards` violates a constraint, which aborts the transaction. The inserted word is only a
+--   label.
 INSERT INTO guards (broken)
 SELECT 'invitation'
 FROM json_each(:invited) j

@@ -1,5 +1,5 @@
--- Stores the pledge from a submitted form, linked to the confirmation mail recorded under :key. A repeated submission
--- changes nothing.
+-- Stores a pledge (a promise to donate) from a submitted form. This transaction has already stored the confirmation
+-- mail, and `intent_keys` finds it by its hashed deduplication key, :key. A repeated submission changes nothing.
 INSERT INTO pledges (id, email, name, recorded_at, amount, currency, beneficiary, outbox_id)
 SELECT :id, :email, :name, :now, :amount, :currency, :beneficiary, known.outbox_id
 FROM intent_keys known

@@ -1,30 +1,34 @@
--- Counts what cannot be derived from the mails later: duplicate intents, and mails that a family in shadow mode (a dry
--- run) would not have sent. It runs after the new mails are inserted. Each item `j` of :intents is an app's request for
--- one mail.
+-- Updates the metrics counters (`tallies`) after a request's new mails are inserted. For each family (kind of mail), it
+-- counts duplicates, and mails in shadow mode (a dry run: stored but never sent) that would not have gone out anyway.
 --
--- `tallies` holds the counters for the metrics.
+-- Each item `j` of the JSON list :intents is one requested mail. Its `id` is generated beforehand, so a mail `o` with
+-- that id exists only if `j` was new. The first item's id also identifies the request.
 INSERT INTO tallies (name, family, value, request)
 WITH intents AS MATERIALIZED (SELECT value FROM json_each(:intents))
 SELECT page.name, page.family, sum(page.times), :intents ->> '$[0].id'
 FROM (
-  -- Duplicates. An intent is new if a mail `o` has the id chosen for it. `copies` counts its repetitions within the
-  -- request.
+  -- Duplicates, by how they were recognised.
   SELECT
     CASE
       WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
+      -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
       WHEN o.id IS NOT NULL OR {known_mail} IS NOT NULL THEN 'duplicate'
+      -- The key is new, but the app gave `j` the same identifier (`send_id`) as a mail that is still waiting.
       ELSE 'send_id_duplicate'
     END AS name,
     j.value ->> 'family' AS family,
+    -- `copies` counts repetitions within the request. `j` itself adds one unless it was new.
     (j.value ->> 'copies') + (o.id IS NULL) AS times
   FROM intents j
   LEFT JOIN outbox o ON o.id = j.value ->> 'id'
+  -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
   WHERE (o.id IS NULL OR (j.value ->> 'copies') > 0) AND NOT {fingerprint_conflict}
   UNION ALL
   -- Shadow mails that would have been suppressed.
   SELECT 'shadow_recipient_suppressed', o.family, 1
   FROM intents j
   CROSS JOIN outbox o ON o.id = j.value ->> 'id'
+  -- {suppression_stops_intent} is true if all `to` addresses of `j` are blocked.
   WHERE j.value ->> 'status' = 'shadowed' AND {suppression_stops_intent}
   UNION ALL
   -- Shadow mails that would have expired.

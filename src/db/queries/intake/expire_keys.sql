@@ -1,5 +1,9 @@
--- Deletes the expired idempotency keys of :intents before they are recorded, so that they create new mails. Only keys
--- of the Resend-compatible API (`via_emails`) expire, after a day, as at Resend.
+-- Deletes a request's idempotency keys if they have expired, before its mails are stored, so that they do not count as
+-- duplicates. Only keys of the Resend-compatible API (`via_emails`) expire, after a day, as at Resend: :recorded_until
+-- is a day ago.
+--
+-- Each item `j` of the JSON list :intents is one requested mail. Its `keys` are the hashes of its key, and
+-- `intent_keys` maps such hashes to mails.
 DELETE FROM intent_keys
 WHERE key IN (
   SELECT known.key

@@ -1,7 +1,11 @@
--- Finds the mails recorded under the idempotency keys of :intents. This statement serves the Resend-compatible API
--- (`/emails`). The keys of mails recorded up to :recorded_until have expired.
+-- Finds the mails that an earlier request to the Resend-compatible API (`/emails`) stored under the same idempotency
+-- key, so that a repetition gets the original response. Each item `j` of the JSON list :intents is one requested mail.
+-- Keys last a day, so :recorded_until is a day ago.
+--
+-- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
 SELECT
   o.id, o.fingerprint, o.recipient_hash,
+  -- The cause is returned only if the recipient's limit has stopped the mail, or the app's daily quota delays it.
   iif(o.cause IN ('recipient_limit', 'app_limit'), o.cause, NULL) AS cause
 FROM json_each(:intents) j
 CROSS JOIN outbox o ON o.id = {known_mail}

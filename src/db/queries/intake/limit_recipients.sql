@@ -1,12 +1,15 @@
--- Applies `max_per_recipient` to the newly recorded mails in :limited, in order. A mail over the limit is suppressed or
--- loses some recipients. An insert into the view `outbox_limit_checks` runs the trigger `outbox_limit_checked`, which
--- applies the limit. A duplicate intent got no row in `outbox`, so the join drops it.
+-- Enforces the setting `max_per_recipient`, such as "3 password resets per address and hour", on mails that were just
+-- inserted. `outbox_limit_checks` is a view: inserting into it runs the trigger `outbox_limit_checked`, which counts
+-- the mail, and suppresses it or drops the recipients who are over the limit.
 --
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `request_id` differs from `idempotency_key` only for a mail in a batch request.
+-- Each item `j` of :limited has a mail's `id`, its sending time `due_at`, and its limit of `mails` per `window_ms`. A
+-- duplicate was not inserted into `outbox`, so the join drops it.
 INSERT INTO outbox_limit_checks (id, family, hashes, replaces, due_at, mails, window_ms, now)
+-- An app corrects a mail by submitting a higher revision. {revisions} lists the stored revisions for this request;
+-- those of the same mail have the same `fact`.
 WITH revised AS MATERIALIZED ({revisions})
 SELECT
+  -- {to_recipients} is a JSON list of the hashes of the mail's `to` addresses.
   o.id, o.family, {to_recipients},
   -- The lower revisions that this mail is certain to cancel do not count against it.
   (
@@ -16,6 +19,8 @@ SELECT
     CROSS JOIN outbox waiting ON waiting.id = earlier.id
     WHERE own.id = o.id
       AND waiting.status IN ('pending', 'enqueued', 'retry')
+      -- Cancellation is certain only if no attempt may have been accepted (`doubts`), and the mail is not part of a
+      -- batch request, whose `request_id` would differ from the mail's key.
       AND waiting.doubts = 0
       AND coalesce(waiting.request_id = waiting.idempotency_key, 1)
   ),

@@ -1,7 +1,14 @@
--- Links the calling app's earlier mails to the current hashes of their facts, before :intents are recorded. The hashes
--- change with the app's name or settings, and a new revision must still find the codes that were sent earlier.
+-- Lets a corrected mail repeat the one-time code or link of the original, even if the app's name or settings changed in
+-- between. It runs before a request's mails are stored.
 --
--- `letter_secrets` links a fact (a key without its revision) to the mails that carry its one-time codes or links.
+-- Example: the app `shop` sends a code under the key `signup-7`. `letter_secrets` maps a hash of that key, called
+-- `fact`, to the mail (`before`). After the app is renamed to `store`, the key has another hash, so this statement adds
+-- a row for the new hash.
+--
+-- Each item `j` of the JSON list :intents is one requested mail. `facts[0]` is a current hash of its key, and
+-- `former_facts` lists the earlier hashes.
+--
+-- {is_callers} is true if the mail `before` belongs to the calling app.
 INSERT INTO letter_secrets (fact, outbox_id)
 SELECT j.value ->> '$.facts[0]', before.id
 FROM json_each(:intents) j, json_each(j.value, '$.former_facts') h

@@ -1,16 +1,19 @@
--- Links each newly recorded mail (`own`) to its fact, if it has a secret or must repeat the secret of an earlier
--- revision. reuse_secrets.sql follows these links. Each item `j` of :intents is an app's request for one mail.
+-- Indexes each newly stored mail (`own`) that has or will inherit a secret, which is a one-time code or link. If the
+-- app later sends a correction under the same key, such as `signup-7`, reuse_secrets.sql uses this index to repeat the
+-- secret.
 --
--- - `letters` holds each mail's content.
--- - `letter_secrets` links a fact (a key without its revision) to the mails that carry its one-time codes or links.
+-- Each item `j` of the JSON list :intents is one requested mail. Its `facts` are hashes of its key that are the same
+-- for the original and all corrections. `letter_secrets` maps those hashes to mails, and `letters` holds each mail's
+-- content.
 INSERT INTO letter_secrets (fact, outbox_id)
 SELECT k.value, own.id
 FROM json_each(:intents) j
 JOIN outbox own ON own.id = j.value ->> 'id', json_each(j.value, '$.facts') k
+-- No Worker has picked the mail up yet. One may have, if this transaction is a repetition.
 WHERE own.claim_count = 0
   AND (
     j.value ->> 'secret' IS NOT NULL
-    -- The same recipient has got, or may still get, a mail `o` with a secret for this fact.
+    -- The mail will inherit a secret: its recipient has got, or may still get, a mail `o` with one under this key.
     OR EXISTS (
       SELECT 1
       FROM json_each(j.value, '$.facts') h
@@ -18,6 +21,7 @@ WHERE own.claim_count = 0
       JOIN letters l ON l.outbox_id = kept.outbox_id
       JOIN outbox o ON o.id = kept.outbox_id
       WHERE o.recipient_hash = j.value ->> 'recipient_hash'
+        -- An operator's resend counts in any state, because its original may have arrived.
         AND (o.resend > 0 OR o.status NOT IN ('suppressed', 'expired', 'canceled', 'failed', 'shadowed'))
         AND l.body -> '$.secret' IS NOT NULL
     )

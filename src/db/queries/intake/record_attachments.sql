@@ -1,7 +1,10 @@
--- Stores the attachments of newly recorded mails. A duplicate intent got no row in `outbox`, so the join drops it.
--- `object` is the key of a file in the file store.
+-- Stores the attachments of the mails that this transaction has just inserted. A duplicate mail was not inserted into
+-- `outbox`, so the join drops its attachments.
 --
--- - A text too long for the JSON list is passed as :long_text.
+-- Each item `j` of :attachments has the mail's `id` and the attachment as JSON (`text`). If the bytes are kept in the
+-- file store, `object` is their key there.
+--
+-- - A `text` too long for the JSON list is left out of it, and passed as :long_text.
 -- - `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO attachments (outbox_id, position, body, object)
 SELECT o.id, j.value ->> 'position', coalesce(j.value ->> 'text', :long_text), j.value ->> 'object'

@@ -1,8 +1,11 @@
--- Inserts a mail for each intent that is not a duplicate. Each item `j` of :intents is an app's request for one mail.
+-- Inserts the mails that an app submits, except for duplicates. Each item `j` of :intents is one requested mail, with
+-- the column values that Rust has prepared (`NewIntent` documents them). `j.key` is its position in the request.
 --
--- - `letter_bytes` is the size of the content and its attachments.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
+-- There are two kinds of duplicate:
+--
+-- - Its deduplication key, such as `order-7`, is already in `intent_keys`. `keys` lists the hashes of that key.
+-- - It has the same `send_id` as an unfinished mail (one whose `relay_at` is set). `send_id` is the hash of an optional
+--   label from the app: ten requests labelled "digest" result in one mail while the first still waits.
 INSERT INTO outbox (
   id, family, template, revision, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
   idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes, created_at,
@@ -15,21 +18,23 @@ SELECT
   j.value ->> 'fingerprint_version', j.value ->> 'fingerprint_secret_id', j.value ->> 'recipient_hash',
   j.value ->> 'idempotency_key', j.value ->> 'status', j.value ->> 'cause', j.value ->> 'publish_count',
   j.value ->> 'relay_at', j.value ->> 'not_before', j.value ->> 'not_after', j.value ->> 'letter_bytes', :now, :now,
+  -- `settled_at` is set if the mail starts in a final state: a dry run, too late, or sent by another system.
   CASE WHEN j.value ->> 'status' IN ('shadowed', 'expired', 'external') THEN :now END,
+  -- :replay names the backlog that the app is submitting, and is NULL for an ordinary request.
   j.value ->> 'send_id', :replay, j.value ->> 'priority', j.value ->> 'bulk', j.value ->> 'domain_hash',
   j.value ->> 'app', j.value ->> 'via_emails', j.value ->> 'batch_of', j.value ->> 'app_tokens',
   j.value ->> 'search_text',
-  -- A `published_at` of 0 stands in for the mail's first row in `events`, which saves a write.
+  -- A `published_at` of 0 keeps a trigger from logging the usual "recorded" event, which saves a write.
   iif(j.value ->> 'cause' = 'recorded' AND :replay IS NULL, 0, NULL)
 FROM intents j
--- An intent with a stored key is a duplicate, whatever its collapse key.
+-- Skip the first kind of duplicate.
 WHERE
   NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key')
-  -- `again` marks an intent that repeats an earlier one of this request, or that the settings refuse.
+  -- Rust sets `again` on an item that repeats an earlier one of this request, or that the settings refuse.
   AND NOT j.value ->> 'again'
   AND (
     j.value ->> 'send_id' IS NULL
-    -- Of the new intents with one collapse key, only the first is recorded, and none while such a mail is unfinished.
+    -- For each `send_id`, insert only the first item `h` with a new key, and none if an unfinished mail has it.
     OR j.key IN (
       SELECT min(h.key)
       FROM intents h
@@ -44,14 +49,14 @@ WHERE
           FROM outbox named
           WHERE named.send_id = h.value ->> 'send_id' AND named.relay_at IS NOT NULL
         )
-        -- A mail from an earlier run of this request, whose response was lost, counts as unfinished.
+        -- Nor insert one if an earlier run of this transaction, whose response was lost, has already done so.
         AND h.value ->> 'send_id' NOT IN (
           SELECT own.send_id
           FROM intents s
           JOIN outbox own ON own.id = s.value ->> 'id'
           WHERE own.send_id IS NOT NULL
         )
-      -- Intents that end at once, such as expired ones, are grouped separately so that they displace no sendable mail.
+      -- Items that end at once, such as expired ones, are grouped separately so that they displace no sendable mail.
       GROUP BY h.value ->> 'send_id', h.value ->> 'relay_at' IS NULL
     )
   )

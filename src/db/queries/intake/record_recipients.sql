@@ -1,5 +1,6 @@
--- Stores the recipients of newly recorded mails that have several. :recipients lists pairs of a mail's id and its
--- recipients. A duplicate intent got no row in `outbox`, so the join drops it.
+-- Stores the recipients of just inserted mails that have more than one. Each item `j` of :recipients is [mail id, list
+-- of recipients]. `is_to` is false for `cc` and `bcc`. A duplicate mail was not inserted into `outbox`, so the join
+-- drops it.
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO outbox_recipients (outbox_id, position, is_to, recipient_hash, domain_hash)

@@ -1,17 +1,17 @@
--- Reads the new or existing mail of each intent at the end of the recording transaction, for the response. Each item
--- `j` of :intents is an app's request for one mail.
---
--- - `letters` holds each mail's content.
--- - `letter_secrets` links a fact (a key without its revision) to the mails that carry its one-time codes or links.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
+-- Reads the data for the response, at the end of the transaction that stores an app's mails. Each item `j` of the JSON
+-- list :intents is one requested mail. `o` is the mail that it resulted in: a new one, or the existing one if `j` is a
+-- duplicate.
 SELECT
   j.key AS position, o.id, o.seq, mail.status, mail.cause AS status_cause, mail.not_before,
+  -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
   {known_mail} IS NOT NULL AS by_key,
+  -- Set if the recipient's limit has stopped the mail, or the app's daily quota delays it.
   iif(o.cause IN ('recipient_limit', 'app_limit'), o.cause, NULL) AS cause,
-  -- Only a replay reports a key reused with different content.
+  -- {fingerprint_conflict} is true if the key was used before for a different mail. That is reported for a submitted
+  -- backlog (:replay). Any other request has already been refused for it.
   :replay IS NOT NULL AND {fingerprint_conflict} AS changed,
-  -- Whether the mail carries this intent's own secret, or that of an earlier intent.
+  -- Whether the mail's content (in `letters`) has the one-time code or link from `j`, or repeats an earlier one.
+  -- `letter_secrets` lists the mails that have such a secret, under the key hashes in `facts`.
   CASE
     WHEN EXISTS (
       SELECT 1
@@ -25,11 +25,12 @@ SELECT
       )
   END AS secret
 FROM json_each(:intents) j
--- The mail is found by key, or else by collapse key: first among unfinished mails, then among those of this request.
+-- Find the mail by its key, or else by `send_id`, an optional label that merges a request into a waiting mail.
 JOIN outbox o
   ON o.id = coalesce(
     {known_mail},
     (
+      -- The oldest unfinished mail (`relay_at` is set) with that label.
       SELECT named.id
       FROM outbox named
       WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
@@ -37,6 +38,7 @@ JOIN outbox o
       LIMIT 1
     ),
     (
+      -- Or a mail of this request that has already ended, preferably one that was sendable when it was stored.
       SELECT own.id
       FROM json_each(:intents) s
       JOIN outbox own ON own.id = s.value ->> 'id'
@@ -45,6 +47,6 @@ JOIN outbox o
       LIMIT 1
     )
   )
--- The state comes from `o`, or from a mail that an operator sent in its place.
+-- {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
 CROSS JOIN outbox mail ON mail.seq = {reported_mail_seq}
 ORDER BY j.key

@@ -1,7 +1,11 @@
--- Guard: refuses an app's request if one of its :intents reuses a key with a different fingerprint. A fingerprint is
--- the hash of a mail's recipient, content, attachments and sending window.
+-- Refuses an app's request, before its mails are stored, if it reuses a deduplication key for a different mail. For
+-- example, `order-7` was first used for a mail to Ann, and now comes with a mail to Bob. Each item `j` of the JSON list
+-- :intents is one requested mail.
 --
--- Any row inserted into `guards` violates a constraint, which aborts the transaction.
+-- - {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+-- - {other_fingerprint} is true if `j` and `before` differ in recipient, content, attachments or sending window.
+-- - Any row inserted into `guards` violates a constraint, which aborts the transaction. The inserted word is only a
+--   label.
 INSERT INTO guards (broken)
 SELECT 'meaning'
 FROM json_each(:intents) j

@@ -1,7 +1,10 @@
--- Guard: refuses a batch of the Resend-compatible API if only some of its mails are already recorded. That means that
--- its idempotency key was used before, with fewer mails.
+-- Refuses a batch sent to the Resend-compatible API if some, but not all, of its mails are already stored. A batch has
+-- one idempotency key, so that key must have been used before for a shorter batch. Each item `j` of the JSON list
+-- :intents is one requested mail.
 --
--- Any row inserted into `guards` violates a constraint, which aborts the transaction.
+-- - {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+-- - Any row inserted into `guards` violates a constraint, which aborts the transaction. The inserted word is only a
+--   label.
 INSERT INTO guards (broken)
 SELECT 'batch'
 FROM (SELECT count({known_mail}) AS known, count(*) AS mails FROM json_each(:intents) j)

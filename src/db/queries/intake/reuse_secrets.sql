@@ -1,14 +1,16 @@
--- Makes a newly recorded mail (`own`) repeat the secret of an earlier revision, so that the recipient gets the same
--- code or link each time. Each item `j` of :intents is an app's request for one mail.
+-- Copies the secret (a one-time code or link) of an earlier mail into its newly stored correction (`own`). For example,
+-- an app sends the code 1234 under the key `signup-7`, and then a correction with the code 5678. The correction goes
+-- out with 1234, so that the recipient sees only one code.
 --
--- - `letters` holds each mail's content.
--- - `letter_secrets` links a fact (a key without its revision) to the mails that carry its one-time codes or links.
+-- Each item `j` of the JSON list :intents is one requested mail. Its `facts` are hashes of its key that are the same
+-- for the original and all corrections. `letter_secrets` maps those hashes to mails, and `letters` holds each mail's
+-- content.
 UPDATE letters
 SET body = json_set(letters.body, '$.secret', json(page.secret))
 FROM (
   SELECT
     own.id,
-    -- The secret of the earliest mail of the same fact that this recipient has got or may still get.
+    -- The secret of the earliest mail `o` with this key that this recipient has got or may still get.
     (
       SELECT l.body -> '$.secret'
       FROM json_each(j.value, '$.facts') h
@@ -16,6 +18,7 @@ FROM (
       JOIN letters l ON l.outbox_id = kept.outbox_id
       JOIN outbox o ON o.id = kept.outbox_id
       WHERE o.recipient_hash = j.value ->> 'recipient_hash'
+        -- An operator's resend counts in any state, because its original may have arrived.
         AND (o.resend > 0 OR o.status NOT IN ('suppressed', 'expired', 'canceled', 'failed', 'shadowed'))
         AND l.body -> '$.secret' IS NOT NULL
       ORDER BY o.seq
@@ -23,8 +26,7 @@ FROM (
     ) AS secret
   FROM json_each(:intents) j
   JOIN outbox own ON own.id = j.value ->> 'id'
-  -- A mail that a consumer has claimed never changes, even if a repeated transaction finds that an earlier mail was
-  -- sent after all.
+  -- Never change a mail that a Worker has picked up for sending, as one may have if this transaction is a repetition.
   WHERE own.claim_count = 0
 ) AS page
 WHERE letters.outbox_id = page.id AND page.secret IS NOT NULL AND letters.body -> '$.secret' IS NOT page.secret

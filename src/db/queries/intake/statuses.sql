@@ -1,7 +1,11 @@
--- Reads the states of :ids for an app, in order. An id is that of a mail or of a letterbox row (an intent that the app
--- wrote straight into the database). Unless :owner is JSON null, only mails of an app with those names are returned.
+-- Reads the states of :ids for an app, in order. Unless :owner is JSON null, only mails of an app with those names are
+-- returned.
 --
--- `told` is the mail whose state is reported: `o` itself, or a mail that an operator sent in its place.
+-- An id is that of a mail `o`, or of a row `l` that the app inserted into the table `letterbox` to request a mail. Such
+-- a row later gets its mail's id (`outbox_id`) or an error code (`refused`). Its `secret` shows whether the mail has
+-- the row's own one-time code or an earlier one.
+--
+-- {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
 SELECT
   j.value AS asked, o.id, o.family, told.status,
   coalesce(told.cause, l.refused) AS cause,

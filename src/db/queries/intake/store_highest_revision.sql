@@ -1,6 +1,10 @@
--- Points each fact key at the mail with the highest revision, so that other revisions can find that mail. A fact is
--- what a key identifies, such as an order, and a higher revision corrects the mail about it. A fact key is hashed
--- without the revision; in :keys, only those to be stored have a `secret_id`.
+-- Remembers which mail is the highest revision, after a request's mails are inserted. For example, an app submits
+-- revision 1 of a mail with the key `order-7`, and corrects it with revision 2. Their ordinary key hashes include the
+-- revision, so neither can find the other. `intent_keys` therefore also maps a hash of `order-7` alone to the highest
+-- revision, and this statement updates that row.
+--
+-- {revisions} lists the stored revisions for the hashes in :keys. In both lists, `fact` is a number that groups the
+-- entries of one key.
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO intent_keys (key, secret_id, outbox_id)
@@ -9,6 +13,7 @@ WITH page AS MATERIALIZED (
   SELECT fact, id, max(revision) FROM ({revisions}) GROUP BY fact
 ),
 k AS MATERIALIZED (
+  -- The hashes without a revision that are to be stored. Rust gives only these a `secret_id` (their hashing secret).
   SELECT j.value ->> 'fact' AS fact, j.value ->> 'key' AS key, j.value ->> 'secret_id' AS secret_id
   FROM json_each(:keys) j
   WHERE j.value ->> 'secret_id' IS NOT NULL

@@ -1,7 +1,14 @@
--- Updates the calling app's unfinished mails to the current hash of their collapse key, before :intents are recorded.
--- The hash changes with the app's name or settings, and duplicates must still be recognised.
+-- Rehashes the `send_id` of an app's unfinished mails after its name or settings have changed. It runs before a
+-- request's mails are stored.
 --
--- `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
+-- Example: the app `shop` labels a mail "digest", so that further requests with that label create no second mail while
+-- it waits. `send_id` is the label's hash. After the app is renamed, the label has another hash, which the waiting mail
+-- must get too.
+--
+-- Each item `j` of the JSON list :intents is one requested mail. It has the current hash in `send_id`, and the earlier
+-- ones in `former_send_ids`.
+--
+-- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of `j`.
 UPDATE outbox
 SET send_id = (
   SELECT j.value ->> 'send_id'

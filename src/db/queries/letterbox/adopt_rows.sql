@@ -1,14 +1,13 @@
--- Closes the letterbox rows that have just been recorded as mails: links each to its mail, and empties it. The
--- letterbox is a table into which apps write intents (requests for a mail) in their own transactions. :letters pairs
--- each row's id (`letter`) with its position in :intents.
+-- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
+-- closes the rows whose mails have just been stored: it links each row to its mail, and erases the request (`intent`).
 --
--- - `letters` holds each mail's content.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
+-- Each item `j` of :intents is a parsed request. Each item of :letters has a row's id (`letter`) and the `position` of
+-- its request in :intents.
 UPDATE letterbox
 SET
   closed_at = :now, refused = NULL, intent = '', outbox_id = found.id,
-  -- Whether the mail carries the row's own one-time code or link, or that of an earlier intent.
+  -- Whether the mail's content (in the table `letters`) has this row's one-time code or link, or repeats an earlier
+  -- one.
   secret = (
     SELECT CASE WHEN l.body -> '$.secret' = json(found.own_secret) THEN 'stored' ELSE 'reused' END
     FROM letters l
@@ -17,10 +16,12 @@ SET
 FROM (
   SELECT
     l.value ->> 'letter' AS letter, j.value ->> 'secret' AS own_secret,
-    -- As in intake/recorded.sql, the mail is found by key, or else by collapse key.
+    -- Find the mail by its key, or else by `send_id`, an optional label that merges a request into a waiting mail.
     coalesce(
+      -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
       {known_mail},
       (
+        -- The oldest unfinished mail (`relay_at` is set) with that label.
         SELECT named.id
         FROM outbox named
         WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
@@ -28,6 +29,7 @@ FROM (
         LIMIT 1
       ),
       (
+        -- Or a mail from :intents that has already ended, preferably one that was sendable when it was stored.
         SELECT own.id
         FROM json_each(:intents) s
         JOIN outbox own ON own.id = s.value ->> 'id'
@@ -38,6 +40,7 @@ FROM (
     ) AS id
   FROM json_each(:letters) l
   JOIN json_each(:intents) j ON j.key = l.value ->> 'position'
+  -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
   WHERE NOT {fingerprint_conflict}
 ) AS found
 WHERE letterbox.id = found.letter AND letterbox.outbox_id IS NULL AND found.id IS NOT NULL

@@ -1,5 +1,5 @@
--- Returns a row if the relay has letterbox rows to record as mails. The letterbox is a table into which apps write
--- intents (requests for a mail) in their own transactions.
+-- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
+-- returns a row if any such request still waits to be turned into a mail.
 --
 -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 SELECT 1 AS waiting

@@ -1,5 +1,9 @@
--- Reads the letterbox rows :ids that have no mail yet, including refused ones. The letterbox is a table into which apps
--- write intents (requests for a mail) in their own transactions. Invalid JSON is returned empty.
+-- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
+-- reads the rows :ids, to turn them into mails. It skips those that have a mail or were emptied, but includes those
+-- that were refused before.
+--
+-- `intent` is the request as JSON, and is returned empty if invalid. `seq` and `edits` let a later statement detect
+-- that the row has changed since.
 SELECT id, iif(json_valid(intent), CAST(intent AS BLOB), x'') AS intent, seq, edits, created_at
 FROM (
   SELECT

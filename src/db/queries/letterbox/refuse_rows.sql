@@ -1,6 +1,6 @@
--- Closes the letterbox rows that cannot become mails. :refused has each row's id (`letter`) and error code. A trigger
--- then quarantines the row. The letterbox is a table into which apps write intents (requests for a mail) in their own
--- transactions.
+-- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
+-- closes the rows that cannot become mails. Each item `r` of :refused has a row's id (`letter`) and an error `code`. A
+-- trigger then lists the row for an operator to review.
 UPDATE letterbox
 SET closed_at = :now, refused = r.value ->> 'code'
 FROM json_each(:refused) r

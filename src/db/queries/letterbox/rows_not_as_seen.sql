@@ -1,8 +1,11 @@
--- Guard: refuses to record letterbox rows as mails if one was rewritten or deleted since it was read. :seen lists [id,
--- seq, edits] for each. A row that got its mail meanwhile does not count as changed. The letterbox is a table into
--- which apps write intents (requests for a mail) in their own transactions.
+-- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
+-- aborts the transaction that turns such rows into mails, if one was rewritten or deleted since it was read.
 --
--- Any row inserted into `guards` violates a constraint, which aborts the transaction.
+-- Each item `l` of :seen is [id, seq, edits] as read. `seq` differs if the row was deleted or inserted anew, and
+-- `edits` if it was updated. Updates are ignored once the row has its mail (`outbox_id`).
+--
+-- Any row inserted into `guards` violates a constraint, which aborts the transaction. The inserted word is only a
+-- label.
 INSERT INTO guards (broken)
 SELECT 'letter'
 FROM json_each(:seen) l

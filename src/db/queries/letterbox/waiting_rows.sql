@@ -1,5 +1,8 @@
--- Reads the oldest letterbox rows that wait to be recorded as mails. The letterbox is a table into which apps write
--- intents (requests for a mail) in their own transactions. Invalid JSON is returned empty.
+-- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
+-- reads the oldest waiting rows, to turn them into mails.
+--
+-- `intent` is the request as JSON, and is returned empty if invalid. `seq` and `edits` let a later statement detect
+-- that the row has changed since.
 --
 -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 SELECT id, iif(json_valid(intent), CAST(intent AS BLOB), x'') AS intent, seq, edits, created_at

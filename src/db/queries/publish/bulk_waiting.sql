@@ -1,6 +1,9 @@
--- Selects the due bulk mails from which the relay chooses the next to queue, as the rate limits allow.
+-- Selects candidates among the due bulk mails, such as newsletters. The relay (the job that runs every minute) then
+-- queues as many as the rate limits allow. Limits apply to each family (kind of mail) and each recipient domain, so
+-- candidates are taken from each: a backlog for gmail.com must not hold up other domains.
 --
--- `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- The view `bulk_waiting` has the bulk mails that wait to be queued, each due at `relay_at`. {bulk_by_domain} has the
+-- same rows, read through the index by family and domain.
 WITH RECURSIVE families (family) AS (
   -- Step 1: the families with waiting bulk mails, found by stepping through the index.
   SELECT min(family)

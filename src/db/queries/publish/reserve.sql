@@ -1,12 +1,12 @@
--- Reserves the next due mails for the relay to put into the queue. Their state does not change.
+-- Returns the due mails that the relay (the job that runs every minute) will now put into the queue. A mail is due at
+-- `relay_at`. Moving that time forward reserves the mail, and has it queued again later if this message is lost. Its
+-- status does not change.
 --
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
+-- `doubts` counts the attempts that the provider may have accepted.
 UPDATE outbox
 SET
   publish_count = publish_count + 1,
-  -- :waits has a longer delay for each publication, and its last item repeats. So if the queue refuses or loses a
-  -- mail's messages, the mail is tried less and less often.
+  -- :waits lists growing delays in ms, indexed by how often the mail has been queued. Its last item ('$[#-1]') repeats.
   relay_at = :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]'),
   updated_at = :now
 WHERE seq IN (
@@ -20,7 +20,7 @@ WHERE seq IN (
     LIMIT :rows_max
   )
   UNION ALL
-  -- Bulk mails past their deadline, which the consumer has to expire.
+  -- Bulk mails past their deadline, so that the Worker which receives them marks them as expired.
   SELECT seq
   FROM (
     SELECT seq

@@ -1,24 +1,28 @@
--- Predicts what recording :intents would do, for the dry run of a replay. A replay submits a backlog of intents
--- (requests for a mail) under one name, its `batch`. `o` is the existing mail that an intent repeats, by key or else by
--- collapse key. `changed` means that it reuses a key with different content.
---
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `send_id` is the hash of an intent's `id`, a collapse key: intents that share it result in one waiting mail.
+-- Predicts, without writing anything, what would happen if an app submitted a backlog of mails (a replay). Each item
+-- `j` of the JSON list :intents is one requested mail. `o` is the stored mail that it duplicates, and is NULL if `j` is
+-- new.
 SELECT
   j.key AS position, o.id,
+  -- {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
   (SELECT status FROM outbox WHERE seq = {reported_mail_seq}) AS status,
+  -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
+  -- {suppression_stops_intent} is true if all `to` addresses of `j` are blocked.
   {fingerprint_conflict} AS changed, {suppression_stops_intent} AS suppressed
 FROM json_each(:intents) j
 LEFT JOIN outbox o
   ON o.id = coalesce(
+    -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+    -- {shared_mail} finds the mail for `j` by the hash that its key had while the app shared keys with other apps.
     {known_mail}, {shared_mail},
     (
+      -- Or an unfinished mail (`relay_at` is set) with the same `send_id`, an optional label that merges requests.
       SELECT named.id
       FROM outbox named
       WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
       ORDER BY named.seq
       LIMIT 1
     ),
+    -- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of `j`.
     ({mail_by_former_send_id})
   )
 ORDER BY j.key

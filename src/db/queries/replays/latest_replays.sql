@@ -1,6 +1,9 @@
--- Lists the totals of the replays in the last :requests_max requests, the newest first. A replay submits a backlog of
--- intents (requests for a mail) under one name, its `batch`. `fresh` counts new intents, `known` duplicates, and
--- `changed` those that reuse a key with different content.
+-- Lists the totals of recent replays, the newest first, from the last :requests_max rows of `replays`. In a replay, an
+-- app submits a backlog of mails in several requests under one name (`batch`). Its `mode` is 'send', or 'backfill' if
+-- another system has already sent them.
+--
+-- `replays` has a row for each request. `fresh` counts new mails, `known` duplicates, and `changed` those that reuse a
+-- deduplication key with different content.
 SELECT
   batch, mode,
   count(*) AS requests,

@@ -1,13 +1,16 @@
--- Marks waiting mails and dead letters as `external` when a backfill (:intents) reports that another system has sent
--- them. Mails that operators sent in their place end the same way.
+-- Runs during a backfill, in which an app lists mails that another system has already sent. If our own mail for one of
+-- them is still waiting or is a dead letter (an unsent mail that waits for an operator), it ends as `external`, so that
+-- it is not sent too.
 --
+-- - {known_mails} defines the table `mail`: our mails with the same deduplication keys as the listed ones, and any
+--   mails that operators sent in their place.
 -- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `suspect` and the `lone_` columns track whether a mail crashes Workers.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 WITH RECURSIVE {known_mails}
 UPDATE outbox
 SET
   status = 'external', cause = 'backfilled', last_error = NULL, dead_class = NULL, settled_at = :now,
+  -- Clear the sending lock (`claim_`), the marks for a mail that may crash Workers (`suspect`, `lone_`) and the timers.
   claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0, next_attempt_at = NULL, relay_at = NULL,
   updated_at = :now
 WHERE id IN (
@@ -15,9 +18,10 @@ WHERE id IN (
   FROM mail
   CROSS JOIN outbox o ON o.id = mail.id
   WHERE o.doubts = 0
+    -- Skip a mail that a Worker has locked for sending (until `claim_expires_at`).
     AND (o.status = 'dead_letter' OR (o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now))
-    -- A mail stays unchanged if any mail of its provider request is being sent or may have been accepted. Otherwise the
-    -- next claim discards the request, and its other mails continue without this one.
+    -- Several mails `m` can share one batch request to the provider. Skip the mail if that request is being sent or may
+    -- have been accepted. Otherwise the next Worker builds a new request without this mail.
     AND NOT EXISTS (
       SELECT 1
       FROM outbox m

@@ -1,22 +1,29 @@
--- Stores the counts of one request of a replay. A replay submits a backlog of intents (requests for a mail) under one
--- name, its `batch`. `fresh` counts new intents, `known` duplicates, and `changed` those that reuse a key with
--- different content.
+-- Stores the counts for one request of a replay, after its mails are inserted. In a replay, an app submits a backlog of
+-- mails in several requests under one name (`batch`). Its `mode` is 'send', or 'backfill' if another system has already
+-- sent them.
 --
--- `copies` is how often an intent is repeated within the request; the copies of a changed intent count as changed. A
--- request is identified by the id of its first intent, so a repeated transaction keeps the first counts.
+-- `replays` has a row for each request. `fresh` counts new mails, `known` duplicates, and `changed` those that reuse a
+-- deduplication key with different content.
+--
+-- Each item `j` of the JSON list :intents is one requested mail. Its `id` is generated beforehand, so a mail `o` has
+-- that id only if `j` was new. `copies` counts its further repetitions within the request.
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO replays (request, batch, mode, fresh, known, changed, at)
 WITH page AS MATERIALIZED (
   SELECT
     o.id IS NOT NULL AS is_new, j.value ->> 'copies' AS copies,
+    -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
     o.id IS NULL AND {fingerprint_conflict} AS changed
   FROM json_each(:intents) j
   LEFT JOIN outbox o ON o.id = j.value ->> 'id'
 )
 SELECT
+  -- The first item's id identifies the request, so a repeated transaction keeps the first counts.
   :intents ->> '$[0].id', :batch, :mode, sum(page.is_new),
+  -- Duplicates: an item's copies, plus the item itself unless it was new.
   sum(iif(page.changed, 0, page.copies + NOT page.is_new)),
+  -- A changed item counts together with its copies.
   sum(iif(page.changed, page.copies + 1, 0)), :now
 FROM page
 WHERE true

@@ -1,6 +1,8 @@
--- Returns the totals of one replay, with a row for each mode ('send' or 'backfill'). A replay submits a backlog of
--- intents (requests for a mail) under one name, its `batch`. `fresh` counts new intents, `known` duplicates, and
--- `changed` those that reuse a key with different content.
+-- Returns the totals of one replay, with a row for each mode. In a replay, an app submits a backlog of mails in several
+-- requests under one name (`batch`). Its `mode` is 'send', or 'backfill' if another system has already sent them.
+--
+-- `replays` has a row for each request. `fresh` counts new mails, `known` duplicates, and `changed` those that reuse a
+-- deduplication key with different content.
 SELECT
   batch, mode,
   count(*) AS requests,

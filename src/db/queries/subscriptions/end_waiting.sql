@@ -1,20 +1,21 @@
--- Ends a recipient's waiting mails of a family when they unsubscribe from it. A mail becomes `suppressed`, or `unknown`
--- if it may have been accepted. Only their newest :rows_max mails are checked, and a mail that a Worker is sending is
--- left to that Worker.
+-- Ends a recipient's waiting mails of a family (kind of mail) when they unsubscribe from it. A mail becomes
+-- `suppressed`, or `unknown` if it may have been accepted. Only their newest :rows_max mails are checked, and a mail
+-- that a Worker is sending is left to that Worker.
 --
 -- - `doubts` counts the attempts that the provider may have accepted.
--- - `relay_at` is when the relay next checks a mail. It is set only while the mail is waiting or being sent.
--- - `suspect` and the `lone_` columns track whether a mail crashes Workers.
--- - `request_id` differs from `idempotency_key` only for a mail in a batch request.
+-- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 UPDATE outbox
 SET
   status = iif(doubts > 0, 'unknown', 'suppressed'),
   cause = 'unsubscribed', last_error = 'unsubscribed',
   settled_at = iif(doubts = 0, :now, NULL),
+  -- Clear the sending lock (`claim_`), the marks for a mail that may crash Workers (`suspect`, `lone_`) and the timers.
   claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0, next_attempt_at = NULL, relay_at = NULL,
   updated_at = :now
 WHERE id IN (
   SELECT o.id
+  -- {subscriber} is one row with the recipient and the family, from parameters or from the mail that had the
+  -- unsubscribe link.
   FROM {subscriber} known
   CROSS JOIN outbox o
     ON o.seq IN (
@@ -27,9 +28,10 @@ WHERE id IN (
   WHERE o.family = known.family
     AND o.relay_at IS NOT NULL
     AND coalesce(o.claim_expires_at, 0) <= :now
-    -- A batch request in doubt must be repeated for its other mails (`must_be_repeated_for_others` in Rust).
+    -- Skip a non-bulk mail in a batch request (its `request_id` is not its own key) that may have been accepted. The
+    -- request must be repeated unchanged for its other mails (`must_be_repeated_for_others` in Rust).
     AND NOT (o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)
-    -- A mail with several recipients is left to the consumer too.
+    -- Skip a mail with several recipients. The Worker that sends it checks each of them.
     AND NOT EXISTS (SELECT 1 FROM outbox_recipients r WHERE r.outbox_id = o.id)
 )
 RETURNING id, status

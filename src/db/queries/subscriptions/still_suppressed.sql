@@ -1,5 +1,9 @@
--- Returns the reason of a suppression that still blocks the family, or all families ('*'), after a recipient has
--- resubscribed.
+-- Returns the reason of a suppression that still blocks the family (kind of mail), or all families ('*'), after a
+-- recipient has resubscribed.
+--
+-- - {subscriber} is one row with the recipient and the family, from parameters or from the mail that had the
+--   unsubscribe link.
+-- - {suppression_in_force} is true if the suppression has neither expired nor been lifted.
 SELECT s.reason
 FROM {subscriber} w
 CROSS JOIN suppressions s ON s.recipient_hash = w.recipient_hash AND s.family IN ('*', w.family)

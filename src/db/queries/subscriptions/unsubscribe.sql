@@ -1,8 +1,12 @@
--- Unsubscribes a recipient from a family, by suppressing it permanently. A suppression of all families is another row
--- and stays untouched. A permanent suppression that is in force keeps its reason; one that was lifted or has an end is
--- replaced.
+-- Unsubscribes a recipient from one family (kind of mail), by storing a permanent suppression (a block on sending).
+-- `fact_at` is when they unsubscribed, and :id is the mail whose link they used.
 --
--- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
+-- An existing suppression for that family is replaced only if it was lifted or is temporary. A suppression of all mail
+-- is another row, and stays untouched.
+--
+-- - {subscriber} is one row with the recipient and the family, from parameters or from the mail that had the
+--   unsubscribe link.
+-- - `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO suppressions (recipient_hash, family, reason, fact_at, outbox_id, created_at)
 SELECT recipient_hash, family, 'unsubscribed', :now, :id, :now
 FROM {subscriber}
