@@ -16,13 +16,20 @@ const POLL_MS = 250;
 /** The backup gives up after this many consecutive reads that bring the backlog of changes to no new low. */
 const STALLED_READS_MAX = 200;
 
+/** One page of the rows that have changed since the backup began. */
 interface Changes {
+  /** The cursor for the next page. */
   next: number;
   remaining: number;
+  /** How many mails are being sent at this moment. */
   claimed: number;
+  /** Whether the database is closed, and neither a change nor a send is outstanding. */
   isFinal: boolean;
+  /** The tables' AUTOINCREMENT counters, as JSON. */
   sequences: string;
+  /** After a header row: the table and the JSON primary key of each changed or deleted row. */
   keys: Rows;
+  /** The current values of those rows that still exist. */
   tables: Record<string, Rows>;
 }
 
@@ -33,19 +40,23 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const staysClosed = `The database is closed, and takes no mail. Run this command again, or ${command('restore --reopen')}.`;
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
   requireFree(path);
+  // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
   const state = await worker.step<State>('state');
+  // `move` names the database that has replaced this one, or is null. A Worker before 0.5.0 omits it.
   if (state.move === undefined && close === 'true') throw new Refusal(upgradeFirst(worker.commands));
   const advice = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
   // A database that waits for a restore lacks mails, so its backup would too.
   const waits = state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
   if (waits || (state.move && close === 'true')) throw new Refusal(`No backup was taken. ${advice}`);
   worker.backup = newId();
+  // The copy is built in a temporary file. Git must ignore both the result and its name while it is being saved.
   const scratch = new Scratch(path);
   ignore(path);
   ignore(scratch.part, '*.bkp_*.part');
   const copy = new Copy(worker, state, scratch.file);
   const stop = (): never => {
     if (copy.mayHaveClosed) say(`\n${staysClosed}`);
+    // 130 is the usual exit code after Ctrl-C.
     process.exit(130);
   };
   process.once('SIGHUP', stop).once('SIGINT', stop).once('SIGTERM', stop);
@@ -58,7 +69,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
     if (!copy.mayHaveClosed) throw error;
     throw new Failure(`${(error as Error).message}\n${staysClosed}`);
   } finally {
-    // If this fails, the relay ends the backup after an hour.
+    // If this fails, the Worker's scheduled job ends the backup after an hour.
     await worker.step('end', () => ({ isSaved })).catch(() => {});
   }
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
@@ -122,6 +133,7 @@ class Copy {
         // The first row holds the column names.
         if (page.length === 1) break;
         this.#file.write(table, page);
+        // The next page starts after the primary key of this page's last row.
         after = key.split(',').map((column) => page.at(-1)?.[page[0].indexOf(column)] ?? null);
         count += page.length - 1;
         this.#worker.progress('backup', `table ${place + 1} of ${tables.length}, ${table}: ${counted(count, 'row')}`);
@@ -157,6 +169,7 @@ class Copy {
     );
   }
 
+  /** Downloads the attachments in R2 that the backup does not have yet. */
   async #files(): Promise<void> {
     const keys = this.#state.hasFileStore ? this.#file.lackingFiles() : [];
     for (const [place, key] of keys.entries()) {

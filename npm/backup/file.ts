@@ -4,7 +4,7 @@ import Database from 'libsql';
 import type { Proofs } from './state.ts';
 import type { Cell, Rows } from './worker.ts';
 
-/** The metadata in the table `backup_info`. */
+/** The metadata in the table `backup_info`. `Proofs` adds the hashes of the secrets that a restore needs. */
 export interface Info extends Proofs {
   id: string;
   takenAt: string;
@@ -13,8 +13,8 @@ export interface Info extends Proofs {
 }
 
 /**
- * Marks the file as a closed database, as in src/db/backup/mod.rs. Otherwise a Worker that used the file directly would
- * send its waiting mails again.
+ * This value of `serves_from` marks a database as closed, so that no Worker sends from it (see src/db/backup/mod.rs).
+ * Otherwise a Worker that used the file directly would send its waiting mails again.
  */
 const CLOSED = 1_000_000;
 
@@ -64,12 +64,13 @@ export class BackupFile {
     for (const row of rows) insert.run(row);
   }
 
+  /** Deletes rows by primary key. `key` lists its columns, so `a,b` gives `WHERE (a,b) = (?,?)`. */
   delete(table: string, key: string, keys: Cell[][]): void {
     const remove = this.#engine.prepare(`DELETE FROM ${table} WHERE (${key}) = (${key.replace(/\w+/g, '?')})`);
     for (const values of keys) remove.run(values);
   }
 
-  /** The keys of the files in R2 that its mails name, and that it does not hold. */
+  /** Returns the R2 keys (`attachments.object`) of the attachments that this backup still lacks. */
   lackingFiles(): string[] {
     const held = this.has('backup_files') ? 'AND object NOT IN (SELECT key FROM backup_files)' : '';
     return this.column(`SELECT DISTINCT object FROM attachments WHERE object IS NOT NULL ${held}`).map(String);

@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { WrongArguments } from '../lib/say.mjs';
 import { writing } from './scratch.ts';
 
-/** A pattern that matches this name. A line break cannot be escaped. */
+/** Escapes a name for a Git ignore pattern. A line break cannot be escaped, so it becomes the wildcard `?`. */
 const escaped = (name: string): string => name.replace(/[\\*?[ ]/g, '\\$&').replace(/[\r\n]/g, '?');
 
 /** Has Git ignore a file that is yet to be written. `pattern` must match its name. */
@@ -20,10 +20,12 @@ export function ignore(path: string, pattern = escaped(basename(path))): void {
   const refusal = new WrongArguments(
     `Git would commit ${path}, and a backup holds personal data. Choose another name.`,
   );
+  // Ignore rules do not apply to a file that is already tracked.
   if (git('--literal-pathspecs', 'ls-files', '--', basename(path)).stdout) throw refusal;
   // `info/exclude` is tried first, because it is local to the clone and leaves nothing to commit.
   if (isIgnored() === false)
     add(resolve(folder, revParse('--git-path', 'info/exclude')), `/${escaped(revParse('--show-prefix'))}${pattern}`);
+  // If Git cannot be asked, a rule is needed only inside a project, which may be committed later.
   if (isIgnored() ?? !isInProject(folder)) return;
   // A .gitignore in the same folder overrides all other rules, and also applies to a repository created later.
   add(join(folder, '.gitignore'), `/${pattern}`);
@@ -37,6 +39,7 @@ function isInProject(folder: string): boolean {
   );
 }
 
+/** Appends a line unless the file has it. `writing` turns a file error into a message for the user. */
 function add(list: string, line: string): void {
   writing(list, () => {
     const lines = existsSync(list) ? readFileSync(list, 'utf8').split(/\r?\n/) : [];

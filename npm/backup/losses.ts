@@ -1,5 +1,7 @@
 // Describes what restoring a backup would lose, by comparing the file with the present database. `sealpost restore`
 // prints this for a dry run, and before it replaces existing mails.
+//
+// `worker.step` queries the present database. The first row of each result holds the column names, and is skipped.
 import type { BackupFile } from './file.ts';
 import type { State } from './state.ts';
 import { type Cell, counted, type Rows, type Worker } from './worker.ts';
@@ -7,15 +9,18 @@ import { type Cell, counted, type Rows, type Worker } from './worker.ts';
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))
     return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
-  // Mails that may have been sent since the backup become `unknown`, as in src/db/queries/backup/doubt_mails.sql.
+  // Mails that may have been sent since the backup get the status `unknown`: dead letters, and waiting mails
+  // (`relay_at`) that are due or could have been rescheduled (`via_emails`). src/db/queries/backup/doubt_mails.sql has
+  // the same rule.
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
   const doubted = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
   return [await dropped(worker, state, file), doubted, ...(await undoneOperations(worker, state, file))].join('\n');
 }
 
-/** Lists the cancellations, erasures and purges since the backup, which the restore would undo. */
+/** Lists what the restore would undo: cancellations, erasures of a person's data, and purges (bulk cancellations). */
 export async function undoneOperations(worker: Worker, state: State, file: BackupFile): Promise<string[]> {
+  // An empty or half-restored (`isLoading`) database has nothing to compare with.
   if (state.isLoading || !state.holdsData || lacksNothing(state, file)) return [];
   const { command, deploy } = worker.commands;
   if (!state.keepsSuppressions)
@@ -39,6 +44,7 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
   ];
 }
 
+/** Whether this is the backup that closed the database, so that nothing has happened since. */
 function lacksNothing({ expects }: State, file: BackupFile): boolean {
   const info = file.info();
   return info?.isFinal === true && info.id === expects;
@@ -46,6 +52,7 @@ function lacksNothing({ expects }: State, file: BackupFile): boolean {
 
 /** Returns `[id, isPurged]` for each mail that is unfinished in the backup and has been canceled since. */
 async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
+  // Neither finished, nor resolved by an operator, nor canceled.
   const open = file.column(
     'SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL',
   );
@@ -58,10 +65,12 @@ async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
   return found;
 }
 
+/** Returns the address hashes of the people whose data was erased after the backup. */
 async function erased(worker: Worker, file: BackupFile): Promise<Cell[]> {
   const known = new Set(file.all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'").map(String));
   const hashes = new Set<Cell>();
   for (let after: Cell | undefined = 0; after !== undefined; ) {
+    // Each row is `[seq, hash, time]`.
     const [, ...rows]: Rows = await worker.step('erasures', () => ({ after }));
     for (const [, hash = null, at] of rows) if (!known.has(`${hash},${at}`)) hashes.add(hash);
     after = rows.at(-1)?.[0];
@@ -73,10 +82,12 @@ async function erased(worker: Worker, file: BackupFile): Promise<Cell[]> {
  * Counts the mails that the backup lacks, newest first. It stops at a known mail, since the backup has all older ones.
  */
 async function dropped(worker: Worker, { mayReopen, isLoading, holdsData }: State, file: BackupFile): Promise<string> {
+  // A Worker that omits `mayReopen` is too old to list its mails.
   if (mayReopen === undefined || isLoading || !holdsData)
     return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';
   let [mails, waiting] = [0, 0];
   for (let after: Cell | undefined = null; after !== undefined; ) {
+    // Each row is `[seq, id, isWaiting]`.
     const [, ...rows]: Rows = await worker.step('mails', () => ({ after }));
     const known = new Set(
       file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat(),

@@ -35,11 +35,14 @@ export async function restore(options: Record<string, string>): Promise<void> {
   const { file: path = '', reopen, 'dry-run': dryRun } = options;
   const worker = new Worker(options);
   const { url, commands } = worker;
+  // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
   const state = await worker.step<State>('state');
-  // A Worker of 0.4.0 sends no `move`, so its closed database may be one whose mails have moved elsewhere.
+  // `move` names the database that has replaced this one, or is null. A Worker of 0.4.0 omits it, so its closed
+  // database may have been replaced, unless it is itself waiting for a backup (`awaits`).
   if (state.move === undefined && state.isClosed && state.holdsData && !state.awaits)
     throw new Refusal(upgradeFirst(commands));
   const unchanged = `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
+  // Refuse if the database was replaced, has live mails of its own, or is to be reopened although it lacks mails.
   if (state.isClosed && (state.move || state.isInUse || (reopen === 'true' && state.mayReopen === false)))
     throw new Refusal(unchanged);
   if (reopen === 'true') {
@@ -60,6 +63,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
   if (dryRun === 'true' || mustClose) {
     sayPart('restore', `${path} has ${what}, and fits ${url}`);
     say(await losses(worker, state, file));
+    // If an intact database would be replaced by an older backup, the user probably only wants to undo a mistake.
     if (mustClose || (state.holdsData && state.mayReopen && state.expects !== info?.id)) say(undoInstead(commands));
     const close = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${commands.command('backup --close --file present.db')}, and then restore.`;
     if (dryRun !== 'true') throw new Refusal(`${close} ${unchanged}`);
@@ -105,6 +109,8 @@ function opened(path: string, { migrations }: State): BackupFile {
   } catch {
     throw refusal('is damaged, or no database of Sealpost');
   }
+  // `migrations[N]` is the script for version N, and contains its own checksum. Index 0 is no version, hence the
+  // offsets of 1 below.
   if (!applied.every(([version, sha256]) => migrations[Number(version)]?.includes(`'${sha256}'`)))
     throw refusal('is of a newer release than the Worker: deploy that release first');
   if (applied.length === migrations.length - 1) return file;
@@ -115,6 +121,7 @@ function opened(path: string, { migrations }: State): BackupFile {
   return copy;
 }
 
+/** Fails if the Worker waits for another backup, has other secrets, or lacks a bucket for the attachments. */
 function checkFits(
   file: BackupFile,
   state: State,
@@ -140,8 +147,11 @@ If the former database is lost too, see "A lost database" in docs/backups.md.`);
 const keysOf = (file: BackupFile): string[] =>
   file.has('backup_files') ? file.column('SELECT key FROM backup_files').map(String) : [];
 
-/** Returns whether the Worker has paused sending. */
+/**
+ * Replaces all rows, uploads the attachments and reopens the database. Returns whether the Worker has paused sending.
+ */
 async function load(worker: Worker, { tables }: State, file: BackupFile): Promise<boolean> {
+  // In reverse order, rows are deleted before those that they refer to.
   for (const [table] of tables.toReversed()) {
     while ((await worker.step<{ deleted: number }>('clear', () => ({ table }))).deleted > 0)
       worker.progress('restore', `emptying ${table}`);
@@ -172,6 +182,7 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
     counts,
     sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')),
   };
+  // After an outdated backup, each call marks a batch of possibly sent mails as `unknown`. The last opens the database.
   for (;;) {
     const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>('finish', () => last);
     if (isOpen) return isPaused;
@@ -179,6 +190,7 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
   }
 }
 
+/** Groups rows into batches that fit into one request. */
 function* requestsOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]> {
   let request: Cell[][] = [];
   let chars = 0;

@@ -26,7 +26,7 @@ const LOG_MODE_AT = 18;
 
 export class Scratch {
   readonly file: BackupFile;
-  /** Its name while it is being saved. */
+  /** The temporary name under which `save` writes the file before renaming it. */
   readonly part: string;
   readonly #descriptor: number;
   readonly #path: string;
@@ -48,12 +48,13 @@ export class Scratch {
       const from = openSync(source, 'r');
       writing(path, () => copy(from, this.#descriptor));
       closeSync(from);
+      // Turn off the copy's write-ahead log, which would be a second file on disk.
       writeSync(this.#descriptor, Buffer.of(1, 1), 0, 2, LOG_MODE_AT);
     }
     this.file.run('PRAGMA journal_mode = OFF');
   }
 
-  /** Writes it to its path, where it appears whole or not at all. */
+  /** Copies the database to the constructor's `path`, where it appears completely or not at all. */
   save(): void {
     try {
       writing(this.#path, () => {
@@ -75,6 +76,7 @@ export function requireFree(path: string): void {
     throw new WrongArguments(`${path} is there already, and a backup replaces no file. Choose another name.`);
 }
 
+/** Runs `write`, and turns a file error into a message for the user. */
 export function writing<Result>(path: string, write: () => Result): Result {
   try {
     return write();

@@ -6,7 +6,10 @@ import type { Proofs, State } from './state.ts';
 
 const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
 
-/** Returns where this machine has the wanted value. `secrets` is a JSON list of its places, each with its hashes. */
+/**
+ * Returns where this machine stores the wanted secret. `secrets` is a JSON list of the places that hold secrets, each
+ * with the hashes of its values.
+ */
 function placeOf(name: (typeof NAMES)[number], wanted: Proofs, secrets = '[]'): string | undefined {
   const has = (held: Proofs): boolean =>
     name === 'KEY_SECRETS'
@@ -38,7 +41,8 @@ export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Rec
     backup.recipientSecret === state.recipientSecret,
   ];
   const others = NAMES.filter((_, at) => !fits[at]);
-  // Each mail is recorded under all key secrets of its time, so one of them finds the recent mails.
+  // KEY_SECRETS is a list, to allow rotation. A mail's idempotency key is hashed with every entry, so one shared entry
+  // is enough to recognise repeats of recent mails.
   if (fits[0] && !backup.keySecrets.every((proof) => state.keySecrets.includes(proof)))
     sayPart(
       'warning',

@@ -1,7 +1,10 @@
 // The Worker's report on its database (`POST /v1/backup/state`), from which `deploy`, `check`, `backup` and `restore`
 // decide what is safe. A closed database accepts no mail; it is closed during a restore, or a move to another database.
 
-/** The prefix of `AWAITED_BACKUP` when the database was lost, so that any backup may be restored. */
+/**
+ * The variable `AWAITED_BACKUP` names the backup that a Worker waits for. With this prefix, any backup will do, because
+ * the database was lost.
+ */
 export const ANY_BACKUP = 'any_';
 
 /** The phases of a move or restore, as src/api/backup/phase.rs decides them. Only the first two accept mail. */
@@ -35,8 +38,12 @@ export interface State extends Proofs {
   isInUse?: boolean;
   /** Whether a restore has begun and not finished. */
   isLoading?: boolean;
+  /** Whether a closed database lacks nothing, and so may be reopened without a restore. */
   mayReopen?: boolean;
-  /** The database that has replaced this one, and its version's variables. Undefined before release 0.5.0. */
+  /**
+   * Set if the database `to` has replaced this one. `epoch` and `awaited` are the `DATABASE_EPOCH` and `AWAITED_BACKUP`
+   * of the Worker version that uses it. Null without a move, and undefined before release 0.5.0.
+   */
   move?: { to: string; epoch: number; awaited: string | null } | null;
   /** The id of the backup that must be restored to finish a move. */
   awaits: string | null;

@@ -11,9 +11,12 @@ const TIMEOUT_MS = 120_000;
 /** The attempts at one step, and the delay before the second, which doubles each time. */
 const ATTEMPTS_MAX = 8;
 const PAUSE_MS = 250;
-/** Rows of one step. A repeated failure halves them, because the free plan limits a request's CPU time. */
+/** The bounds of `rowsMax`, the rows per request. Repeated failures halve it, because the free plan limits CPU time. */
 const ROWS = { most: 1_000, least: 10 };
-/** The rows double again after some successes. Each repeated failure doubles the number needed, up to this limit. */
+/**
+ * `rowsMax` doubles again after a run of successes. Each request that fails twice doubles the length of that run, up to
+ * this limit.
+ */
 const SUCCESSES_TO_GROW_MAX = 8;
 /** How often progress is printed. */
 const PROGRESS_MS = 2_000;
@@ -21,6 +24,7 @@ const PROGRESS_MS = 2_000;
 /** Returns the message for an error that a retry cannot fix, and otherwise undefined. */
 function permanentFailure(code: string, detail: string, { deploy }: Commands): string | undefined {
   const deployFirst = `Run ${deploy()} first, with the present database in wrangler.toml: after a rollback, the one of the newest version.`;
+  // `no_such_door` means that the Worker has no such endpoint.
   if (code === 'no_such_door') return `The Worker is of an earlier release, which cannot do this. ${deployFirst}`;
   if (code === 'schema_mismatch')
     return detail.includes('is closed') ? detail : `The schema of the database does not fit the Worker. ${deployFirst}`;
@@ -58,7 +62,7 @@ export class Worker {
     this.#token = options.token ?? '';
   }
 
-  /** Runs a step of src/api/backup/. `given` builds its arguments for each attempt, since `rowsMax` may change. */
+  /** Posts to `/v1/backup/NAME`. `buildArguments` is called for each attempt, since `rowsMax` may change. */
   async step<Result>(name: string, given: () => object = () => ({})): Promise<Result> {
     return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...given() }));
   }
@@ -104,6 +108,7 @@ export class Worker {
         body: body(),
         timeoutMs: TIMEOUT_MS,
       };
+      // A network error becomes a response with the status 0.
       const response = await (exchange(`${this.url}/v1/${path}`, request) as Promise<RawResponse>).catch(
         ({ code }) => ({
           status: 0,
@@ -124,6 +129,7 @@ export class Worker {
           reason ?? `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd(),
           { cause: code },
         );
+      // One failure may be chance. From the second on, the request is probably too large.
       if (attempts > 1) this.rowsMax = Math.max(ROWS.least, Math.floor(this.rowsMax / 2));
       if (attempts === 2)
         [this.#successes, this.#successesToGrow] = [0, Math.min(SUCCESSES_TO_GROW_MAX, this.#successesToGrow * 2)];

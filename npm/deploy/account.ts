@@ -113,6 +113,7 @@ export class Account {
     const printed = token
       ? undefined
       : await this.#wrangler(['auth', 'token', '--json'], { WRANGLER_WRITE_LOGS: 'false' });
+    // wrangler may print notices before the JSON.
     const login = printed?.code === 0 ? JSON.parse(printed.stdout.slice(printed.stdout.indexOf('{'))) : { token };
     this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
     if (await this.#api.account()) return this.#api;
@@ -193,7 +194,10 @@ export class Account {
     return code === 0;
   }
 
-  /** Uploads an empty Worker under the project's name, which marks a first deployment as unfinished. */
+  /**
+   * Uploads an empty Worker under the project's name. Its variable `RESERVATION` marks a first deployment as
+   * unfinished.
+   */
   async uploadReservation(): Promise<void> {
     const { name, config } = this.#environment;
     const own = { name: config.name, vars: { [RESERVATION.name]: RESERVATION.text } };
@@ -260,6 +264,8 @@ export class Account {
 
   /** Returns the configuration adjusted for this upload, or undefined if wrangler.toml can be used as it is. */
   #changedConfig(without: Bucket | undefined, deferred: Service[]): object | undefined {
+    // Both are undefined unless needed: a region near the database, and a flag for calling Workers on the same
+    // subdomain.
     const placement = addedPlacement(this.#environment);
     const flags = addedFlags(this.#environment);
     const { name, config } = this.#environment;
@@ -298,6 +304,7 @@ export class Account {
     return { code, stdout, output: stripVTControlCharacters(`${stdout}\n${stderr}`).trim() };
   }
 
+  /** Throws if wrangler has failed, with the remedy if the cause is known, and with Cloudflare's own error lines. */
   #requireSuccess(what: string, result: Result, Kind = Failure): Result {
     if (result.code === 0) return result;
     const known = CAUSES.find(([pattern]) => pattern.test(result.output))?.[1];

@@ -52,6 +52,9 @@ export function addressOf(environment: Environment, subdomain: string | undefine
 Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
 }
 
+/**
+ * Writes PUBLIC_URL into wrangler.toml. `readFacts` has already replaced the placeholder in `environment`, in memory.
+ */
 export function writeAddress(environment: Environment): void {
   const url = environment.variable('PUBLIC_URL');
   replaceIn(
@@ -59,6 +62,7 @@ export function writeAddress(environment: Environment): void {
     /^(\s*["']?PUBLIC_URL["']?\s*=\s*)["'][^"']+["']/,
     (_, before) => `${before}"${url}"`,
   );
+  // Read the file again, to see whether the pattern matched.
   if (lacksAddress(new Environment(environment.name)))
     throw new Failure(`The Worker's address could not be written into wrangler.toml. Put this into its ${environment.table('vars')}:\n  PUBLIC_URL = "${url}"
 Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
@@ -74,6 +78,7 @@ export function addedFlags(environment: Environment): string[] | undefined {
   const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(URL.parse(url)?.hostname ?? '')?.[0];
   const own = zoneOf(environment.variable('PUBLIC_URL'));
   const zones = [environment.variable('ALARM_URL'), ...environment.endpoints.map(({ url }) => url)].map(zoneOf);
+  // If the Worker's own subdomain is unknown, any workers.dev address may be on it.
   const isInZone = zones.some((zone) => zone && zone === (own ?? zone));
   return isInZone && !flags.some((flag) => flag.startsWith('global_fetch_'))
     ? [...flags, 'global_fetch_strictly_public']

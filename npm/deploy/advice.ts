@@ -1,5 +1,8 @@
 // The advice that `sealpost check` prints when its test mail is stuck or has failed. The Worker explains the cause, and
 // this file adds the commands that fix it in the checked environment.
+//
+// A common cause is a pause: the Worker or an operator has stopped sending for some scope, such as all mail or one
+// provider (`provider:resend`), until the pause is lifted. `NEEDS` has each provider's secrets and setup instructions.
 import { join, relative } from 'node:path';
 import { root } from '../lib/paths.mjs';
 import { withVariables } from '../lib/shell.mjs';
@@ -13,7 +16,7 @@ export interface Deployment {
   environment: Environment;
   url: string;
   operatorToken: string;
-  /** The provider of the test mail's family. */
+  /** The provider that is configured for the test mail. */
   provider: string;
   from: string;
   /** The provider that takes over while the first is down. */
@@ -24,18 +27,21 @@ export interface Deployment {
   troubles: string[];
 }
 
-/** The members of `GET /v1/intents/{id}` that the check uses. */
+/** The members of the mail's status (`GET /v1/intents/{id}`) that the check uses. */
 export interface Mail {
   id: string;
   status: string;
   cause: string;
+  /** How often the Worker has picked the mail up for sending. */
   claimCount: number;
   lastError?: string | null;
   provider?: string | null;
   providerMessageId?: string | null;
+  /** The state in the provider's latest delivery event, if one has arrived. */
   delivery?: string | null;
 }
 
+/** The Worker's explanation of why mails wait. `pausedFor` is the scope of the pause that holds them, if any. */
 interface Cause {
   cause: string;
   title: string;
@@ -58,18 +64,20 @@ const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 /** Whether waiting longer would change nothing. */
 export async function isFinal(deployment: Deployment, mail: Mail): Promise<boolean> {
   const { troubles, fallback, hasOtherEvents } = deployment;
+  // The provider's account is in test mode, and refuses this recipient.
   if (mail.cause === 'testing_recipient' && !fallback) return true;
   if (mail.status !== 'sent')
     return (
       !IN_PROGRESS.includes(mail.status) ||
       (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)))
     );
+  // A problem named `receipt_…` means that provider events are not getting through, so none is worth waiting for.
   return mail.delivery
     ? !ON_ITS_WAY.includes(mail.delivery)
     : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
 }
 
-/** Whether the mail's pause is still in force. After a lift, a mail waits only briefly while another goes first. */
+/** Whether the mail's pause is still in force. Just after a lift, the mail can still show the cause `paused`. */
 async function staysPaused({ url, operatorToken }: Deployment, { id }: Mail): Promise<boolean> {
   const { pausedFor } = (await requestJson<Cause>(`${url}/v1/explain/${id}`, operatorToken)).body;
   const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
@@ -100,6 +108,7 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   const { text = '', pausedFor, pauseReason } = explained.body;
   if (pausedFor && !pausedFor.startsWith('provider:'))
     return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
+  // If the main provider is paused and the mail still waits, the fallback has failed too.
   const pause = IN_PROGRESS.includes(mail.status) && (await pauseOf(deployment));
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
@@ -125,8 +134,10 @@ export function endpointAdvice(environment: Environment, refusal: string): strin
   return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zone}`}`;
 }
 
+/** Advice for an app that receives events through its `onEvent` method, over a service binding. */
 function handlerAdvice(environment: Environment, isMissing: boolean): string {
   const { handlers, title } = environment;
+  // The app can be named only if there is exactly one.
   const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } =
     (handlers.length === 1 && handlers[0]) || {};
   const other = isMissing
@@ -143,6 +154,7 @@ export async function pauseOf({ url, operatorToken, provider, fallback }: Deploy
   return items.find(({ scope }) => scope === `provider:${provider}`);
 }
 
+/** Explains a pause, and lists the commands that end it: a deployment with new credentials if needed, and the lift. */
 export async function pauseAdvice(
   { environment, url, operatorToken, provider }: Deployment,
   scope: string,

@@ -25,12 +25,14 @@ export interface Binding {
   props?: { app?: unknown };
 }
 
+/** Recognises a Sealpost Worker by a variable that every one has. */
 export const isSealpost = (bindings: Binding[]): boolean =>
   bindings.some(({ name }) => name === 'DEAD_LETTER_QUEUE_NAME');
 
 /**
  * The only variable of a reservation: the empty Worker that a first deployment uploads before it creates any queue.
- * The real upload replaces it, so while it exists, the queues cannot be the leftovers of a deleted Worker.
+ * Queues without a Worker normally mean that the Worker was deleted, and its mails lost. The reservation shows that
+ * they belong to an interrupted first deployment instead.
  */
 export const RESERVATION = { type: 'plain_text', name: 'DEPLOYMENT_ID', text: 'reserved' };
 
@@ -133,10 +135,12 @@ export class Api {
     return { bindings: bindings ?? [], entrypoints: script && (script.named_handlers ?? []).map(({ name }) => name) };
   }
 
+  /** Returns null if there is no such Worker, and undefined if the version could not be read. */
   async #version(worker: string, which: 'deployed' | 'newest'): Promise<Version | null | undefined> {
     const path = `workers/scripts/${worker}`;
     const newest = await this.#accountRequest<Version>(`${path}/settings`);
     if (newest === null) return null;
+    // The next request resets the last failure, which must be put back if `newest` is the result.
     const failed = this.#failed;
     const id = which === 'deployed' && (await this.#deployedVersion(worker));
     if (!id) this.#failed = failed;
@@ -152,6 +156,7 @@ export class Api {
     return !id || id === listed?.items?.[0]?.id;
   }
 
+  /** Returns the id of the version that gets the most traffic in the latest deployment. */
   async #deployedVersion(worker: string): Promise<string | undefined> {
     type Listed = { deployments?: { versions: { version_id: string; percentage: number }[] }[] };
     const listed =
@@ -183,6 +188,7 @@ export class Api {
     const ofMails = all?.filter(
       ({ source, destination }) => source.type === 'email.sending' && destination.queue_id === id,
     );
+    // A subscription that names no domain counts as a match.
     return ofMails?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain)?.id;
   }
 
@@ -232,6 +238,7 @@ export class Api {
     return false;
   }
 
+  /** Returns the configured account id, or else that of the login's only account. */
   async account(): Promise<string | undefined> {
     if (this.#accountId) return this.#accountId;
     const accounts = await this.#request<{ id: string }[]>('accounts');

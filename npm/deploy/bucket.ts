@@ -47,6 +47,7 @@ export async function uploadWithBucket(
     throw new Failure(
       `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${next}.`,
     );
+  // The second argument is the binding to leave out.
   const hosts = await account.upload(upload, bucket);
   sayPart('bucket', `none, since ${why}. The files of a mail may have 2 MiB instead of 20. For larger ones, ${next}.`);
   return hosts;

@@ -12,8 +12,12 @@ export function addressIn(mailbox: string): string {
   return (/<([^<>]*)>\s*$/.exec(mailbox)?.[1] ?? mailbox).trim().toLowerCase();
 }
 
-/** Returns undefined if only a no-reply address is known, because a bounce harms a new account's reputation. */
+/**
+ * Prefers the team's address (`TEAM_MAIL`, by default the sender), and then `REDIRECT_TO`. Returns undefined if only a
+ * no-reply address is known, because a bounce harms a new account's reputation.
+ */
 export async function defaultRecipient({ config }: Environment, { team, from }: Settings): Promise<string | undefined> {
+  // `UNKNOWN_SENDER` stands for an address that is stored as a secret, and so cannot be read.
   const takesMail = team !== UNKNOWN_SENDER && !NO_REPLY.test(addressIn(team));
   const known = takesMail ? team : (parseSettings(config.vars).allowed?.redirectTo ?? undefined);
   // The sender's own address may have no mailbox either, so the user is asked when there is a terminal.

@@ -1,4 +1,7 @@
 // `sealpost check`: sends one mail through a deployment and follows it until it is delivered, printing each stage.
+//
+// It needs two tokens: an app's ("producer") to send the mail, and an operator's to read its status. The API calls a
+// mail an intent, and the problems in `/health` troubles.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
@@ -30,6 +33,7 @@ const RULES_WITHOUT_TOKEN = {
   app_without_token: 'a setting for one app',
 };
 
+/** A kind of mail with its sending rules, as declared in families.toml. */
 interface Family {
   name: string;
   template: string | null;
@@ -84,6 +88,7 @@ export async function check({
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
   if (appTokens.length === 0) throw lacks('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
+  // Whether several of the configured providers send delivery events. Only those have `eventSteps`.
   const hasOtherEvents = needsOf(settings).filter(({ eventSteps }) => eventSteps).length > 1;
   const deployment: Deployment = {
     environment,
@@ -98,7 +103,7 @@ export async function check({
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
 
-  // One provider's test address may bounce at another.
+  // While the main provider is paused, the fallback sends the mail. One provider's test address may bounce at another.
   const sender = fallback && (await pauseOf(deployment)) ? fallback : provider;
   const recipient = to ?? NEEDS[sender]?.testAddress ?? (await defaultRecipient(environment, settings));
   if (recipient !== undefined) {
@@ -116,6 +121,7 @@ export async function check({
     );
   }
 
+  // The relay is the Worker's cron job, which queues the mails that are due.
   if (troubles.includes('relay_stopped'))
     throw stop(
       environment,
@@ -130,7 +136,9 @@ export async function check({
   );
 }
 
-/** A family whose mails need no data and leave at once. */
+/**
+ * Chooses a family whose mails need no template data and are sent at once. The default is `notice`, if it qualifies.
+ */
 function chooseFamily(wanted: string | undefined): string {
   const families: Family[] = compileProject().families;
   const fit = families
@@ -159,6 +167,7 @@ async function checkWorker(
   if (health.body.troubles?.includes('database_closed'))
     throw stop(environment, 'database', closedAdvice(await state(), commands));
   const fault = faultOf(url, health);
+  // An obstacle is a proxy or firewall in the way, which deploying again would not fix.
   if (fault && obstacleOf(health)) throw stop(environment, 'worker', `${fault}.`);
   if (fault) throw stop(environment, 'worker', `${fault}. Fix that, and run \`${environment.command('deploy')}\`.`);
   // Only a valid operator token gets `schemaVersion`.
@@ -178,6 +187,7 @@ async function checkWorker(
   return { troubles: health.body.troubles ?? [], operatorToken };
 }
 
+/** Submits the test mail, and returns its id. */
 async function record(
   { environment, url }: Deployment,
   appTokens: string[],
@@ -208,6 +218,7 @@ async function record(
   );
 }
 
+/** Polls the mail through `STEPS`. Fails with advice once the time is up, or waiting longer cannot help (`isFinal`). */
 async function follow(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
   let heartbeat = started;

@@ -20,7 +20,10 @@ const STATE_QUERIES = [
   'SELECT applied_at FROM schema_migrations WHERE version = 1',
 ];
 
-/** The queries for `keyIds` and `recipient`. They may scan a table, so they run only if the Worker lacks a secret. */
+/**
+ * The queries for `keyIds` and `recipient`; `letters` holds mails' contents. They may scan a table, so they run only if
+ * the Worker lacks a secret.
+ */
 const SECRET_QUERIES = [
   'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
   `SELECT json_object('hash', recipient_hash, 'address', lower(body ->> '$.to.email'))
@@ -31,7 +34,7 @@ export interface Turso {
   hasMails: boolean;
   /** Whether mails have files in R2. */
   hasFiles: boolean;
-  /** False while it is closed for a move or restore, or has no tables. */
+  /** False while it refuses mail during a restore or a change of database, or has no tables. */
   isOpen: boolean;
   /** The time of its first migration, which identifies it under any address. A copy has the same value. */
   createdAt: string | undefined;
@@ -79,6 +82,7 @@ export async function readTurso(
   const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map(
     (result) => result?.response?.result?.rows?.[0]?.[0]?.value,
   );
+  // This machine's notes on other environments reveal a shared database, even under another address.
   const other =
     createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
   if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;

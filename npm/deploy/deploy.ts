@@ -1,4 +1,9 @@
-// `sealpost deploy`: reads the facts, makes a plan, and carries it out. It can be stopped and run again at any point.
+// `sealpost deploy`: reads the current state of Cloudflare, the Worker and this machine (the facts), makes a plan, and
+// carries it out. It can be stopped and run again at any point.
+//
+// Two flags concern earlier mails: `--leave-mails` gives them up, and `--await-backup` makes the new version refuse
+// mail until a backup is restored. `shell` holds the environment variables, and `kept` the secrets that this machine
+// has saved.
 import { randomUUID } from 'node:crypto';
 import { servedWarnings } from '../init/served.ts';
 import { parseSettings } from '../lib/parser.mjs';
@@ -34,12 +39,14 @@ export async function deploy(options: Record<string, string>): Promise<void> {
 
 async function planAndAct({ environment: name = '', wait = '0', ...flags }: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
+  // These warn of unused .env files, and of an app that would serve the project's secrets.
   for (const warning of [...loadEnvFiles(environment.name), ...servedWarnings()]) sayPart('warning', warning);
   const meant = process.env.CLOUDFLARE_ENV?.trim();
   if (!name && meant && !(meant === 'production' && environment.isProduction))
     throw new Failure(
       `CLOUDFLARE_ENV is ${meant}, and this would deploy production. Name the one that you mean, as in \`npx sealpost deploy ${meant}\`.`,
     );
+  // Refuse secrets under `[vars]`, placeholders that are not filled in, and another environment's domain.
   checkNoneIsPlain(environment);
   checkPlaceholders(environment);
   checkDomain(environment);
@@ -78,6 +85,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
 /** Makes the plan. On a terminal, it asks for each secret that is missing. */
 async function planWithPrompts(facts: Facts): Promise<Plan> {
   const { environment, shell, kept } = facts;
+  // If the Worker lacks one of these, samples are read from Turso to test the value that will be uploaded.
   const lacksSecret = ['KEY_SECRETS', 'RECIPIENT_SECRET'].some((name) => !facts.secretNames.includes(name));
   for (;;) {
     const token = shell.DATABASE_TOKEN ?? kept.DATABASE_TOKEN;
@@ -92,7 +100,11 @@ async function planWithPrompts(facts: Facts): Promise<Plan> {
   }
 }
 
-/** Prints where the tokens are and what is left to do. `troubles` are the problems that `/health` reported. */
+/**
+ * Prints where the tokens are and what is left to do. `troubles` are the problems that `/health` reported, of which
+ * `producer_door_closed` means that no app has a token. `terms.awaited` names the backup that the Worker waits for,
+ * `running` is the previous version, and `due` is an app that still has to be deployed.
+ */
 function printNextSteps(
   { environment, secrets, terms, running, shell, url, manualSteps, due }: Deploying,
   troubles: string[],

@@ -55,7 +55,10 @@ export interface Config {
   exports?: Record<string, { state?: string }>;
 }
 
-/** An app's webhook for events. The shared one has the name '', and no `url` if only its service binding is set. */
+/**
+ * An app's webhook for events. The one that all apps share has the name '', and no `url` if only its service binding is
+ * set.
+ */
 export interface Endpoint {
   name: string;
   url?: string;
@@ -81,7 +84,7 @@ export class Environment {
     return this.name === findEnvironment('production').name;
   }
 
-  /** The binding of its database, unless that is at Turso. */
+  /** The binding of the Durable Object that holds the database. Undefined if the database is at Turso. */
   get object(): Config['durable_objects']['bindings'][number] | undefined {
     return usesObject(this.config)
       ? this.config.durable_objects.bindings.find(({ name }) => name === 'DATABASE')
@@ -107,10 +110,12 @@ export class Environment {
     return this.bucket && filesAt(this.bucket, this.config.name, this.config.vars);
   }
 
+  /** The webhooks through which apps receive events. */
   get endpoints(): Endpoint[] {
     return endpointsOf(this.config);
   }
 
+  /** The service bindings through which apps receive events. */
   get handlers(): Service[] {
     return this.config.services?.filter(({ binding }) => isHandler(binding)) ?? [];
   }

@@ -16,6 +16,7 @@ with all events that begin with "email.", and run this with the signing secret t
   ${withVariables({ WEBHOOK_SECRETS: 'whsec_…' }, environment.command('deploy'))}`;
 }
 
+/** Returns `example.org` for `Ada <ada@example.org>`. */
 export function domainOf(from: string): string {
   return from
     .replace(/.*@|>.*/g, '')
@@ -51,7 +52,7 @@ Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in 
   ${environment.wrangler(`queues subscription create ${queue} --source email.sending --domain ${domain} --zone-id ${zoneId ?? 'ZONE_ID'} --events ${EVENTS.join(',')}`)}`;
 }
 
-/** `isKept` is true if this machine's file has the endpoint's current signing secret. */
+/** Describes where an app's events go, and where its signing secret is. `hasSecret` is true if this machine has it. */
 export function appSteps(environment: Environment, { name, url }: Endpoint, isKept: boolean): string {
   const part = name ? `after "${name}:"` : 'without a name';
   const place = isKept

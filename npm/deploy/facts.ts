@@ -17,15 +17,19 @@ import { type Health, type JsonResponse, requestJson, requestWithTokens } from '
 export interface Running {
   name: string;
   vars: Record<string, string>;
-  /** Its `databaseName`. */
+  /** A normalised name of its database, for comparisons. */
   database: string;
+  /** Whether that database is the Durable Object, rather than Turso. */
   isObject: boolean;
+  /** The bucket and prefix of its large attachments. */
   filesAt: string | undefined;
-  /** The names of the apps' endpoints. */
+  /** The names of the apps' webhooks. */
   endpoints: string[];
   /** Set if this version has the mails, but a rollback has put one with an earlier database in its place. */
   isRolledBack?: true;
+  /** Whether no version has been uploaded after this one. */
   isNewest?: boolean;
+  /** The last of wrangler.toml's `[[migrations]]` that Cloudflare has applied. */
   migrationTag?: string | undefined;
   /** These three are set only if this exact version has responded to an admin's token. `listing` has its tokens. */
   url?: string;
@@ -37,6 +41,7 @@ export interface Facts {
   /** Its PUBLIC_URL is already filled in if wrangler.toml has a placeholder there; `isAddressNew` is then true. */
   environment: Environment;
   isAddressNew: boolean;
+  /** The user's choice to give up the earlier mails, or to refuse mail until a backup is restored. */
   flag: 'leave-mails' | 'await-backup' | undefined;
   /** The command's environment variables, and the secrets that the user has typed at a prompt. */
   shell: Record<string, string | undefined>;
@@ -72,6 +77,7 @@ export async function readFacts(environment: Environment, account: Account, flag
   const { config } = environment;
   const isAddressNew = lacksAddress(environment);
   const subdomain = await api.subdomain();
+  // `api.fault` is the error of the latest request, and `failUnread` stops the command with it.
   if (isAddressNew && api.fault && !ownDomainOf(environment)) api.failUnread("the account's workers.dev subdomain");
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
   const queues = await api.queues(config.queues.consumers.map(({ queue }) => queue));
@@ -79,6 +85,8 @@ export async function readFacts(environment: Environment, account: Account, flag
   const readers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),
   );
+  // The Worker may have been renamed in wrangler.toml, so its last name on this machine is tried too. Older files have
+  // that name only within the database's.
   const remembered = kept.worker ?? /^the Durable Object of (\S+)/.exec(kept.database ?? '')?.[1];
   let running: Running | undefined;
   for (const name of new Set([...readers, config.name, remembered].flatMap((each) => each ?? []))) {
@@ -93,6 +101,7 @@ export async function readFacts(environment: Environment, account: Account, flag
   );
   const names = queues.map((queue) => queue.queue_name);
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
+  // A leftover bucket is evidence of a deleted Worker, unless another environment uses it too.
   const isOwn = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
   const ofBucket = { hasBucket: isOwn ? await api.hasBucket(bucket, jurisdiction) : false, bucketFault: api.fault };
   const app = await readAppFacts(environment, api);

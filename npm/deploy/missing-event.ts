@@ -15,7 +15,10 @@ export interface MissingEvent {
 const VERIFIED =
   "Cloudflare may send no event for a verified destination address of your account, and the free plan allows no others. Look into the recipient's mailbox, and try the events with --to and another address.";
 
-/** `check` needs no login at Cloudflare. Without one, the advice names both possible causes. */
+/**
+ * There are two likely causes: the domain's events are not subscribed, or the recipient is a verified address. Telling
+ * them apart needs a login at Cloudflare, which is optional for `check`. Without one, the advice names both.
+ */
 export async function explainMissingEvent({ environment, from }: Deployment, recipient: string): Promise<MissingEvent> {
   const queue = environment.variable('EVENTS_QUEUE_NAME')?.trim();
   const domain = domainOf(from);
@@ -24,6 +27,8 @@ export async function explainMissingEvent({ environment, from }: Deployment, rec
   try {
     loadEnvFiles(environment.name);
     const api = await new Account(environment, { isDeploying: false }).api();
+    // No result means either that the request failed (`failUnread` throws to the `catch`), or that there is no
+    // subscription.
     if (!(await api.emailSubscription(queue, domain)))
       return api.fault ? api.failUnread('its subscriptions') : unconnected;
     if (await api.isVerifiedDestination(addressIn(recipient))) return { isExpected: true, advice: VERIFIED };

@@ -1,9 +1,12 @@
 // The part of `deploy` that plans which mails the new version of the Worker starts with.
 //
-// Changing the database in wrangler.toml takes three commands, together called a move: `backup --close` closes the old
-// database and saves it, `deploy` uploads a version that refuses mail until it has that backup, and `restore` loads it.
-// The plan keeps two rules: mails are given up only with `--leave-mails`, and two databases are never open at once,
-// because both would send the waiting mails.
+// Changing the database in wrangler.toml takes three commands, together called a move: `backup --close` saves the old
+// database and closes it (it accepts and sends no mail), `deploy` uploads a version that refuses mail until it has that
+// backup, and `restore` loads it. The plan keeps two rules: mails are given up only with `--leave-mails`, and two
+// databases are never open at once, because both would send the waiting mails.
+//
+// In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, and `kept` is this machine's record of
+// its last deployment. `running.state` is the Worker's report on its database, and is missing if it did not respond.
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
@@ -21,7 +24,9 @@ const NO_BACKUP = 'none_';
 export interface DatabasePlan {
   /** The new version's `DATABASE_EPOCH`. It grows with each change of database, so that a rollback is recognised. */
   epoch: number;
-  /** The new version's `AWAITED_BACKUP`: a backup's id, `any_…` or `none_…`. */
+  /**
+   * The new version's `AWAITED_BACKUP`: the id of the backup to wait for, `any_…` for any backup, or `none_…` for none.
+   */
   awaited?: string | undefined;
   /**
    * Set if the old database is to be retired before the upload, so that no earlier version can open it again. The
@@ -65,6 +70,7 @@ const ON_CHANGE: Record<Phase, (change: Change) => DatabasePlan> = {
   awaits_move: handOver,
   needs_backup: handOver,
   conflict: handOver,
+  // `moved`: the old database is already retired. `unknown`: the Worker did not report its phase.
   moved: resumeMove,
   unknown: refuse,
 };
@@ -76,11 +82,13 @@ export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePl
   const phase = phaseOf(running?.state);
   const stays = running?.database === environment.database;
   checkFollowsMove(facts);
+  // Without a report from the Worker, a Durable Object that stays must be assumed to be in use.
   const mayBeInUse = situation.isTargetInUse || (running?.state ? phase === 'in_use' : stays && !turso);
   if (flag === 'await-backup' && mayBeInUse)
     throw new Failure(
       '--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.',
     );
+  // Either flag abandons the old database, unless a move away from it has to be finished first.
   if (flag && phase !== 'moved') {
     const plan = newEpoch(situation, flag === 'leave-mails' ? NO_BACKUP : ANY_BACKUP);
     return { ...plan, retire: situation.canRetire ? { force: true } : undefined };
@@ -111,7 +119,7 @@ function situationOf(facts: Facts, turso: Turso | undefined): Situation {
   };
 }
 
-/** The value is random because a database remembers each `AWAITED_BACKUP` that it has already satisfied. */
+/** Plans a fresh start. `awaited` is random, because a database remembers each value that it has already satisfied. */
 function newEpoch({ nextEpoch }: Situation, prefix: string): DatabasePlan {
   return { epoch: nextEpoch, awaited: prefix + randomBytes(12).toString('hex') };
 }
@@ -124,6 +132,7 @@ function followAddress(change: Change): DatabasePlan {
 
 /** Retires the old database, and has the new one wait for the backup that holds the mails. */
 function handOver(change: Change): DatabasePlan {
+  // `expects` is the id of the backup that closed the database, or `any_…` if its mails were lost.
   const backup = change.running.state?.expects;
   if (!change.canRetire || !backup) return refuse(change);
   const plan = { epoch: change.nextEpoch, retire: { backup } };
@@ -174,6 +183,7 @@ If one was deleted, add --await-backup.`);
 
 /** Whether this response to `/health` came from a Sealpost. Undefined if an error may hide one. */
 export function isAddressTaken({ status, body, error }: Facts['health']): boolean | undefined {
+  // Sealpost responds with a list of problems, which may be empty, or with an error about its settings.
   if (body.troubles || body.code?.startsWith('setting')) return true;
   return [200, 404].includes(status) || ['ENOTFOUND', 'ERR_INVALID_URL'].includes(error ?? '') ? false : undefined;
 }
@@ -232,6 +242,7 @@ export function checkObjectStays(
   )
     return;
   const { migrations = [], exports = {} } = environment.config;
+  // Only the migrations after the last applied one will run.
   const steps = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
   const ended = steps.flatMap(({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [
     ...deleted,

@@ -18,6 +18,7 @@ export interface Needs {
   testAddress?: string;
   /** Matches the reasons for a pause in sending that suggest wrong credentials. */
   secretsFail?: RegExp;
+  /** Returns a warning about the planned secrets, if any. `secrets.kept` has the values that this machine knows. */
   warning?(secrets: SecretPlan, environment: Environment): string | undefined;
   /** Instructions for connecting its events by hand. Absent if the provider has no events. */
   eventSteps?(environment: Environment, url: string, from: string): string;
@@ -74,7 +75,7 @@ export const NEEDS: Record<string, Needs> = {
   },
 };
 
-/** The needs of the providers that these settings send through, the fallback included. */
+/** Returns the entries of the providers in use: the one for each kind of mail (`providerOf`), and the fallback. */
 export function needsOf({
   providerOf,
   fallback,

@@ -1,5 +1,9 @@
 // The second stage of `deploy`: turns the facts about Cloudflare, the running Worker and the project into a list of
 // steps, or throws a refusal. It changes nothing, so `--dry-run` ends after it. steps.ts carries the steps out.
+//
+// In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, `shell` holds the environment
+// variables, and `kept` is this machine's record of its last deployment. `flag` is `--leave-mails` or `--await-backup`,
+// either of which abandons the running version's database.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { isReservation, isSealpost } from './api.ts';
@@ -35,7 +39,10 @@ export interface Plan extends AppPlan {
   steps: [Step, string][];
   warnings: string[];
   secrets: SecretPlan;
-  /** The terms on which the new version gets its database, such as waiting for a restore. */
+  /**
+   * The plan for the database: which backup the new version waits for (`awaited`), whether the old database is closed
+   * for good (`retire`), and any evidence that mails were lost (`loss`). `epoch` grows with each change of database.
+   */
   terms: DatabasePlan;
   /** Whether mails have files in R2, so that the Worker cannot go without its bucket. */
   hasFiles: boolean;
@@ -44,13 +51,16 @@ export interface Plan extends AppPlan {
 /** `settingsWith` reads the project's settings with these secrets. */
 export function makePlan(read: Facts, settingsWith: (secrets: Record<string, string>) => Settings): Plan {
   checkWorkerIsOurs(read);
+  // After a rollback, the mails may be in the database of a newer version than the deployed one.
   const facts = { ...read, running: versionWithMails(read) };
   const { environment, running, shell, turso, health } = facts;
   checkSubdomain(environment, facts.subdomain);
   const app = planApp(facts);
   const secrets = new SecretPlan(facts, settingsWith({}));
+  // A string is the reason why Turso could not be read.
   if (typeof turso === 'string') throw new Failure(turso);
   const terms = planDatabase(facts, turso);
+  // The upload must neither delete the Durable Object with the mails, nor cut them off from their attachments.
   checkObjectStays(facts, turso, terms);
   const hasFiles = checkFilesStay(facts, turso, terms);
   secrets.addHashSecrets(earlierMails(facts, turso, terms));
@@ -98,7 +108,8 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
     (forced || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
   const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
   const differs = (variable: string): boolean => running?.vars[variable] !== environment.variable(variable)?.trim();
-  // Without proof of ownership, another queue name or a project without an address yet suggests a clash of names.
+  // The Worker is provably ours if it has accepted our admin token (`state`), or this machine has deployed it.
+  // Otherwise, another queue name or a project without an address yet suggests a clash of names.
   const isProved = running?.state || (kept.operatorToken && kept.workerUrl);
   if (!isForeign && (!running || isProved || !(differs('QUEUE_NAME') || (isAddressNew && !forced)))) return;
   const other = isForeign ? name : running?.name;
@@ -154,6 +165,7 @@ function earlierMails(
     : undefined;
 }
 
+/** Lists the secrets whose values come from `origin`. */
 function namesFrom({ origins }: SecretPlan, origin: string): string {
   return Object.keys(origins)
     .filter((name) => origins[name] === origin)
@@ -171,6 +183,7 @@ function describeUpload({ environment, running }: Facts, terms: DatabasePlan, de
   const names = [
     ...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))]),
   ];
+  // The variables that `deploy` sets itself are not reported. Only their names matter here, so the id is empty.
   const changed = names.filter(
     (name) =>
       !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
@@ -189,7 +202,10 @@ function describeUpload({ environment, running }: Facts, terms: DatabasePlan, de
   ]);
 }
 
-/** Lists the steps in order. A step whose description is false or empty is not needed, and is left out. */
+/**
+ * Lists the steps in order. A step whose description is false or empty is not needed, and is left out. `due` is an app
+ * that has to be deployed too, and `deferred` are the bindings to apps that do not exist yet.
+ */
 function stepsOf(
   facts: Facts,
   secrets: SecretPlan,
@@ -243,6 +259,7 @@ function stepsOf(
     ['bind', unbound && `upload ${config.name} again, with ${unbound}, once ${missing} exists`],
     [
       'retry',
+      // A variable with a binding's name is the stand-in that an earlier upload left for a deferred binding.
       environment.handlers.some(({ binding }) => running?.vars[binding]) &&
         'send the events that have waited for the app',
     ],

@@ -1,5 +1,7 @@
 // Connects the delivery events of Resend and Cloudflare Email Service to the Worker during `deploy`. Where the login or
 // API key does not allow that, the user gets instructions instead.
+//
+// `secrets.upload` goes to the Worker, and `secrets.kept` is saved on this machine for later deployments.
 import { createInterface } from 'node:readline/promises';
 import { sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
@@ -59,6 +61,7 @@ export async function connectResend({ environment, secrets, running, url: worker
     const { body } = await (known
       ? requestJson<Webhook>(`${url}/${known.id}`, key)
       : requestJson<Webhook>(url, key, { endpoint, events: RESEND_EVENTS }));
+    // After any failure the secret stays unset, and `moveResend` then returns the manual instructions.
     if (!body.signing_secret) return;
     const lacking = known ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
     if (
@@ -136,6 +139,7 @@ export async function connectCloudflare({
     if (!id) continue;
     const remove = ['queues', 'subscription', 'delete', theirs, '--id', id, '--force'];
     await api.redirect(id, queue);
+    // If the redirect did not work, delete the subscription. A new one is created below.
     if ((await api.emailSubscription(theirs, domain)) && !(await account.succeeds(remove)))
       return `${other.title} has the events of ${domain}. Run this, and deploy again:\n  ${environment.wrangler(remove.join(' '))}`;
     sayPart('events', `those of ${domain} no longer go to ${other.title}: give it a sender at a subdomain of its own`);

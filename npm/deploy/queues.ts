@@ -21,6 +21,7 @@ export async function createQueues(account: Account, environment: Environment, e
     if (existing.includes(queue)) continue;
     // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
     const place = queue === environment.variable('EVENTS_QUEUE_NAME')?.trim() ? environment.jurisdiction : undefined;
+    // With `mayBeTooLong`, `createQueue` returns false if Cloudflare refuses the settings.
     const showsFree: boolean =
       !isFree && !(await account.createQueue(queue, RETENTION_S.paid, place, { mayBeTooLong: true }));
     isFree ||= showsFree;
@@ -35,6 +36,7 @@ export async function createQueues(account: Account, environment: Environment, e
 
 /** Warns of a project that an earlier release fitted to the free plan without setting `DATABASE_LIMIT_MB`. */
 export function freePlanWarnings({ object, config }: Environment): string[] {
+  // `object` is set if the database is the Durable Object, the only kind that has this limit.
   const isFitted = config.queues.consumers.some(({ max_batch_size: size }) => size === FREE_MAX.max_batch_size);
   const remedy = `set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} on that plan, and to 10000 on a paid one`;
   return object && isFitted && !('DATABASE_LIMIT_MB' in config.vars)
@@ -42,6 +44,7 @@ export function freePlanWarnings({ object, config }: Environment): string[] {
     : [];
 }
 
+/** Lowers the limits in wrangler.toml, and reads the file again. If an edit has failed, the user must make it. */
 function fitFreePlan(environment: Environment): void {
   lower(environment.table('queues.consumers'), 'max_batch_size');
   lower(environment.table('vars'), 'SUBREQUEST_BUDGET');
@@ -61,6 +64,7 @@ function fitFreePlan(environment: Environment): void {
       `Your account is on Cloudflare's free plan: ${remedy}, and run \`${environment.command('deploy')}\` again.`,
     );
   }
+  // The negation also catches a missing value, which is NaN.
   if (fitted.object && !(Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB))
     throw new Failure(
       `Your account is on Cloudflare's free plan: set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} in wrangler.toml, and run \`${environment.command('deploy')}\` again.`,

@@ -7,6 +7,7 @@ export function whoGetsMail(environment: Environment): string | undefined {
   const list = parseSettings(environment.config.vars).allowed;
   if (!list) return undefined;
   const { addresses, domains, redirectTo: redirect } = list;
+  // An entry at the reserved domain `.invalid` is only a placeholder.
   const allowed = [...addresses, ...domains.map((domain) => `@${domain}`)]
     .filter((entry) => !entry.endsWith('.invalid'))
     .join(', ');

@@ -10,10 +10,12 @@ import type { Facts, Running } from './facts.ts';
 export function versionWithMails({ environment, running, newest, health: { body } }: Facts): Running | undefined {
   if (!running || !newest || newest.database === running.database) return running;
   const { state, vars } = running;
-  // Without an admin's token there is no `state`, and only the public `/health` shows whether the database is open.
+  // `state` is the Worker's report on its database, and needs an admin's token. Without it, the problems in the public
+  // `/health` show whether the database is open (accepts mail), provided that the deployed version has responded.
   const troubles = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID ? body.troubles : undefined;
+  // Any problem with the settings or the database leaves that in doubt, except a full database.
   const isOpen = state ? !state.isClosed : troubles?.every((trouble) => !/^(database_(?!full)|setting)/.test(trouble));
-  // An open database has the mails, and so has a closed one that records no move.
+  // An open database has the mails. So does a closed one whose `move` is null, which means that none has replaced it.
   if (isOpen || state?.move === null) return running;
   // Only `deploy` changes these variables, so a new value proves that the newest version was once deployed. Their
   // absence proves nothing: most versions of release 0.4.0 lack them too.

@@ -25,6 +25,7 @@ const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).t
 /** Computes the same hash as `recipient_hash` in src/mail/proof/keys/. It is stored, so it can never change. */
 function recipientHash(secret: string, address: string): string {
   const mac = createHmac('sha256', Buffer.from(secret, 'base64'));
+  // Each text is encoded as the tag `t`, its length in four bytes, and its bytes.
   for (const text of ['sealpost/recipient/1', address])
     mac.update('t').update(Buffer.byteLength(text).toString(16).padStart(8, '0'), 'hex').update(text);
   return mac.digest('hex');
@@ -83,6 +84,7 @@ export class SecretPlan {
    */
   addHashSecrets(earlierMails: string | undefined): void {
     const { environment, shell, kept } = this.#facts;
+    // Each secret's name at Cloudflare, and its key in the file.
     const both = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
     for (const [name, key] of both.filter(([each]) => !this.has(each))) {
       if (earlierMails && !shell[name] && !kept[key])
@@ -93,6 +95,7 @@ Whoever deployed it first has keySecrets and recipientSecret in ${deployedFilePa
       if (shell[name] && kept[key] && shell[name] !== kept[key])
         throw new Failure(`${name} of this shell is not ${key} of ${deployedFilePath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
 Unset the variable, or keep a copy of that file and remove the entry.`);
+      // KEY_SECRETS is a list of `id:secret`, and `k1` is the first id.
       this.#set(name, shell[name] ?? kept[key] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, key);
     }
   }
@@ -155,6 +158,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
       // The Worker's token belongs to the old database, so here the file's value does replace it.
       if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.kept.DATABASE_TOKEN ?? '');
     }
+    // `needsOf` describes the secrets of each provider in use.
     for (const { secrets = {}, optionalSecrets = [], warning } of needsOf(settings)) {
       const forms = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
       for (const [name, { source }] of Object.entries(secrets)) addSecret(name, source, forms);
@@ -199,6 +203,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
     // `withSecrets` generates an entry for each endpoint that has none.
     const list = withSecrets(endpoints, known);
     const served = endpoints.filter(({ name }) => running?.endpoints.includes(name));
+    // A passed list that would need new entries for webhooks which are already deployed is incomplete.
     if (given && !isCurrent && withSecrets(served, given) !== given)
       throw new Failure(
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
@@ -234,6 +239,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
       );
     const token = given ?? kept[key] ?? (!isWorkersBuilds(shell) && `${kind}_${random('base64url')}`);
     if (!token) return;
+    // The file gets the token itself. The upload's value is then replaced by its hash, under the name `app` for an app.
     this.#set(`${stem}S`, token, key, given);
     this.upload[`${stem}S`] = `${kind === 'producer' ? 'app:' : ''}${sha256(token)}`;
   }

@@ -19,6 +19,7 @@ export function deployedFilePath({ name }: Environment): string {
 export function readDeployedFile(environment: Environment): DeployedFile {
   const path = deployedFilePath(environment);
   try {
+    // An editor may have added a byte order mark.
     return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8').replace(/^\ufeff/, '')) as DeployedFile) : {};
   } catch {
     throw new Failure(

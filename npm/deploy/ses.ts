@@ -21,6 +21,7 @@ export function sesSteps(environment: Environment, workerUrl: string, from: stri
     const unset = givenSet
       ? ''
       : "\nSES_CONFIGURATION_SET is not set, so events come only if your sender's identity has a default set that leads to this topic.";
+    // The region is the fourth field of `arn:aws:sns:REGION:…`.
     return `Subscribe the Worker to SES's events, unless you have done so for this address. It confirms by itself:\n${subscribe(topic, topic.split(':')[3])}${unset}`;
   }
   const { name } = environment.config;

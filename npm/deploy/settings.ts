@@ -16,11 +16,14 @@ export interface Settings {
   databaseUrl: string | null;
   publicUrl: string | null;
   from: string;
+  /** The address for mails to the team: `TEAM_MAIL`, or else the sender. */
   team: string;
-  /** The provider of each family. */
+  /** The provider of each family, which is a kind of mail declared in families.toml. */
   providerOf: Record<string, string>;
   fallback: string | null;
-  /** Whether `PRODUCER_RULES` has a rule `resend=`. */
+  /**
+   * Whether an app may use Resend's account API through Sealpost (the rule `resend=`), which needs a full-access key.
+   */
   needsAccountKey: boolean;
   /** Warnings about the settings, such as one that has no effect. */
   warnings: string[];
@@ -73,14 +76,17 @@ export function readSettings(
     ...services.map(({ binding }) => binding),
     environment.object?.name ?? [],
   ].flat();
-  // Null marks a setting that exists as a secret, with an unknown value.
+  // Null marks a setting that exists as a secret, with an unknown value. Until the secrets are listed, MAIL_FROM may be
+  // one.
   const hidden = (deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: null };
+  // The parser only checks that a binding exists, so its name serves as its value.
   const given = { ...hidden, ...Object.fromEntries(bindings.map((name) => [name, name])), ...vars, ...secrets };
   const { settings, fault } = checkSettings(given, compileProject().families);
   const warnings = unreadSettings(environment.name, deployed);
   if (fault && fault.setting in secrets) throw new Failure(`${fault.message}. Nothing was uploaded.`);
   const lacksBinding = `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"`;
-  // A missing setting may be among the misspelt ones.
+  // The warnings list variables that nothing reads, one of which may be the missing setting misspelt. `hiddenIn` points
+  // out an invisible character in the value.
   if (fault)
     throw refusal(environment, [
       fault.setting === 'EMAIL'
@@ -102,12 +108,13 @@ export function readSettings(
 /** Loads wrangler's variables from the .env files, so that both use one account. Returns warnings about the rest. */
 export function loadEnvFiles(environmentName: string): string[] {
   const { name } = findEnvironment(environmentName);
+  // With `true`, the process's own variables take precedence over the files.
   for (const [variable, value] of Object.entries(readEnvFiles(envFiles(name), true)))
     if (OF_WRANGLER.test(variable)) process.env[variable] = value;
   return unreadFiles(name);
 }
 
-/** The rule of `MAIL_FROM` that a sender breaks, if any. */
+/** Validates a sender's address as `MAIL_FROM`. Returns the mistake, if any. */
 export function senderFault(from: string): string | undefined {
   return from.trim() ? (parseSettings({ MAIL_FROM: from }).faults[0]?.rule ?? undefined) : 'is not set';
 }
@@ -125,7 +132,7 @@ export function rulesFault(rules: string): string | undefined {
     : `names a family that families.toml does not have: "${unknown}"`;
 }
 
-/** Fails where the Worker would start and still carry no mail, or take the mails of another environment. */
+/** Fails if the Worker would start but send no mail, or would share resources with another environment. */
 export function checkWiring(environment: Environment, settings: Settings): void {
   const faults = [
     ...bindingFaults(environment),
@@ -154,6 +161,7 @@ function bindingFaults(environment: Environment): string[] {
   const isDeclared =
     config.exports?.[OBJECT_CLASS] ||
     config.migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
+  // With `script_name`, the class is declared by another Worker.
   if (object && (object.class_name !== OBJECT_CLASS || !(isDeclared || object.script_name)))
     faults.push(
       `the binding DATABASE needs class_name = "${OBJECT_CLASS}", and a [[migrations]] with new_sqlite_classes = ["${OBJECT_CLASS}"]`,
@@ -191,6 +199,7 @@ function sharedWith(environment: Environment, other: Environment): string[] {
 
 /** The message for two environments that name the same database. */
 export function sharedDatabase(environment: Environment, other: Environment): string {
+  // The advice is to give the new database to a named environment, not to the top level.
   const second = environment.name ? environment : other;
   return `DATABASE_URL is the database of ${other.title}, too, and each Worker would send the other's mails. \`turso db create ${second.config.name}\` makes one for ${second.title}`;
 }

@@ -1,6 +1,9 @@
 // The last stage of `deploy`: carries out the steps that plan.ts has chosen. The command may crash after any step and
-// be run again, so the comment on a step describes the state that it leaves. `kept` is the content of this machine's
-// `.sealpost/deployed.json`.
+// be run again, so the comment on a step describes the state that it leaves.
+//
+// `running` is the version that was deployed before, and `kept` is this machine's `.sealpost/deployed.json`. `terms` is
+// the plan for the database: whether the old one is closed for good because the mails move to another (`retire`), and
+// which backup the new version waits for (`awaited`). A closed database accepts and sends no mail.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BOT_CHALLENGE } from '../lib/network.mjs';
@@ -40,9 +43,9 @@ export interface Deploying extends Facts, Plan {
 }
 
 export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void> = {
-  // Proves that two addresses lead to one database. It registers a backup with a random id at the new address, and the
-  // running Worker serves a page of that backup only if it sees the id at the old one. After a crash, the relay removes
-  // the id as it does any abandoned backup.
+  // Proves that a changed DATABASE_URL leads to the same database, and not to a copy. It writes a random backup id
+  // through the new address, and requests any small table of that backup from the running Worker. That succeeds only if
+  // the Worker sees the id through the old address. After a crash, the id expires like that of any abandoned backup.
   async verify({ environment, running, secrets: { kept }, now }) {
     const backup = `bkp_${randomUUID().replaceAll('-', '')}`;
     const update = (clauses: string) => execute(environment, kept.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
@@ -66,6 +69,7 @@ ${copyAdvice(environment.command('deploy'))}`);
   // The secrets are saved before the upload, so the next run uses the same ones.
   async secrets(deploying) {
     const { environment, settings, secrets } = deploying;
+    // Each provider in use may add a secret, such as its webhook's. That needs the Worker's address.
     for (const { beforeUpload } of settings.publicUrl ? needsOf(settings) : []) await beforeUpload?.(deploying);
     writeDeployedFile(environment, secrets.kept);
   },
@@ -120,18 +124,21 @@ ${copyAdvice(environment.command('deploy'))}`);
     };
     writeDeployedFile(environment, Object.assign(secrets.kept, noted, list && { appWebhookSha256: sha256(list) }));
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
+    // Wait for the new version to respond, whatever problems it reports.
     await until(deploying, () => undefined);
-    // When starting without mails, the database may still be closed from an earlier use. It reopens only if empty.
+    // If this upload starts without the earlier mails, its database may still be closed from an earlier use. The Worker
+    // reopens it only if it is empty.
     if (terms.awaited && !awaitsBackup(terms.awaited) && terms.awaited !== running?.vars.AWAITED_BACKUP)
       await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.kept), { deployment: id });
   },
 
+  // Connects each provider's delivery events, and collects instructions for whatever cannot be done automatically.
   async events(deploying) {
     for (const { afterUpload } of needsOf(deploying.settings))
       deploying.manualSteps.push(...[(await afterUpload?.(deploying)) ?? []].flat());
   },
 
-  // Deploys the app, which can then send mail while its events wait. The next run finds it and leaves it alone.
+  // Deploys the user's app (`due`), which can then send mail while its events wait. The next run leaves it alone.
   async app(deploying) {
     await untilItWorks(deploying);
     const { due, app, account } = deploying;
@@ -141,7 +148,8 @@ ${copyAdvice(environment.command('deploy'))}`);
     deploying.due = dueApp(deploying);
   },
 
-  // Uploads the Worker again, with its bindings to the app. Waiting events arrive at their next attempt.
+  // Uploads the Worker again, with the bindings that were `deferred` until the app existed. Waiting events arrive at
+  // their next attempt.
   async bind(deploying) {
     const { environment, account, terms, due, deferred } = deploying;
     const api = await account.api();
@@ -191,6 +199,7 @@ export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, terms, shell } = deploying;
   const expected = [
     awaitsBackup(terms.awaited) ? 'database_closed' : '',
+    // Cloudflare's CI generates no tokens, so no app may have one yet.
     isWorkersBuilds(shell) ? 'producer_door_closed' : '',
   ];
   const { troubles = [] } = await until(deploying, (health) => faultOf(url, health, ...expected));

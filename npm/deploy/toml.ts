@@ -10,6 +10,7 @@ export function replaceIn(
 ): void {
   let current = '';
   const text = readFileSync(projectConfig, 'utf8').replace(/[^\r\n]+/g, (line) => {
+    // A heading such as `[vars]` or `[[queues.consumers]]` starts another table.
     current = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? current;
     return current === table ? line.replace(pattern, replacement) : line;
   });

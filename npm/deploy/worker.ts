@@ -17,6 +17,7 @@ export interface JsonResponse<Body> {
 
 export interface Health {
   status: string;
+  /** The codes of the current problems. */
   troubles: string[];
   /** The `DEPLOYMENT_ID` of the version that responds. */
   deployment?: string | null;

@@ -1,4 +1,5 @@
-// The Worker's handlers: each passes its event to Rust. Development and release builds both start here.
+// The Worker's handlers, for development and release builds alike. Each passes its event to the Rust code, which
+// `wholeInstance` returns after replacing the Wasm instance if an earlier event has broken it.
 import { WorkerEntrypoint } from 'cloudflare:workers';
 import { callHandler } from './handler.ts';
 import { wholeInstance } from './instance.ts';

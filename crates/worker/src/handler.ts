@@ -22,7 +22,7 @@ export async function callHandler(
   if (!handler?.onEvent) return false;
   const event = JSON.parse(body) as { data?: { sealpost?: object } };
   try {
-    // An event without `data.sealpost` is the provider's own, about a mail that Sealpost did not send.
+    // An event without `data.sealpost` was forwarded unchanged from the provider: Sealpost did not send that mail.
     await handler.onEvent({ id, ...event, ...(!event.data?.sealpost && { forwarded: true }) });
     return true;
   } catch (error) {

@@ -9,6 +9,7 @@ Object.assign(Error, { stackTraceLimit: 100 });
 /** Stays set if the replacement fails too, so that the next event tries again. */
 let isBroken = false;
 
+/** Returns the handlers of an intact instance. `wasCutOff` detects work that was interrupted halfway. */
 export async function wholeInstance(): Promise<typeof handlers> {
   if (await wasCutOff()) isBroken = true;
   if (isBroken) {

@@ -22,6 +22,7 @@ export function queueMicrotask(run: () => void): void {
   });
 }
 
+/** A `WebAssembly.Instance` whose exported functions count their unfinished calls. */
 class Instance {
   readonly exports: Record<string, unknown> = {};
 
@@ -32,6 +33,7 @@ class Instance {
   }
 }
 
+// The export's name is the global expression that the build replaces with this class.
 export { Instance as 'WebAssembly.Instance' };
 
 function counted(call: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
@@ -40,7 +42,8 @@ function counted(call: (...args: unknown[]) => unknown): (...args: unknown[]) =>
     try {
       return call(...args);
     } catch (error) {
-      // A trap, such as a panic, also leaves Rust's work half done, so this call stays counted.
+      // A trap, such as a panic, leaves Rust's work half done. Adding one offsets the `finally`, so the call stays
+      // counted.
       if (error instanceof WebAssembly.RuntimeError) {
         calls += 1;
         console.error('Critical', error);

@@ -30,13 +30,14 @@ export interface AppFacts {
   /** The app's Worker and all Workers that receive events, by name. Null means that Cloudflare has no such Worker. */
   workers: Record<string, Deployed | null>;
   accountId: string | undefined;
-  /** The Workers that receive production's events, if this is another environment. */
+  /** The Workers that receive production's events. Empty when production itself is being deployed. */
   ofProduction: string[];
 }
 
 export async function readAppFacts(environment: Environment, api: Api): Promise<AppFacts> {
   const local = readLocalApp();
   const config = typeof local === 'object' && environment.usesBindings ? configFor(environment, local) : undefined;
+  // `handlers` are Sealpost's bindings to the Workers that receive its events.
   const workers: AppFacts['workers'] = {};
   for (const name of new Set([...environment.handlers.map(({ service }) => service), config?.name ?? []].flat()))
     workers[name] = await api.deployed(name);

@@ -3,6 +3,9 @@
 //
 // Cloudflare refuses a binding to a Worker that does not exist. So the first time, Sealpost is uploaded without its
 // binding, then the app is deployed, and then Sealpost again. A missing entrypoint fails only when it is called.
+//
+// Here, a sender is a binding from the app to Sealpost, and a handler is one from Sealpost to the app. `app.local` is
+// the app's source on this machine, or an error message. `app.workers` has its deployed Worker, or null if none exists.
 import { parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';
@@ -58,6 +61,7 @@ export function planApp(facts: Facts): AppPlan {
 const sendersOf = ({ services = [] }: AppConfig): Service[] =>
   services.filter(({ entrypoint }) => entrypoint === ENTRYPOINT);
 
+/** Finds handlers that lead to production's app, or would replace a working binding with one to a missing Worker. */
 function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[]): string[] {
   return environment.handlers.flatMap(({ binding, service }) => {
     const names = `${binding} under [[${environment.table('services')}]] of wrangler.toml names ${service}`;
@@ -70,6 +74,7 @@ function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[
   });
 }
 
+/** Finds mistakes in the app's wrangler file that would keep it from sending through this Sealpost. */
 function appFaults(
   { environment, app: { accountId, workers } }: Facts,
   { file }: LocalApp,
@@ -79,6 +84,7 @@ function appFaults(
   const senders = sendersOf(config);
   const ours = senders.filter(({ service }) => service === name);
   const app = `The app ${config.name} (${file})`;
+  // There is nothing to check unless the app has a sender, and one side expects a binding between the two.
   if (!senders[0] || !(ours[0] || environment.usesBindings)) return [];
   if (!ours[0])
     return [
@@ -104,12 +110,14 @@ function appFaults(
 
 /**
  * Returns warnings about handlers and bound apps that this upload removes. Fails if an app would lose its handler by
- * accident: `APP_EVENTS` serves an app only while it is the only one in `BINDING_APPS`.
+ * accident. For example, while `BINDING_APPS` is only `shop`, the binding `APP_EVENTS` is shop's own. With a second app
+ * it becomes the shared handler, whose name is empty, and shop needs `APP_EVENTS_SHOP`.
  */
 function checkRemovedBindings({ environment: { config }, bindings = [], running }: Facts): string[] {
   const former = bindings.flatMap(({ name, service }) => (service ? name : []));
   const next = config.services?.map(({ binding }) => binding) ?? [];
   if (!running?.vars.BINDING_APPS && !former.some(isHandler)) return [];
+  // The Worker's parser only checks that a binding exists, so its name serves as its value.
   const read = (vars: object | undefined, names: string[]) =>
     parseSettings({ ...vars, ...Object.fromEntries(names.map((name) => [name, name])) });
   const before = read(running?.vars, former);
@@ -140,6 +148,7 @@ In wrangler.toml, ${remedy}.`);
   ];
 }
 
+/** Decides whether the app has to be deployed, and whether this command may do that itself. */
 export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
   if (typeof app.local !== 'object') return undefined;
   const { folder, scripts, hasCloudflarePlugin } = app.local;
@@ -161,7 +170,9 @@ export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
   return { worker, env, folder, why, how: !mayRun ? 'say' : mayBeLive ? 'ask' : 'run' };
 }
 
-/** It names no command, because only the app's authors know which one builds it. */
+/**
+ * Returns the instruction to deploy the app. It names no command, because only the app's authors know the right one.
+ */
 export function howToDeploy({ env }: DueApp): string {
   return `Build the app anew${env && ` for its environment ${env}`}, if it has a build, and deploy it as you usually do.`;
 }
@@ -193,6 +204,7 @@ function commandsOf(scripts: LocalApp['scripts'], name: string): string[] {
   );
   return commands.flatMap((command) => {
     const [, inner = ''] = /^(?:p?npm|yarn|bun) run (\S+)$/.exec(command.trim()) ?? [];
+    // Blanking the current script prevents endless recursion.
     return scripts[inner] ? commandsOf({ ...scripts, [name]: '' }, inner) : command.trim().replace(/^npx /, '');
   });
 }

@@ -11,7 +11,10 @@ import type { DueApp } from './plan.ts';
 
 const COMMAND = 'npm run deploy';
 
-/** Returns whether the script was run. */
+/**
+ * Returns whether the script was run. `how` is the plan's choice: `run` it, `ask` first, or leave it to the user
+ * (`say`).
+ */
 export async function deployApp(
   { environment, account, app, shell }: Deploying,
   { worker, env, folder, why, how }: DueApp,
@@ -24,9 +27,11 @@ export async function deployApp(
       `The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`,
     );
   sayPart('app', `running \`${COMMAND}\``);
-  // The app's own env files could name another environment or account, where it is live.
+  // Set the environment and account explicitly: the app's .env files could name others, and a live app would be
+  // replaced.
   const variables = { ...withoutSecrets(process.env), CLOUDFLARE_ENV: env, CLOUDFLARE_ACCOUNT_ID: app.accountId };
-  // With `ignore-scripts`, npm would skip a build in `predeploy`. The plan has read the hooks, and they do nothing else.
+  // With `ignore-scripts`, npm would skip a build in `predeploy`. plan.ts has checked that the hooks only build and
+  // deploy.
   const withHooks = { ...variables, npm_config_ignore_scripts: 'false' };
   const { status } = spawnSync(COMMAND, { shell: true, cwd: resolve(folder), env: withHooks, stdio: 'inherit' });
   if (status !== 0)

@@ -10,7 +10,7 @@ import { idOf, isList, type Listing, sha256, type TokenStore } from './token.ts'
 
 /**
  * Chooses the Worker's address. PUBLIC_URL is preferred, since a colleague may have changed it. The address saved on
- * this machine (`kept`) is used while PUBLIC_URL is a placeholder, another environment's, or not live yet.
+ * this machine is used while PUBLIC_URL is a placeholder, another environment's, or not live yet.
  */
 async function addressOf(environment: Environment, kept: string | undefined): Promise<string | undefined> {
   const writtenIn = (each: Environment): string | undefined => each.variable('PUBLIC_URL')?.trim().replace(/\/+$/, '');
@@ -18,7 +18,7 @@ async function addressOf(environment: Environment, kept: string | undefined): Pr
   if (!written || written.includes(PLACEHOLDER) || environment.others().some((other) => writtenIn(other) === written))
     return kept;
   if (!kept || kept === written) return written;
-  // No token is sent, because the address is not yet known to be a Sealpost.
+  // A `/health` with a list of `troubles`, even an empty one, identifies a Sealpost. Until then, no token is sent.
   return (await requestJson<Health>(`${written}/health`)).body.troubles ? written : kept;
 }
 
@@ -41,6 +41,7 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
       if (names.length === 0)
         throw new Failure(`${environment.title} is not deployed yet: run \`${environment.command('deploy')}\` first.`);
       const response = url ? await requestJson(`${url}/v1/tokens`) : undefined;
+      // A 404 with an error code comes from a Sealpost that lacks this endpoint.
       if (response?.status === 404 && response.body.code) throw new Failure(tooOld);
       return names;
     },
@@ -58,8 +59,10 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
     },
     put: (secret, value) => account.putSecret(secret, value),
     remove(secret, others) {
+      // A secret holds either one token, or a list that is rewritten with the `others`.
       if (!isList(secret)) return account.deleteSecret(secret);
-      // An empty list stays: `deploy` would fill a missing one with the token that some machine has kept.
+      // An empty list is stored as ",", because `deploy` would refill a missing one with a token that some machine has
+      // saved. A token whose name is merely its id was stored without a name.
       return account.putSecret(
         secret,
         others.map(({ name, hash }) => (name === idOf(hash) ? hash : `${name}:${hash}`)).join(',') || ',',

@@ -1,8 +1,11 @@
 // Checks for `deploy` how an upload changes the rights of tokens.
 //
-// Settings such as PRODUCER_RULES refer to tokens by name, so a misspelt name leaves the real token unrestricted. The
-// Worker cannot distinguish that from a token that is yet to be added. `deploy` can, by comparing the running settings
-// with the new ones. It also reports restrictions that are dropped and roles that rise.
+// Settings such as PRODUCER_RULES (the limits of apps) refer to tokens by name. If `shop: per_day=100` is mistyped as
+// `shpo: per_day=100`, the real token becomes unrestricted. The Worker cannot distinguish that from a token that is yet
+// to be added. `deploy` can, by comparing the running settings (`before`) with the new ones (`after`).
+//
+// It also reports restrictions that are dropped and roles that rise. A token may carry rules of its own, which an entry
+// in a setting replaces. `namedIn` lists the settings with such an entry, and `isUsable` is false for a removed token.
 import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
 import {
@@ -61,6 +64,7 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   const after = parseSettings(config.vars);
   const { refusals, warnings } = raisedOperators(before, after, facts, title);
   warnings.push(...droppedAppRules(before, after, facts), ...newlyBound(before, after, facts));
+  // All tokens are known if the Worker has listed them, or if there is no Worker yet.
   const isCertain = Boolean(listing) || !runningVars;
   // A list of hashes may also be a variable.
   const listed = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
@@ -69,12 +73,16 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
     const names = namesIn(after);
     const holders = [
       ...listed.flatMap((token) => (token.kind === kind ? token.name : [])),
+      // The first deployment creates a token named `app`.
       ...(kind === 'app' && !listing ? ['app'] : []),
     ];
+    // Apps that send over a service binding need no token.
     if (kind === 'app') holders.push(...after.boundApps);
+    // A secret such as PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token named `shop`.
     const ofSecrets = secretNames.flatMap(
       (secret) => new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`).exec(secret)?.[1]?.toLowerCase() ?? [],
     );
+    // Whether two names differ only in case, or in - and _.
     const isAlike = (a: string) => (b: string) => secretStem(kind, a) === secretStem(kind, b);
     // A name that has left the setting, or a token without an entry, may be what a new name was meant to be.
     const lost = former.filter((name) => !names.includes(name));
@@ -93,6 +101,7 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
       const lacks = `${setting} names ${name}, which has no token${isCertain ? '' : ' as far as the names of the secrets tell'}`;
       const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
       const remedy = `Correct the name, or run ${add}${runningVars ? '' : ' after a deployment without that entry'}${isCertain ? '' : `. ${HOW_TO_LOOK}`}`;
+      // A new name is refused if it looks like a typo, or the Worker has confirmed that it has no token.
       if (isNew && (meant || listing))
         refusals.push(`${lacks}${meant ? `, and ${meant} would have no entry there` : ''}. ${remedy}`);
       else warnings.push(`${lacks}. Until it has one, ${meanwhile}, and /health reports it. ${remedy}`);
@@ -101,7 +110,10 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   return { refusals, warnings };
 }
 
-/** Warns of each new name in `BINDING_APPS`: if it is an existing app renamed, that app loses its keys and rules. */
+/**
+ * Warns of each new name in `BINDING_APPS`, the apps that send over a service binding. If it is an existing app
+ * renamed, that app loses its idempotency keys and rules.
+ */
 function newlyBound(before: Parsed, after: Parsed, { runningVars, secretNames, listing }: TokenFacts): string[] {
   const ofTokens = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
   const known = [...new Set([...before.boundApps, ...ofTokens])];
@@ -123,10 +135,12 @@ function droppedAppRules(before: Parsed, after: Parsed, { secretNames, listing }
       listing?.items.filter(
         (token) => token.kind === 'app' && token.name === name && (isUsable(token) || after.boundApps.includes(name)),
       ) ?? [];
+    // A Worker of 0.4.0 omits `ownRules`. Its `rules` are the token's own only if no entry replaces them.
     const own = tokens.flatMap(
       ({ ownRules, namedIn, rules }) => ownRules ?? (namedIn.includes('PRODUCER_RULES') ? [] : rules),
     );
     const isUnread = own.length === 0 && hasOwnSecret(secretNames, 'app', name);
+    // `droppedRules(a, b)` returns the restrictions of `a` that `b` lacks or loosens.
     const ofToken = entry ? [...new Set(own.flatMap((rules) => droppedRules(rules, entry)))] : [];
     const ofEntry = droppedRules(former ?? '', entry ?? own.find(Boolean) ?? '').filter(
       (rule) => !ofToken.includes(rule),
@@ -155,6 +169,7 @@ function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts,
       (token) => isUsable(token) && ownRulesOf(token) === '' && token.namedIn.length === 0 && !entryOf(token.name),
     );
   for (const { name, role, rank, isToken } of before.operators) {
+    // A person without an entry falls under that of their `@domain`. A higher rank means more rights.
     const entry = entryOf(name) ?? entryOf(name.replace(/^.*@/, '@'));
     if (entry && entry.rank > rank) {
       const why =
@@ -163,6 +178,7 @@ function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts,
           : `: without a rule of their own, that of ${entry.name} holds. To shut them out, change the policy of Cloudflare Access`;
       warnings.push(`OPERATOR_RULES raises ${name} from ${role} to ${entry.role}${why}`);
     }
+    // The rest concerns a removed entry that restricted a token.
     if (entry || !isToken || role === 'admin') continue;
     const tokens = operators.filter((token) => token.name === name);
     if (listing && tokens.length === 0) {
@@ -172,6 +188,7 @@ function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts,
         );
       continue;
     }
+    // The token's own rules apply again. Empty ones mean admin, and undefined ones could not be read.
     const own = tokens.filter(isUsable).map(ownRulesOf);
     const roles = own.flatMap((rules) =>
       rules === undefined ? [] : parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators,

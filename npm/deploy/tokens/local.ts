@@ -1,4 +1,5 @@
-// The store behind `sealpost token` without `--env`. It uses the local stack's files, so the stack need not be running.
+// The store behind `sealpost token` without `--env`. It edits the files of the local development stack (in
+// `stackHome`), so the stack need not be running. Each added token is a file, named like the secret that would hold it.
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { stackHome } from '../../lib/paths.mjs';
@@ -10,9 +11,11 @@ import { Environment } from '../environment.ts';
 import { isList, listingFrom, sha256, type TokenStore } from './token.ts';
 
 export function localStore(): TokenStore {
+  // The empty name selects the top level of wrangler.toml.
   const { vars } = new Environment('').config;
   mkdirSync(tokensFolder(stackHome), { recursive: true, mode: 0o700 });
   const { producerToken, operatorToken } = loadSecrets(stackHome);
+  // The two tokens that the stack generates for itself: one for an app (`producer`), and one for an operator.
   const own = { PRODUCER_TOKENS: `app:${sha256(producerToken)}`, OPERATOR_TOKENS: sha256(operatorToken) };
   const secrets: Record<string, string> = { ...own, ...loadTokens(stackHome) };
   return {
@@ -26,6 +29,7 @@ export function localStore(): TokenStore {
     list: async () => listingFrom(vars, secrets),
     async put(secret, value) {
       writeWhole(join(tokensFolder(stackHome), secret), value);
+      // Drop any old line, end the text with a line break, and append the new line.
       changeDevVariables((text) => `${without(secret, text).replace(/[^\n]$/, '$&\n')}${secret}='${value}'\n`);
     },
     async remove(secret) {
@@ -42,13 +46,13 @@ export function localStore(): TokenStore {
 
 const without = (secret: string, text: string): string => text.replace(new RegExp(`^${secret}=.*\\r?\\n?`, 'm'), '');
 
-/** Keeps `.dev.vars` in step, which a plain `wrangler dev` reads. */
+/** Applies the change to `.dev.vars` too, because a plain `wrangler dev` reads that file. */
 function changeDevVariables(change: (text: string) => string): void {
   if (existsSync(devVariablesPath))
     writeWhole(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));
 }
 
-/** A running stack must never read half of a file. */
+/** Writes through a temporary file, so that a running stack never reads half of it. */
 function writeWhole(path: string, text: string): void {
   const draft = `${path}.new`;
   writeFileSync(draft, text, { mode: 0o600 });

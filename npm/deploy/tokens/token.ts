@@ -20,13 +20,13 @@ export interface Token {
   dropped?: string[];
   /** The name of the secret that holds it. */
   secret: string;
-  /** The settings that have its name. */
+  /** The settings that refer to this token by name, such as `PRODUCER_RULES`. */
   namedIn: string[];
 }
 
 export interface Listing {
   items: Token[];
-  /** The apps of `BINDING_APPS`. A Worker of 0.4.0 has none. */
+  /** The apps that send over a service binding (`BINDING_APPS`). A Worker of 0.4.0 has none. */
   bound?: { name: string; rules: string }[];
   /** The secrets that the Worker cannot read. */
   broken: string[];
@@ -59,7 +59,7 @@ export interface TokenStore {
 /** Marks a hash for which no token exists. */
 const PLACEHOLDER_MARK = '0'.repeat(32);
 
-/** How the Worker's settings and the tokens of each kind begin. */
+/** The prefix of the settings and tokens of each kind. */
 export const PREFIX = { app: 'PRODUCER', operator: 'OPERATOR' } as const;
 
 export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
@@ -83,7 +83,10 @@ export const placeholderOf = (token: Token): Token => ({
   hash: (idOf(token.hash) + PLACEHOLDER_MARK + randomBytes(32).toString('hex')).slice(0, token.hash.length),
 });
 
-/** The rules in a token's own secret. Undefined if a Worker of 0.4.0 reports only the rules that replace them. */
+/**
+ * Returns the rules in a token's own secret. A Worker of 0.4.0 omits `ownRules`, so they are inferred: a token in a
+ * list has none, and any other has the rules in force. If a setting replaces them, they are unknown (undefined).
+ */
 export const ownRulesOf = ({ kind, ownRules, secret, namedIn, rules }: Token): string | undefined =>
   ownRules ?? (isList(secret) ? '' : namedIn.includes(`${PREFIX[kind]}_RULES`) ? undefined : rules);
 
@@ -91,7 +94,9 @@ export const ownRulesOf = ({ kind, ownRules, secret, namedIn, rules }: Token): s
 export const secretStem = (kind: Kind, name: string): string =>
   `${PREFIX[kind]}_TOKEN_${name.toUpperCase().replaceAll('-', '_')}_`;
 
-/** Whether one of these secrets is that of a token with this name, or with one that differs only in case, - and _. */
+/**
+ * Whether a token of this name has a secret, ignoring case, - versus _, and the 8-digit id that ends a secret's name.
+ */
 export const hasOwnSecret = (secrets: string[], kind: Kind, name: string): boolean =>
   secrets.some((secret) => secret.slice(0, -8) === secretStem(kind, name));
 
@@ -108,7 +113,7 @@ export function listingFrom(
 export const droppedFromToken = (name: string, dropped: string[]): string =>
   `the app ${name} loses ${dropped.join(' ')} of its token: an entry in PRODUCER_RULES replaces all of a token's rules. If you did not mean to raise or drop that limit, write it into that entry`;
 
-/** Rules in one spelling, so that they can be compared. */
+/** Sorts rules and their lists for comparison: `per_day=5 families=b, a` becomes `families=a,b per_day=5`. */
 export function normalizeRules(rules: string): string {
   const sorted = (rule: string): string => rule.replace(/(?<==).*/, (list) => list.split(',').sort().join(','));
   const words = rules.replace(/\s*,\s*/g, ',').match(/\S+/g) ?? [];

@@ -2,7 +2,11 @@
 // another. Standard output has only the token or the list; everything else goes to standard error.
 //
 // Removing a token leaves a placeholder if its name or rules still matter: an entry that nobody can log in with. For
-// example, the rule `mails=own` must go on hiding the app's stored mails from other apps.
+// example, the rule `mails=own` must go on hiding the app's stored mails from other apps. `isUsable` is false for a
+// placeholder.
+//
+// A token's `namedIn` lists the settings that refer to it. An entry in PRODUCER_RULES (for apps) or OPERATOR_RULES
+// replaces the token's own rules. `isBound` means that its app can also send over a service binding, without a token.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { droppedRules, parseSettings } from '../../lib/parser.mjs';
@@ -61,6 +65,7 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
     `Added to ${store.title}: the ${kind} token "${name}" (id ${idOf(hash)}${rules && `, ${rules}`}). It is shown only now:`,
   );
   say(token);
+  // Work out which rules the Worker will apply, since wrangler.toml may override those just stored.
   const alone = listingFrom(store.vars, { [secret]: value });
   const set = typeof alone === 'string' ? undefined : alone.items[0]?.rules;
   if (set && set !== rules)
@@ -77,11 +82,13 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
     const response = await requestJson(url + path, token);
     return {
       response,
+      // `door_closed` means that the Worker has no token of this kind yet.
       isApplied: isOfWorker(response) ? response.status !== 401 && response.body.code !== 'door_closed' : undefined,
     };
   });
 }
 
+/** Lists the families (kinds of mail) whose content the role `support` can read. */
 function supportRoleNotice(): string {
   const close =
     'What the app sends as `secret` stays hidden, and such a mail cannot be redirected. Any other reset link or code lets its reader into the account. To close a family, set `sensitive = true` under its [family.NAME] in families.toml, and deploy.';
@@ -93,7 +100,7 @@ function supportRoleNotice(): string {
     return `Support can read and redirect the mails of every family that is not sensitive.\n${close}`;
   }
   const closed = families.flatMap(({ name, sensitive }) => (sensitive ? name : []));
-  // Mails of /emails have a family that families.toml need not name.
+  // Mails sent through the Resend-compatible API have the family `emails`, even if families.toml omits it.
   const open = [...new Set([...families.map(({ name }) => name), 'emails'])].filter((name) => !closed.includes(name));
   return `By this folder's families.toml, support can read and redirect: ${open.join(', ') || 'none'}. Closed to it: ${closed.join(', ') || 'none'}.\n${close}`;
 }
@@ -105,8 +112,9 @@ async function appRules(
   name: string,
   given: string | undefined,
 ): Promise<string> {
+  // A string is the reason why the tokens could not be listed.
   const listing = await store.list();
-  // `deploy` puts the token of `app` into the list, whose other names only the Worker knows.
+  // The first token, `app`, has no secret of its own: `deploy` puts it into the list PRODUCER_TOKENS.
   const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && given !== undefined);
   if (typeof listing === 'string' && isTaken)
     throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
@@ -154,7 +162,8 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   }
   const token = findToken(store, items, name);
   const left = items.filter(({ hash }) => hash !== token.hash);
-  // The local stack ignores rules for names without a token, so those rules need no placeholder there.
+  // The same token may be stored in several secrets. The local stack ignores settings that name a missing token, so
+  // `namedIn` is cleared there, and causes no placeholder.
   const gone = items
     .filter(({ hash }) => hash === token.hash)
     .map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
@@ -164,6 +173,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   for (const each of needed) if (!isUsable(each)) report(placeholderWarning(store, each, left));
   for (const secret of new Set(gone.map((each) => each.secret))) {
     const others = [...left, ...kept].filter((other) => other.secret === secret);
+    // A token's own secret is overwritten with its placeholder, if it gets one. A list keeps its other entries.
     const [own] = isList(secret) ? [] : others;
     await (own
       ? store.put(secret, `${own.name}:${own.hash} ${ownRulesOf(own) ?? ''}`.trimEnd())
@@ -189,7 +199,8 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
       isApplied: isOfWorker(response) ? !response.body.items?.some(({ hash }) => hash === token.hash) : undefined,
     };
   });
-  // The waiting mails are counted last, when the token can no longer add any.
+  // The waiting mails are counted last, when the token can no longer add any. The Worker holds them back if the app has
+  // a daily limit and only a placeholder is left.
   const areHeld =
     isUsable(token) &&
     !isBound(token) &&
@@ -230,8 +241,9 @@ const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>
   tokens.filter((other) => other.kind === kind && other.name === name);
 
 /**
- * Whether removing a token needs a placeholder; `left` are the remaining tokens. A rule that names a missing token
- * locks some others out, and an app's rules also apply to its other tokens and its stored mails.
+ * Whether removing a token needs a placeholder. If other tokens share its name, it does when they lack one of its
+ * restrictions. If it is the last, it does when a setting names it (a rule for a missing token locks some others out),
+ * or when its rules affect stored mails.
  */
 function isNeeded(token: Token, left: Token[]): boolean {
   const sameName = tokensOfSameName(token, left);
@@ -279,6 +291,7 @@ async function untilApplied(
   }
 }
 
+/** Whether the Worker itself has handled the request, as opposed to a proxy or a server error. */
 function isOfWorker({ status, body }: JsonResponse<object>): boolean {
   return status === 200 || (status < 500 && body.code !== undefined);
 }

@@ -6,10 +6,12 @@ import type { TokenStore } from './token.ts';
 /** The Worker stops counting at this number. */
 const COUNTED_MAILS_MAX = 10_000;
 
+/** The mails that a purge (a bulk cancellation) cancels, leaves for the next call, and cannot cancel at present. */
 type Purged = Record<'purged' | 'remaining' | 'passedOver', number>;
 
 /**
- * Counts an app's waiting mails with the dry run of a purge. `areHeld` means that its `per_day` rule stops them all.
+ * Counts an app's waiting mails with the dry run of a purge, whose three counts add up to the total whatever its
+ * `limit`. `areHeld` means that the app's daily limit (`per_day`) stops them all.
  */
 export async function aboutWaitingMails(store: TokenStore, app: string, areHeld: boolean): Promise<string> {
   const trial = { app, scope: 'all', limit: 1, dryRun: true, note: 'token removed' };

@@ -41,9 +41,11 @@ const stamps = new WeakMap<object, string>();
 export async function stampOf(env: object): Promise<string> {
   const known = stamps.get(env);
   if (known) return known;
+  // Only variables and secrets are hashed, not bindings.
   const settings = Object.entries(env).filter(
     ([, value]) => Array.isArray(value) || ['string', 'number', 'boolean'].includes(typeof value),
   );
+  // The global `sealpost.stamp` is the hash of the build.
   const text = JSON.stringify([sealpost.stamp, settings.sort(([one], [other]) => (one < other ? -1 : 1))]);
   const stamp = new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))).toBase64();
   stamps.set(env, stamp);
@@ -68,7 +70,8 @@ function faultOf(error: unknown): Fault {
 
 /**
  * Runs a request for database.rs. `target` is the Worker's bindings, or the object itself when the caller runs inside
- * it. `id` and `isUrgent` describe the mail that the object is invited to send, if any.
+ * it. `id` and `isUrgent` describe the mail that the object is invited to send, if any. `version` is the schema version
+ * that the request needs, `limitBytes` the configured size limit, and `freeBytesMin` the space that it must leave free.
  */
 export async function callObject(
   target: Env | Database,
@@ -80,6 +83,7 @@ export async function callObject(
   isUrgent: boolean,
   freeBytesMin: number,
 ): Promise<ObjectResponse> {
+  // Inside the object this is a direct call, with no mail to offer, no new limit and no refused commit to report.
   if (!('DATABASE' in target)) return target.run(body, version, undefined, undefined, false, freeBytesMin);
   const offer = id ? { id, isUrgent, stamp: await stampOf(target) } : undefined;
   const { promise: timeout, reject } = Promise.withResolvers<never>();

@@ -1,9 +1,12 @@
 // Keeps the Durable Object from filling up before it has sent the mails that it accepted.
 //
+// Sending a mail writes more rows, so space is reserved for every waiting mail (`reserveBytes`). For example, with a
+// limit of 1,000 MB, 850 MB used and 60 MB reserved, an ordinary mail is refused (above 90 %), while an urgent one is
+// accepted (below 95 %).
+//
 // The limit is `DATABASE_LIMIT_MB`, or the platform's real limit if that turns out to be lower. The runtime does not
 // report the real limit, so it is measured with trial writes. A transaction is rolled back in two cases:
-// - It records new mails, and the database plus a reserve for its waiting mails would exceed a share of the limit. A
-//   repeated request records nothing, and so passes.
+// - It records new mails that do not fit. A repeated request records nothing, and so passes.
 // - It leaves less free space than the Worker demands for it. That stops sending when outcomes could not be stored.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
@@ -58,6 +61,7 @@ interface State {
    * `DATABASE_LIMIT_MB` is changed to a value above it.
    */
   planLimit?: (Size & { settingBytes: number }) | undefined;
+  /** The number and size of the unsent mails, counted up to the mail with the sequence number `seq`. */
   waiting: Waiting;
   /** The space that the last refused request needs, including the share that it must leave free. */
   refusal: Size | undefined;
@@ -106,6 +110,7 @@ export class Capacity {
 
   /** Updates the known limit, and frees space if needed. Runs before every request, including migrations. */
   prepare(requestBytes: number): void {
+    // Forget an outdated `planLimit`.
     const { planLimit } = this.#state;
     if (
       planLimit &&
@@ -121,8 +126,11 @@ export class Capacity {
     // daily.
     if (isLimit && Date.now() - at > (ahead < MEASURE_BYTES_MAX ? RECHECK_MS : DAY_MS))
       this.#measure(MEASURE_BYTES_MAX);
+    // Measuring twice the minimum spares the next requests another measurement.
     if (!isLimit && ahead < AHEAD_BYTES.min) this.#measure(2 * AHEAD_BYTES.min);
     if (this.#used < this.#limit * COMPRESS_SHARE) return;
+    // If the database is nearly full, try the lossless remedies first, and then delete minor entries of mails'
+    // histories.
     this.#freeUp(FREE_BYTES_MIN + requestBytes, () => this.#engine.contents.compressOld());
     this.#freeUp(FREE_BYTES_MIN, () => this.#storage.transactionSync(() => this.#engine.longTexts.deflateAttachment()));
     this.#freeUp(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
@@ -140,7 +148,8 @@ export class Capacity {
       Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
     if (!state.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= state.reach.bytes))
       this.#measure(2 * wanted(state.waiting));
-    // A Worker of 0.5.0 does not state how much space its transactions need, so near the limit it may claim no mail.
+    // A Worker of 0.5.0 does not state how much space its transactions need. So near the limit it may not claim a mail
+    // (lock it for sending), because the outcome might not fit.
     const mayClaim = freeBytesMin !== undefined || this.#free >= MEASURE_BYTES_MAX;
     const claimed = mayClaim ? 0 : countClaimed(this.#storage.sql);
     try {
@@ -164,6 +173,7 @@ export class Capacity {
     const state = this.#state;
     const [now, limitBytes] = [{ at: Date.now(), bytes: this.#used }, this.#limit];
     const { refusal } = state;
+    // Forget the last refusal once it is old, or the refused request would fit.
     if (
       refusal &&
       (now.at - refusal.at > REFUSAL_MS ||
@@ -207,6 +217,7 @@ export class Capacity {
     const state = this.#state;
     const recorded = recordedAfter(this.#storage.sql, state.waiting.seq);
     if (!recorded) return;
+    // The present size, plus the share of the limit that this kind of mail must leave free.
     const needed = this.#used + this.#limit * (1 - SHARES[recorded.kind]);
     if (
       !this.#fits((waiting) => needed + reserveBytes(sum(waiting, recorded)) <= this.#limit) &&
@@ -219,8 +230,8 @@ export class Capacity {
   }
 
   /**
-   * Tests a condition against the running total of waiting mails. That total is an upper bound, so a failure triggers a
-   * recount.
+   * Tests a condition against the running total of waiting mails. That total still includes mails sent since the last
+   * count, so a failure triggers a recount.
    */
   #fits(isEnough: (waiting: Waiting) => boolean): boolean {
     const state = this.#state;
@@ -248,8 +259,8 @@ export class Capacity {
   }
 
   /**
-   * A restore is exempt, because its mails were accepted long ago. Only a restore adds mails to a closed database,
-   * which is marked by a raised `serves_from`.
+   * A restore is exempt, because its mails were accepted long ago. During a restore the database is closed to all other
+   * mail, which is marked by a `serves_from` above 1 in the first migration's row.
    */
   #isRestoring(): boolean {
     return (
@@ -264,6 +275,7 @@ export class Capacity {
     this.#state.refusal = { at: Date.now(), bytes: this.#state.reach.bytes - this.#used + 1 };
   }
 
+  /** Updates `reach` with trial writes of up to `bytesMax`, or from `planLimit` if that is set. */
   #measure(bytesMax: number): void {
     const planBytes = this.#planBytes;
     const free = planBytes ? planBytes - this.#used : freeBytes(this.#storage, bytesMax);
@@ -290,6 +302,7 @@ export class Capacity {
     setTimeout(() => this.#compress(), COMPRESS_PAUSE_MS);
   }
 
+  /** Saves the state, unless it has changed only slightly. */
   #save(): void {
     const [state, saved] = [this.#state, this.#saved];
     const hasChanged =

@@ -32,6 +32,8 @@ export class Compression {
   /** No mail may contain `mark`. */
   constructor(mark: string) {
     this.#mark = mark;
+    // `#head` matches the first two members of the example above. `#parts` matches a part, and captures its data and
+    // index.
     this.#head = new RegExp(`^\\{"bytes":\\d+,"${mark}":"[^"]*",`);
     this.#parts = new RegExp(`\\{"${mark}":"([^"]*)",.*?"${mark}-end":(\\d)\\}`, 'gs');
   }
@@ -45,6 +47,7 @@ export class Compression {
     const addresses = new Set<string>();
     for (const [rest, local] of parts.matchAll(AROUND_AT)) addresses.add(`${local}${rest}`);
     const stream = deflateSync(new TextEncoder().encode(parts)).toBase64();
+    // The new members include the opening brace, so copying starts at index 1.
     let [short, done] = [`{"bytes":${bytes},"${this.#mark}":${JSON.stringify([...addresses].join(' '))},`, 1];
     for (const [place, [start, end]] of spans.entries()) {
       short += `${json.slice(done, start)}{"${this.#mark}":"${place === 0 ? stream : ''}",${secretOf(json.slice(start, end))}"${this.#mark}-end":${place}}`;
@@ -74,6 +77,7 @@ export class Compression {
 
 const byteLength = (text: string): number => new TextEncoder().encode(text).length;
 
+/** Locates `content.html`, `content.text` and `data`, in the order in which they appear. */
 function partsOf(json: string): Span[] {
   const members = membersOf(json, 0);
   const content = membersOf(json, members.get('content')?.[0] ?? json.length);
@@ -100,6 +104,7 @@ function membersOf(json: string, from: number): Map<string, Span> {
     const character = json[at];
     if (depth === 1 && character === ':') colon = at;
     if (depth === 1 && (character === ',' || character === '}')) {
+      // The name starts after `{"` or `,"`, and ends before `":`.
       if (colon > before) members.set(json.slice(before + 2, colon - 1), [colon + 1, at]);
       before = at;
     }

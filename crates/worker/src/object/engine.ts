@@ -1,5 +1,8 @@
 // Runs requests in Turso's protocol (Hrana) on the Durable Object's SQLite, so that the Worker needs only one database
 // client. It supports the two requests that src/db/hrana/request.rs writes: a transaction and a migration script.
+//
+// Large values are transformed on the way in and restored on the way out: `StoredContents` compresses mails' contents,
+// and `LongTexts` moves the parts of a text that exceeds a row's size limit into a separate table.
 import type { Storage, Value } from 'cloudflare:workers';
 import { isFull } from './free-space.ts';
 import { isTooLong, LongTexts } from './long-texts.ts';
@@ -65,7 +68,9 @@ export class Engine {
     this.contents = new StoredContents(storage, this.longTexts.mark);
   }
 
-  /** Whether the schema has this version or a later one. */
+  /**
+   * Whether the schema has this version or a later one. If so, it also ensures that the triggers of `LongTexts` exist.
+   */
   hasVersion(version: number): boolean {
     if (this.#version >= version) return true;
     const { sql } = this.#storage;
@@ -94,6 +99,7 @@ export class Engine {
   #transaction(steps: Statement[]): Outcome {
     const statements = steps.slice(1, -2);
     const isDryRun = steps.at(-2)?.sql === 'ROLLBACK';
+    // The first result stands for BEGIN. One for COMMIT is added after a success.
     const results: (object | null)[] = [NO_ROWS];
     let error: SqlError | undefined;
     try {
@@ -110,6 +116,7 @@ export class Engine {
     if (!error) results.push(NO_ROWS);
     const result = {
       step_results: steps.map((_, step) => results[step] ?? null),
+      // The failed step is the first without a result.
       step_errors: steps.map((_, step) => (error && step === results.length ? error : null)),
     };
     return { result: { type: 'ok', response: { type: 'batch', result } }, error };
@@ -132,6 +139,8 @@ export class Engine {
 
   /** Compresses the statement's contents and splits its long text, in place. Returns whether any parts were stored. */
   #shortenArguments({ named_args: named = [] }: Statement): boolean {
+    // Two parameter names are special: `LONG_TEXT` is one text of any size, and `CONTENT_LIST` a JSON list of mails'
+    // contents. Only a statement that has both stores contents, so only then is anything compressed.
     const [list, long] = [CONTENT_LIST, LONG_TEXT].map((wanted) => named.find(({ name }) => name === wanted)?.value);
     if (long && list?.type === 'text') list.value = this.contents.compressedList(list.value);
     if (long?.type !== 'text') return false;
@@ -154,6 +163,7 @@ export class Engine {
     // The cursor's own count includes indexes and triggers.
     const affected = cursor.rowsWritten > 0 ? this.#storage.sql.exec('SELECT changes() AS rows').one().rows : 0;
     const names = cursor.columnNames;
+    // The column `BODY_START` holds only the beginning of a text, and is returned as it is stored.
     const whole = (value: Value, column: number): Value =>
       typeof value === 'string' && names[column] !== BODY_START
         ? this.contents.expanded(this.longTexts.whole(value))
@@ -172,15 +182,18 @@ export class Engine {
    * - SQLite recompiles a statement on every run if a bare parameter decides whether a partial index applies.
    */
   #prepare(text: string, given: Map<string | number, WireValue>): Prepared {
+    // The casts depend on the arguments' types, so the cache key starts with the initial of each type.
     const key = `${[...given.values()].map(({ type }) => CASTS[type][0]).join('')}${text}`;
     const known = this.#prepared.get(key);
     if (known) return known;
     const parameters: Prepared['parameters'] = [];
     const sql = text.replace(TOKEN, (token, parameter?: string) => {
       if (!parameter) return token;
+      // `:id` gives "id", `?3` gives the index 2, and a bare `?` gives the next index.
       const name = parameter.startsWith(':')
         ? parameter.slice(1)
         : Number(parameter.slice(1) || parameters.length + 1) - 1;
+      // A repeated parameter keeps its number. For a new one, `push` returns the next number.
       const place = `?${parameters.indexOf(name) + 1 || parameters.push(name)}`;
       return `(+CAST(${place} AS ${CASTS[given.get(name)?.type ?? 'null']}))`;
     });
@@ -210,6 +223,7 @@ function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
   if (typeof value !== 'number') return { type: 'blob', base64: new Uint8Array(value).toBase64() };
   if (Number.isSafeInteger(value)) return { type: 'integer', value };
   if (!Number.isInteger(value) || Math.abs(value) > 2 ** 63) return { type: 'float', value };
+  // The largest i64 was rounded up to 2^63 as a double.
   return { type: 'integer', value: String(value === 2 ** 63 ? I64_MAX : BigInt(value)) };
 }
 

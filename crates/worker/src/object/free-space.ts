@@ -6,8 +6,8 @@ import type { Storage } from 'cloudflare:workers';
 const ROW_BYTES = [250_000, 64_000, 8_000];
 
 /**
- * Uses a table that always exists, because a full database cannot create one. With VALUES instead of SELECT,
- * `SQLITE_FULL` would reset the object.
+ * Inserts one filler row. It uses a table that always exists, because a full database cannot create one. It selects
+ * from a one-item list, because with VALUES, `SQLITE_FULL` would reset the object instead of failing the statement.
  */
 const WRITE = "INSERT INTO object_mark (mark) SELECT zeroblob(?) FROM json_each('[0]')";
 
@@ -49,9 +49,11 @@ function canWrite({ sql }: Storage, bytes: number): boolean {
 }
 
 /**
- * Frees pages in a database that has none left for a migration or a backup, and returns whether it deleted anything.
- * It deletes recent events that only a mail's history shows, and needs neither a free page nor the newest schema. The
- * newest event and those of mails that were sent again stay, because the apps' event feed depends on them.
+ * Frees pages in a database that has none left for a migration or a backup, and returns whether it deleted anything. It
+ * deletes recent status changes that only a mail's history shows, and needs neither a free page nor the newest schema.
+ *
+ * The events reported to apps depend on two kinds of row, so those stay: the newest (`OFFSET 1`), and those of mails
+ * that repeat an earlier one (`copy_of`, `resend_of`).
  */
 export function deleteRoutineEvents({ sql }: Storage): boolean {
   const deletion = `DELETE FROM events WHERE seq IN (

@@ -12,6 +12,7 @@ export interface Size {
 
 /** Appends a sample if the newest is at least a day old. Otherwise it returns the same array. */
 export function withSize(sizes: Size[], size: Size): Size[] {
+  // Without any sample, `-DAY_MS` makes the first one due at once.
   return size.at - (sizes.at(-1)?.at ?? -DAY_MS) < DAY_MS ? sizes : [...sizes, size].slice(-SIZES_MAX);
 }
 

@@ -1,5 +1,8 @@
-// The Durable Object that holds the whole database, for deployments without Turso. It runs the Worker's transactions.
-// It can also send a mail right after recording it, if the Worker offers that mail (see protocol.ts).
+// The Durable Object that holds the whole database, for deployments without Turso. It runs the Worker's transactions:
+// `Engine` executes the SQL, and `Capacity` refuses writes when space runs out.
+//
+// With a transaction that records a mail, the Worker may pass an `Offer`. It invites the object to send that mail
+// itself, which saves the Worker's round trips to the database.
 import { DurableObject } from 'cloudflare:workers';
 import { wholeInstance } from '../instance.ts';
 import { stampOf } from './calls.ts';
@@ -11,7 +14,7 @@ import type { Database, ObjectResponse, Offer } from './protocol.ts';
 const SENDING_MAX = 3;
 /**
  * After this time a send stops counting towards `SENDING_MAX`, because work on a broken Wasm instance never ends. The
- * mail's claim has expired by then.
+ * sender's lock on the mail (its claim) has expired by then.
  */
 const SENDING_MS_MAX = 30_000;
 
@@ -20,6 +23,10 @@ export class SealpostDatabase extends DurableObject implements Database {
   readonly #capacity = new Capacity(this.ctx.storage, this.#engine);
   readonly #sending = new Set<{ since: number }>();
 
+  /**
+   * Runs one request that needs the schema `version`. `wasRefused` means that Cloudflare rejected the caller's last
+   * commit because of the database's size, and `freeBytesMin` is the space that the transaction must leave free.
+   */
   async run(
     body: string | Uint8Array,
     version: number,
@@ -30,6 +37,8 @@ export class SealpostDatabase extends DurableObject implements Database {
   ): Promise<ObjectResponse> {
     if (limitBytes) this.#capacity.settingBytes = limitBytes;
     if (wasRefused) this.#capacity.hitPlanLimit();
+    // A stamp is a hash of code and settings. After a deployment the object may briefly run the old ones, and must not
+    // send with them.
     const isSameDeployment = offer && offer.stamp === (await stampOf(this.env));
     const request = typeof body === 'string' ? body : new TextDecoder().decode(body);
     const text = await this.transact(request, version, freeBytesMin);

@@ -17,9 +17,11 @@ const STRING_UNITS_MIN = 16_384;
 /** A part is stored in pieces of this many UTF-16 units, each of which needs up to three bytes. */
 const PIECE_UNITS_MAX = 500_000;
 
+/** The tables with a column `body`. `letters` holds mails' contents. */
 const TABLES = ['letters', 'attachments', 'provider_requests'];
 
 export function isTooLong(text: string, bytesMax = VALUE_BYTES_MAX): boolean {
+  // A UTF-16 unit takes one to three bytes, so the length alone usually decides, without encoding the text.
   return text.length * 3 > bytesMax && (text.length > bytesMax || new TextEncoder().encode(text).length > bytesMax);
 }
 
@@ -77,10 +79,11 @@ export class LongTexts {
     const [span] = partsOf(body);
     if (!span) return false;
     const id = crypto.randomUUID();
+    // `slice` copies the result into a buffer of exactly its size.
     const bytes = deflateSync(new TextEncoder().encode(body.slice(...span))).slice().buffer;
     const short = `${body.slice(0, span[0])}{"${this.mark}":"${id}"}${body.slice(span[1])}`;
-    // The row shrinks first, to free pages, so its trigger cannot count the part yet. Without the SELECTs,
-    // `SQLITE_FULL` would reset the object instead of failing the statement.
+    // The row shrinks first, to free pages. Its trigger cannot count the part yet, so `uses` is set to 1 here. Each
+    // SELECT yields one row, and serves only to make `SQLITE_FULL` fail the statement instead of resetting the object.
     this.#sql.exec('UPDATE attachments SET body = ? WHERE outbox_id IN (SELECT ?) AND position = ?', short, ...key);
     this.#sql.exec('INSERT INTO object_parts (id, uses) SELECT ?, 1 FROM json_each(0)', id);
     this.#sql.exec('INSERT INTO object_pieces (id, start, text) SELECT ?, 0, ? FROM json_each(0)', id, bytes);
@@ -133,6 +136,7 @@ function* partsOf(json: string): Generator<[number, number]> {
     if (character === '"') {
       const start = at;
       at = closingQuote(json, at);
+      // A string before a colon is a member's name.
       if (!isList && at - start >= STRING_UNITS_MIN && json[at + 1] !== ':') yield [start, at + 1];
     } else if (character === '{' || character === '[') {
       depth += 1;

@@ -6,14 +6,20 @@ import type { SqlStorage } from 'cloudflare:workers';
 const MAIL_BYTES = 4_000;
 /** The assumed size of a rendered template. */
 const TEMPLATE_BYTES = 30_000;
-/** A request is stored (frozen) only while its mail is being sent, and the relay queues this many mails at most. */
+/**
+ * Before a mail is sent, its request to the provider is rendered and stored ("frozen") until the send is over. At most
+ * this many mails are queued for sending at a time, which bounds the space for those requests.
+ */
 const FROZEN_MAILS_MAX = 10_000;
 const FROZEN_BYTES_MAX = FROZEN_MAILS_MAX * TEMPLATE_BYTES;
 
-/** SQL for the size of a mail's future provider request. Only unfinished mails have a `relay_at`. */
+/**
+ * SQL for the size of a mail's future provider request: its content (`letter_bytes`) plus its template. It is 0 if the
+ * mail is finished (no `relay_at`) or its request is already stored (`request_id`).
+ */
 const TO_FREEZE = `iif(relay_at IS NOT NULL AND request_id IS NULL, letter_bytes + (template IS NOT NULL) * ${TEMPLATE_BYTES}, 0)`;
 
-/** Waiting mails up to a `seq`, and the bytes of their requests that are not frozen yet. */
+/** The number of waiting mails up to the sequence number `seq`, and the bytes of their future provider requests. */
 export type Waiting = { seq: number; mails: number; bodyBytes: number };
 
 /** Newly recorded mails. `kind` is that of the least urgent among them. */
@@ -33,13 +39,14 @@ export function newestSeq(sql: SqlStorage): number {
 
 /** Sums up the mails recorded after `seq`. Returns undefined if there are none. */
 export function recordedAfter(sql: SqlStorage, seq: number): Recorded | undefined {
+  // `count(relay_at)` counts the unfinished mails. Priority 0 means urgent.
   const query = `SELECT max(seq) AS seq, count(relay_at) AS mails, total(${TO_FREEZE}) AS bodyBytes,
     CASE WHEN max(bulk) THEN 'bulk' WHEN max(priority) THEN 'ordinary' ELSE 'urgent' END AS kind FROM outbox WHERE seq > ?`;
   const row = sql.exec(query, seq).one();
   return row.seq === null ? undefined : (row as Recorded);
 }
 
-/** Counts the waiting mails up to `seq`. */
+/** Counts the waiting mails up to `seq`. Request sizes are summed only for those that are due first. */
 export function countWaiting(sql: SqlStorage, seq: number): Waiting {
   const waiting = 'FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL AND seq <= ?1';
   const query = `SELECT ?1 AS seq, (SELECT count(*) ${waiting}) AS mails, total(bytes) AS bodyBytes
@@ -47,7 +54,7 @@ export function countWaiting(sql: SqlStorage, seq: number): Waiting {
   return sql.exec(query, seq).one() as Waiting;
 }
 
-/** Counts the mails that consumers are working on. */
+/** Counts the mails that are claimed, which means locked by a sender. */
 export function countClaimed(sql: SqlStorage): number {
   return Number(sql.exec('SELECT count(*) AS mails FROM outbox WHERE claim_token IS NOT NULL').one().mails);
 }

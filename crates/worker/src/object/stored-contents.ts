@@ -33,6 +33,7 @@ export class StoredContents {
   /** Returns a content as it is to be stored. */
   compressed(content: string): string {
     const short = this.#compression.compressed(content);
+    // Add the second row, which locks 0.4.0 out. Its 0 means that no old row has been examined.
     if (short !== content) this.#storage.sql.exec('INSERT OR IGNORE INTO object_mark (rowid, mark) VALUES (2, 0)');
     return short;
   }
@@ -51,6 +52,8 @@ export class StoredContents {
   compressOld(): boolean {
     if (!this.#hasOld) return false;
     const { sql } = this.#storage;
+    // From the inside out: take the rows after the saved position, add a running total of their sizes, and cut the
+    // batch off by that total. `place` is the rowid. `body` is NULL if it is too short or already compressed.
     const next = `SELECT place, iif(bytes >= ${CONTENT_BYTES_MIN} AND NOT instr(body, ?), body, NULL) AS body
       FROM (SELECT place, bytes, sum(bytes) OVER (ORDER BY place) - bytes AS bytes_before
         FROM (SELECT rowid AS place, octet_length(body) AS bytes FROM letters
