@@ -46,8 +46,8 @@ export async function backup(options: Record<string, string>): Promise<void> {
   if (state.move === undefined && close === 'true') throw new Refusal(upgradeFirst(worker.commands));
   const advice = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
   // A database that waits for a restore lacks mails, so its backup would too.
-  const waits = state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
-  if (waits || (state.move && close === 'true')) throw new Refusal(`No backup was taken. ${advice}`);
+  const awaitsRestore = state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
+  if (awaitsRestore || (state.move && close === 'true')) throw new Refusal(`No backup was taken. ${advice}`);
   worker.backup = newId();
   // The copy is built in a temporary file. Git must ignore both the result and its name while it is being saved.
   const scratch = new Scratch(path);
@@ -99,35 +99,41 @@ class Copy {
     this.#file = file;
   }
 
-  async run(closes: boolean): Promise<void> {
+  async run(shouldClose: boolean): Promise<void> {
     const worker = this.#worker;
     const file = this.#file;
     const { migrations, keySecrets, recipientSecret } = this.#state;
     file.begin(migrations);
     await worker.step('begin');
     sayPart('backup', `reading ${worker.url}`);
-    await this.#tables();
+    await this.#copyTables();
     // Files and changes are copied before closing too, so that the database is closed as briefly as possible.
-    await this.#files();
-    let last = await this.#changes(({ remaining }) => remaining === 0);
-    if (closes) {
+    await this.#copyFiles();
+    let lastChanges = await this.#copyChanges(({ remaining }) => remaining === 0);
+    if (shouldClose) {
       this.mayHaveClosed = true;
       await worker.step('close');
       sayPart('database', 'is closed');
-      last = await this.#changes(({ isFinal }) => isFinal);
+      lastChanges = await this.#copyChanges(({ isFinal }) => isFinal);
     }
-    await this.#files();
+    await this.#copyFiles();
     file.finish(
-      { id: worker.backup, takenAt: new Date().toISOString(), isFinal: last.isFinal, keySecrets, recipientSecret },
-      last.sequences,
+      {
+        id: worker.backup,
+        takenAt: new Date().toISOString(),
+        isFinal: lastChanges.isFinal,
+        keySecrets,
+        recipientSecret,
+      },
+      lastChanges.sequences,
     );
     this.summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
     this.lackingFiles = file.lackingFiles().length;
   }
 
-  async #tables(): Promise<void> {
+  async #copyTables(): Promise<void> {
     const { tables } = this.#state;
-    for (const [place, [table, key]] of tables.entries()) {
+    for (const [index, [table, key]] of tables.entries()) {
       for (let after: Cell[] = [], count = 0; ; ) {
         const page: Rows = await this.#worker.step('page', () => ({ table, after }));
         // The first row holds the column names.
@@ -136,14 +142,14 @@ class Copy {
         // The next page starts after the primary key of this page's last row.
         after = key.split(',').map((column) => page.at(-1)?.[page[0].indexOf(column)] ?? null);
         count += page.length - 1;
-        this.#worker.progress('backup', `table ${place + 1} of ${tables.length}, ${table}: ${counted(count, 'row')}`);
+        this.#worker.progress('backup', `table ${index + 1} of ${tables.length}, ${table}: ${counted(count, 'row')}`);
       }
     }
   }
 
   /** Fetches and applies changed rows until `isLast` accepts a response. */
-  async #changes(isLast: (changes: Changes) => boolean): Promise<Changes> {
-    for (let fewest = Infinity, stalled = 0; stalled < STALLED_READS_MAX; ) {
+  async #copyChanges(isLast: (changes: Changes) => boolean): Promise<Changes> {
+    for (let smallestBacklog = Infinity, stalledReads = 0; stalledReads < STALLED_READS_MAX; ) {
       const changes = await this.#worker.step<Changes>('changes', () => ({ after: this.#lastChange }));
       for (const [table, key] of this.#state.tables) {
         const keys = changes.keys
@@ -162,7 +168,9 @@ class Copy {
           : `waiting for ${counted(claimed, 'mail')} being sent`,
       );
       if (remaining === 0) await sleep(POLL_MS);
-      else [fewest, stalled] = remaining < fewest ? [remaining, 0] : [fewest, stalled + 1];
+      else
+        [smallestBacklog, stalledReads] =
+          remaining < smallestBacklog ? [remaining, 0] : [smallestBacklog, stalledReads + 1];
     }
     throw new Failure(
       'The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.',
@@ -170,12 +178,12 @@ class Copy {
   }
 
   /** Downloads the attachments in R2 that the backup does not have yet. */
-  async #files(): Promise<void> {
+  async #copyFiles(): Promise<void> {
     const keys = this.#state.hasFileStore ? this.#file.lackingFiles() : [];
-    for (const [place, key] of keys.entries()) {
+    for (const [index, key] of keys.entries()) {
       const content = await this.#worker.file('GET', key);
       if (content) this.#file.writeFile(key, content);
-      this.#worker.progress('backup', `file ${place + 1} of ${keys.length}`);
+      this.#worker.progress('backup', `file ${index + 1} of ${keys.length}`);
     }
   }
 }

@@ -72,8 +72,8 @@ export class BackupFile {
 
   /** Returns the R2 keys (`attachments.object`) of the attachments that this backup still lacks. */
   lackingFiles(): string[] {
-    const held = this.has('backup_files') ? 'AND object NOT IN (SELECT key FROM backup_files)' : '';
-    return this.column(`SELECT DISTINCT object FROM attachments WHERE object IS NOT NULL ${held}`).map(String);
+    const notYetCopied = this.has('backup_files') ? 'AND object NOT IN (SELECT key FROM backup_files)' : '';
+    return this.column(`SELECT DISTINCT object FROM attachments WHERE object IS NOT NULL ${notYetCopied}`).map(String);
   }
 
   writeFile(key: string, content: Buffer): void {

@@ -6,10 +6,10 @@ import { WrongArguments } from '../lib/say.mjs';
 import { writing } from './scratch.ts';
 
 /** Escapes a name for a Git ignore pattern. A line break cannot be escaped, so it becomes the wildcard `?`. */
-const escaped = (name: string): string => name.replace(/[\\*?[ ]/g, '\\$&').replace(/[\r\n]/g, '?');
+const escapePattern = (name: string): string => name.replace(/[\\*?[ ]/g, '\\$&').replace(/[\r\n]/g, '?');
 
 /** Has Git ignore a file that is yet to be written. `pattern` must match its name. */
-export function ignore(path: string, pattern = escaped(basename(path))): void {
+export function ignore(path: string, pattern = escapePattern(basename(path))): void {
   const folder = realpathSync(dirname(path));
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });
   const revParse = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
@@ -24,11 +24,14 @@ export function ignore(path: string, pattern = escaped(basename(path))): void {
   if (git('--literal-pathspecs', 'ls-files', '--', basename(path)).stdout) throw refusal;
   // `info/exclude` is tried first, because it is local to the clone and leaves nothing to commit.
   if (isIgnored() === false)
-    add(resolve(folder, revParse('--git-path', 'info/exclude')), `/${escaped(revParse('--show-prefix'))}${pattern}`);
+    appendRule(
+      resolve(folder, revParse('--git-path', 'info/exclude')),
+      `/${escapePattern(revParse('--show-prefix'))}${pattern}`,
+    );
   // If Git cannot be asked, a rule is needed only inside a project, which may be committed later.
   if (isIgnored() ?? !isInProject(folder)) return;
   // A .gitignore in the same folder overrides all other rules, and also applies to a repository created later.
-  add(join(folder, '.gitignore'), `/${pattern}`);
+  appendRule(join(folder, '.gitignore'), `/${pattern}`);
   if (isIgnored() === false) throw refusal;
 }
 
@@ -40,10 +43,10 @@ function isInProject(folder: string): boolean {
 }
 
 /** Appends a line unless the file has it. `writing` turns a file error into a message for the user. */
-function add(list: string, line: string): void {
-  writing(list, () => {
-    const lines = existsSync(list) ? readFileSync(list, 'utf8').split(/\r?\n/) : [];
-    mkdirSync(dirname(list), { recursive: true });
-    if (!lines.includes(line)) appendFileSync(list, `${lines.at(-1) ? '\n' : ''}${line}\n`);
+function appendRule(ignoreFile: string, line: string): void {
+  writing(ignoreFile, () => {
+    const lines = existsSync(ignoreFile) ? readFileSync(ignoreFile, 'utf8').split(/\r?\n/) : [];
+    mkdirSync(dirname(ignoreFile), { recursive: true });
+    if (!lines.includes(line)) appendFileSync(ignoreFile, `${lines.at(-1) ? '\n' : ''}${line}\n`);
   });
 }

@@ -14,8 +14,12 @@ export async function losses(worker: Worker, state: State, file: BackupFile): Pr
   // the same rule.
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
-  const doubted = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
-  return [await dropped(worker, state, file), doubted, ...(await undoneOperations(worker, state, file))].join('\n');
+  const unknownNotice = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
+  return [
+    await describeDroppedMails(worker, state, file),
+    unknownNotice,
+    ...(await undoneOperations(worker, state, file)),
+  ].join('\n');
 }
 
 /** Lists what the restore would undo: cancellations, erasures of a person's data, and purges (bulk cancellations). */
@@ -27,18 +31,18 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
     return [
       `The Worker is of an earlier release, whose restore undoes all later suppressions, erasures and cancellations. After ${deploy()}, it keeps the suppressions.`,
     ];
-  const named = (what: string, names: Cell[], words: string): string[] =>
+  const redoAdvice = (what: string, names: Cell[], words: string): string[] =>
     names.length > 0
       ? [
           `The restore undoes ${counted(names.length, what)}. After your verdicts on its unknown mails, run ${command(words)} for each of:\n  ${names.join('\n  ')}`,
         ]
       : [];
-  const mails = await canceled(worker, file);
+  const mails = await findCanceledMails(worker, file);
   const ids = mails.flatMap(([id = null, isPurged]) => (isPurged ? [] : [id]));
   const purged = mails.length - ids.length;
   return [
-    ...named('cancellation', ids, 'cancel ID'),
-    ...named('erasure', await erased(worker, file), 'forget --recipient-hash HASH'),
+    ...redoAdvice('cancellation', ids, 'cancel ID'),
+    ...redoAdvice('erasure', await findErasedPeople(worker, file), 'forget --recipient-hash HASH'),
     ...(purged > 0 ? [`The restore brings back ${counted(purged, 'purged mail')}.`] : []),
     'The present suppressions stay.',
   ];
@@ -51,14 +55,14 @@ function lacksNothing({ expects }: State, file: BackupFile): boolean {
 }
 
 /** Returns `[id, isPurged]` for each mail that is unfinished in the backup and has been canceled since. */
-async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
+async function findCanceledMails(worker: Worker, file: BackupFile): Promise<Cell[][]> {
   // Neither finished, nor resolved by an operator, nor canceled.
-  const open = file.column(
+  const unfinishedIds = file.column(
     'SELECT id FROM outbox WHERE settled_at IS NULL AND resolved_at IS NULL AND called_off_at IS NULL',
   );
   const found: Cell[][] = [];
-  while (open.length > 0) {
-    const ids = open.splice(0, worker.rowsMax);
+  while (unfinishedIds.length > 0) {
+    const ids = unfinishedIds.splice(0, worker.rowsMax);
     const [, ...rows]: Rows = await worker.step('canceled', () => ({ ids }));
     found.push(...rows);
   }
@@ -66,13 +70,15 @@ async function canceled(worker: Worker, file: BackupFile): Promise<Cell[][]> {
 }
 
 /** Returns the address hashes of the people whose data was erased after the backup. */
-async function erased(worker: Worker, file: BackupFile): Promise<Cell[]> {
-  const known = new Set(file.all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'").map(String));
+async function findErasedPeople(worker: Worker, file: BackupFile): Promise<Cell[]> {
+  const erasuresInBackup = new Set(
+    file.all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'").map(String),
+  );
   const hashes = new Set<Cell>();
   for (let after: Cell | undefined = 0; after !== undefined; ) {
     // Each row is `[seq, hash, time]`.
     const [, ...rows]: Rows = await worker.step('erasures', () => ({ after }));
-    for (const [, hash = null, at] of rows) if (!known.has(`${hash},${at}`)) hashes.add(hash);
+    for (const [, hash = null, at] of rows) if (!erasuresInBackup.has(`${hash},${at}`)) hashes.add(hash);
     after = rows.at(-1)?.[0];
   }
   return [...hashes];
@@ -81,7 +87,11 @@ async function erased(worker: Worker, file: BackupFile): Promise<Cell[]> {
 /**
  * Counts the mails that the backup lacks, newest first. It stops at a known mail, since the backup has all older ones.
  */
-async function dropped(worker: Worker, { mayReopen, isLoading, holdsData }: State, file: BackupFile): Promise<string> {
+async function describeDroppedMails(
+  worker: Worker,
+  { mayReopen, isLoading, holdsData }: State,
+  file: BackupFile,
+): Promise<string> {
   // A Worker that omits `mayReopen` is too old to list its mails.
   if (mayReopen === undefined || isLoading || !holdsData)
     return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';
@@ -89,13 +99,13 @@ async function dropped(worker: Worker, { mayReopen, isLoading, holdsData }: Stat
   for (let after: Cell | undefined = null; after !== undefined; ) {
     // Each row is `[seq, id, isWaiting]`.
     const [, ...rows]: Rows = await worker.step('mails', () => ({ after }));
-    const known = new Set(
+    const idsInBackup = new Set(
       file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat(),
     );
-    const lacking = rows.filter(([, id = null]) => !known.has(id));
-    mails += lacking.length;
-    waiting += lacking.filter(([, , isWaiting]) => isWaiting).length;
-    after = known.size > 0 ? undefined : rows.at(-1)?.[0];
+    const missingMails = rows.filter(([, id = null]) => !idsInBackup.has(id));
+    mails += missingMails.length;
+    waiting += missingMails.filter(([, , isWaiting]) => isWaiting).length;
+    after = idsInBackup.size > 0 ? undefined : rows.at(-1)?.[0];
   }
   const cost = `: ${waiting.toLocaleString('en')} of them still waiting, and a repeated request for a sent one would be a second mail`;
   return `${counted(mails, 'accepted mail')} would be dropped${mails > 0 ? cost : ''}.`;

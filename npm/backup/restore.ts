@@ -41,48 +41,48 @@ export async function restore(options: Record<string, string>): Promise<void> {
   // database may have been replaced, unless it is itself waiting for a backup (`awaits`).
   if (state.move === undefined && state.isClosed && state.holdsData && !state.awaits)
     throw new Refusal(upgradeFirst(commands));
-  const unchanged = `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
+  const unchangedNotice = `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
   // Refuse if the database was replaced, has live mails of its own, or is to be reopened although it lacks mails.
   if (state.isClosed && (state.move || state.isInUse || (reopen === 'true' && state.mayReopen === false)))
-    throw new Refusal(unchanged);
+    throw new Refusal(unchangedNotice);
   if (reopen === 'true') {
     await worker.step('reopen');
     return sayPart('database', `of ${url} is open, and takes mail`);
   }
   let file: BackupFile;
   try {
-    file = opened(path, state);
+    file = openBackup(path, state);
     checkFits(file, state, options, commands);
   } catch (error) {
-    throw new Refusal(`${(error as Error).message}\n${unchanged}`);
+    throw new Refusal(`${(error as Error).message}\n${unchangedNotice}`);
   }
   const info = file.info();
-  const what = `${counted(file.count('outbox'), 'mail')}${info ? ` of ${info.takenAt}` : ''}`;
+  const summary = `${counted(file.count('outbox'), 'mail')}${info ? ` of ${info.takenAt}` : ''}`;
   // Closing stops all mail, so it is advised only once nothing else would refuse the file.
   const mustClose = phaseOf(state) === 'in_use';
   if (dryRun === 'true' || mustClose) {
-    sayPart('restore', `${path} has ${what}, and fits ${url}`);
+    sayPart('restore', `${path} has ${summary}, and fits ${url}`);
     say(await losses(worker, state, file));
     // If an intact database would be replaced by an older backup, the user probably only wants to undo a mistake.
     if (mustClose || (state.holdsData && state.mayReopen && state.expects !== info?.id)) say(undoInstead(commands));
-    const close = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${commands.command('backup --close --file present.db')}, and then restore.`;
-    if (dryRun !== 'true') throw new Refusal(`${close} ${unchanged}`);
-    return say(mustClose ? `${close} ${unchanged}` : unchanged);
+    const closeAdvice = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${commands.command('backup --close --file present.db')}, and then restore.`;
+    if (dryRun !== 'true') throw new Refusal(`${closeAdvice} ${unchangedNotice}`);
+    return say(mustClose ? `${closeAdvice} ${unchangedNotice}` : unchangedNotice);
   }
 
   // These lists are printed again: they may have grown since the dry run, and the restore deletes their source.
   for (const line of await undoneOperations(worker, state, file)) say(line);
   worker.backup = info?.id ?? newId();
   await worker.step('begin-restore');
-  sayPart('restore', `loading ${what} into ${url}`);
+  sayPart('restore', `loading ${summary} into ${url}`);
   const isPaused = await load(worker, state, file).catch(async ({ message }: Error) => {
-    const now = await worker.step<State>('state').catch(() => undefined);
-    if (now?.isClosed === false)
+    const currentState = await worker.step<State>('state').catch(() => undefined);
+    if (currentState?.isClosed === false)
       throw new Failure(
         `${message}\nThe database is open by now. ${commands.command('audit')} shows which backup it has.`,
       );
     throw new Failure(
-      `${message}\n${now?.move ? closedAdvice(now, commands) : 'The database stays closed, and takes no mail. Run this command again.'}`,
+      `${message}\n${currentState?.move ? closedAdvice(currentState, commands) : 'The database stays closed, and takes no mail. Run this command again.'}`,
     );
   });
   sayPart('database', `is open, and has ${counted(file.count('outbox'), 'mail')}`);
@@ -92,7 +92,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
 }
 
 /** Opens and validates the file. If its schema is older than the Worker's, returns a migrated temporary copy. */
-function opened(path: string, { migrations }: State): BackupFile {
+function openBackup(path: string, { migrations }: State): BackupFile {
   const refusal = (why: string): Failure => new Failure(`${path} ${why}.`);
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw refusal('is no file');
   let file: BackupFile;
@@ -140,11 +140,11 @@ If the former database is lost too, see "A lost database" in docs/backups.md.`);
       'warning',
       `${path} was not written by sealpost backup, so nothing shows whether it was made with this deployment's secrets`,
     );
-  if (keysOf(file).length > 0 && !state.hasFileStore)
+  if (attachmentKeys(file).length > 0 && !state.hasFileStore)
     throw new Failure(`${path} has files for R2, and the Worker has no binding FILES. Add it, and run ${deploy()}.`);
 }
 
-const keysOf = (file: BackupFile): string[] =>
+const attachmentKeys = (file: BackupFile): string[] =>
   file.has('backup_files') ? file.column('SELECT key FROM backup_files').map(String) : [];
 
 /**
@@ -158,50 +158,53 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
   }
   const counts = Object.fromEntries(tables.map(([table]) => [table, file.count(table)]));
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
-  let done = 0;
+  let rowsDone = 0;
   for (const [table] of tables) {
     const [columns, rows] = file.read(table);
-    for (const waiting of requestsOf(rows, worker)) {
+    for (const batch of batchesOf(rows, worker)) {
       // `rowsMax` shrinks when a request fails, so one batch may take several requests.
-      for (let size = 0; waiting.length > 0; done += waiting.splice(0, size).length) {
+      for (let size = 0; batch.length > 0; rowsDone += batch.splice(0, size).length) {
         await worker.step('insert', () => {
           size = worker.rowsMax;
-          return { table, columns, rows: waiting.slice(0, size) };
+          return { table, columns, rows: batch.slice(0, size) };
         });
       }
-      worker.progress('restore', `${Math.floor((done * 100) / total)} % of ${counted(total, 'row')}`);
+      worker.progress('restore', `${Math.floor((rowsDone * 100) / total)} % of ${counted(total, 'row')}`);
     }
   }
-  const keys = keysOf(file);
-  for (const [place, key] of keys.entries()) {
+  const keys = attachmentKeys(file);
+  for (const [index, key] of keys.entries()) {
     if (!(await worker.file('HEAD', key))) await worker.file('PUT', key, file.readFile(key));
-    worker.progress('restore', `file ${place + 1} of ${keys.length}`);
+    worker.progress('restore', `file ${index + 1} of ${keys.length}`);
   }
-  const last = {
+  const finishArguments = {
     isFinal: file.info()?.isFinal ?? false,
     counts,
     sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')),
   };
   // After an outdated backup, each call marks a batch of possibly sent mails as `unknown`. The last opens the database.
   for (;;) {
-    const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>('finish', () => last);
+    const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>(
+      'finish',
+      () => finishArguments,
+    );
     if (isOpen) return isPaused;
     worker.progress('restore', 'setting the waiting mails aside');
   }
 }
 
 /** Groups rows into batches that fit into one request. */
-function* requestsOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]> {
+function* batchesOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]> {
   let request: Cell[][] = [];
   let chars = 0;
   for (const row of rows) {
-    const own = row.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
-    if (request.length >= worker.rowsMax || (request.length > 0 && chars + own > REQUEST_CHARS_MAX)) {
+    const rowChars = row.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
+    if (request.length >= worker.rowsMax || (request.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
       yield request;
       [request, chars] = [[], 0];
     }
     request.push(row);
-    chars += own;
+    chars += rowChars;
   }
   yield request;
 }

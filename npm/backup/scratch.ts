@@ -34,15 +34,15 @@ export class Scratch {
   /** Creates the file in the folder of `path`, as a copy of `source` if that is given. */
   constructor(path: string, source?: string) {
     removeLeftOvers(path);
-    const opened = partOf(path);
-    [this.#path, this.part] = [path, partOf(path)];
-    this.#descriptor = writing(path, () => openSync(opened, 'wx+', 0o600));
-    this.file = new BackupFile(opened);
+    const temporaryPath = newPartPath(path);
+    [this.#path, this.part] = [path, newPartPath(path)];
+    this.#descriptor = writing(path, () => openSync(temporaryPath, 'wx+', 0o600));
+    this.file = new BackupFile(temporaryPath);
     // Windows cannot unlink an open database, so there it is removed at exit.
-    if (!remove(opened))
+    if (!remove(temporaryPath))
       process.once('exit', () => {
         this.file.close();
-        remove(opened);
+        remove(temporaryPath);
       });
     if (source) {
       const from = openSync(source, 'r');
@@ -87,7 +87,7 @@ export function writing<Result>(path: string, write: () => Result): Result {
 
 export const newId = (): string => `bkp_${randomBytes(12).toString('hex')}`;
 
-const partOf = (path: string): string => `${path}.${newId()}.part`;
+const newPartPath = (path: string): string => `${path}.${newId()}.part`;
 
 function copy(from: number, to: number): void {
   const chunk = Buffer.alloc(CHUNK_BYTES);
@@ -110,10 +110,10 @@ function remove(path: string): boolean {
 function removeLeftOvers(path: string): void {
   for (const name of writing(path, () => readdirSync(dirname(path)))) {
     const part = join(dirname(path), name);
-    const of = /^(.*)\.bkp_[0-9a-f]{24}\.part$/s.exec(name)?.[1];
+    const backupName = /^(.*)\.bkp_[0-9a-f]{24}\.part$/s.exec(name)?.[1];
     if (
-      of === basename(path) ||
-      (of && Date.now() - (statSync(part, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LEFT_OVER_MS)
+      backupName === basename(path) ||
+      (backupName && Date.now() - (statSync(part, { throwIfNoEntry: false })?.mtimeMs ?? 0) > LEFT_OVER_MS)
     )
       remove(part);
   }

@@ -11,21 +11,21 @@ const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
  * with the hashes of its values.
  */
 function placeOf(name: (typeof NAMES)[number], wanted: Proofs, secrets = '[]'): string | undefined {
-  const has = (held: Proofs): boolean =>
+  const has = (candidate: Proofs): boolean =>
     name === 'KEY_SECRETS'
-      ? wanted.keySecrets.every((proof) => held.keySecrets.includes(proof))
-      : held.recipientSecret === wanted.recipientSecret;
+      ? wanted.keySecrets.every((hash) => candidate.keySecrets.includes(hash))
+      : candidate.recipientSecret === wanted.recipientSecret;
   return (JSON.parse(secrets) as (Proofs & { place: string })[]).find(has)?.place;
 }
 
 /** Reports after a backup whether this machine has the secrets that a restore will need. */
 export function reportSecrets(state: State, secrets: string): void {
   const places = NAMES.map((name) => placeOf(name, state, secrets));
-  const lacking = NAMES.filter((_, at) => !places[at]).join(' and ');
-  if (lacking)
+  const missingNames = NAMES.filter((_, at) => !places[at]).join(' and ');
+  if (missingNames)
     sayPart(
       'warning',
-      `this machine lacks the Worker's ${lacking}, which a restore needs once the Worker is lost. Cloudflare gives no secret back: see that your team has a copy.`,
+      `this machine lacks the Worker's ${missingNames}, which a restore needs once the Worker is lost. Cloudflare gives no secret back: see that your team has a copy.`,
     );
   else
     sayPart(
@@ -37,20 +37,20 @@ export function reportSecrets(state: State, secrets: string): void {
 /** Refuses to restore a backup into a Worker that has other secrets. */
 export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Record<string, string>): void {
   const fits = [
-    backup.keySecrets.some((proof) => state.keySecrets.includes(proof)),
+    backup.keySecrets.some((hash) => state.keySecrets.includes(hash)),
     backup.recipientSecret === state.recipientSecret,
   ];
-  const others = NAMES.filter((_, at) => !fits[at]);
+  const mismatchedNames = NAMES.filter((_, at) => !fits[at]);
   // KEY_SECRETS is a list, to allow rotation. A mail's idempotency key is hashed with every entry, so one shared entry
   // is enough to recognise repeats of recent mails.
-  if (fits[0] && !backup.keySecrets.every((proof) => state.keySecrets.includes(proof)))
+  if (fits[0] && !backup.keySecrets.every((hash) => state.keySecrets.includes(hash)))
     sayPart(
       'warning',
       "the Worker's KEY_SECRETS lacks one of the backup's. Unless you have retired it, add it: a repeated request from before a rotation could be a second mail",
     );
-  if (others.length === 0) return;
+  if (mismatchedNames.length === 0) return;
   const refusal = (advice: string): Failure =>
-    new Failure(`The backup was made with other values of ${others.join(' and ')}, so it may be another deployment's. Here, repeated requests would be second mails, and suppressions would not hold.
+    new Failure(`The backup was made with other values of ${mismatchedNames.join(' and ')}, so it may be another deployment's. Here, repeated requests would be second mails, and suppressions would not hold.
 ${advice}`);
   if (state.holdsData || state.isLoading)
     throw refusal(
@@ -60,7 +60,7 @@ ${advice}`);
     throw refusal(
       'The database is empty, so its Worker can be given those values. Run this command with --env to see how.',
     );
-  const commands = others.map(
+  const commands = mismatchedNames.map(
     (name) =>
       `\n  ${findEnvironment(env).wrangler(`secret put ${name}`)}   # the value is ${placeOf(name, backup, secrets)?.replace(/^/, 'in ') ?? 'not on this machine'}`,
   );

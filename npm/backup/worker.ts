@@ -63,8 +63,8 @@ export class Worker {
   }
 
   /** Posts to `/v1/backup/NAME`. `buildArguments` is called for each attempt, since `rowsMax` may change. */
-  async step<Result>(name: string, given: () => object = () => ({})): Promise<Result> {
-    return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...given() }));
+  async step<Result>(name: string, buildArguments: () => object = () => ({})): Promise<Result> {
+    return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...buildArguments() }));
   }
 
   /** Posts to any path below /v1. The `cause` of a failure is the Worker's error code. */
@@ -90,7 +90,7 @@ export class Worker {
     this.#report(part, text);
   }
 
-  #grow(): void {
+  #recordSuccess(): void {
     this.#successes += 1;
     if (this.#successes % this.#successesToGrow === 0) this.rowsMax = Math.min(ROWS.most, this.rowsMax * 2);
   }
@@ -99,7 +99,7 @@ export class Worker {
     method: string,
     path: string,
     body: () => string | Buffer | undefined,
-    wanted: number[],
+    acceptedStatuses: number[],
   ): Promise<RawResponse> {
     for (let attempts = 1; ; attempts += 1) {
       const request = {
@@ -115,9 +115,9 @@ export class Worker {
           text: JSON.stringify({ code }),
         }),
       );
-      if (wanted.includes(response.status)) {
+      if (acceptedStatuses.includes(response.status)) {
         this.#hasResponded = true;
-        this.#grow();
+        this.#recordSuccess();
         return response as RawResponse;
       }
       const { code = String(response.status), detail = '' } = parseBody(response.text);

@@ -110,11 +110,12 @@ export class Account {
     if (this.#api) return this.#api;
     const { CLOUDFLARE_API_TOKEN: token, CLOUDFLARE_ACCOUNT_ID: accountId } = process.env;
     // Logging is turned off, because wrangler would copy the token into its log file.
-    const printed = token
+    const tokenOutput = token
       ? undefined
       : await this.#wrangler(['auth', 'token', '--json'], { WRANGLER_WRITE_LOGS: 'false' });
     // wrangler may print notices before the JSON.
-    const login = printed?.code === 0 ? JSON.parse(printed.stdout.slice(printed.stdout.indexOf('{'))) : { token };
+    const login =
+      tokenOutput?.code === 0 ? JSON.parse(tokenOutput.stdout.slice(tokenOutput.stdout.indexOf('{'))) : { token };
     this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
     if (await this.#api.account()) return this.#api;
     // If the login reaches several accounts, wrangler may remember a choice. Only its debug log shows which.
@@ -153,14 +154,14 @@ export class Account {
     jurisdiction: string | undefined,
     { mayBeTooLong = false } = {},
   ): Promise<boolean> {
-    const place = jurisdiction ? ['--jurisdiction', jurisdiction] : [];
+    const jurisdictionArgs = jurisdiction ? ['--jurisdiction', jurisdiction] : [];
     const result = await this.#wrangler([
       'queues',
       'create',
       queue,
       '--message-retention-period-secs',
       String(retentionS),
-      ...place,
+      ...jurisdictionArgs,
     ]);
     // wrangler drops the API's reason, so the retention is only the likely cause.
     if (mayBeTooLong && result.code !== 0 && /queue settings are invalid|retention/i.test(result.output)) return false;
@@ -180,8 +181,8 @@ export class Account {
       name,
       ...(jurisdiction ? ['--jurisdiction', jurisdiction] : []),
     ]);
-    const known = Object.entries(BUCKET_OUTCOMES).find(([code]) => result.output.includes(`[code: ${code}]`));
-    if (known) return known[1];
+    const outcome = Object.entries(BUCKET_OUTCOMES).find(([code]) => result.output.includes(`[code: ${code}]`));
+    if (outcome) return outcome[1];
     this.#requireSuccess(`The bucket ${name} could not be made.`, result);
     return 'made';
   }
@@ -200,10 +201,10 @@ export class Account {
    */
   async uploadReservation(): Promise<void> {
     const { name, config } = this.#environment;
-    const own = { name: config.name, vars: { [RESERVATION.name]: RESERVATION.text } };
+    const section = { name: config.name, vars: { [RESERVATION.name]: RESERVATION.text } };
     const reservation = {
-      ...own,
-      env: name ? { [name]: own } : undefined,
+      ...section,
+      env: name ? { [name]: section } : undefined,
       main: 'empty.js',
       compatibility_date: '2025-01-01',
       account_id: config.account_id,
@@ -224,14 +225,14 @@ export class Account {
   }
 
   /** Uploads the Worker together with its secrets, so that it never runs without them. Returns its host names. */
-  async upload({ secrets = {}, vars = {}, deferred = [] }: Upload, without?: Bucket): Promise<string[]> {
+  async upload({ secrets = {}, vars = {}, deferred = [] }: Upload, omittedBucket?: Bucket): Promise<string[]> {
     const folder = mkdtempSync(join(stackHome, 'upload-'));
     const secretsPath = join(folder, 'secrets.json');
     const outputPath = join(folder, 'output.jsonl');
     // A changed configuration goes into a temporary file beside wrangler.toml, so that relative paths still work.
     const otherConfig = join(project, `.wrangler-${basename(folder)}.json`);
     try {
-      const changed = this.#changedConfig(without, deferred);
+      const changed = this.#changedConfig(omittedBucket, deferred);
       if (changed) writeFileSync(otherConfig, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
@@ -263,22 +264,22 @@ export class Account {
   }
 
   /** Returns the configuration adjusted for this upload, or undefined if wrangler.toml can be used as it is. */
-  #changedConfig(without: Bucket | undefined, deferred: Service[]): object | undefined {
+  #changedConfig(omittedBucket: Bucket | undefined, deferred: Service[]): object | undefined {
     // Both are undefined unless needed: a region near the database, and a flag for calling Workers on the same
     // subdomain.
     const placement = addedPlacement(this.#environment);
     const flags = addedFlags(this.#environment);
     const { name, config } = this.#environment;
-    if (!without && deferred.length === 0 && !placement && !flags && config.preview_urls !== undefined)
+    if (!omittedBucket && deferred.length === 0 && !placement && !flags && config.preview_urls !== undefined)
       return undefined;
     const raw = readRawConfig();
-    const own = name ? raw.env[name] : raw;
-    if (without) own.r2_buckets = config.r2_buckets.filter((each) => each.binding !== without.binding);
-    if (deferred.length > 0) own.services = config.services?.filter((each) => !deferred.includes(each));
-    if (placement) own.placement = placement;
-    if (flags) own.compatibility_flags = flags;
+    const section = name ? raw.env[name] : raw;
+    if (omittedBucket) section.r2_buckets = config.r2_buckets.filter((each) => each.binding !== omittedBucket.binding);
+    if (deferred.length > 0) section.services = config.services?.filter((each) => !deferred.includes(each));
+    if (placement) section.placement = placement;
+    if (flags) section.compatibility_flags = flags;
     // Preview URLs are off by default, because an old version would still accept removed tokens there.
-    own.preview_urls = config.preview_urls ?? false;
+    section.preview_urls = config.preview_urls ?? false;
     return raw;
   }
 
@@ -305,15 +306,15 @@ export class Account {
   }
 
   /** Throws if wrangler has failed, with the remedy if the cause is known, and with Cloudflare's own error lines. */
-  #requireSuccess(what: string, result: Result, Kind = Failure): Result {
+  #requireSuccess(what: string, result: Result, ErrorClass = Failure): Result {
     if (result.code === 0) return result;
-    const known = CAUSES.find(([pattern]) => pattern.test(result.output))?.[1];
-    const explained = known ?? `${what} wrangler said:\n${result.output.slice(-SHOWN_CHARS)}`;
-    const unshown = [...new Set(result.output.match(CLOUDFLARE_ERROR_LINE))].filter(
+    const knownCause = CAUSES.find(([pattern]) => pattern.test(result.output))?.[1];
+    const explained = knownCause ?? `${what} wrangler said:\n${result.output.slice(-SHOWN_CHARS)}`;
+    const extraLines = [...new Set(result.output.match(CLOUDFLARE_ERROR_LINE))].filter(
       (line) => !explained.includes(line),
     );
-    const cause = [explained, ...unshown].join('\nCloudflare said: ');
-    throw new Kind(
+    const cause = [explained, ...extraLines].join('\nCloudflare said: ');
+    throw new ErrorClass(
       this.#isDeploying
         ? `${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.`
         : cause,

@@ -34,9 +34,9 @@ Under [env.${environment.name}] in wrangler.toml, give it a domain of its own, o
 /** Fails if PUBLIC_URL is another workers.dev host, which would receive the clicks on links and provider events. */
 export function checkSubdomain(environment: Environment, subdomain: string | undefined): void {
   const host = URL.parse(environment.variable('PUBLIC_URL') ?? '')?.hostname ?? '';
-  const right = `${environment.config.name}.${subdomain}.workers.dev`;
-  if (subdomain && host.endsWith('.workers.dev') && host !== right)
-    throw new Failure(`PUBLIC_URL is not the Worker's address: that is https://${right}. Nothing was uploaded.
+  const expectedHost = `${environment.config.name}.${subdomain}.workers.dev`;
+  if (subdomain && host.endsWith('.workers.dev') && host !== expectedHost)
+    throw new Failure(`PUBLIC_URL is not the Worker's address: that is https://${expectedHost}. Nothing was uploaded.
 If it is deployed in another account, check your login and account_id. Otherwise correct it under [${environment.table('vars')}] in wrangler.toml, and run \`${environment.command('deploy')}\` again.`);
 }
 
@@ -76,10 +76,10 @@ Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
 export function addedFlags(environment: Environment): string[] | undefined {
   const { compatibility_flags: flags = [] } = environment.config;
   const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(URL.parse(url)?.hostname ?? '')?.[0];
-  const own = zoneOf(environment.variable('PUBLIC_URL'));
+  const ownZone = zoneOf(environment.variable('PUBLIC_URL'));
   const zones = [environment.variable('ALARM_URL'), ...environment.endpoints.map(({ url }) => url)].map(zoneOf);
   // If the Worker's own subdomain is unknown, any workers.dev address may be on it.
-  const isInZone = zones.some((zone) => zone && zone === (own ?? zone));
+  const isInZone = zones.some((zone) => zone && zone === (ownZone ?? zone));
   return isInZone && !flags.some((flag) => flag.startsWith('global_fetch_'))
     ? [...flags, 'global_fetch_strictly_public']
     : undefined;

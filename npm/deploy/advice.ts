@@ -87,12 +87,12 @@ async function staysPaused({ url, operatorToken }: Deployment, { id }: Mail): Pr
 export async function advice(deployment: Deployment, mail: Mail, recipient: string): Promise<string> {
   const { environment, url, operatorToken } = deployment;
   const provider = mail.provider ?? deployment.provider;
-  const log = `\`${environment.wrangler('tail')}\``;
+  const tailCommand = `\`${environment.wrangler('tail')}\``;
   const queue = environment.variable('QUEUE_NAME');
   if (mail.status === 'pending')
-    return `The queue ${queue} did not take the mail. See in Cloudflare's dashboard whether it is there and has operations left; ${log} shows the Worker's log.`;
+    return `The queue ${queue} did not take the mail. See in Cloudflare's dashboard whether it is there and has operations left; ${tailCommand} shows the Worker's log.`;
   if (mail.status === 'enqueued')
-    return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused or lacks its consumer; ${log} shows the Worker's log.`;
+    return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused or lacks its consumer; ${tailCommand} shows the Worker's log.`;
   if (mail.status === 'sent' && !mail.delivery) {
     const steps = NEEDS[provider]?.eventSteps?.(environment, url, deployment.from);
     return `The mail went out, but no event came, so nobody would learn of a bounce. ${steps}\nIf that is done, see under Security in Cloudflare's dashboard whether a bot challenge blocks the provider's requests.`;
@@ -113,13 +113,13 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
   const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
-  const known = mail.status === 'retry' && items.find(({ cause }) => cause === mail.cause);
-  if (known) return `${known.title} (${mail.cause}). ${known.text}`;
+  const retryCause = mail.status === 'retry' && items.find(({ cause }) => cause === mail.cause);
+  if (retryCause) return `${retryCause.title} (${mail.cause}). ${retryCause.text}`;
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
-  const other = ['sent', 'failed', 'suppressed'].includes(mail.status)
+  const hint = ['sent', 'failed', 'suppressed'].includes(mail.status)
     ? ' --to sends the check to another address.'
     : '';
-  return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${other}`;
+  return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${hint}`;
 }
 
 /** Advice for an app that has not accepted an event. `refusal` is the entry in the mail's timeline. */
@@ -128,10 +128,10 @@ export function endpointAdvice(environment: Environment, refusal: string): strin
     return handlerAdvice(environment, refusal.includes('handler_missing'));
   if (/http_40[013]|secret_missing/.test(refusal))
     return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${deployedFilePath(environment)}.`;
-  const zone =
+  const zoneHint =
     'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
   const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
-  return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zone}`}`;
+  return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zoneHint}`}`;
 }
 
 /** Advice for an app that receives events through its `onEvent` method, over a service binding. */
@@ -140,10 +140,10 @@ function handlerAdvice(environment: Environment, isMissing: boolean): string {
   // The app can be named only if there is exactly one.
   const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } =
     (handlers.length === 1 && handlers[0]) || {};
-  const other = isMissing
+  const hint = isMissing
     ? `If it does, \`${environment.command('deploy')}\` has not bound it yet: run that.`
     : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
-  return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${other}
+  return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
 After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
 }
 
@@ -158,20 +158,20 @@ export async function pauseOf({ url, operatorToken, provider, fallback }: Deploy
 export async function pauseAdvice(
   { environment, url, operatorToken, provider }: Deployment,
   scope: string,
-  known?: string | null,
+  knownReason?: string | null,
 ): Promise<string> {
   const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
   const cause = items.find(({ pausedFor }) => pausedFor === scope);
-  const paused = /^provider:(.*)/.exec(scope)?.[1] ?? provider;
-  const reason = known ?? cause?.pauseReason ?? '';
-  const { secrets = {}, secretsFail } = NEEDS[paused] ?? {};
-  const brought = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
+  const pausedProvider = /^provider:(.*)/.exec(scope)?.[1] ?? provider;
+  const reason = knownReason ?? cause?.pauseReason ?? '';
+  const { secrets = {}, secretsFail } = NEEDS[pausedProvider] ?? {};
+  const exampleSecrets = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
   const commands = [
-    ...(secretsFail?.test(reason) ? [withVariables(brought, environment.command('deploy'))] : []),
+    ...(secretsFail?.test(reason) ? [withVariables(exampleSecrets, environment.command('deploy'))] : []),
     `npx sealpost lift-pause '${scope}' --env ${environment.title}`,
   ];
-  const what = cause
+  const explanation = cause
     ? `${cause.title}. ${cause.text}`
-    : `Sending through ${paused} is paused${reason && ` (${reason})`}.`;
-  return `${what}\n${commands.map((command) => `  ${command}`).join('\n')}`;
+    : `Sending through ${pausedProvider} is paused${reason && ` (${reason})`}.`;
+  return `${explanation}\n${commands.map((command) => `  ${command}`).join('\n')}`;
 }

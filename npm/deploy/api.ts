@@ -95,7 +95,7 @@ function remedyFor(status: number): string {
 export class Api {
   readonly #headers: Record<string, string>;
   #accountId: string | undefined;
-  #failed: { why: string; remedy: string } | undefined;
+  #lastFailure: { why: string; remedy: string } | undefined;
 
   constructor({ token, key = '', email = '' }: Login, accountId: string | undefined) {
     this.#headers = token ? { authorization: `Bearer ${token}` } : { 'x-auth-key': key, 'x-auth-email': email };
@@ -104,12 +104,12 @@ export class Api {
 
   /** Why the last request failed, if it did: Cloudflare's status, codes and messages, or the network's error. */
   get fault(): string | undefined {
-    return this.#failed?.why;
+    return this.#lastFailure?.why;
   }
 
   /** Stops the command, because the last request did not bring a fact that it needs. */
   failUnread(what: string): never {
-    const { why = 'its response lacks that', remedy = 'Run the command again.' } = this.#failed ?? {};
+    const { why = 'its response lacks that', remedy = 'Run the command again.' } = this.#lastFailure ?? {};
     throw new Failure(`Cloudflare did not say ${what} (${why}).\n${remedy}`);
   }
 
@@ -141,9 +141,9 @@ export class Api {
     const newest = await this.#accountRequest<Version>(`${path}/settings`);
     if (newest === null) return null;
     // The next request resets the last failure, which must be put back if `newest` is the result.
-    const failed = this.#failed;
+    const settingsFailure = this.#lastFailure;
     const id = which === 'deployed' && (await this.#deployedVersion(worker));
-    if (!id) this.#failed = failed;
+    if (!id) this.#lastFailure = settingsFailure;
     return id
       ? ((await this.#accountRequest<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined)
       : newest;
@@ -182,14 +182,14 @@ export class Api {
   async emailSubscription(queue: string, domain: string): Promise<string | undefined> {
     type Subscription = { id: string; source: { type: string; domain?: string }; destination: { queue_id: string } };
     const id = (await this.queues([queue]))[0]?.queue_id;
-    const all = id
+    const subscriptions = id
       ? await this.#accountRequest<Subscription[]>(`event_subscriptions/subscriptions?queue_id=${id}`)
       : [];
-    const ofMails = all?.filter(
+    const mailSubscriptions = subscriptions?.filter(
       ({ source, destination }) => source.type === 'email.sending' && destination.queue_id === id,
     );
     // A subscription that names no domain counts as a match.
-    return ofMails?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain)?.id;
+    return mailSubscriptions?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain)?.id;
   }
 
   /** Points a subscription at another queue. Cloudflare may refuse a new subscription even after a deletion. */
@@ -246,11 +246,11 @@ export class Api {
     return this.#accountId;
   }
 
-  async #accountRequest<Result>(path: string, more?: RequestOptions): Promise<Result | null | undefined> {
+  async #accountRequest<Result>(path: string, options?: RequestOptions): Promise<Result | null | undefined> {
     const id = await this.account();
     if (!id)
-      this.#failed ??= { why: 'the account is not known', remedy: 'Set account_id at the top of wrangler.toml.' };
-    return id ? this.#request(`accounts/${id}/${path}`, more) : undefined;
+      this.#lastFailure ??= { why: 'the account is not known', remedy: 'Set account_id at the top of wrangler.toml.' };
+    return id ? this.#request(`accounts/${id}/${path}`, options) : undefined;
   }
 
   /** Returns null if the resource does not exist, and undefined if the request failed. */
@@ -261,7 +261,7 @@ export class Api {
     const base =
       process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
     let status = 0;
-    this.#failed = undefined;
+    this.#lastFailure = undefined;
     try {
       const method = patch ? 'PATCH' : 'GET';
       const headers = {
@@ -280,11 +280,11 @@ export class Api {
       if (none.includes(errors?.[0]?.code ?? 0)) return null;
       if (result && status < 300) return result;
       const codes = errors?.map(({ code, message }) => `, code ${code}: ${message}`) ?? [];
-      this.#failed = { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status) };
+      this.#lastFailure = { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status) };
     } catch (error) {
       // A response that is no JSON comes from something in front of the API, so it says nothing about the token.
       const why = status ? `status ${status}, without JSON` : ((error as { code?: string }).code ?? 'no response');
-      this.#failed = { why, remedy: remedyFor(status >= 500 ? status : 0) };
+      this.#lastFailure = { why, remedy: remedyFor(status >= 500 ? status : 0) };
     }
     return undefined;
   }

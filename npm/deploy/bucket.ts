@@ -5,7 +5,7 @@ import { type Account, BucketNotBound, type Upload } from './account.ts';
 import type { Environment } from './environment.ts';
 
 /** The reasons why a deployment gets no bucket, each with its remedy. */
-const LACKS = {
+const NO_BUCKET_REASONS = {
   noR2: {
     why: 'your Cloudflare account has no R2',
     remedy: 'turn it on at dash.cloudflare.com, under R2 Object Storage',
@@ -41,14 +41,17 @@ export async function uploadWithBucket(
       if (!(error instanceof BucketNotBound)) throw error;
     }
   }
-  const { why, remedy } = LACKS[outcome];
-  const next = `${remedy}, and run \`${environment.command('deploy')}\` again`;
+  const { why, remedy } = NO_BUCKET_REASONS[outcome];
+  const nextStep = `${remedy}, and run \`${environment.command('deploy')}\` again`;
   if (hasFiles)
     throw new Failure(
-      `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${next}.`,
+      `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${nextStep}.`,
     );
   // The second argument is the binding to leave out.
   const hosts = await account.upload(upload, bucket);
-  sayPart('bucket', `none, since ${why}. The files of a mail may have 2 MiB instead of 20. For larger ones, ${next}.`);
+  sayPart(
+    'bucket',
+    `none, since ${why}. The files of a mail may have 2 MiB instead of 20. For larger ones, ${nextStep}.`,
+  );
   return hosts;
 }

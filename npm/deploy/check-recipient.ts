@@ -18,10 +18,12 @@ export function addressIn(mailbox: string): string {
  */
 export async function defaultRecipient({ config }: Environment, { team, from }: Settings): Promise<string | undefined> {
   // `UNKNOWN_SENDER` stands for an address that is stored as a secret, and so cannot be read.
-  const takesMail = team !== UNKNOWN_SENDER && !NO_REPLY.test(addressIn(team));
-  const known = takesMail ? team : (parseSettings(config.vars).allowed?.redirectTo ?? undefined);
+  const canReceiveMail = team !== UNKNOWN_SENDER && !NO_REPLY.test(addressIn(team));
+  const suggestion = canReceiveMail ? team : (parseSettings(config.vars).allowed?.redirectTo ?? undefined);
   // The sender's own address may have no mailbox either, so the user is asked when there is a terminal.
-  if ((known && known !== from) || isCi(process.env)) return known;
-  const typed = await ask(`Who gets the mail? Give an address that you can read${known ? ` [${known}]` : ''}: `);
-  return typed?.trim() || known;
+  if ((suggestion && suggestion !== from) || isCi(process.env)) return suggestion;
+  const input = await ask(
+    `Who gets the mail? Give an address that you can read${suggestion ? ` [${suggestion}]` : ''}: `,
+  );
+  return input?.trim() || suggestion;
 }

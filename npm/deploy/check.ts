@@ -62,31 +62,31 @@ const STEPS: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): st
 export async function check({
   environment: name = '',
   to,
-  family: wanted,
+  family: requestedFamily,
   wait = '0',
 }: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
-  const kept = readDeployedFile(environment);
+  const deployedFile = readDeployedFile(environment);
   // Both sources are tried, because a colleague may have revoked the token in this machine's file.
-  const appTokens = [kept.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
+  const appTokens = [deployedFile.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
   // The token decides which app's handler gets the mail's events, so the one that the user passed goes first.
   if (environment.handlers.length > 0) appTokens.reverse();
-  const operatorTokens = adminTokens(kept);
-  const lacks = (kind: 'producer' | 'operator'): Failure =>
+  const operatorTokens = adminTokens(deployedFile);
+  const missingToken = (kind: 'producer' | 'operator'): Failure =>
     new Failure(
-      `${deployedFilePath(environment)} lacks a token. Run \`${environment.command('deploy')}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToMake(environment, kind)}`,
+      `${deployedFilePath(environment)} lacks a token. Run \`${environment.command('deploy')}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToAddToken(environment, kind)}`,
     );
-  if (operatorTokens.length === 0) throw lacks('operator');
+  if (operatorTokens.length === 0) throw missingToken('operator');
   const settings = readSettings(environment);
-  const url = settings.publicUrl ?? kept.workerUrl;
+  const url = settings.publicUrl ?? deployedFile.workerUrl;
   if (!url)
     throw new Failure(
       `Set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml: the check needs the Worker's address.`,
     );
-  const family = chooseFamily(wanted);
+  const family = chooseFamily(requestedFamily);
   const provider = settings.providerOf[family] ?? '';
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
-  if (appTokens.length === 0) throw lacks('producer');
+  if (appTokens.length === 0) throw missingToken('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
   // Whether several of the configured providers send delivery events. Only those have `eventSteps`.
   const hasOtherEvents = needsOf(settings).filter(({ eventSteps }) => eventSteps).length > 1;
@@ -100,21 +100,21 @@ export async function check({
     from: settings.from,
     troubles,
   };
-  const who = whoGetsMail(environment);
-  if (who) sayPart('recipients', who);
+  const recipientNotice = whoGetsMail(environment);
+  if (recipientNotice) sayPart('recipients', recipientNotice);
 
   // While the main provider is paused, the fallback sends the mail. One provider's test address may bounce at another.
-  const sender = fallback && (await pauseOf(deployment)) ? fallback : provider;
-  const recipient = to ?? NEEDS[sender]?.testAddress ?? (await defaultRecipient(environment, settings));
+  const activeProvider = fallback && (await pauseOf(deployment)) ? fallback : provider;
+  const recipient = to ?? NEEDS[activeProvider]?.testAddress ?? (await defaultRecipient(environment, settings));
   if (recipient !== undefined) {
-    const id = await record(deployment, appTokens, family, recipient);
-    sayPart('recorded', `${id}, to ${recipient} through ${sender}`);
-    await follow(deployment, id, recipient, Number(wait) * 1_000);
+    const id = await submitMail(deployment, appTokens, family, recipient);
+    sayPart('recorded', `${id}, to ${recipient} through ${activeProvider}`);
+    await followMail(deployment, id, recipient, Number(wait) * 1_000);
     if (environment.endpoints.length + environment.handlers.length > 0)
       await followEvents(deployment, id, Number(wait) * 1_000);
   } else {
     if (settings.team === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
-    const command = `${environment.command('check')}${wanted ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
+    const command = `${environment.command('check')}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
     sayPart(
       'warning',
       `sending was not checked, because a mail to ${settings.team} would probably bounce. Run:\n  ${command}`,
@@ -123,7 +123,7 @@ export async function check({
 
   // The relay is the Worker's cron job, which queues the mails that are due.
   if (troubles.includes('relay_stopped'))
-    throw stop(
+    throw failureAt(
       environment,
       'relay',
       "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.",
@@ -139,16 +139,18 @@ export async function check({
 /**
  * Chooses a family whose mails need no template data and are sent at once. The default is `notice`, if it qualifies.
  */
-function chooseFamily(wanted: string | undefined): string {
+function chooseFamily(requestedFamily: string | undefined): string {
   const families: Family[] = compileProject().families;
-  const fit = families
+  const suitableNames = families
     .filter((each) => !each.template && each.mode === 'live' && !each.bulk && !each.quiet_hours && !each.window_hours)
     .map(({ name }) => name);
-  const chosen = fit.find((name) => name === (wanted ?? 'notice')) ?? (wanted ? undefined : fit[0]);
+  const chosen =
+    suitableNames.find((name) => name === (requestedFamily ?? 'notice')) ??
+    (requestedFamily ? undefined : suitableNames[0]);
   if (chosen) return chosen;
   const remedy =
-    fit.length > 0
-      ? `Take one of: ${fit.join(', ')}.`
+    suitableNames.length > 0
+      ? `Take one of: ${suitableNames.join(', ')}.`
       : 'Add this to families.toml, and deploy:\n[family.check]\nkey = ["reference"]';
   throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${remedy}`);
 }
@@ -161,15 +163,16 @@ async function checkWorker(
 ): Promise<Pick<Deployment, 'troubles' | 'operatorToken'>> {
   const [operatorToken = '', ...others] = tokens;
   const health = await requestJson<Health>(`${url}/health`, operatorToken);
-  const state = async (): Promise<Partial<State>> =>
+  const fetchState = async (): Promise<Partial<State>> =>
     (await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {})).body;
   const commands = commandsFor({ env: environment.title });
   if (health.body.troubles?.includes('database_closed'))
-    throw stop(environment, 'database', closedAdvice(await state(), commands));
+    throw failureAt(environment, 'database', closedAdvice(await fetchState(), commands));
   const fault = faultOf(url, health);
   // An obstacle is a proxy or firewall in the way, which deploying again would not fix.
-  if (fault && obstacleOf(health)) throw stop(environment, 'worker', `${fault}.`);
-  if (fault) throw stop(environment, 'worker', `${fault}. Fix that, and run \`${environment.command('deploy')}\`.`);
+  if (fault && obstacleOf(health)) throw failureAt(environment, 'worker', `${fault}.`);
+  if (fault)
+    throw failureAt(environment, 'worker', `${fault}. Fix that, and run \`${environment.command('deploy')}\`.`);
   // Only a valid operator token gets `schemaVersion`.
   if (health.body.schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
   for (const [trouble, setting] of Object.entries(RULES_WITHOUT_TOKEN))
@@ -179,16 +182,16 @@ async function checkWorker(
         `${setting} names a token that does not exist (${trouble}). Correct the name and deploy, or add that token`,
       );
   if (health.body.schemaVersion === undefined)
-    throw stop(environment, 'worker', tokenRefused(environment, url, 'operator'));
+    throw failureAt(environment, 'worker', tokenRefused(environment, url, 'operator'));
   sayPart('worker', `${url} responds, and accepts its settings`);
   sayPart('database', `the Worker reaches it; schema ${health.body.schemaVersion}`);
-  const { lastBackupAt } = await state();
+  const { lastBackupAt } = await fetchState();
   if (lastBackupAt !== undefined) sayPart('backup', backupAge(lastBackupAt, commands));
   return { troubles: health.body.troubles ?? [], operatorToken };
 }
 
 /** Submits the test mail, and returns its id. */
-async function record(
+async function submitMail(
   { environment, url }: Deployment,
   appTokens: string[],
   family: string,
@@ -207,11 +210,11 @@ async function record(
   });
   const id = body.intents?.[0]?.id;
   if (status === 202 && id) return id;
-  if (status === 401) throw stop(environment, 'recorded', tokenRefused(environment, url, 'producer'));
+  if (status === 401) throw failureAt(environment, 'recorded', tokenRefused(environment, url, 'producer'));
   const fields = (body.errors ?? [])
     .map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`)
     .join('');
-  throw stop(
+  throw failureAt(
     environment,
     'recorded',
     `The Worker did not take the mail (${body.code ?? error ?? status}). ${body.detail ?? ''}${fields}`,
@@ -219,21 +222,25 @@ async function record(
 }
 
 /** Polls the mail through `STEPS`. Fails with advice once the time is up, or waiting longer cannot help (`isFinal`). */
-async function follow(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
+async function followMail(deployment: Deployment, id: string, recipient: string, waitMs: number): Promise<void> {
   const started = Date.now();
   let heartbeat = started;
   let mail: Mail = { id, status: 'pending', cause: 'recorded', claimCount: 0 };
-  let missing: MissingEvent | undefined;
+  let missingEvent: MissingEvent | undefined;
   for (const step of STEPS) {
     while (!step.isPassed(mail)) {
       const isOver = Date.now() - started > waitMs || (await isFinal(deployment, mail));
       if (lacksCloudflareEvent(deployment, mail) && (isOver || Date.now() - started > EVENT_DUE_MS)) {
-        missing ??= await explainMissingEvent(deployment, recipient);
-        if (missing.isExpected) return sayPart('delivered', `is not known: ${missing.advice}`);
+        missingEvent ??= await explainMissingEvent(deployment, recipient);
+        if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
         if (isOver)
-          throw stop(deployment.environment, step.name, `The mail went out, but no event came. ${missing.advice}`);
+          throw failureAt(
+            deployment.environment,
+            step.name,
+            `The mail went out, but no event came. ${missingEvent.advice}`,
+          );
       }
-      if (isOver) throw stop(deployment.environment, step.name, await advice(deployment, mail, recipient));
+      if (isOver) throw failureAt(deployment.environment, step.name, await advice(deployment, mail, recipient));
       if (Date.now() - heartbeat > HEARTBEAT_MS) {
         heartbeat = Date.now();
         sayPart(
@@ -247,10 +254,13 @@ async function follow(deployment: Deployment, id: string, recipient: string, wai
     }
     sayPart(step.name, step.done(mail));
     if (step.name !== 'sent') continue;
-    const sender = mail.provider ?? deployment.provider;
-    if (sender === deployment.fallback) await sayFallback(deployment);
-    if (!NEEDS[sender]?.eventSteps)
-      return sayPart('delivered', `is not known: ${sender} has no delivery events. Look into the recipient's mailbox`);
+    const activeProvider = mail.provider ?? deployment.provider;
+    if (activeProvider === deployment.fallback) await sayFallback(deployment);
+    if (!NEEDS[activeProvider]?.eventSteps)
+      return sayPart(
+        'delivered',
+        `is not known: ${activeProvider} has no delivery events. Look into the recipient's mailbox`,
+      );
   }
 }
 
@@ -270,7 +280,7 @@ async function followEvents(
   id: string,
   waitMs: number,
 ): Promise<void> {
-  const untried =
+  const handlerHint =
     environment.handlers.length > 0
       ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN"
       : '';
@@ -280,7 +290,7 @@ async function followEvents(
       operatorToken,
     );
     if (body.timeline?.some(({ step, outcome }) => step === 'app_event' && !outcome))
-      throw stop(
+      throw failureAt(
         environment,
         'app',
         `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.command('deploy')}\` first.`,
@@ -288,11 +298,11 @@ async function followEvents(
     const textOf = (outcome: string): string | undefined =>
       body.timeline?.findLast((step) => step.outcome === outcome)?.text;
     const refused = textOf('given_up') ?? textOf('refused');
-    if (refused) throw stop(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);
+    if (refused) throw failureAt(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);
     if (status === 200 && !textOf('on_its_way'))
-      return sayPart('app', textOf('accepted') ?? `no endpoint takes this mail's events${untried}`);
+      return sayPart('app', textOf('accepted') ?? `no endpoint takes this mail's events${handlerHint}`);
     if (Date.now() - started > waitMs)
-      throw stop(
+      throw failureAt(
         environment,
         'app',
         `The mail's events have not reached the app's endpoint. \`npx sealpost undelivered-events --env ${environment.title}\` says why.`,
@@ -301,13 +311,13 @@ async function followEvents(
 }
 
 function tokenRefused(environment: Environment, url: string, kind: 'producer' | 'operator'): string {
-  return `The Worker at ${url} refuses the ${kind} token. If PUBLIC_URL is the address of ${environment.title}, set SEALPOST_${kind.toUpperCase()}_TOKEN to a token that it has. ${howToMake(environment, kind)}`;
+  return `The Worker at ${url} refuses the ${kind} token. If PUBLIC_URL is the address of ${environment.title}, set SEALPOST_${kind.toUpperCase()}_TOKEN to a token that it has. ${howToAddToken(environment, kind)}`;
 }
 
-function howToMake({ title }: Environment, kind: 'producer' | 'operator'): string {
+function howToAddToken({ title }: Environment, kind: 'producer' | 'operator'): string {
   return `This makes a new one:\n  npx sealpost token add check ${kind === 'producer' ? '--app' : '--role admin'} --env ${title}`;
 }
 
-function stop(environment: Environment, step: string, what: string): Failure {
+function failureAt(environment: Environment, step: string, what: string): Failure {
   return new Failure(`The check stopped at "${step}". ${what}\nThen run \`${environment.command('check')}\` again.`);
 }

@@ -77,7 +77,7 @@ export async function readTurso(
     const why = [400, 401, 403].includes(status)
       ? 'refuses the token'
       : `did not say whether it has mails (${error ?? status}); check DATABASE_URL`;
-    return `Nothing was uploaded: the database ${why}. ${newToken(environment)}`;
+    return `Nothing was uploaded: the database ${why}. ${newTokenAdvice(environment)}`;
   }
   const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map(
     (result) => result?.response?.result?.rows?.[0]?.[0]?.value,
@@ -102,7 +102,7 @@ export async function readTurso(
 export async function migrateTurso(environment: Environment, url: string, token: string): Promise<string | undefined> {
   const output = await migrate(url, token).catch(({ message }: Error) => {
     throw new Failure(
-      `${message}.\n${message.includes('DATABASE_TOKEN') ? newToken(environment) : `Then run \`${environment.command('deploy')}\` again.`}`,
+      `${message}.\n${message.includes('DATABASE_TOKEN') ? newTokenAdvice(environment) : `Then run \`${environment.command('deploy')}\` again.`}`,
     );
   });
   sayPart('database', output);
@@ -111,6 +111,6 @@ export async function migrateTurso(environment: Environment, url: string, token:
   return turso?.createdAt;
 }
 
-function newToken(environment: Environment): string {
+function newTokenAdvice(environment: Environment): string {
   return `\`turso db tokens create ${environment.config.name}\` prints a new token. Then run:\n  ${withVariables({ DATABASE_TOKEN: '…' }, environment.command('deploy'))}`;
 }

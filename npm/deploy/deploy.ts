@@ -41,10 +41,10 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   const environment = findEnvironment(name);
   // These warn of unused .env files, and of an app that would serve the project's secrets.
   for (const warning of [...loadEnvFiles(environment.name), ...servedWarnings()]) sayPart('warning', warning);
-  const meant = process.env.CLOUDFLARE_ENV?.trim();
-  if (!name && meant && !(meant === 'production' && environment.isProduction))
+  const shellEnvironment = process.env.CLOUDFLARE_ENV?.trim();
+  if (!name && shellEnvironment && !(shellEnvironment === 'production' && environment.isProduction))
     throw new Failure(
-      `CLOUDFLARE_ENV is ${meant}, and this would deploy production. Name the one that you mean, as in \`npx sealpost deploy ${meant}\`.`,
+      `CLOUDFLARE_ENV is ${shellEnvironment}, and this would deploy production. Name the one that you mean, as in \`npx sealpost deploy ${shellEnvironment}\`.`,
     );
   // Refuse secrets under `[vars]`, placeholders that are not filled in, and another environment's domain.
   checkNoneIsPlain(environment);
@@ -110,31 +110,31 @@ function printNextSteps(
   troubles: string[],
 ): void {
   const { kept } = secrets;
-  const where = `--env ${environment.title}`;
+  const envFlag = `--env ${environment.title}`;
   const hasTokens = kept.producerToken && kept.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
   for (const trouble of troubles.filter((each) => each.endsWith('_without_token')))
     sayPart(
       'warning',
-      `a name in wrangler.toml has no token (${trouble}). Compare it with \`npx sealpost token list ${where}\``,
+      `a name in wrangler.toml has no token (${trouble}). Compare it with \`npx sealpost token list ${envFlag}\``,
     );
-  const bound = parseSettings(environment.config.vars).boundApps.join(', ');
-  const tokens = bound ? "Sealpost's own secrets and tokens" : 'The tokens of your app and of its operators';
+  const boundApps = parseSettings(environment.config.vars).boundApps.join(', ');
+  const tokens = boundApps ? "Sealpost's own secrets and tokens" : 'The tokens of your app and of its operators';
   if (hasTokens)
     say(
       `\n${tokens} are in ${deployedFilePath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`,
     );
   else if (troubles.includes('producer_door_closed'))
     say(
-      `\nNo app has a token yet. On any machine, run:\n  npx sealpost token add app --app ${where}\n  npx sealpost token add admin --role admin ${where}`,
+      `\nNo app has a token yet. On any machine, run:\n  npx sealpost token add app --app ${envFlag}\n  npx sealpost token add admin --role admin ${envFlag}`,
     );
   else if (!isCi(shell))
     say(
-      `\n${tokens} are with whoever deployed it first or added them. \`npx sealpost token add ${where}\` makes more.`,
+      `\n${tokens} are with whoever deployed it first or added them. \`npx sealpost token add ${envFlag}\` makes more.`,
     );
   for (const steps of manualSteps) say(`\nLeft to do at the provider. ${steps}`);
   if (troubles.includes('database_closed') && awaitsBackup(terms.awaited)) {
     const which = awaitsAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
-    const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db ${where}`;
+    const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db ${envFlag}`;
     const leave = `To start empty, run \`${environment.command('deploy')} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
     // After a loss the command fails, so that CI does not report success for a Worker that refuses mail.
     if (awaitsAnyBackup(terms.awaited) && (terms.loss || terms.awaited === running?.vars.AWAITED_BACKUP))
@@ -142,14 +142,15 @@ function printNextSteps(
     say(`\n${restore}`);
     if (terms.awaited === running?.vars.AWAITED_BACKUP)
       say(
-        `If you have put the former database back to give up the move, run this instead:\n  npx sealpost restore --reopen ${where}`,
+        `If you have put the former database back to give up the move, run this instead:\n  npx sealpost restore --reopen ${envFlag}`,
       );
     return;
   }
-  const who = whoGetsMail(environment);
-  if (who) sayPart('recipients', who);
+  const recipientNotice = whoGetsMail(environment);
+  if (recipientNotice) sayPart('recipients', recipientNotice);
   const key = hasTokens ? `producerToken of ${deployedFilePath(environment)}` : "the app's token";
-  if (bound) say(`\nNo token is needed for ${bound}: a binding to ${environment.config.name} is enough to send.`);
+  if (boundApps)
+    say(`\nNo token is needed for ${boundApps}: a binding to ${environment.config.name} is enough to send.`);
   else
     say(
       `\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`,
@@ -157,7 +158,7 @@ function printNextSteps(
   for (const { service, entrypoint = 'the default export' } of environment.handlers)
     say(`Events go to ${entrypoint} of ${service}, over a binding and without a secret.`);
   for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.hasSigningSecrets)}`);
-  const retried = environment.handlers.length > 0 ? ' Events that it cannot take are tried again for a day.' : '';
-  if (due) say(`\nLeft to do: the app ${due.worker} ${due.why}.${retried} ${howToDeploy(due)}`);
+  const retryNotice = environment.handlers.length > 0 ? ' Events that it cannot take are tried again for a day.' : '';
+  if (due) say(`\nLeft to do: the app ${due.worker} ${due.why}.${retryNotice} ${howToDeploy(due)}`);
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
 }

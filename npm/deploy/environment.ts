@@ -147,7 +147,7 @@ export class Environment {
 
   /** The other environments of the file. */
   others(): Environment[] {
-    return names()
+    return environmentNames()
       .filter((name) => name !== this.name)
       .map((name) => new Environment(name));
   }
@@ -178,15 +178,15 @@ export function filesAt(
 
 /** The environment that a person named. Without a name, and as `production`, it is the file's top level. */
 export function findEnvironment(name: string): Environment {
-  const known = names();
-  if (known.includes(name)) return new Environment(name);
+  const knownNames = environmentNames();
+  if (knownNames.includes(name)) return new Environment(name);
   if (name === 'production') return new Environment('');
-  const titles = known.map((each) => each || 'production').join(', ');
+  const titles = knownNames.map((each) => each || 'production').join(', ');
   throw new Failure(
     `wrangler.toml has no environment "${name}". It has: ${titles}. \`npx sealpost init --env ${name}\` adds one.`,
   );
 }
 
-function names(): string[] {
+function environmentNames(): string[] {
   return ['', ...Object.keys(readRawConfig().env ?? {})];
 }

@@ -26,9 +26,9 @@ export function domainOf(from: string): string {
 
 /** A domain can have only one event subscription, so other environments leave it to production if that uses it. */
 export function leavesEventsToProduction(environment: Environment, domain: string): boolean {
-  const needsThem = (other: Environment): boolean =>
+  const needsEvents = (other: Environment): boolean =>
     Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
-  return environment.others().some((other) => other.isProduction && needsThem(other));
+  return environment.others().some((other) => other.isProduction && needsEvents(other));
 }
 
 export function dmarcWarning(domain: string): string {
@@ -53,9 +53,9 @@ Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in 
 }
 
 /** Describes where an app's events go, and where its signing secret is. `hasSecret` is true if this machine has it. */
-export function appSteps(environment: Environment, { name, url }: Endpoint, isKept: boolean): string {
+export function appSteps(environment: Environment, { name, url }: Endpoint, hasSecret: boolean): string {
   const part = name ? `after "${name}:"` : 'without a name';
-  const place = isKept
+  const place = hasSecret
     ? `is in ${deployedFilePath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}`
     : 'is with whoever added that endpoint';
   return `Events go to ${url ?? 'the service binding APP_WEBHOOK'}. The secret with which that app verifies them ${place}.`;

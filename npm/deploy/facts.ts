@@ -82,16 +82,17 @@ export async function readFacts(environment: Environment, account: Account, flag
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
   const queues = await api.queues(config.queues.consumers.map(({ queue }) => queue));
   const bindings = await api.bindings(config.name);
-  const readers = queues.flatMap(({ consumers = [] }) =>
+  const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),
   );
   // The Worker may have been renamed in wrangler.toml, so its last name on this machine is tried too. Older files have
   // that name only within the database's.
-  const remembered = kept.worker ?? /^the Durable Object of (\S+)/.exec(kept.database ?? '')?.[1];
+  const lastDeployedName = kept.worker ?? /^the Durable Object of (\S+)/.exec(kept.database ?? '')?.[1];
   let running: Running | undefined;
-  for (const name of new Set([...readers, config.name, remembered].flatMap((each) => each ?? []))) {
-    const bound = name === config.name ? bindings : await api.bindings(name);
-    if (bound && isSealpost(bound)) running ??= await withAdminState(runningOf(name, bound), environment, api, kept);
+  for (const name of new Set([...consumerWorkers, config.name, lastDeployedName].flatMap((each) => each ?? []))) {
+    const workerBindings = name === config.name ? bindings : await api.bindings(name);
+    if (workerBindings && isSealpost(workerBindings))
+      running ??= await withAdminState(runningOf(name, workerBindings), environment, api, kept);
   }
   const newest = running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
   const url = (running && (running.vars.PUBLIC_URL ?? kept.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
@@ -102,8 +103,11 @@ export async function readFacts(environment: Environment, account: Account, flag
   const names = queues.map((queue) => queue.queue_name);
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
   // A leftover bucket is evidence of a deleted Worker, unless another environment uses it too.
-  const isOwn = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
-  const ofBucket = { hasBucket: isOwn ? await api.hasBucket(bucket, jurisdiction) : false, bucketFault: api.fault };
+  const isBucketExclusive = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
+  const bucketFacts = {
+    hasBucket: isBucketExclusive ? await api.hasBucket(bucket, jurisdiction) : false,
+    bucketFault: api.fault,
+  };
   const app = await readAppFacts(environment, api);
   const now = Date.now();
   return {
@@ -115,7 +119,7 @@ export async function readFacts(environment: Environment, account: Account, flag
     now,
     subdomain,
     queues: names,
-    ...ofBucket,
+    ...bucketFacts,
     health,
     bindings,
     secretNames,

@@ -12,7 +12,7 @@ export interface MissingEvent {
   advice: string;
 }
 
-const VERIFIED =
+const VERIFIED_ADDRESS_ADVICE =
   "Cloudflare may send no event for a verified destination address of your account, and the free plan allows no others. Look into the recipient's mailbox, and try the events with --to and another address.";
 
 /**
@@ -31,13 +31,14 @@ export async function explainMissingEvent({ environment, from }: Deployment, rec
     // subscription.
     if (!(await api.emailSubscription(queue, domain)))
       return api.fault ? api.failUnread('its subscriptions') : unconnected;
-    if (await api.isVerifiedDestination(addressIn(recipient))) return { isExpected: true, advice: VERIFIED };
+    if (await api.isVerifiedDestination(addressIn(recipient)))
+      return { isExpected: true, advice: VERIFIED_ADDRESS_ADVICE };
     const advice = `The events of ${domain} are subscribed. See in Cloudflare's dashboard whether that subscription or the queue ${queue} is paused, or give the mail more time with --wait.`;
     return { isExpected: false, advice };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    const unread = `With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`;
-    const advice = `${VERIFIED} If none comes then either, \`${environment.command('deploy')}\` connects them.\n${unread}`;
+    const loginHint = `With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`;
+    const advice = `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.command('deploy')}\` connects them.\n${loginHint}`;
     return { isExpected: false, advice };
   }
 }

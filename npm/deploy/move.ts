@@ -63,7 +63,7 @@ export const awaitsAnyBackup = (awaited: string | undefined): boolean => awaited
 /** How a change of database is planned, by the phase of the old database. */
 const ON_CHANGE: Record<Phase, (change: Change) => DatabasePlan> = {
   empty: (change) => ({ ...newEpoch(change, NO_BACKUP), retire: change.canRetire ? {} : undefined }),
-  in_use: followAddress,
+  in_use: planAddressChange,
   closed: handOver,
   // An unfinished move or restore may be redirected: the new database then waits for the same backup.
   restoring: handOver,
@@ -80,10 +80,10 @@ export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePl
   const { environment, running, flag } = facts;
   const situation = situationOf(facts, turso);
   const phase = phaseOf(running?.state);
-  const stays = running?.database === environment.database;
+  const keepsDatabase = running?.database === environment.database;
   checkFollowsMove(facts);
   // Without a report from the Worker, a Durable Object that stays must be assumed to be in use.
-  const mayBeInUse = situation.isTargetInUse || (running?.state ? phase === 'in_use' : stays && !turso);
+  const mayBeInUse = situation.isTargetInUse || (running?.state ? phase === 'in_use' : keepsDatabase && !turso);
   if (flag === 'await-backup' && mayBeInUse)
     throw new Failure(
       '--await-backup is for a database that is lost, and this one may be in use. Nothing was uploaded. Run the command without it.',
@@ -94,7 +94,7 @@ export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePl
     return { ...plan, retire: situation.canRetire ? { force: true } : undefined };
   }
   if (!running) return planWithoutWorker(situation);
-  if (!stays || phase === 'moved') return ON_CHANGE[phase]({ ...situation, running });
+  if (!keepsDatabase || phase === 'moved') return ON_CHANGE[phase]({ ...situation, running });
   if (turso && !turso.createdAt)
     return { ...newEpoch(situation, ANY_BACKUP), loss: `${environment.database} has lost its tables` };
   // The new version inherits the wait for a backup, unless the database is seen to be open.
@@ -105,8 +105,8 @@ export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePl
 function situationOf(facts: Facts, turso: Turso | undefined): Situation {
   const { environment, running, kept, now } = facts;
   const epoch = Number(running?.vars.DATABASE_EPOCH ?? 0);
-  const remembered = kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt;
-  const isSameOrCopy = Boolean(turso?.createdAt) && turso?.createdAt === (running?.state?.createdAt ?? remembered);
+  const savedCreatedAt = kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt;
+  const isSameOrCopy = Boolean(turso?.createdAt) && turso?.createdAt === (running?.state?.createdAt ?? savedCreatedAt);
   const isOtherDatabase = running?.database !== environment.database && !isSameOrCopy;
   return {
     ...facts,
@@ -125,7 +125,7 @@ function newEpoch({ nextEpoch }: Situation, prefix: string): DatabasePlan {
 }
 
 /** A database in use cannot be replaced, but it may get another address. */
-function followAddress(change: Change): DatabasePlan {
+function planAddressChange(change: Change): DatabasePlan {
   const { isSameOrCopy, running, environment, epoch } = change;
   return isSameOrCopy && running.name === environment.config.name ? { epoch, verifiesAddress: true } : refuse(change);
 }
@@ -198,13 +198,13 @@ function refuse(change: Change): never {
 
 function explainRefusal({ environment, running: { name, database, state }, isSameOrCopy }: Change): string {
   const deploy = environment.command('deploy');
-  const where = `--env ${environment.title}`;
-  const leave = `To go on without them, run \`${deploy} --leave-mails\`: waiting mails are then never sent, suppressions are lost, and repeated requests are second mails.`;
-  const upgrade = `A Worker of a release before 0.5.0 must be upgraded before a move: put the present database back, and run \`${deploy}\` first.`;
+  const envFlag = `--env ${environment.title}`;
+  const leaveAdvice = `To go on without them, run \`${deploy} --leave-mails\`: waiting mails are then never sent, suppressions are lost, and repeated requests are second mails.`;
+  const upgradeAdvice = `A Worker of a release before 0.5.0 must be upgraded before a move: put the present database back, and run \`${deploy}\` first.`;
   if (name !== environment.config.name)
     return `wrangler.toml gives the Worker another name, and its mails are in ${database}. Nothing was uploaded.
 Put the name back: the provider's events and the links in sent mails lead to it, too.
-${leave}`;
+${leaveAdvice}`;
   if (isSameOrCopy)
     return `${environment.database} is ${database} under another address, or a copy of it. Nothing was uploaded.
 To tell which, the deployed Worker must have its database open, and respond to an admin's token in SEALPOST_OPERATOR_TOKEN.
@@ -215,19 +215,19 @@ ${copyAdvice(deploy)}`;
 If you did not mean to move, your wrangler.toml may be older than the deployment.`;
   if (!state)
     return `${change}
-The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgrade}
+The deployed version did not respond to an admin: set SEALPOST_OPERATOR_TOKEN, or wait a minute if it is new. ${upgradeAdvice}
 If its database is lost, run \`${deploy} --await-backup\`, and restore your newest backup.
-${leave}`;
-  if (state.move === undefined) return `${change}\n${upgrade}`;
+${leaveAdvice}`;
+  if (state.move === undefined) return `${change}\n${upgradeAdvice}`;
   if (state.expects)
     return `${environment.database} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`;
   if (state.isClosed)
-    return `${database} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leave}`;
+    return `${database} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.\n${leaveAdvice}`;
   return `${change} To move them, run:
-  npx sealpost backup --close --file mail.db ${where}
+  npx sealpost backup --close --file mail.db ${envFlag}
   ${deploy}
-  npx sealpost restore --file mail.db ${where}
-${leave}`;
+  npx sealpost restore --file mail.db ${envFlag}
+${leaveAdvice}`;
 }
 
 /** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
@@ -244,12 +244,12 @@ export function checkObjectStays(
   const { migrations = [], exports = {} } = environment.config;
   // Only the migrations after the last applied one will run.
   const steps = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
-  const ended = steps.flatMap(({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [
+  const removedClasses = steps.flatMap(({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [
     ...deleted,
     ...renamed.map(({ from }) => from),
   ]);
   if (
-    ended.includes(OBJECT_CLASS) ||
+    removedClasses.includes(OBJECT_CLASS) ||
     ['deleted', 'renamed', 'transferred'].includes(exports[OBJECT_CLASS]?.state ?? '')
   )
     throw new Failure(`wrangler.toml deletes or renames the class ${OBJECT_CLASS}, and with it the mails of ${environment.title}. Nothing was uploaded.

@@ -49,10 +49,10 @@ export interface Plan extends AppPlan {
 }
 
 /** `settingsWith` reads the project's settings with these secrets. */
-export function makePlan(read: Facts, settingsWith: (secrets: Record<string, string>) => Settings): Plan {
-  checkWorkerIsOurs(read);
+export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<string, string>) => Settings): Plan {
+  checkWorkerIsOurs(initialFacts);
   // After a rollback, the mails may be in the database of a newer version than the deployed one.
-  const facts = { ...read, running: versionWithMails(read) };
+  const facts = { ...initialFacts, running: versionWithMails(initialFacts) };
   const { environment, running, shell, turso, health } = facts;
   checkSubdomain(environment, facts.subdomain);
   const app = planApp(facts);
@@ -99,27 +99,27 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
 function checkWorkerIsOurs({ environment, shell, bindings, secretNames, running, kept, isAddressNew }: Facts): void {
   const { name } = environment.config;
-  const forced = shell.WRANGLER_CI_OVERRIDE_NAME;
-  if (forced && forced !== name)
-    throw new Failure(`This build belongs to the Worker ${forced} (WRANGLER_CI_OVERRIDE_NAME), and wrangler would replace that with ${name}. Nothing was uploaded.
+  const ciWorkerName = shell.WRANGLER_CI_OVERRIDE_NAME;
+  if (ciWorkerName && ciWorkerName !== name)
+    throw new Failure(`This build belongs to the Worker ${ciWorkerName} (WRANGLER_CI_OVERRIDE_NAME), and wrangler would replace that with ${name}. Nothing was uploaded.
 Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci.md says how.`);
   // Workers Builds and `wrangler secret put` make an empty Worker before the first upload.
   const isPrepared =
-    (forced || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
+    (ciWorkerName || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
   const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
   const differs = (variable: string): boolean => running?.vars[variable] !== environment.variable(variable)?.trim();
   // The Worker is provably ours if it has accepted our admin token (`state`), or this machine has deployed it.
   // Otherwise, another queue name or a project without an address yet suggests a clash of names.
-  const isProved = running?.state || (kept.operatorToken && kept.workerUrl);
-  if (!isForeign && (!running || isProved || !(differs('QUEUE_NAME') || (isAddressNew && !forced)))) return;
+  const isProvablyOurs = running?.state || (kept.operatorToken && kept.workerUrl);
+  if (!isForeign && (!running || isProvablyOurs || !(differs('QUEUE_NAME') || (isAddressNew && !ciWorkerName)))) return;
   const other = isForeign ? name : running?.name;
   const clash = other === name ? 'would replace it' : `would take its queue ${environment.variable('QUEUE_NAME')}`;
-  const same = isForeign
+  const remedy = isForeign
     ? 'It is no Sealpost. If it is an empty Worker that you made for this project, delete it.'
     : `If it is the same project, set PUBLIC_URL and QUEUE_NAME under [${environment.table('vars')}] as that Worker has them, or pass an admin's token in SEALPOST_OPERATOR_TOKEN.`;
   throw new Failure(`Your Cloudflare account has a Worker ${other} already, and this project ${clash}. Nothing was uploaded.
 If this is another project, give the Worker (\`name\`), its queues and its bucket other names in wrangler.toml.
-${same}`);
+${remedy}`);
 }
 
 /** Fails if stored mails would lose access to their attachments in R2. Returns whether they may have any. */
@@ -128,12 +128,12 @@ function checkFilesStay(
   turso: Turso | undefined,
   { awaited }: DatabasePlan,
 ): boolean {
-  const stays = running?.database === environment.database;
-  const ofRunning = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
+  const keepsDatabase = running?.database === environment.database;
+  const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
   // The running version's files count if its Durable Object stays, or if its mails are not being given up.
-  if (!turso?.hasFiles && !(ofRunning && (stays ? !turso : !flag))) return false;
+  if (!turso?.hasFiles && !(runningHasFiles && (keepsDatabase ? !turso : !flag))) return false;
   const again = `run \`${environment.command('deploy')}\` again`;
-  const present = running?.filesAt ?? kept.filesAt;
+  const currentLocation = running?.filesAt ?? kept.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
   if (!environment.bucket)
     throw new Failure(
@@ -141,14 +141,14 @@ function checkFilesStay(
     );
   // The location may change if the user has copied the files, or if a restore will bring them along.
   if (
-    !present ||
-    present === environment.filesAt ||
-    kept.filesCopied === `${present} to ${environment.filesAt}` ||
-    (!stays && awaitsBackup(awaited))
+    !currentLocation ||
+    currentLocation === environment.filesAt ||
+    kept.filesCopied === `${currentLocation} to ${environment.filesAt}` ||
+    (!keepsDatabase && awaitsBackup(awaited))
   )
     return true;
-  throw new Failure(`Mails in the database have files in ${present}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
-Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${present} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
+  throw new Failure(`Mails in the database have files in ${currentLocation}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
+Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${currentLocation} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
 }
 
 /** If there are or will be mails that depend on earlier secrets, returns a sentence that explains why. */
@@ -172,7 +172,7 @@ function namesFrom({ origins }: SecretPlan, origin: string): string {
     .join(', ');
 }
 
-const joined = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
+const joinClauses = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
 
 /** The names of the bindings that must wait for their app, and the names of those apps' Workers. */
 const namesOfDeferred = (deferred: AppPlan['deferred']): string[] =>
@@ -189,12 +189,13 @@ function describeUpload({ environment, running }: Facts, terms: DatabasePlan, de
       !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
   );
   const region = addedPlacement(environment)?.region;
-  const [unbound, missing] = namesOfDeferred(deferred);
-  return joined([
+  const [deferredBindings, missingWorkers] = namesOfDeferred(deferred);
+  return joinClauses([
     `upload the Worker ${config.name}, with its mails in ${database}`,
     bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
     region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
-    unbound && `without the binding ${unbound}, since there is no Worker ${missing} yet: its events wait`,
+    deferredBindings &&
+      `without the binding ${deferredBindings}, since there is no Worker ${missingWorkers} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
     awaitsBackup(terms.awaited) &&
       terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
@@ -220,14 +221,16 @@ function stepsOf(
     file: `from ${deployedFilePath(environment)}`,
     generated: 'newly generated',
   };
-  const given = Object.entries(origins).map(
+  const secretsByOrigin = Object.entries(origins).map(
     ([origin, how]) => namesFrom(secrets, origin) && `${namesFrom(secrets, origin)} ${how}`,
   );
   const replaced = secretNames
     .filter((name) => secrets.origins[name] && secrets.origins[name] !== 'generated')
     .join(', ');
-  const lacking = config.queues.consumers.flatMap(({ queue }) => (queues.includes(queue) ? [] : queue)).join(', ');
-  const [unbound, missing] = namesOfDeferred(deferred);
+  const missingQueues = config.queues.consumers
+    .flatMap(({ queue }) => (queues.includes(queue) ? [] : queue))
+    .join(', ');
+  const [deferredBindings, missingWorkers] = namesOfDeferred(deferred);
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // If the database was wiped, creating its tables before the upload would let the running version accept mail.
   const migratesLast = running?.database === database && awaitsBackup(terms.awaited);
@@ -245,18 +248,21 @@ function stepsOf(
     ['migrate', !migratesLast && migrate],
     [
       'secrets',
-      joined(given)
-        ? `give the Worker ${joined([...given, replaced && `this replaces its ${replaced}`])}`
+      joinClauses(secretsByOrigin)
+        ? `give the Worker ${joinClauses([...secretsByOrigin, replaced && `this replaces its ${replaced}`])}`
         : "keep the Worker's secrets",
     ],
     ['reserve', isFirst && !isReservation(bindings) && `reserve the name ${config.name} with an empty Worker`],
-    ['queues', lacking && `create the queues ${lacking}`],
+    ['queues', missingQueues && `create the queues ${missingQueues}`],
     ['retire', terms.retire && `close ${running?.database} to this and all earlier versions`],
     ['upload', describeUpload(facts, terms, deferred)],
     ['migrate', migratesLast && migrate],
     ['events', "connect the providers' events, unless they are connected"],
     ['app', due && `${verbs[due.how]} the app ${due.worker}, which ${due.why}`],
-    ['bind', unbound && `upload ${config.name} again, with ${unbound}, once ${missing} exists`],
+    [
+      'bind',
+      deferredBindings && `upload ${config.name} again, with ${deferredBindings}, once ${missingWorkers} exists`,
+    ],
     [
       'retry',
       // A variable with a binding's name is the stand-in that an earlier upload left for a deferred binding.

@@ -40,7 +40,7 @@ interface Webhook {
   signing_secret: string;
 }
 
-const webhooksOf = (environment: Environment): string =>
+const webhooksApiUrl = (environment: Environment): string =>
   `${environment.variable('PROVIDER_URL')?.trim().replace(/\/+$/, '')}/webhooks`;
 
 const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
@@ -48,73 +48,89 @@ const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/
 /** Finds or creates Resend's webhook, and adds its signing secret to the upload. This needs a key with full access. */
 export async function connectResend({ environment, secrets, running, url: workerUrl }: Deploying): Promise<void> {
   // A webhook that was added by hand points at the running version. Recording that lets `moveResend` notice a change.
-  const former = running?.vars.PUBLIC_URL?.replace(/\/+$/, '');
-  if (former && secrets.has('WEBHOOK_SECRETS')) secrets.kept.webhookEndpoint ??= resendEndpoint(former);
+  const previousUrl = running?.vars.PUBLIC_URL?.replace(/\/+$/, '');
+  if (previousUrl && secrets.has('WEBHOOK_SECRETS')) secrets.kept.webhookEndpoint ??= resendEndpoint(previousUrl);
   if (secrets.has('WEBHOOK_SECRETS')) return;
-  const url = webhooksOf(environment);
+  const url = webhooksApiUrl(environment);
   const endpoint = resendEndpoint(workerUrl);
   for (const key of [secrets.kept.RESEND_API_KEY, secrets.kept.RESEND_ACCOUNT_KEY]) {
     const listed = key ? await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key) : undefined;
     if (listed?.status !== 200) continue;
     // An interrupted deployment may have created the webhook already.
-    const known = listed.body.data?.find((webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled');
-    const { body } = await (known
-      ? requestJson<Webhook>(`${url}/${known.id}`, key)
+    const existingWebhook = listed.body.data?.find(
+      (webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled',
+    );
+    const { body } = await (existingWebhook
+      ? requestJson<Webhook>(`${url}/${existingWebhook.id}`, key)
       : requestJson<Webhook>(url, key, { endpoint, events: RESEND_EVENTS }));
     // After any failure the secret stays unset, and `moveResend` then returns the manual instructions.
     if (!body.signing_secret) return;
-    const lacking = known ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
+    const missingEvents = existingWebhook ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
     if (
-      lacking.length > 0 &&
-      (await requestJson(`${url}/${known?.id}`, key, { events: [...(body.events ?? []), ...lacking] }, 'PATCH'))
-        .status !== 200
+      missingEvents.length > 0 &&
+      (
+        await requestJson(
+          `${url}/${existingWebhook?.id}`,
+          key,
+          { events: [...(body.events ?? []), ...missingEvents] },
+          'PATCH',
+        )
+      ).status !== 200
     )
       return;
     // An existing webhook may be another deployment's, if PUBLIC_URL is wrong. Omitting its id keeps us from moving it.
     Object.assign(secrets.kept, {
       WEBHOOK_SECRETS: body.signing_secret,
-      webhookId: known ? undefined : body.id,
+      webhookId: existingWebhook ? undefined : body.id,
       webhookEndpoint: endpoint,
     });
     secrets.upload.WEBHOOK_SECRETS = body.signing_secret;
-    const added = lacking.length > 0 ? `, and now also has ${lacking.join(', ')}` : '';
-    return sayPart('events', `Resend's webhook to ${endpoint} ${known ? 'is there' : 'was made'}${added}`);
+    const added = missingEvents.length > 0 ? `, and now also has ${missingEvents.join(', ')}` : '';
+    return sayPart('events', `Resend's webhook to ${endpoint} ${existingWebhook ? 'is there' : 'was made'}${added}`);
   }
 }
 
 /** Points Resend's webhook at the Worker's new address. Returns instructions if the user has to act. */
 export async function moveResend({ environment, secrets, url: workerUrl }: Deploying): Promise<string | undefined> {
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
-  const { webhookId: id, webhookEndpoint: former, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.kept;
+  const { webhookId: id, webhookEndpoint: previousUrl, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.kept;
   const endpoint = resendEndpoint(workerUrl);
-  if (!former || former === endpoint) return undefined;
+  if (!previousUrl || previousUrl === endpoint) return undefined;
   let isMoved = false;
   for (const key of [RESEND_API_KEY, RESEND_ACCOUNT_KEY]) {
     if (id && key)
-      isMoved ||= (await requestJson(`${webhooksOf(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
+      isMoved ||=
+        (await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
   }
   secrets.kept.webhookEndpoint = endpoint;
   writeDeployedFile(environment, secrets.kept);
   if (!isMoved)
-    return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${former} must now lead to\n  ${endpoint}`;
+    return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${previousUrl} must now lead to\n  ${endpoint}`;
   sayPart('events', `Resend's webhook now leads to ${endpoint}`);
   return undefined;
 }
 
 /** Offers to enable sending from a domain. Returns whether it is enabled, or undefined if that cannot be read. */
-async function onboard(account: Account, zoneId: string | undefined, domain: string): Promise<boolean | undefined> {
+async function offerToEnableSending(
+  account: Account,
+  zoneId: string | undefined,
+  domain: string,
+): Promise<boolean | undefined> {
   const api = await account.api();
   let state = zoneId ? await api.sendingDomain(zoneId, domain) : undefined;
-  let sends = state?.sends;
-  if (sends === false && (await agrees(`Let Cloudflare Email Service send from ${domain}? ${dmarcWarning(domain)}`))) {
-    sends = await account.succeeds(['email', 'sending', 'enable', domain]);
+  let canSend = state?.sends;
+  if (
+    canSend === false &&
+    (await agrees(`Let Cloudflare Email Service send from ${domain}? ${dmarcWarning(domain)}`))
+  ) {
+    canSend = await account.succeeds(['email', 'sending', 'enable', domain]);
     state = await api.sendingDomain(zoneId ?? '', domain);
   }
-  const previews = `Cloudflare keeps a readable copy of each mail from ${domain} for about seven days, sign-in codes included. Turn off "Email preview" for that domain in its dashboard`;
-  if (state?.keepsPreviews) sayPart('warning', previews);
+  const previewWarning = `Cloudflare keeps a readable copy of each mail from ${domain} for about seven days, sign-in codes included. Turn off "Email preview" for that domain in its dashboard`;
+  if (state?.keepsPreviews) sayPart('warning', previewWarning);
   if (api.fault)
     sayPart('warning', `Cloudflare did not say whether ${domain} may send, or has "Email preview" on (${api.fault})`);
-  return sends;
+  return canSend;
 }
 
 /** Subscribes to the events of Cloudflare Email Service. Returns instructions if the user has to act. */
@@ -127,20 +143,21 @@ export async function connectCloudflare({
   const domain = domainOf(from);
   const api = await account.api();
   const zoneId = await api.zoneOf(domain);
-  const sends = await onboard(account, zoneId, domain);
+  const canSend = await offerToEnableSending(account, zoneId, domain);
   if (!queue || leavesEventsToProduction(environment, domain)) return cloudflareSteps(environment, from, zoneId);
   const { jurisdiction } = environment;
-  const outside = `the queue ${queue} holds addresses and subjects, and is not in the jurisdiction ${jurisdiction}. Only a new queue can be: name one in EVENTS_QUEUE_NAME and its consumer, deploy, and move the domain's event subscription to it`;
-  if (jurisdiction && (await api.queues([queue]))[0]?.jurisdiction !== jurisdiction) sayPart('warning', outside);
+  const jurisdictionWarning = `the queue ${queue} holds addresses and subjects, and is not in the jurisdiction ${jurisdiction}. Only a new queue can be: name one in EVENTS_QUEUE_NAME and its consumer, deploy, and move the domain's event subscription to it`;
+  if (jurisdiction && (await api.queues([queue]))[0]?.jurisdiction !== jurisdiction)
+    sayPart('warning', jurisdictionWarning);
   // A domain can have only one subscription, so production takes it over from any other environment.
   for (const other of environment.isProduction ? environment.others() : []) {
-    const theirs = other.variable('EVENTS_QUEUE_NAME')?.trim();
-    const id = theirs && (await api.emailSubscription(theirs, domain));
+    const otherQueue = other.variable('EVENTS_QUEUE_NAME')?.trim();
+    const id = otherQueue && (await api.emailSubscription(otherQueue, domain));
     if (!id) continue;
-    const remove = ['queues', 'subscription', 'delete', theirs, '--id', id, '--force'];
+    const remove = ['queues', 'subscription', 'delete', otherQueue, '--id', id, '--force'];
     await api.redirect(id, queue);
     // If the redirect did not work, delete the subscription. A new one is created below.
-    if ((await api.emailSubscription(theirs, domain)) && !(await account.succeeds(remove)))
+    if ((await api.emailSubscription(otherQueue, domain)) && !(await account.succeeds(remove)))
       return `${other.title} has the events of ${domain}. Run this, and deploy again:\n  ${environment.wrangler(remove.join(' '))}`;
     sayPart('events', `those of ${domain} no longer go to ${other.title}: give it a sender at a subdomain of its own`);
   }
@@ -159,7 +176,7 @@ export async function connectCloudflare({
       return cloudflareSteps(environment, from, zoneId);
     sayPart('events', `those of ${domain} come through ${queue}`);
   }
-  return sends === false ? sendingStep(environment, domain) : undefined;
+  return canSend === false ? sendingStep(environment, domain) : undefined;
 }
 
 /** Asks a yes-or-no question. Returns false without a terminal. */

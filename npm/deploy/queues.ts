@@ -16,21 +16,22 @@ const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 
 
 /** Creates the queues that are missing. */
 export async function createQueues(account: Account, environment: Environment, existing: string[]): Promise<void> {
-  let isFree = false;
+  let isFreePlan = false;
   for (const { queue } of environment.config.queues.consumers) {
     if (existing.includes(queue)) continue;
     // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
-    const place = queue === environment.variable('EVENTS_QUEUE_NAME')?.trim() ? environment.jurisdiction : undefined;
+    const jurisdiction =
+      queue === environment.variable('EVENTS_QUEUE_NAME')?.trim() ? environment.jurisdiction : undefined;
     // With `mayBeTooLong`, `createQueue` returns false if Cloudflare refuses the settings.
-    const showsFree: boolean =
-      !isFree && !(await account.createQueue(queue, RETENTION_S.paid, place, { mayBeTooLong: true }));
-    isFree ||= showsFree;
+    const justDetectedFreePlan: boolean =
+      !isFreePlan && !(await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true }));
+    isFreePlan ||= justDetectedFreePlan;
     // The limits are lowered first, because after a crash the next run would find the queue and not detect the plan.
-    if (showsFree && !place) fitFreePlan(environment);
-    if (isFree) await account.createQueue(queue, RETENTION_S.free, place);
+    if (justDetectedFreePlan && !jurisdiction) fitFreePlan(environment);
+    if (isFreePlan) await account.createQueue(queue, RETENTION_S.free, jurisdiction);
     // Only now is it certain that Cloudflare refused the retention, and not the jurisdiction.
-    if (showsFree && place) fitFreePlan(environment);
-    sayPart('queue', `${queue} was made${place ? ` in the jurisdiction ${place}` : ''}`);
+    if (justDetectedFreePlan && jurisdiction) fitFreePlan(environment);
+    sayPart('queue', `${queue} was made${jurisdiction ? ` in the jurisdiction ${jurisdiction}` : ''}`);
   }
 }
 

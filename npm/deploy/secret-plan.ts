@@ -85,8 +85,8 @@ export class SecretPlan {
   addHashSecrets(earlierMails: string | undefined): void {
     const { environment, shell, kept } = this.#facts;
     // Each secret's name at Cloudflare, and its key in the file.
-    const both = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
-    for (const [name, key] of both.filter(([each]) => !this.has(each))) {
+    const hashSecrets = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
+    for (const [name, key] of hashSecrets.filter(([each]) => !this.has(each))) {
       if (earlierMails && !shell[name] && !kept[key])
         throw new Failure(`${earlierMails}
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
@@ -107,11 +107,11 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
   checkHashSecrets({ keyIds = [], recipient }: Turso): void {
     const { environment, running, flag } = this.#facts;
     const { KEY_SECRETS: keys, RECIPIENT_SECRET: secret } = this.upload;
-    const lacking = keyIds.filter((id) => keys?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
-    const isOther = secret && recipient && recipientHash(secret, recipient.address) !== recipient.hash;
+    const missingKeyIds = keyIds.filter((id) => keys?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
+    const recipientHashDiffers = secret && recipient && recipientHash(secret, recipient.address) !== recipient.hash;
     const faults = [
-      lacking.length > 0 && `${lacking.join(' and ')}, which this KEY_SECRETS lacks`,
-      isOther && 'another RECIPIENT_SECRET',
+      missingKeyIds.length > 0 && `${missingKeyIds.join(' and ')}, which this KEY_SECRETS lacks`,
+      recipientHashDiffers && 'another RECIPIENT_SECRET',
     ].filter(Boolean);
     const fault =
       faults.length > 0 && `newest mail in ${environment.database} was recorded with ${faults.join(', and with ')}`;
@@ -122,18 +122,18 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
 If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
     // Of KEY_SECRETS, only the ids were compared. Secrets stored at Cloudflare beforehand cannot be read at all.
-    const unproved = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET']
+    const untestedNames = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET']
       .filter(Boolean)
       .join(' and ');
-    if (fault || unproved)
+    if (fault || untestedNames)
       this.warnings.push(
-        `the ${fault || `mails in ${environment.database} cannot confirm the value of ${unproved}`}. ${harm}`,
+        `the ${fault || `mails in ${environment.database} cannot confirm the value of ${untestedNames}`}. ${harm}`,
       );
   }
 
-  /** Adds a secret to the upload, and to the file under `key`. `given` is its value in the environment, if any. */
-  #set(name: string, value: string, key = name, given = this.#facts.shell[name]): void {
-    this.origins[name] = value === given ? 'shell' : value === this.kept[key] ? 'file' : 'generated';
+  /** Adds a secret to the upload, and to the file under `key`. `shellValue` is its value in the environment, if any. */
+  #set(name: string, value: string, key = name, shellValue = this.#facts.shell[name]): void {
+    this.origins[name] = value === shellValue ? 'shell' : value === this.kept[key] ? 'file' : 'generated';
     this.upload[name] = value;
     this.kept[key] = value;
   }
@@ -192,28 +192,36 @@ If they are lost, or you have retired that secret since, \`${environment.command
   #addSigningSecrets(): void {
     const { environment, shell, kept, running } = this.#facts;
     const { endpoints } = environment;
-    const given = shell[APP_WEBHOOK];
-    if (!given && endpoints.length === 0) return;
+    const passedList = shell[APP_WEBHOOK];
+    if (!passedList && endpoints.length === 0) return;
     // An upload inherits the newest version's secrets, so the hash of an older version proves nothing.
-    const hash = running?.isNewest ? running.state?.appWebhookSha256 : undefined;
-    const known = given ?? kept[APP_WEBHOOK];
+    const deployedHash = running?.isNewest ? running.state?.appWebhookSha256 : undefined;
+    const localList = passedList ?? kept[APP_WEBHOOK];
     // The file's list may have changed since its last upload, whose hash the file also has.
-    const isConfirmed = known && hash && (hash === sha256(known) || (!given && hash === kept.appWebhookSha256));
+    const isConfirmed =
+      localList &&
+      deployedHash &&
+      (deployedHash === sha256(localList) || (!passedList && deployedHash === kept.appWebhookSha256));
     const isCurrent = !this.has(APP_WEBHOOK) || Boolean(isConfirmed);
     // `withSecrets` generates an entry for each endpoint that has none.
-    const list = withSecrets(endpoints, known);
-    const served = endpoints.filter(({ name }) => running?.endpoints.includes(name));
+    const completeList = withSecrets(endpoints, localList);
+    const deployedEndpoints = endpoints.filter(({ name }) => running?.endpoints.includes(name));
     // A passed list that would need new entries for webhooks which are already deployed is incomplete.
-    if (given && !isCurrent && withSecrets(served, given) !== given)
+    if (passedList && !isCurrent && withSecrets(deployedEndpoints, passedList) !== passedList)
       throw new Failure(
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
       );
-    this.hasSigningSecrets = Boolean(given) || isCurrent;
-    if (this.hasSigningSecrets && list && (given || !this.has(APP_WEBHOOK) || sha256(list) !== hash))
-      this.#set(APP_WEBHOOK, list);
+    this.hasSigningSecrets = Boolean(passedList) || isCurrent;
+    if (
+      this.hasSigningSecrets &&
+      completeList &&
+      (passedList || !this.has(APP_WEBHOOK) || sha256(completeList) !== deployedHash)
+    )
+      this.#set(APP_WEBHOOK, completeList);
     if (
       !this.hasSigningSecrets &&
-      (served.length < endpoints.length || (known && sha256(list) !== (hash ?? kept.appWebhookSha256)))
+      (deployedEndpoints.length < endpoints.length ||
+        (localList && sha256(completeList) !== (deployedHash ?? kept.appWebhookSha256)))
     )
       this.warnings.push(
         `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`,
@@ -227,20 +235,20 @@ If they are lost, or you have retired that secret since, \`${environment.command
     const key = `${kind}Token`;
     if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(`${stem}S`)) return;
     // Only CI may supply the token, because a developer's shell may hold that of another deployment.
-    const given = isCi(shell) ? shell[`SEALPOST_${stem}`] : undefined;
+    const shellValue = isCi(shell) ? shell[`SEALPOST_${stem}`] : undefined;
     if (
-      given &&
-      (given.length < SECRET_BYTES ||
-        /[^!-~]/.test(given) ||
+      shellValue &&
+      (shellValue.length < SECRET_BYTES ||
+        /[^!-~]/.test(shellValue) ||
         shell.SEALPOST_PRODUCER_TOKEN === shell.SEALPOST_OPERATOR_TOKEN)
     )
       throw new Failure(
         `SEALPOST_${stem} must be ${SECRET_BYTES} or more random characters without a space, and not the other token. Nothing was uploaded.`,
       );
-    const token = given ?? kept[key] ?? (!isWorkersBuilds(shell) && `${kind}_${random('base64url')}`);
+    const token = shellValue ?? kept[key] ?? (!isWorkersBuilds(shell) && `${kind}_${random('base64url')}`);
     if (!token) return;
     // The file gets the token itself. The upload's value is then replaced by its hash, under the name `app` for an app.
-    this.#set(`${stem}S`, token, key, given);
+    this.#set(`${stem}S`, token, key, shellValue);
     this.upload[`${stem}S`] = `${kind === 'producer' ? 'app:' : ''}${sha256(token)}`;
   }
 }

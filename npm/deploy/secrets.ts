@@ -28,21 +28,21 @@ export function readDeployedFile(environment: Environment): DeployedFile {
   }
 }
 
-export function writeDeployedFile(environment: Environment, kept: DeployedFile): void {
+export function writeDeployedFile(environment: Environment, deployedFile: DeployedFile): void {
   mkdirSync(stackHome, { recursive: true, mode: 0o700 });
-  writeFileSync(deployedFilePath(environment), `${JSON.stringify(kept, null, 2)}\n`, { mode: 0o600 });
+  writeFileSync(deployedFilePath(environment), `${JSON.stringify(deployedFile, null, 2)}\n`, { mode: 0o600 });
 }
 
 /** The tokens to try for an admin's request. Both are tried, because a colleague may have revoked the saved one. */
-export function adminTokens(kept: DeployedFile): string[] {
-  return [kept.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
+export function adminTokens(deployedFile: DeployedFile): string[] {
+  return [deployedFile.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
 }
 
 /** Asks for a secret without showing it. */
 export async function promptForSecret(question: string): Promise<string> {
   process.stdout.write(question);
-  const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const lines = createInterface({ input: process.stdin, output: unseen, terminal: true });
+  const mutedOutput = new Writable({ write: (_chunk, _encoding, done) => done() });
+  const lines = createInterface({ input: process.stdin, output: mutedOutput, terminal: true });
   const answer = (await lines.question('')).trim();
   lines.close();
   say('');

@@ -15,14 +15,14 @@ export function sesSteps(environment: Environment, workerUrl: string, from: stri
   const [region, topic, givenSet] = ['SES_REGION', 'SES_TOPIC_ARN', 'SES_CONFIGURATION_SET'].map((name) =>
     environment.variable(name)?.trim(),
   );
-  const subscribe = (arn: string, at = region): string =>
-    `  aws sns subscribe --region ${at} --topic-arn ${arn} --protocol https --notification-endpoint ${workerUrl}/v1/receipts/ses --attributes '${JSON.stringify({ DeliveryPolicy: JSON.stringify(RETRIES) })}'`;
+  const subscribe = (arn: string, topicRegion = region): string =>
+    `  aws sns subscribe --region ${topicRegion} --topic-arn ${arn} --protocol https --notification-endpoint ${workerUrl}/v1/receipts/ses --attributes '${JSON.stringify({ DeliveryPolicy: JSON.stringify(RETRIES) })}'`;
   if (topic) {
-    const unset = givenSet
+    const missingSetNotice = givenSet
       ? ''
       : "\nSES_CONFIGURATION_SET is not set, so events come only if your sender's identity has a default set that leads to this topic.";
     // The region is the fourth field of `arn:aws:sns:REGION:…`.
-    return `Subscribe the Worker to SES's events, unless you have done so for this address. It confirms by itself:\n${subscribe(topic, topic.split(':')[3])}${unset}`;
+    return `Subscribe the Worker to SES's events, unless you have done so for this address. It confirms by itself:\n${subscribe(topic, topic.split(':')[3])}${missingSetNotice}`;
   }
   const { name } = environment.config;
   const set = givenSet || name;

@@ -41,24 +41,24 @@ export function checkPlaceholders(environment: Environment): void {
       'who the mails are from, at a domain that your provider has verified, such as at https://resend.com/domains or under Email Sending in the Cloudflare dashboard',
     SES_REGION: 'the AWS region in which SES has verified your sender, such as eu-west-1',
   };
-  const open = Object.keys(vars).filter(
+  const unfilledNames = Object.keys(vars).filter(
     (variable) => variable !== 'PUBLIC_URL' && environment.variable(variable)?.includes(PLACEHOLDER),
   );
-  if (open.length > 0)
+  if (unfilledNames.length > 0)
     throw refusal(
       environment,
-      open.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`),
+      unfilledNames.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`),
     );
 }
 
 /** Fails where a password is a variable, which wrangler prints and Cloudflare's dashboard shows. */
 export function checkNoneIsPlain(environment: Environment): void {
-  const plain = Object.values(NEEDS).flatMap(({ neverPlain = [] }) =>
+  const exposedSecrets = Object.values(NEEDS).flatMap(({ neverPlain = [] }) =>
     neverPlain.filter((name) => environment.variable(name) !== undefined),
   );
   const fault = (name: string): string =>
     `${name} is a secret: remove it, and pass it to the command as an environment variable. If it was committed, change it`;
-  if (plain.length > 0) throw refusal(environment, plain.map(fault));
+  if (exposedSecrets.length > 0) throw refusal(environment, exposedSecrets.map(fault));
 }
 
 /**
@@ -78,10 +78,10 @@ export function readSettings(
   ].flat();
   // Null marks a setting that exists as a secret, with an unknown value. Until the secrets are listed, MAIL_FROM may be
   // one.
-  const hidden = (deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: null };
+  const secretSender = (deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: null };
   // The parser only checks that a binding exists, so its name serves as its value.
-  const given = { ...hidden, ...Object.fromEntries(bindings.map((name) => [name, name])), ...vars, ...secrets };
-  const { settings, fault } = checkSettings(given, compileProject().families);
+  const values = { ...secretSender, ...Object.fromEntries(bindings.map((name) => [name, name])), ...vars, ...secrets };
+  const { settings, fault } = checkSettings(values, compileProject().families);
   const warnings = unreadSettings(environment.name, deployed);
   if (fault && fault.setting in secrets) throw new Failure(`${fault.message}. Nothing was uploaded.`);
   const lacksBinding = `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"`;
@@ -94,12 +94,12 @@ export function readSettings(
         : fault.message + hiddenIn({ lineText: environment.variable(fault.setting) }),
       ...warnings,
     ]);
-  const read = settings as Settings;
+  const parsedSettings = settings as Settings;
   const needsAccountKey = parseSettings(vars).apps.some(({ resend }) => resend.length > 0);
   return {
-    ...read,
-    from: read.from || UNKNOWN_SENDER,
-    team: read.team || UNKNOWN_SENDER,
+    ...parsedSettings,
+    from: parsedSettings.from || UNKNOWN_SENDER,
+    team: parsedSettings.team || UNKNOWN_SENDER,
     needsAccountKey,
     warnings: [...warnings, ...freePlanWarnings(environment)],
   };
@@ -125,11 +125,11 @@ export function rulesFault(rules: string): string | undefined {
   // In PRODUCER_RULES these would begin the rules of another app.
   if (/[;\n]/.test(rules))
     return "must be like 'mails=own families=a,b senders=shop.example per_day=5000 resend=contacts', on one line and without a semicolon";
-  const known = compileProject().families.map(({ name }: { name: string }) => name);
-  const unknown = apps[0]?.families?.find((name) => !known.includes(name));
-  return unknown === undefined
+  const familyNames = compileProject().families.map(({ name }: { name: string }) => name);
+  const unknownFamily = apps[0]?.families?.find((name) => !familyNames.includes(name));
+  return unknownFamily === undefined
     ? (faults[0]?.rule ?? undefined)
-    : `names a family that families.toml does not have: "${unknown}"`;
+    : `names a family that families.toml does not have: "${unknownFamily}"`;
 }
 
 /** Fails if the Worker would start but send no mail, or would share resources with another environment. */

@@ -115,17 +115,20 @@ ${copyAdvice(environment.command('deploy'))}`);
       throw error;
     });
     deploying.url ||= `https://${hosts[0]}`;
-    const list = secrets.hasSigningSecrets && secrets.kept.APP_WEBHOOK_SECRETS;
-    const noted = {
+    const signingSecrets = secrets.hasSigningSecrets && secrets.kept.APP_WEBHOOK_SECRETS;
+    const deploymentNotes = {
       workerUrl: deploying.url,
       worker: environment.config.name,
       filesAt: environment.filesAt,
       database: environment.database,
     };
-    writeDeployedFile(environment, Object.assign(secrets.kept, noted, list && { appWebhookSha256: sha256(list) }));
+    writeDeployedFile(
+      environment,
+      Object.assign(secrets.kept, deploymentNotes, signingSecrets && { appWebhookSha256: sha256(signingSecrets) }),
+    );
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     // Wait for the new version to respond, whatever problems it reports.
-    await until(deploying, () => undefined);
+    await pollHealth(deploying, () => undefined);
     // If this upload starts without the earlier mails, its database may still be closed from an earlier use. The Worker
     // reopens it only if it is empty.
     if (terms.awaited && !awaitsBackup(terms.awaited) && terms.awaited !== running?.vars.AWAITED_BACKUP)
@@ -153,23 +156,23 @@ ${copyAdvice(environment.command('deploy'))}`);
   async bind(deploying) {
     const { environment, account, terms, due, deferred } = deploying;
     const api = await account.api();
-    const again = environment.command('deploy');
+    const deployCommand = environment.command('deploy');
     for (const { binding, service } of deferred) {
       if (await api.deployed(service)) continue;
       const remedy =
         due?.worker === service ? howToDeploy(due) : 'Deploy that app, or correct its name in wrangler.toml.';
       throw new Failure(
-        `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${remedy} Then run:\n  ${again}`,
+        `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${remedy} Then run:\n  ${deployCommand}`,
       );
     }
     if (
       (await api.bindings(environment.config.name))?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id
     )
-      throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${again}\` again.`);
+      throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${deployCommand}\` again.`);
     deploying.id = randomUUID();
     await uploadWithBucket(account, environment, { vars: variablesOf(terms, deploying.id) }, deploying.hasFiles);
     sayPart('worker', `uploaded with ${deferred.map(({ binding }) => binding).join(', ')}`);
-    await until(deploying, () => undefined);
+    await pollHealth(deploying, () => undefined);
   },
 
   // Retries the events that the Worker gave up after a day. If this is skipped, an alarm asks an operator to do it.
@@ -190,8 +193,8 @@ async function requireUnchanged(deploying: Deploying): Promise<void> {
 }
 
 async function isUnchangedSincePlan({ account, environment, bindings }: Deploying): Promise<boolean> {
-  const shown = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());
-  return shown(await (await account.api()).bindings(environment.config.name)) === shown(bindings);
+  const serialize = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());
+  return serialize(await (await account.api()).bindings(environment.config.name)) === serialize(bindings);
 }
 
 /** Waits until `/health` reports no fatal problem beyond those that the plan expects. Returns all its problems. */
@@ -202,26 +205,26 @@ export async function untilItWorks(deploying: Deploying): Promise<string[]> {
     // Cloudflare's CI generates no tokens, so no app may have one yet.
     isWorkersBuilds(shell) ? 'producer_door_closed' : '',
   ];
-  const { troubles = [] } = await until(deploying, (health) => faultOf(url, health, ...expected));
+  const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, ...expected));
   return troubles;
 }
 
 /** Polls until the uploaded version responds and `faultIn` finds nothing. The previous one may respond for a while. */
-async function until(
+async function pollHealth(
   { environment, url, id, waitMs }: Deploying,
   faultIn: (health: JsonResponse<Health>) => string | undefined,
 ): Promise<Partial<Health>> {
-  const another = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
+  const otherVersionFault = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
   for (let deadline = Date.now() + waitMs, attempts = 0; ; attempts += 1) {
     const health = await requestJson<Health>(`${url}/health`);
     const isOurs = health.body.deployment === id;
-    const isNew =
+    const dnsHint =
       health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '';
     const fault = isOurs
       ? faultIn(health)
       : health.body.troubles
-        ? another
-        : `${faultOf(url, health) ?? another}${isNew}`;
+        ? otherVersionFault
+        : `${faultOf(url, health) ?? otherVersionFault}${dnsHint}`;
     if (!fault) return health.body;
     // Once the new version responds, only database errors can be temporary, so other faults end the wait.
     if (

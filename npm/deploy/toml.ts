@@ -8,11 +8,11 @@ export function replaceIn(
   pattern: RegExp,
   replacement: (found: string, ...groups: string[]) => string,
 ): void {
-  let current = '';
+  let currentTable = '';
   const text = readFileSync(projectConfig, 'utf8').replace(/[^\r\n]+/g, (line) => {
     // A heading such as `[vars]` or `[[queues.consumers]]` starts another table.
-    current = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? current;
-    return current === table ? line.replace(pattern, replacement) : line;
+    currentTable = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? currentTable;
+    return currentTable === table ? line.replace(pattern, replacement) : line;
   });
   writeFileSync(projectConfig, text);
 }

@@ -16,9 +16,9 @@ Object.assign(globalThis, { callHandler, callObject, connectSocket, transferFile
  * Keeps a request with a body running if its caller disconnects. The platform would otherwise cancel the work at any
  * point, and the Wasm memory of the upload would never be freed.
  */
-function keptAlive(context: WorkerEntrypoint['ctx'], request: Request, answer: Promise<Response>): Promise<Response> {
-  if (request.body) context.waitUntil(answer.catch(() => {}));
-  return answer;
+function keepAlive(context: WorkerEntrypoint['ctx'], request: Request, response: Promise<Response>): Promise<Response> {
+  if (request.body) context.waitUntil(response.catch(() => {}));
+  return response;
 }
 
 /**
@@ -29,7 +29,7 @@ export class SealpostBinding extends WorkerEntrypoint {
   async fetch(request: Request): Promise<Response> {
     const app = this.ctx.props?.app;
     const instance = await wholeInstance();
-    return keptAlive(
+    return keepAlive(
       this.ctx,
       request,
       instance.fetchBound(request, typeof app === 'string' ? app : '', this.env, this.ctx),
@@ -39,7 +39,7 @@ export class SealpostBinding extends WorkerEntrypoint {
 
 export default class extends WorkerEntrypoint {
   async fetch(request: Request): Promise<Response> {
-    return keptAlive(this.ctx, request, (await wholeInstance()).fetch(request, this.env, this.ctx));
+    return keepAlive(this.ctx, request, (await wholeInstance()).fetch(request, this.env, this.ctx));
   }
 
   async queue(batch: unknown): Promise<void> {

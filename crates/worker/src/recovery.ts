@@ -8,7 +8,7 @@
 // code. They track work that has begun and not finished.
 
 /** Calls into the instance that have not returned, or have trapped. */
-let calls = 0;
+let unfinishedCalls = 0;
 
 /** Runs of Rust's executor that are queued or running. A run that throws is never removed. */
 const tasks = new Set<object>();
@@ -28,7 +28,8 @@ class Instance {
 
   constructor(module: WebAssembly.Module, imports: WebAssembly.Imports) {
     for (const [name, value] of Object.entries(new globalThis.WebAssembly.Instance(module, imports).exports)) {
-      this.exports[name] = typeof value === 'function' ? counted(value as (...args: unknown[]) => unknown) : value;
+      this.exports[name] =
+        typeof value === 'function' ? withCallCount(value as (...args: unknown[]) => unknown) : value;
     }
   }
 }
@@ -36,33 +37,33 @@ class Instance {
 // The export's name is the global expression that the build replaces with this class.
 export { Instance as 'WebAssembly.Instance' };
 
-function counted(call: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
+function withCallCount(call: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
   return (...args) => {
-    calls += 1;
+    unfinishedCalls += 1;
     try {
       return call(...args);
     } catch (error) {
       // A trap, such as a panic, leaves Rust's work half done. Adding one offsets the `finally`, so the call stays
       // counted.
       if (error instanceof WebAssembly.RuntimeError) {
-        calls += 1;
+        unfinishedCalls += 1;
         console.error('Critical', error);
       }
       throw error;
     } finally {
-      calls -= 1;
+      unfinishedCalls -= 1;
     }
   };
 }
 
 /** Whether the instance was interrupted since the last check. The caller must then replace it. */
 export async function wasCutOff(): Promise<boolean> {
-  if (calls === 0 && tasks.size === 0) return false;
+  if (unfinishedCalls === 0 && tasks.size === 0) return false;
   // Another event's tasks may merely be queued. If so, they finish before a microtask that is queued now.
-  const waiting = [...tasks];
+  const earlierTasks = [...tasks];
   await new Promise<void>((resolve) => globalThis.queueMicrotask(resolve));
-  if (calls === 0 && !waiting.some((task) => tasks.has(task))) return false;
-  calls = 0;
+  if (unfinishedCalls === 0 && !earlierTasks.some((task) => tasks.has(task))) return false;
+  unfinishedCalls = 0;
   tasks.clear();
   return true;
 }

@@ -54,11 +54,14 @@ export async function readAppFacts(environment: Environment, api: Api): Promise<
  * Finds the app's environment that belongs to Sealpost's: the one that receives its events, or else sends through it,
  * or else has the same name.
  */
-export function configFor({ name, handlers, config: ours }: Environment, { configs }: LocalApp): AppConfig | undefined {
+export function configFor(
+  { name, handlers, config: sealpostConfig }: Environment,
+  { configs }: LocalApp,
+): AppConfig | undefined {
   const receiving = configs.filter((config) => handlers.some(({ service }) => service === config.name));
-  const sending = configs.filter(({ services }) => services?.some(({ service }) => service === ours.name));
-  const bound = receiving.length > 0 ? receiving : sending;
-  return bound.find(({ env }) => env === name) ?? bound[0] ?? configs.find(({ env }) => env === name);
+  const sending = configs.filter(({ services }) => services?.some(({ service }) => service === sealpostConfig.name));
+  const candidates = receiving.length > 0 ? receiving : sending;
+  return candidates.find(({ env }) => env === name) ?? candidates[0] ?? configs.find(({ env }) => env === name);
 }
 
 function readLocalApp(): AppFacts['local'] {

@@ -64,12 +64,12 @@ const sendersOf = ({ services = [] }: AppConfig): Service[] =>
 /** Finds handlers that lead to production's app, or would replace a working binding with one to a missing Worker. */
 function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[]): string[] {
   return environment.handlers.flatMap(({ binding, service }) => {
-    const names = `${binding} under [[${environment.table('services')}]] of wrangler.toml names ${service}`;
+    const prefix = `${binding} under [[${environment.table('services')}]] of wrangler.toml names ${service}`;
     if (app.ofProduction.includes(service))
-      return `${names}, which gets the events of production. Name the app's Worker for this environment.`;
-    const present = bindings?.find(({ name }) => name === binding)?.service;
-    if (present && deferred.some((each) => each.binding === binding))
-      return `${names}, which Cloudflare does not have, and the deployed binding to ${present} would be lost. Correct the name, or deploy that app first.`;
+      return `${prefix}, which gets the events of production. Name the app's Worker for this environment.`;
+    const deployedService = bindings?.find(({ name }) => name === binding)?.service;
+    if (deployedService && deferred.some((each) => each.binding === binding))
+      return `${prefix}, which Cloudflare does not have, and the deployed binding to ${deployedService} would be lost. Correct the name, or deploy that app first.`;
     return [];
   });
 }
@@ -82,11 +82,11 @@ function appFaults(
 ): string[] {
   const { name, vars } = environment.config;
   const senders = sendersOf(config);
-  const ours = senders.filter(({ service }) => service === name);
+  const ourSenders = senders.filter(({ service }) => service === name);
   const app = `The app ${config.name} (${file})`;
   // There is nothing to check unless the app has a sender, and one side expects a binding between the two.
-  if (!senders[0] || !(ours[0] || environment.usesBindings)) return [];
-  if (!ours[0])
+  if (!senders[0] || !(ourSenders[0] || environment.usesBindings)) return [];
+  if (!ourSenders[0])
     return [
       `${app} sends through ${senders[0].service}, and this would deploy ${name} for it. Correct \`service\` there, or the names in wrangler.toml.`,
     ];
@@ -100,7 +100,7 @@ function appFaults(
       `${app} is a Pages project, which no Worker can bind. Remove ${handler.binding} from wrangler.toml, and take events by a webhook.`,
     ];
   const { boundApps } = parseSettings(vars);
-  return ours.flatMap(({ binding, props }) => {
+  return ourSenders.flatMap(({ binding, props }) => {
     if (typeof props?.app !== 'string')
       return `${app} needs "props": { "app": "${boundApps[0] ?? config.name}" } in its binding ${binding}.`;
     if (boundApps.includes(props.app)) return [];
@@ -114,31 +114,31 @@ function appFaults(
  * it becomes the shared handler, whose name is empty, and shop needs `APP_EVENTS_SHOP`.
  */
 function checkRemovedBindings({ environment: { config }, bindings = [], running }: Facts): string[] {
-  const former = bindings.flatMap(({ name, service }) => (service ? name : []));
-  const next = config.services?.map(({ binding }) => binding) ?? [];
-  if (!running?.vars.BINDING_APPS && !former.some(isHandler)) return [];
+  const oldBindings = bindings.flatMap(({ name, service }) => (service ? name : []));
+  const newBindings = config.services?.map(({ binding }) => binding) ?? [];
+  if (!running?.vars.BINDING_APPS && !oldBindings.some(isHandler)) return [];
   // The Worker's parser only checks that a binding exists, so its name serves as its value.
-  const read = (vars: object | undefined, names: string[]) =>
+  const parseWithBindings = (vars: object | undefined, names: string[]) =>
     parseSettings({ ...vars, ...Object.fromEntries(names.map((name) => [name, name])) });
-  const before = read(running?.vars, former);
-  const after = read({ ...(config.keep_vars && running?.vars), ...config.vars }, next);
+  const before = parseWithBindings(running?.vars, oldBindings);
+  const after = parseWithBindings({ ...(config.keep_vars && running?.vars), ...config.vars }, newBindings);
   // Waiting events are stored under their endpoint's name, so a webhook of the same name can replace a handler.
-  const ended = before.handlers.filter(
+  const removedHandlers = before.handlers.filter(
     ({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name),
   );
   const isOnlyShared = (binding: string): boolean =>
-    next.includes(binding) && !after.handlers.some((each) => each.name && each.binding === binding);
-  const lost = ended.find(({ name, binding }) => name && isOnlyShared(binding));
-  if (lost) {
-    const own = `APP_EVENTS_${lost.name.toUpperCase().replaceAll('-', '_')}`;
-    const remedy = after.boundApps.includes(lost.name)
-      ? `rename that binding to ${own} if ${lost.name} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${own}`
-      : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${lost.name} back into BINDING_APPS`;
-    throw new Failure(`${lost.binding} would no longer be the handler of ${lost.name}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
+    newBindings.includes(binding) && !after.handlers.some((each) => each.name && each.binding === binding);
+  const lostHandler = removedHandlers.find(({ name, binding }) => name && isOnlyShared(binding));
+  if (lostHandler) {
+    const ownBindingName = `APP_EVENTS_${lostHandler.name.toUpperCase().replaceAll('-', '_')}`;
+    const remedy = after.boundApps.includes(lostHandler.name)
+      ? `rename that binding to ${ownBindingName} if ${lostHandler.name} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
+      : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${lostHandler.name} back into BINDING_APPS`;
+    throw new Failure(`${lostHandler.binding} would no longer be the handler of ${lostHandler.name}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
 In wrangler.toml, ${remedy}.`);
   }
   return [
-    ...ended.map(
+    ...removedHandlers.map(
       ({ name, binding }) =>
         `${binding} no longer gets the events of ${name || 'the shared endpoint'}, and any that still wait for it stay only in the feed`,
     ),
@@ -162,9 +162,9 @@ export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
   const why = deployed ? describeMissing(deployed, senders, handlers) : 'does not exist yet';
   if (!why) return undefined;
   // Without Cloudflare's Vite plugin, an older wrangler ignores CLOUDFLARE_ENV, and would replace production.
-  const fits = PLAIN_SCRIPT.test(commandsOf(scripts, 'deploy').join(' && ')) && (!env || hasCloudflarePlugin);
+  const isScriptSafe = PLAIN_SCRIPT.test(commandsOf(scripts, 'deploy').join(' && ')) && (!env || hasCloudflarePlugin);
   // In Workers Builds, wrangler would upload the app in Sealpost's place.
-  const mayRun = fits && (env || 'production') === environment.title && !isWorkersBuilds(shell);
+  const mayRun = isScriptSafe && (env || 'production') === environment.title && !isWorkersBuilds(shell);
   // Even a new Worker can replace a live site, because it takes its routes from the Worker that has them.
   const mayBeLive = deployed || config.route || config.routes?.length;
   return { worker, env, folder, why, how: !mayRun ? 'say' : mayBeLive ? 'ask' : 'run' };
@@ -187,13 +187,13 @@ function describeMissing(
     bindings.some(
       (its) => its.service === service && its.entrypoint === ENTRYPOINT && (its.props ?? props)?.app === props?.app,
     );
-  const lacking = [
+  const missingParts = [
     ...senders.flatMap((sender) => (has(sender) ? [] : `this binding ${sender.binding}`)),
     ...handlers.flatMap(({ entrypoint }) =>
       entrypoint && entrypoint !== 'default' && entrypoints?.includes(entrypoint) === false ? entrypoint : [],
     ),
   ];
-  return lacking.length > 0 ? `is deployed without ${lacking.join(' and ')}` : undefined;
+  return missingParts.length > 0 ? `is deployed without ${missingParts.join(' and ')}` : undefined;
 }
 
 /** The commands of a script, with those of its hooks and of the scripts that it runs. */

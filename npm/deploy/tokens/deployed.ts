@@ -12,21 +12,26 @@ import { idOf, isList, type Listing, sha256, type TokenStore } from './token.ts'
  * Chooses the Worker's address. PUBLIC_URL is preferred, since a colleague may have changed it. The address saved on
  * this machine is used while PUBLIC_URL is a placeholder, another environment's, or not live yet.
  */
-async function addressOf(environment: Environment, kept: string | undefined): Promise<string | undefined> {
-  const writtenIn = (each: Environment): string | undefined => each.variable('PUBLIC_URL')?.trim().replace(/\/+$/, '');
-  const written = writtenIn(environment);
-  if (!written || written.includes(PLACEHOLDER) || environment.others().some((other) => writtenIn(other) === written))
-    return kept;
-  if (!kept || kept === written) return written;
+async function addressOf(environment: Environment, savedUrl: string | undefined): Promise<string | undefined> {
+  const publicUrlOf = (each: Environment): string | undefined =>
+    each.variable('PUBLIC_URL')?.trim().replace(/\/+$/, '');
+  const configuredUrl = publicUrlOf(environment);
+  if (
+    !configuredUrl ||
+    configuredUrl.includes(PLACEHOLDER) ||
+    environment.others().some((other) => publicUrlOf(other) === configuredUrl)
+  )
+    return savedUrl;
+  if (!savedUrl || savedUrl === configuredUrl) return configuredUrl;
   // A `/health` with a list of `troubles`, even an empty one, identifies a Sealpost. Until then, no token is sent.
-  return (await requestJson<Health>(`${written}/health`)).body.troubles ? written : kept;
+  return (await requestJson<Health>(`${configuredUrl}/health`)).body.troubles ? configuredUrl : savedUrl;
 }
 
 export async function deployedStore(environment: Environment): Promise<TokenStore> {
   const account = new Account(environment, { isDeploying: false });
-  const kept = readDeployedFile(environment);
-  const url = await addressOf(environment, kept.workerUrl);
-  const admins = adminTokens(kept);
+  const deployedFile = readDeployedFile(environment);
+  const url = await addressOf(environment, deployedFile.workerUrl);
+  const admins = adminTokens(deployedFile);
   const command = (words: string): string => `npx sealpost ${words} --env ${environment.title}`;
   const tooOld = `The Worker at ${url} is of an earlier release, which knows only lists of tokens. Run \`${environment.command('deploy')}\` first.`;
   return {
@@ -69,9 +74,9 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
       );
     },
     forget(hash) {
-      const stale = ['producerToken', 'operatorToken'].filter((name) => sha256(kept[name] ?? '') === hash);
-      for (const name of stale) delete kept[name];
-      if (stale.length > 0) writeDeployedFile(environment, kept);
+      const stale = ['producerToken', 'operatorToken'].filter((name) => sha256(deployedFile[name] ?? '') === hash);
+      for (const name of stale) delete deployedFile[name];
+      if (stale.length > 0) writeDeployedFile(environment, deployedFile);
     },
   };
 }

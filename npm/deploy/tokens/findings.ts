@@ -35,7 +35,7 @@ interface Findings {
 }
 
 /** The settings that refer to tokens by name. `meanwhile` describes the effect of a name that has no token. */
-const NAMING: { setting: string; kind: Kind; namesIn(parsed: Parsed): string[]; meanwhile: string }[] = [
+const SETTINGS_WITH_NAMES: { setting: string; kind: Kind; namesIn(parsed: Parsed): string[]; meanwhile: string }[] = [
   {
     setting: 'PRODUCER_RULES',
     kind: 'app',
@@ -63,48 +63,53 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   const before = parseSettings(runningVars ?? {});
   const after = parseSettings(config.vars);
   const { refusals, warnings } = raisedOperators(before, after, facts, title);
-  warnings.push(...droppedAppRules(before, after, facts), ...newlyBound(before, after, facts));
+  warnings.push(...droppedAppRules(before, after, facts), ...newBoundAppWarnings(before, after, facts));
   // All tokens are known if the Worker has listed them, or if there is no Worker yet.
-  const isCertain = Boolean(listing) || !runningVars;
+  const knowsAllTokens = Boolean(listing) || !runningVars;
   // A list of hashes may also be a variable.
-  const listed = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
-  for (const { setting, kind, namesIn, meanwhile } of NAMING) {
-    const former = namesIn(before);
+  const knownTokens = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
+  for (const { setting, kind, namesIn, meanwhile } of SETTINGS_WITH_NAMES) {
+    const oldNames = namesIn(before);
     const names = namesIn(after);
-    const holders = [
-      ...listed.flatMap((token) => (token.kind === kind ? token.name : [])),
+    const tokenNames = [
+      ...knownTokens.flatMap((token) => (token.kind === kind ? token.name : [])),
       // The first deployment creates a token named `app`.
       ...(kind === 'app' && !listing ? ['app'] : []),
     ];
     // Apps that send over a service binding need no token.
-    if (kind === 'app') holders.push(...after.boundApps);
+    if (kind === 'app') tokenNames.push(...after.boundApps);
     // A secret such as PRODUCER_TOKEN_SHOP_1A2B3C4D reveals a token named `shop`.
-    const ofSecrets = secretNames.flatMap(
+    const namesInSecrets = secretNames.flatMap(
       (secret) => new RegExp(`^${PREFIX[kind]}_TOKEN_(.+)_\\w{8}$`).exec(secret)?.[1]?.toLowerCase() ?? [],
     );
     // Whether two names differ only in case, or in - and _.
     const isAlike = (a: string) => (b: string) => secretStem(kind, a) === secretStem(kind, b);
     // A name that has left the setting, or a token without an entry, may be what a new name was meant to be.
-    const lost = former.filter((name) => !names.includes(name));
-    const unnamed = [
-      ...holders.filter((name) => !names.includes(name)),
-      ...ofSecrets.filter((name) => !names.some(isAlike(name))),
+    const removedNames = oldNames.filter((name) => !names.includes(name));
+    const tokensWithoutEntry = [
+      ...tokenNames.filter((name) => !names.includes(name)),
+      ...namesInSecrets.filter((name) => !names.some(isAlike(name))),
     ];
     for (const name of names) {
       // A secret's name is in upper case, so it counts as evidence only for the usual lower-case spelling.
-      const isPlain = name === name.toLowerCase();
+      const isLowerCase = name === name.toLowerCase();
       const hasSecret = !listing && hasOwnSecret(secretNames, kind, name);
-      const isNew = !former.includes(name);
-      if (holders.includes(name) || (hasSecret && isPlain && !lost.some(isAlike(name))) || !(isNew || isCertain))
+      const isNew = !oldNames.includes(name);
+      if (
+        tokenNames.includes(name) ||
+        (hasSecret && isLowerCase && !removedNames.some(isAlike(name))) ||
+        !(isNew || knowsAllTokens)
+      )
         continue;
-      const meant = nearestName(name, [...lost, ...unnamed]) ?? (hasSecret ? undefined : lost[0]);
-      const lacks = `${setting} names ${name}, which has no token${isCertain ? '' : ' as far as the names of the secrets tell'}`;
+      const intendedName =
+        nearestName(name, [...removedNames, ...tokensWithoutEntry]) ?? (hasSecret ? undefined : removedNames[0]);
+      const problem = `${setting} names ${name}, which has no token${knowsAllTokens ? '' : ' as far as the names of the secrets tell'}`;
       const add = `\`npx sealpost token add ${name} ${kind === 'app' ? '--app' : '--role ROLE'} --env ${title}\``;
-      const remedy = `Correct the name, or run ${add}${runningVars ? '' : ' after a deployment without that entry'}${isCertain ? '' : `. ${HOW_TO_LOOK}`}`;
+      const remedy = `Correct the name, or run ${add}${runningVars ? '' : ' after a deployment without that entry'}${knowsAllTokens ? '' : `. ${HOW_TO_LOOK}`}`;
       // A new name is refused if it looks like a typo, or the Worker has confirmed that it has no token.
-      if (isNew && (meant || listing))
-        refusals.push(`${lacks}${meant ? `, and ${meant} would have no entry there` : ''}. ${remedy}`);
-      else warnings.push(`${lacks}. Until it has one, ${meanwhile}, and /health reports it. ${remedy}`);
+      if (isNew && (intendedName || listing))
+        refusals.push(`${problem}${intendedName ? `, and ${intendedName} would have no entry there` : ''}. ${remedy}`);
+      else warnings.push(`${problem}. Until it has one, ${meanwhile}, and /health reports it. ${remedy}`);
     }
   }
   return { refusals, warnings };
@@ -114,43 +119,47 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
  * Warns of each new name in `BINDING_APPS`, the apps that send over a service binding. If it is an existing app
  * renamed, that app loses its idempotency keys and rules.
  */
-function newlyBound(before: Parsed, after: Parsed, { runningVars, secretNames, listing }: TokenFacts): string[] {
-  const ofTokens = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
-  const known = [...new Set([...before.boundApps, ...ofTokens])];
-  const free = known.filter((name) => !after.boundApps.includes(name));
-  if (!runningVars || (listing && free.length === 0)) return [];
+function newBoundAppWarnings(
+  before: Parsed,
+  after: Parsed,
+  { runningVars, secretNames, listing }: TokenFacts,
+): string[] {
+  const appsWithToken = listing?.items.flatMap(({ kind, name }) => (kind === 'app' ? name : [])) ?? ['app'];
+  const existingApps = [...new Set([...before.boundApps, ...appsWithToken])];
+  const unboundApps = existingApps.filter((name) => !after.boundApps.includes(name));
+  if (!runningVars || (listing && unboundApps.length === 0)) return [];
   return after.boundApps
-    .filter((name) => !known.includes(name) && (listing || !hasOwnSecret(secretNames, 'app', name)))
+    .filter((name) => !existingApps.includes(name) && (listing || !hasOwnSecret(secretNames, 'app', name)))
     .map(
       (name) =>
-        `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${free.length > 0 ? ` (${free.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
+        `BINDING_APPS names ${name}, which is a new app. If it has sent under another name${unboundApps.length > 0 ? ` (${unboundApps.join(', ')})` : ''}, write that name here and in its binding's props: otherwise it loses its rules, and a repeated request can send a second mail`,
     );
 }
 
 /** Warns of each restriction, in an app's token or in the running `PRODUCER_RULES`, that the upload drops. */
 function droppedAppRules(before: Parsed, after: Parsed, { secretNames, listing }: TokenFacts): string[] {
   return [...new Set([...before.apps, ...after.apps].map(({ name }) => name))].flatMap((name) => {
-    const [former, entry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
+    const [oldEntry, entry] = [before, after].map(({ apps }) => apps.find((app) => app.name === name)?.rules);
     const tokens =
       listing?.items.filter(
         (token) => token.kind === 'app' && token.name === name && (isUsable(token) || after.boundApps.includes(name)),
       ) ?? [];
     // A Worker of 0.4.0 omits `ownRules`. Its `rules` are the token's own only if no entry replaces them.
-    const own = tokens.flatMap(
+    const tokenRules = tokens.flatMap(
       ({ ownRules, namedIn, rules }) => ownRules ?? (namedIn.includes('PRODUCER_RULES') ? [] : rules),
     );
-    const isUnread = own.length === 0 && hasOwnSecret(secretNames, 'app', name);
+    const areRulesUnknown = tokenRules.length === 0 && hasOwnSecret(secretNames, 'app', name);
     // `droppedRules(a, b)` returns the restrictions of `a` that `b` lacks or loosens.
-    const ofToken = entry ? [...new Set(own.flatMap((rules) => droppedRules(rules, entry)))] : [];
-    const ofEntry = droppedRules(former ?? '', entry ?? own.find(Boolean) ?? '').filter(
-      (rule) => !ofToken.includes(rule),
+    const lostTokenRules = entry ? [...new Set(tokenRules.flatMap((rules) => droppedRules(rules, entry)))] : [];
+    const lostEntryRules = droppedRules(oldEntry ?? '', entry ?? tokenRules.find(Boolean) ?? '').filter(
+      (rule) => !lostTokenRules.includes(rule),
     );
-    const unread = `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${entry}" lacks is dropped. \`npx sealpost token list\` with --env names each`;
+    const unknownRulesWarning = `the rules of the token of ${name} could not be read, and its entry in PRODUCER_RULES replaces them: any mails=, families=, senders= or per_day= that "${entry}" lacks is dropped. \`npx sealpost token list\` with --env names each`;
     return [
-      ofToken.length > 0 && droppedFromToken(name, ofToken),
-      ofEntry.length > 0 &&
-        `the app ${name} loses ${ofEntry.join(' ')} of the deployed PRODUCER_RULES${isUnread && !entry ? ', unless its token has the same' : ''}`,
-      isUnread && entry !== undefined && entry !== former && unread,
+      lostTokenRules.length > 0 && droppedFromToken(name, lostTokenRules),
+      lostEntryRules.length > 0 &&
+        `the app ${name} loses ${lostEntryRules.join(' ')} of the deployed PRODUCER_RULES${areRulesUnknown && !entry ? ', unless its token has the same' : ''}`,
+      areRulesUnknown && entry !== undefined && entry !== oldEntry && unknownRulesWarning,
     ].flatMap((warning) => warning || []);
   });
 }
@@ -163,7 +172,7 @@ function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts,
   // Tokens without a role are admins, but the Worker locks them out while a rule names a missing token. Only the
   // unnamed token of the first deployment is exempt.
   const first = operators.find(({ secret }) => secret === 'OPERATOR_TOKENS');
-  const roleless = operators
+  const tokensWithoutRole = operators
     .filter((token) => token !== first || token.name !== idOf(token.hash))
     .filter(
       (token) => isUsable(token) && ownRulesOf(token) === '' && token.namedIn.length === 0 && !entryOf(token.name),
@@ -182,15 +191,15 @@ function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts,
     if (entry || !isToken || role === 'admin') continue;
     const tokens = operators.filter((token) => token.name === name);
     if (listing && tokens.length === 0) {
-      for (const other of roleless)
+      for (const other of tokensWithoutRole)
         refusals.push(
           `the deployed OPERATOR_RULES names ${name}, which has no token. Without that rule, the token ${other.name} would be let in as admin. Write "${other.name}: role=${role}", or the role that it should have`,
         );
       continue;
     }
     // The token's own rules apply again. Empty ones mean admin, and undefined ones could not be read.
-    const own = tokens.filter(isUsable).map(ownRulesOf);
-    const roles = own.flatMap((rules) =>
+    const tokenRules = tokens.filter(isUsable).map(ownRulesOf);
+    const roles = tokenRules.flatMap((rules) =>
       rules === undefined ? [] : parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators,
     );
     const higher = roles.find((each) => each.rank > rank);
@@ -200,7 +209,7 @@ function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts,
       refusals.push(
         `${loses}, and its token would become ${higher.role}. ${remove} first. To raise it, write "${name}: role=${higher.role}"`,
       );
-    else if (!listing || own.includes(undefined))
+    else if (!listing || tokenRules.includes(undefined))
       warnings.push(
         `${loses}, and is an admin unless its token has a role or is removed. ${remove}. If the name was misspelt, correct it instead`,
       );

@@ -16,8 +16,8 @@ export function localStore(): TokenStore {
   mkdirSync(tokensFolder(stackHome), { recursive: true, mode: 0o700 });
   const { producerToken, operatorToken } = loadSecrets(stackHome);
   // The two tokens that the stack generates for itself: one for an app (`producer`), and one for an operator.
-  const own = { PRODUCER_TOKENS: `app:${sha256(producerToken)}`, OPERATOR_TOKENS: sha256(operatorToken) };
-  const secrets: Record<string, string> = { ...own, ...loadTokens(stackHome) };
+  const builtInTokens = { PRODUCER_TOKENS: `app:${sha256(producerToken)}`, OPERATOR_TOKENS: sha256(operatorToken) };
+  const secrets: Record<string, string> = { ...builtInTokens, ...loadTokens(stackHome) };
   return {
     title: 'the local stack',
     url: readRecord(stackHome)?.workerUrl,
@@ -28,9 +28,9 @@ export function localStore(): TokenStore {
     secretNames: async () => Object.keys(secrets),
     list: async () => listingFrom(vars, secrets),
     async put(secret, value) {
-      writeWhole(join(tokensFolder(stackHome), secret), value);
+      writeAtomically(join(tokensFolder(stackHome), secret), value);
       // Drop any old line, end the text with a line break, and append the new line.
-      changeDevVariables((text) => `${without(secret, text).replace(/[^\n]$/, '$&\n')}${secret}='${value}'\n`);
+      changeDevVariables((text) => `${removeLine(secret, text).replace(/[^\n]$/, '$&\n')}${secret}='${value}'\n`);
     },
     async remove(secret) {
       const path = relative(process.cwd(), join(stackHome, 'secrets.json'));
@@ -39,21 +39,21 @@ export function localStore(): TokenStore {
           `The local stack needs the two tokens that it has made itself. For a new one, delete its line in ${path} and restart the stack.`,
         );
       rmSync(join(tokensFolder(stackHome), secret));
-      changeDevVariables((text) => without(secret, text));
+      changeDevVariables((text) => removeLine(secret, text));
     },
   };
 }
 
-const without = (secret: string, text: string): string => text.replace(new RegExp(`^${secret}=.*\\r?\\n?`, 'm'), '');
+const removeLine = (secret: string, text: string): string => text.replace(new RegExp(`^${secret}=.*\\r?\\n?`, 'm'), '');
 
 /** Applies the change to `.dev.vars` too, because a plain `wrangler dev` reads that file. */
 function changeDevVariables(change: (text: string) => string): void {
   if (existsSync(devVariablesPath))
-    writeWhole(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));
+    writeAtomically(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));
 }
 
 /** Writes through a temporary file, so that a running stack never reads half of it. */
-function writeWhole(path: string, text: string): void {
+function writeAtomically(path: string, text: string): void {
   const draft = `${path}.new`;
   writeFileSync(draft, text, { mode: 0o600 });
   renameSync(draft, path);

@@ -47,14 +47,14 @@ const REMOVED = '.removed';
 /** Time between two requests to a Worker that has not applied a change yet. */
 const POLL_MS = 250;
 
-export async function addToken({ name = '', role, rules: given, env, wait = '0' }: Options): Promise<void> {
+export async function addToken({ name = '', role, rules: requestedRules, env, wait = '0' }: Options): Promise<void> {
   if (!/^[\w-]{1,32}$/.test(name)) throw new Failure("A token's name is 1 to 32 letters, digits, - and _.");
-  const fault = given?.trim() && rulesFault(given);
+  const fault = requestedRules?.trim() && rulesFault(requestedRules);
   if (fault) throw new Failure(`--rules ${fault}.`);
   const store = await storeOf(env);
   const secrets = await store.secretNames();
   const kind = role ? 'operator' : 'app';
-  const rules = role ? `role=${role}` : await appRules(store, secrets, name, given);
+  const rules = role ? `role=${role}` : await appRules(store, secrets, name, requestedRules);
   const token = `${PREFIX[kind].toLowerCase()}_${randomBytes(TOKEN_BYTES).toString('base64url')}`;
   const hash = sha256(token);
   const secret = secretStem(kind, name) + idOf(hash).toUpperCase();
@@ -66,10 +66,12 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
   );
   say(token);
   // Work out which rules the Worker will apply, since wrangler.toml may override those just stored.
-  const alone = listingFrom(store.vars, { [secret]: value });
-  const set = typeof alone === 'string' ? undefined : alone.items[0]?.rules;
-  if (set && set !== rules)
-    report(`${PREFIX[kind]}_RULES in wrangler.toml gives it "${set}"${env ? ', once that is deployed' : ''}.`);
+  const preview = listingFrom(store.vars, { [secret]: value });
+  const effectiveRules = typeof preview === 'string' ? undefined : preview.items[0]?.rules;
+  if (effectiveRules && effectiveRules !== rules)
+    report(
+      `${PREFIX[kind]}_RULES in wrangler.toml gives it "${effectiveRules}"${env ? ', once that is deployed' : ''}.`,
+    );
   if (env && rules.includes('resend=') && !secrets.includes('RESEND_ACCOUNT_KEY'))
     report(
       'The rule resend= needs a key of Resend with full access: deploy with it in the environment variable RESEND_ACCOUNT_KEY.',
@@ -83,26 +85,30 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
     return {
       response,
       // `door_closed` means that the Worker has no token of this kind yet.
-      isApplied: isOfWorker(response) ? response.status !== 401 && response.body.code !== 'door_closed' : undefined,
+      isApplied: isWorkerResponse(response)
+        ? response.status !== 401 && response.body.code !== 'door_closed'
+        : undefined,
     };
   });
 }
 
 /** Lists the families (kinds of mail) whose content the role `support` can read. */
 function supportRoleNotice(): string {
-  const close =
+  const advice =
     'What the app sends as `secret` stays hidden, and such a mail cannot be redirected. Any other reset link or code lets its reader into the account. To close a family, set `sensitive = true` under its [family.NAME] in families.toml, and deploy.';
   let families: { name: string; sensitive?: boolean }[];
   try {
     families = compileProject().families;
   } catch {
     // The token is already stored, so a mistake in families.toml must not fail this command. `build` reports it.
-    return `Support can read and redirect the mails of every family that is not sensitive.\n${close}`;
+    return `Support can read and redirect the mails of every family that is not sensitive.\n${advice}`;
   }
-  const closed = families.flatMap(({ name, sensitive }) => (sensitive ? name : []));
+  const sensitiveFamilies = families.flatMap(({ name, sensitive }) => (sensitive ? name : []));
   // Mails sent through the Resend-compatible API have the family `emails`, even if families.toml omits it.
-  const open = [...new Set([...families.map(({ name }) => name), 'emails'])].filter((name) => !closed.includes(name));
-  return `By this folder's families.toml, support can read and redirect: ${open.join(', ') || 'none'}. Closed to it: ${closed.join(', ') || 'none'}.\n${close}`;
+  const readableFamilies = [...new Set([...families.map(({ name }) => name), 'emails'])].filter(
+    (name) => !sensitiveFamilies.includes(name),
+  );
+  return `By this folder's families.toml, support can read and redirect: ${readableFamilies.join(', ') || 'none'}. Closed to it: ${sensitiveFamilies.join(', ') || 'none'}.\n${advice}`;
 }
 
 /** The rules for a new token of an app. They belong to the name, so a further token gets those of the others. */
@@ -110,38 +116,46 @@ async function appRules(
   store: TokenStore,
   secrets: string[],
   name: string,
-  given: string | undefined,
+  requestedRules: string | undefined,
 ): Promise<string> {
   // A string is the reason why the tokens could not be listed.
   const listing = await store.list();
   // The first token, `app`, has no secret of its own: `deploy` puts it into the list PRODUCER_TOKENS.
-  const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && given !== undefined);
+  const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && requestedRules !== undefined);
   if (typeof listing === 'string' && isTaken)
     throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
-  if (typeof listing === 'string' && given)
+  if (typeof listing === 'string' && requestedRules)
     report(
       `If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`,
     );
-  const twin =
+  const existingToken =
     typeof listing === 'string'
       ? undefined
       : listing.items.find((token) => token.kind === 'app' && token.name === name);
   const { apps, boundApps } = parseSettings(store.vars);
-  const present =
-    twin?.rules ?? apps.find((app) => app.name === name)?.rules ?? (boundApps.includes(name) ? '' : undefined);
-  if (given !== undefined && present !== undefined && normalizeRules(given) !== normalizeRules(present))
+  const currentRules =
+    existingToken?.rules ?? apps.find((app) => app.name === name)?.rules ?? (boundApps.includes(name) ? '' : undefined);
+  if (
+    requestedRules !== undefined &&
+    currentRules !== undefined &&
+    normalizeRules(requestedRules) !== normalizeRules(currentRules)
+  )
     throw new Failure(
-      `The app ${name} has ${present ? `the rules "${present}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
+      `The app ${name} has ${currentRules ? `the rules "${currentRules}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
     );
   // Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry.
-  return normalizeRules(given ?? (twin?.namedIn.includes('PRODUCER_RULES') ? twin.ownRules : twin?.rules) ?? '');
+  return normalizeRules(
+    requestedRules ??
+      (existingToken?.namedIn.includes('PRODUCER_RULES') ? existingToken.ownRules : existingToken?.rules) ??
+      '',
+  );
 }
 
 export async function listTokens({ env }: Options): Promise<void> {
   const store = await storeOf(env);
   const { items, bound, broken } = await listingOf(store);
   report(`The tokens of ${store.title}:`);
-  say(table(items.filter(isUsable), bound));
+  say(formatTable(items.filter(isUsable), bound));
   for (const { name, hash, dropped = [] } of items)
     if (dropped.length > 0) report(`${idOf(hash)}: ${droppedFromToken(name, dropped)}.`);
   for (const { name, rules } of items.filter((token) => !isUsable(token)))
@@ -161,31 +175,31 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     return report(`Removed from ${store.title}: the secret ${name}.`);
   }
   const token = findToken(store, items, name);
-  const left = items.filter(({ hash }) => hash !== token.hash);
+  const remainingTokens = items.filter(({ hash }) => hash !== token.hash);
   // The same token may be stored in several secrets. The local stack ignores settings that name a missing token, so
   // `namedIn` is cleared there, and causes no placeholder.
-  const gone = items
+  const removedEntries = items
     .filter(({ hash }) => hash === token.hash)
     .map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
-  for (const each of gone) checkRemovable(store, each, left, secrets);
-  const needed = gone.filter((each) => isNeeded(each, left));
-  const kept = needed.filter(isUsable).map(placeholderOf);
-  for (const each of needed) if (!isUsable(each)) report(placeholderWarning(store, each, left));
-  for (const secret of new Set(gone.map((each) => each.secret))) {
-    const others = [...left, ...kept].filter((other) => other.secret === secret);
+  for (const each of removedEntries) checkRemovable(store, each, remainingTokens, secrets);
+  const entriesToPreserve = removedEntries.filter((each) => needsPlaceholder(each, remainingTokens));
+  const placeholders = entriesToPreserve.filter(isUsable).map(placeholderOf);
+  for (const each of entriesToPreserve) if (!isUsable(each)) report(placeholderWarning(store, each, remainingTokens));
+  for (const secret of new Set(removedEntries.map((each) => each.secret))) {
+    const others = [...remainingTokens, ...placeholders].filter((other) => other.secret === secret);
     // A token's own secret is overwritten with its placeholder, if it gets one. A list keeps its other entries.
-    const [own] = isList(secret) ? [] : others;
-    await (own
-      ? store.put(secret, `${own.name}:${own.hash} ${ownRulesOf(own) ?? ''}`.trimEnd())
+    const [placeholder] = isList(secret) ? [] : others;
+    await (placeholder
+      ? store.put(secret, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd())
       : store.remove(secret, others));
   }
   store.forget?.(token.hash);
   report(`Removed from ${store.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
-  if (kept.length > 0)
+  if (placeholders.length > 0)
     report(
       `Its name and rules stay as ${token.name}${REMOVED}, which admits nobody, so that nobody else's rights change.`,
     );
-  if (kept.some(({ rules }) => rules.includes('mails=own')))
+  if (placeholders.some(({ rules }) => rules.includes('mails=own')))
     report('Leave that in place: removing it too opens the mails of this app to other apps.');
   if (isBound(token))
     report(
@@ -196,7 +210,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     const response = await requestWithTokens<Listing>(`${url}/v1/tokens`, store.admins);
     return {
       response,
-      isApplied: isOfWorker(response) ? !response.body.items?.some(({ hash }) => hash === token.hash) : undefined,
+      isApplied: isWorkerResponse(response) ? !response.body.items?.some(({ hash }) => hash === token.hash) : undefined,
     };
   });
   // The waiting mails are counted last, when the token can no longer add any. The Worker holds them back if the app has
@@ -205,17 +219,17 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     isUsable(token) &&
     !isBound(token) &&
     token.rules.includes('per_day=') &&
-    !tokensOfSameName(token, left).some(isUsable) &&
-    kept.length > 0;
+    !tokensOfSameName(token, remainingTokens).some(isUsable) &&
+    placeholders.length > 0;
   if (token.kind === 'app') report(await aboutWaitingMails(store, token.name, areHeld));
 }
 
 /** The warning for removing a placeholder whose rules are still in force, with the way to restore them. */
-function placeholderWarning(store: TokenStore, token: Token, left: Token[]): string {
+function placeholderWarning(store: TokenStore, token: Token, remainingTokens: Token[]): string {
   const name = token.name;
   const rules = ownRulesOf(token);
   const undo =
-    tokensOfSameName(token, left).length > 0
+    tokensOfSameName(token, remainingTokens).length > 0
       ? `write "${name}: ${rules}" into PRODUCER_RULES, and deploy.`
       : `run:\n  ${store.command(`token add ${name} --app --rules '${rules}'`)}`;
   return `warning    "${rules}" will no longer bind ${name}, or keep its mails from other apps. To undo that, ${undo}`;
@@ -232,7 +246,7 @@ function findToken(store: TokenStore, items: Token[], wanted: string): Token {
     );
   if (found.some(({ hash }) => hash !== first.hash))
     throw new Failure(
-      `Several tokens of ${store.title} are called ${wanted}. Nothing was removed; name one by its id:\n${table(found)}`,
+      `Several tokens of ${store.title} are called ${wanted}. Nothing was removed; name one by its id:\n${formatTable(found)}`,
     );
   return first;
 }
@@ -245,24 +259,24 @@ const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>
  * restrictions. If it is the last, it does when a setting names it (a rule for a missing token locks some others out),
  * or when its rules affect stored mails.
  */
-function isNeeded(token: Token, left: Token[]): boolean {
-  const sameName = tokensOfSameName(token, left);
-  const own = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
-  const dropped = droppedRules(own, sameName.map(ownRulesOf).find(Boolean) ?? '');
+function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
+  const sameName = tokensOfSameName(token, remainingTokens);
+  const ownRules = token.kind === 'app' ? (ownRulesOf(token) ?? '') : '';
+  const dropped = droppedRules(ownRules, sameName.map(ownRulesOf).find(Boolean) ?? '');
   return sameName.length > 0
     ? dropped.length > 0
     : token.namedIn.length > 0 || dropped.some((rule) => /^(mails|per_day)=/.test(rule));
 }
 
 /** Refuses to remove the last admin, a placeholder that a setting still names, or a token that is not in a secret. */
-function checkRemovable(store: TokenStore, token: Token, left: Token[], secrets: string[]): void {
+function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[], secrets: string[]): void {
   const { name, namedIn, secret } = token;
   const isAdmin = (each: Token): boolean => each.kind === 'operator' && isUsable(each) && each.rules === 'role=admin';
-  if (isAdmin(token) && !left.some(isAdmin))
+  if (isAdmin(token) && !remainingTokens.some(isAdmin))
     throw new Failure(
       `${name} is the last admin token of ${store.title}. Add another first:\n  ${store.command('token add NAME --role admin')}`,
     );
-  if (!isUsable(token) && namedIn.length > 0 && tokensOfSameName(token, left).length === 0)
+  if (!isUsable(token) && namedIn.length > 0 && tokensOfSameName(token, remainingTokens).length === 0)
     throw new Failure(
       `${name} has no token any more, and is still named in ${namedIn.join(' and ')}. Take it out of wrangler.toml and deploy first.`,
     );
@@ -276,11 +290,11 @@ function checkRemovable(store: TokenStore, token: Token, left: Token[], secrets:
 async function untilApplied(
   store: TokenStore,
   wait: string,
-  look: (url: string) => Promise<{ response: JsonResponse<object>; isApplied?: boolean }>,
+  poll: (url: string) => Promise<{ response: JsonResponse<object>; isApplied?: boolean }>,
 ): Promise<void> {
   if (!store.url) return;
   for (const deadline = Date.now() + Number(wait) * 1_000; ; await sleep(POLL_MS)) {
-    const { response, isApplied } = await look(store.url);
+    const { response, isApplied } = await poll(store.url);
     if (isApplied) return;
     if (Date.now() < deadline && (response.error !== 'ECONNREFUSED' || (await store.willListen?.()))) continue;
     const why =
@@ -292,7 +306,7 @@ async function untilApplied(
 }
 
 /** Whether the Worker itself has handled the request, as opposed to a proxy or a server error. */
-function isOfWorker({ status, body }: JsonResponse<object>): boolean {
+function isWorkerResponse({ status, body }: JsonResponse<object>): boolean {
   return status === 200 || (status < 500 && body.code !== undefined);
 }
 
@@ -308,7 +322,7 @@ async function listingOf(store: TokenStore): Promise<Listing> {
   return listing;
 }
 
-function table(tokens: Token[], bound: Listing['bound'] = []): string {
+function formatTable(tokens: Token[], bound: Listing['bound'] = []): string {
   const width = Math.max(4, ...[...tokens, ...bound].map(({ name }) => name.length));
   const row = (id: string, kind: string, name: string, rules: string): string =>
     `${id.padEnd(8)}  ${kind.padEnd(8)}  ${name.padEnd(width)}  ${rules}`.trimEnd();

@@ -23,12 +23,12 @@ const NO_JURISDICTIONS = 'Jurisdiction restrictions are not implemented in worke
 /** Returns a stub of the object. Each jurisdiction has its own object, which is imitated locally by another name. */
 export function objectOf({ DATABASE, DATABASE_JURISDICTION }: Env): Database {
   const jurisdiction = String(DATABASE_JURISDICTION ?? '').trim();
-  const named = (namespace: Namespace, name: string): Database => namespace.get(namespace.idFromName(name));
+  const getStub = (namespace: Namespace, name: string): Database => namespace.get(namespace.idFromName(name));
   try {
-    return named(jurisdiction ? DATABASE.jurisdiction(jurisdiction) : DATABASE, NAME);
+    return getStub(jurisdiction ? DATABASE.jurisdiction(jurisdiction) : DATABASE, NAME);
   } catch (error) {
     if ((error as Error).message !== NO_JURISDICTIONS) throw error;
-    return named(DATABASE, `${NAME}-${jurisdiction}`);
+    return getStub(DATABASE, `${NAME}-${jurisdiction}`);
   }
 }
 
@@ -39,8 +39,8 @@ const stamps = new WeakMap<object, string>();
  * previous deployment for some minutes.
  */
 export async function stampOf(env: object): Promise<string> {
-  const known = stamps.get(env);
-  if (known) return known;
+  const cachedStamp = stamps.get(env);
+  if (cachedStamp) return cachedStamp;
   // Only variables and secrets are hashed, not bindings.
   const settings = Object.entries(env).filter(
     ([, value]) => Array.isArray(value) || ['string', 'number', 'boolean'].includes(typeof value),

@@ -26,8 +26,8 @@ const PRUNE_SHARE = 0.75;
  * How much free space a measurement must have confirmed. Measuring blocks all requests, so the amount grows only with
  * the mails that wait.
  */
-const AHEAD_BYTES = { min: 500_000, max: 8_000_000 };
-const MEASURE_BYTES_MAX = 2 * AHEAD_BYTES.max;
+const HEADROOM_BYTES = { min: 500_000, max: 8_000_000 };
+const MEASURE_BYTES_MAX = 2 * HEADROOM_BYTES.max;
 
 /** The pause between two batches of background compression, in which requests are served. */
 const COMPRESS_PAUSE_MS = 50;
@@ -43,7 +43,7 @@ const SAVE_BYTES_MIN = 16_000;
 /** The free space to recover in a completely full database, so that it can be migrated and backed up. */
 const FREE_BYTES_MIN = 200_000;
 /** How many batches of compression or deletion one request runs to recover that space. */
-const PORTIONS_MAX = 32;
+const BATCHES_MAX = 32;
 
 /** The key of `State` in the object's key-value storage. Released objects use it, so it cannot change. */
 const KEY = 'room';
@@ -102,7 +102,7 @@ export class Capacity {
   hitPlanLimit(): void {
     this.#state.planLimit = {
       at: Date.now(),
-      bytes: Math.max(this.#used, this.#planBytes),
+      bytes: Math.max(this.#usedBytes, this.#planBytes),
       settingBytes: this.settingBytes,
     };
     this.#measure(MEASURE_BYTES_MAX);
@@ -121,14 +121,14 @@ export class Capacity {
       this.#measure(MEASURE_BYTES_MAX);
     }
     const { at, bytes, isLimit } = this.#state.reach;
-    const ahead = bytes - this.#used;
+    const headroom = bytes - this.#usedBytes;
     // A plan upgrade raises the limit, so measure again: each minute if the limit is near enough to measure, else
     // daily.
-    if (isLimit && Date.now() - at > (ahead < MEASURE_BYTES_MAX ? RECHECK_MS : DAY_MS))
+    if (isLimit && Date.now() - at > (headroom < MEASURE_BYTES_MAX ? RECHECK_MS : DAY_MS))
       this.#measure(MEASURE_BYTES_MAX);
     // Measuring twice the minimum spares the next requests another measurement.
-    if (!isLimit && ahead < AHEAD_BYTES.min) this.#measure(2 * AHEAD_BYTES.min);
-    if (this.#used < this.#limit * COMPRESS_SHARE) return;
+    if (!isLimit && headroom < HEADROOM_BYTES.min) this.#measure(2 * HEADROOM_BYTES.min);
+    if (this.#usedBytes < this.#limit * COMPRESS_SHARE) return;
     // If the database is nearly full, try the lossless remedies first, and then delete minor entries of mails'
     // histories.
     this.#freeUp(FREE_BYTES_MIN + requestBytes, () => this.#engine.contents.compressOld());
@@ -140,24 +140,24 @@ export class Capacity {
   /** Runs a transaction, and returns its response. If it breaks a capacity rule, the response is `SQLITE_FULL`. */
   run(request: string, freeBytesMin: number | undefined): string {
     const state = this.#state;
-    const before = this.#used;
-    state.sizes = withSize(state.sizes, { at: Date.now(), bytes: before });
-    this.#catchUp();
+    const bytesBefore = this.#usedBytes;
+    state.sizes = withSize(state.sizes, { at: Date.now(), bytes: bytesBefore });
+    this.#countNewMails();
     // New content is stored twice: as it arrives, and later in the request for the provider.
-    const wanted = (waiting: Waiting): number =>
-      Math.min(AHEAD_BYTES.min + 2 * (reserveBytes(waiting) + request.length), AHEAD_BYTES.max);
-    if (!state.reach.isLimit && !this.#fits((waiting) => before + wanted(waiting) <= state.reach.bytes))
-      this.#measure(2 * wanted(state.waiting));
+    const headroomFor = (waiting: Waiting): number =>
+      Math.min(HEADROOM_BYTES.min + 2 * (reserveBytes(waiting) + request.length), HEADROOM_BYTES.max);
+    if (!state.reach.isLimit && !this.#fits((waiting) => bytesBefore + headroomFor(waiting) <= state.reach.bytes))
+      this.#measure(2 * headroomFor(state.waiting));
     // A Worker of 0.5.0 does not state how much space its transactions need. So near the limit it may not claim a mail
     // (lock it for sending), because the outcome might not fit.
-    const mayClaim = freeBytesMin !== undefined || this.#free >= MEASURE_BYTES_MAX;
-    const claimed = mayClaim ? 0 : countClaimed(this.#storage.sql);
+    const mayClaim = freeBytesMin !== undefined || this.#freeBytes >= MEASURE_BYTES_MAX;
+    const claimsBefore = mayClaim ? 0 : countClaimed(this.#storage.sql);
     try {
       const { response, error } = this.#storage.transactionSync(() => {
         const result = this.#engine.run(request);
-        if (freeBytesMin && this.#free < freeBytesMin) throw NO_SPACE;
-        if (!mayClaim && countClaimed(this.#storage.sql) > claimed) throw NO_SPACE;
-        this.#admit(before);
+        if (freeBytesMin && this.#freeBytes < freeBytesMin) throw NO_SPACE;
+        if (!mayClaim && countClaimed(this.#storage.sql) > claimsBefore) throw NO_SPACE;
+        this.#admitNewMails(bytesBefore);
         return result;
       });
       if (error?.code === 'SQLITE_FULL') this.#hitLimit();
@@ -171,7 +171,7 @@ export class Capacity {
   /** Saves the state if it has changed, and reports how full the database is. Runs after every request. */
   report(): SpaceReport {
     const state = this.#state;
-    const [now, limitBytes] = [{ at: Date.now(), bytes: this.#used }, this.#limit];
+    const [now, limitBytes] = [{ at: Date.now(), bytes: this.#usedBytes }, this.#limit];
     const { refusal } = state;
     // Forget the last refusal once it is old, or the refused request would fit.
     if (
@@ -183,7 +183,7 @@ export class Capacity {
     this.#save();
     const isFull = state.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
     // Pruning loses data, so it waits for compression to finish, unless there is no space to save `isCompressed`.
-    const isShort = (state.isCompressed || this.#free < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
+    const isShort = (state.isCompressed || this.#freeBytes < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
     return {
       bytes: now.bytes,
       limitBytes,
@@ -193,7 +193,7 @@ export class Capacity {
     };
   }
 
-  get #used(): number {
+  get #usedBytes(): number {
     return this.#storage.sql.databaseSize;
   }
 
@@ -207,23 +207,23 @@ export class Capacity {
   }
 
   /** The bytes left below the real limit, regardless of the setting. Infinite until that limit has been found. */
-  get #free(): number {
+  get #freeBytes(): number {
     const { bytes, isLimit } = this.#state.reach;
-    return isLimit ? bytes - this.#used : Number.POSITIVE_INFINITY;
+    return isLimit ? bytes - this.#usedBytes : Number.POSITIVE_INFINITY;
   }
 
-  /** Throws if the transaction has recorded mails that do not fit. `before` is the database's size at its start. */
-  #admit(before: number): void {
+  /** Throws if the transaction has recorded mails that do not fit. `bytesBefore` is the database's size at its start. */
+  #admitNewMails(bytesBefore: number): void {
     const state = this.#state;
     const recorded = recordedAfter(this.#storage.sql, state.waiting.seq);
     if (!recorded) return;
     // The present size, plus the share of the limit that this kind of mail must leave free.
-    const needed = this.#used + this.#limit * (1 - SHARES[recorded.kind]);
+    const neededBytes = this.#usedBytes + this.#limit * (1 - SHARES[recorded.kind]);
     if (
-      !this.#fits((waiting) => needed + reserveBytes(sum(waiting, recorded)) <= this.#limit) &&
+      !this.#fits((waiting) => neededBytes + reserveBytes(sum(waiting, recorded)) <= this.#limit) &&
       !this.#isRestoring()
     ) {
-      state.refusal = { at: Date.now(), bytes: needed - before + reserveBytes(recorded) };
+      state.refusal = { at: Date.now(), bytes: neededBytes - bytesBefore + reserveBytes(recorded) };
       throw NO_SPACE;
     }
     state.waiting = sum(state.waiting, recorded);
@@ -235,11 +235,11 @@ export class Capacity {
    */
   #fits(isEnough: (waiting: Waiting) => boolean): boolean {
     const state = this.#state;
-    if (!isEnough(state.waiting) && Date.now() >= this.#nextCountAt) this.#count(state.waiting.seq);
+    if (!isEnough(state.waiting) && Date.now() >= this.#nextCountAt) this.#recountWaiting(state.waiting.seq);
     return isEnough(state.waiting);
   }
 
-  #count(seq: number): void {
+  #recountWaiting(seq: number): void {
     const state = this.#state;
     state.waiting = countWaiting(this.#storage.sql, seq);
     this.#nextCountAt = Date.now() + Math.min(state.waiting.mails * COUNT_MS_PER_MAIL, RECHECK_MS);
@@ -248,14 +248,14 @@ export class Capacity {
   /**
    * Adds the mails recorded since the state was saved. If they are many, as after an upgrade or restore, it recounts.
    */
-  #catchUp(): void {
+  #countNewMails(): void {
     const [state, { sql }] = [this.#state, this.#storage];
     const seq = newestSeq(sql);
-    const unseen = seq - state.waiting.seq;
-    if (unseen === 0) return;
-    const recorded = unseen <= UNSAVED_MAILS_MAX && recordedAfter(sql, state.waiting.seq);
+    const uncountedMails = seq - state.waiting.seq;
+    if (uncountedMails === 0) return;
+    const recorded = uncountedMails <= UNSAVED_MAILS_MAX && recordedAfter(sql, state.waiting.seq);
     if (recorded) state.waiting = sum(state.waiting, recorded);
-    else this.#count(seq);
+    else this.#recountWaiting(seq);
   }
 
   /**
@@ -272,20 +272,20 @@ export class Capacity {
   /** Handles SQLite's own `SQLITE_FULL`: measures the limit, and notes that the request needs more than is free. */
   #hitLimit(): void {
     this.#measure(MEASURE_BYTES_MAX);
-    this.#state.refusal = { at: Date.now(), bytes: this.#state.reach.bytes - this.#used + 1 };
+    this.#state.refusal = { at: Date.now(), bytes: this.#state.reach.bytes - this.#usedBytes + 1 };
   }
 
   /** Updates `reach` with trial writes of up to `bytesMax`, or from `planLimit` if that is set. */
   #measure(bytesMax: number): void {
     const planBytes = this.#planBytes;
-    const free = planBytes ? planBytes - this.#used : freeBytes(this.#storage, bytesMax);
-    this.#state.reach = { at: Date.now(), bytes: this.#used + free, isLimit: planBytes > 0 || free < bytesMax };
+    const free = planBytes ? planBytes - this.#usedBytes : freeBytes(this.#storage, bytesMax);
+    this.#state.reach = { at: Date.now(), bytes: this.#usedBytes + free, isLimit: planBytes > 0 || free < bytesMax };
   }
 
   /** Repeats `next` until `bytes` are free, or until it returns false because it has nothing left to do. */
   #freeUp(bytes: number, next: () => boolean): void {
     try {
-      for (let portion = 0; portion < PORTIONS_MAX && this.#free < bytes; portion += 1) if (!next()) return;
+      for (let batch = 0; batch < BATCHES_MAX && this.#freeBytes < bytes; batch += 1) if (!next()) return;
     } catch (error) {
       if (!isFullError(error)) throw error;
     }
@@ -295,7 +295,7 @@ export class Capacity {
   #compress(): void {
     const state = this.#state;
     this.#isCompressing = false;
-    if (state.isCompressed || this.#used < this.#limit * COMPRESS_SHARE) return;
+    if (state.isCompressed || this.#usedBytes < this.#limit * COMPRESS_SHARE) return;
     state.isCompressed = !this.#engine.contents.compressOld();
     this.#save();
     this.#isCompressing = true;
@@ -309,7 +309,7 @@ export class Capacity {
       (['reach', 'sizes', 'isCompressed'] as const).some((name) => state[name] !== saved[name]) ||
       Math.abs((state.refusal?.at ?? 0) - (saved.refusal?.at ?? 0)) > RECHECK_MS ||
       Math.abs(state.waiting.seq - saved.waiting.seq) > UNSAVED_MAILS_MAX;
-    if (!hasChanged || this.#free < SAVE_BYTES_MIN) return;
+    if (!hasChanged || this.#freeBytes < SAVE_BYTES_MIN) return;
     this.#storage.kv.put(KEY, state);
     this.#saved = { ...state };
   }

@@ -19,7 +19,7 @@ const SEPARATOR = '\n';
 /**
  * Matches anything that may be an address, and captures its local part. `Address::is_in` in Rust does the exact check.
  */
-const AROUND_AT = /@(?<=([^\s"(),:;<>@[\\\]]{1,254})@)[\w.-]{0,254}/g;
+const ADDRESS = /@(?<=([^\s"(),:;<>@[\\\]]{1,254})@)[\w.-]{0,254}/g;
 
 /** Where a value begins and ends. */
 type Span = [start: number, end: number];
@@ -45,16 +45,16 @@ export class Compression {
     const spans = partsOf(json);
     const parts = spans.map((span) => json.slice(...span)).join(SEPARATOR);
     const addresses = new Set<string>();
-    for (const [rest, local] of parts.matchAll(AROUND_AT)) addresses.add(`${local}${rest}`);
+    for (const [atDomain, localPart] of parts.matchAll(ADDRESS)) addresses.add(`${localPart}${atDomain}`);
     const stream = deflateSync(new TextEncoder().encode(parts)).toBase64();
     // The new members include the opening brace, so copying starts at index 1.
-    let [short, done] = [`{"bytes":${bytes},"${this.#mark}":${JSON.stringify([...addresses].join(' '))},`, 1];
-    for (const [place, [start, end]] of spans.entries()) {
-      short += `${json.slice(done, start)}{"${this.#mark}":"${place === 0 ? stream : ''}",${secretOf(json.slice(start, end))}"${this.#mark}-end":${place}}`;
-      done = end;
+    let [output, copiedUpTo] = [`{"bytes":${bytes},"${this.#mark}":${JSON.stringify([...addresses].join(' '))},`, 1];
+    for (const [index, [start, end]] of spans.entries()) {
+      output += `${json.slice(copiedUpTo, start)}{"${this.#mark}":"${index === 0 ? stream : ''}",${secretOf(json.slice(start, end))}"${this.#mark}-end":${index}}`;
+      copiedUpTo = end;
     }
-    short += json.slice(done);
-    return byteLength(short) < bytes ? short : json;
+    output += json.slice(copiedUpTo);
+    return byteLength(output) < bytes ? output : json;
   }
 
   /**
@@ -63,12 +63,12 @@ export class Compression {
   expanded(text: string): string {
     if (!text.includes(this.#mark)) return text;
     let parts: string[] = [];
-    return text.replace(this.#head, '{').replace(this.#parts, (_, stream: string, place: string) => {
+    return text.replace(this.#head, '{').replace(this.#parts, (_, stream: string, index: string) => {
       if (stream)
         parts = new TextDecoder('utf-8', { ignoreBOM: true })
           .decode(inflateSync(Uint8Array.fromBase64(stream)))
           .split(SEPARATOR);
-      const part = parts[Number(place)];
+      const part = parts[Number(index)];
       if (part === undefined) throw new Error('a statement has separated the text of a mail from its HTML');
       return part;
     });
@@ -99,14 +99,14 @@ function secretOf(part: string): string {
 function membersOf(json: string, from: number): Map<string, Span> {
   const members = new Map<string, Span>();
   if (json[from] !== '{') return members;
-  let [depth, before, colon] = [1, from, from];
+  let [depth, delimiter, colon] = [1, from, from];
   for (let at = from + 1; at < json.length && depth > 0; at += 1) {
     const character = json[at];
     if (depth === 1 && character === ':') colon = at;
     if (depth === 1 && (character === ',' || character === '}')) {
       // The name starts after `{"` or `,"`, and ends before `":`.
-      if (colon > before) members.set(json.slice(before + 2, colon - 1), [colon + 1, at]);
-      before = at;
+      if (colon > delimiter) members.set(json.slice(delimiter + 2, colon - 1), [colon + 1, at]);
+      delimiter = at;
     }
     if (character === '"') at = closingQuote(json, at);
     else if (character === '{' || character === '[') depth += 1;

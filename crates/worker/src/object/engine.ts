@@ -87,8 +87,8 @@ export class Engine {
     const [request] = (JSON.parse(body) as { requests: [Request] }).requests;
     const { result, error } =
       request.type === 'batch'
-        ? this.#transaction(request.batch.steps.map(({ stmt }) => stmt))
-        : this.#script(request.sql);
+        ? this.#runTransaction(request.batch.steps.map(({ stmt }) => stmt))
+        : this.#runScript(request.sql);
     return { response: JSON.stringify({ results: [result] }), error };
   }
 
@@ -96,7 +96,7 @@ export class Engine {
    * Runs a batch whose steps are BEGIN, the statements, COMMIT (ROLLBACK for a dry run), and a ROLLBACK for failures.
    * The runtime forbids transaction statements, so `transactionSync` replaces them, and their results are made up.
    */
-  #transaction(steps: Statement[]): Outcome {
+  #runTransaction(steps: Statement[]): Outcome {
     const statements = steps.slice(1, -2);
     const isDryRun = steps.at(-2)?.sql === 'ROLLBACK';
     // The first result stands for BEGIN. One for COMMIT is added after a success.
@@ -106,7 +106,7 @@ export class Engine {
       this.#storage.transactionSync(() => {
         // These writes precede all statements, because a statement may read `changes()` of the one before it.
         const hasParts = statements.map((statement) => this.#shortenArguments(statement)).includes(true);
-        for (const statement of statements) results.push(this.#statement(statement));
+        for (const statement of statements) results.push(this.#runStatement(statement));
         if (isDryRun) throw DRY_RUN;
         if (hasParts) this.longTexts.deleteUnused();
       });
@@ -123,7 +123,7 @@ export class Engine {
   }
 
   /** Runs a migration script, with `transactionSync` in place of its own BEGIN and COMMIT. */
-  #script(sql: string): Outcome {
+  #runScript(sql: string): Outcome {
     const script = sql
       .replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, '')
       .replace(ADDS_PLAIN_COLUMN, `${CHECKS_OFF}; $& ${CHECKS_ON};`);
@@ -138,39 +138,41 @@ export class Engine {
   }
 
   /** Compresses the statement's contents and splits its long text, in place. Returns whether any parts were stored. */
-  #shortenArguments({ named_args: named = [] }: Statement): boolean {
+  #shortenArguments({ named_args: namedArgs = [] }: Statement): boolean {
     // Two parameter names are special: `LONG_TEXT` is one text of any size, and `CONTENT_LIST` a JSON list of mails'
     // contents. Only a statement that has both stores contents, so only then is anything compressed.
-    const [list, long] = [CONTENT_LIST, LONG_TEXT].map((wanted) => named.find(({ name }) => name === wanted)?.value);
-    if (long && list?.type === 'text') list.value = this.contents.compressedList(list.value);
-    if (long?.type !== 'text') return false;
-    const text = list ? this.contents.compressed(long.value) : long.value;
-    long.value = this.longTexts.shortened(text);
-    return long.value !== text;
+    const [contentList, longText] = [CONTENT_LIST, LONG_TEXT].map(
+      (wanted) => namedArgs.find(({ name }) => name === wanted)?.value,
+    );
+    if (longText && contentList?.type === 'text') contentList.value = this.contents.compressedList(contentList.value);
+    if (longText?.type !== 'text') return false;
+    const text = contentList ? this.contents.compressed(longText.value) : longText.value;
+    longText.value = this.longTexts.shortened(text);
+    return longText.value !== text;
   }
 
-  #statement({ sql, args = [], named_args: named = [] }: Statement): object {
-    const given = new Map<string | number, WireValue>([
+  #runStatement({ sql, args = [], named_args: namedArgs = [] }: Statement): object {
+    const values = new Map<string | number, WireValue>([
       ...args.entries(),
-      ...named.map(({ name, value }) => [name, value] as const),
+      ...namedArgs.map(({ name, value }) => [name, value] as const),
     ]);
-    const prepared = this.#prepare(sql, given);
+    const prepared = this.#prepare(sql, values);
     const cursor = this.#storage.sql.exec(
       prepared.sql,
-      ...prepared.parameters.map((parameter) => bound(given.get(parameter))),
+      ...prepared.parameters.map((parameter) => fromWire(values.get(parameter))),
     );
     const rows = cursor.raw().toArray();
     // The cursor's own count includes indexes and triggers.
     const affected = cursor.rowsWritten > 0 ? this.#storage.sql.exec('SELECT changes() AS rows').one().rows : 0;
     const names = cursor.columnNames;
     // The column `BODY_START` holds only the beginning of a text, and is returned as it is stored.
-    const whole = (value: Value, column: number): Value =>
+    const restoreText = (value: Value, column: number): Value =>
       typeof value === 'string' && names[column] !== BODY_START
         ? this.contents.expanded(this.longTexts.whole(value))
         : value;
     return {
       cols: names.map((name) => ({ name })),
-      rows: rows.map((row) => row.map((value, column) => toWire(whole(value, column)))),
+      rows: rows.map((row) => row.map((value, column) => toWire(restoreText(value, column)))),
       affected_row_count: affected,
     };
   }
@@ -181,11 +183,11 @@ export class Engine {
    * - The runtime binds every number as REAL, so integers are bound as text and must be cast back.
    * - SQLite recompiles a statement on every run if a bare parameter decides whether a partial index applies.
    */
-  #prepare(text: string, given: Map<string | number, WireValue>): Prepared {
+  #prepare(text: string, values: Map<string | number, WireValue>): Prepared {
     // The casts depend on the arguments' types, so the cache key starts with the initial of each type.
-    const key = `${[...given.values()].map(({ type }) => CASTS[type][0]).join('')}${text}`;
-    const known = this.#prepared.get(key);
-    if (known) return known;
+    const key = `${[...values.values()].map(({ type }) => CASTS[type][0]).join('')}${text}`;
+    const cached = this.#prepared.get(key);
+    if (cached) return cached;
     const parameters: Prepared['parameters'] = [];
     const sql = text.replace(TOKEN, (token, parameter?: string) => {
       if (!parameter) return token;
@@ -194,8 +196,8 @@ export class Engine {
         ? parameter.slice(1)
         : Number(parameter.slice(1) || parameters.length + 1) - 1;
       // A repeated parameter keeps its number. For a new one, `push` returns the next number.
-      const place = `?${parameters.indexOf(name) + 1 || parameters.push(name)}`;
-      return `(+CAST(${place} AS ${CASTS[given.get(name)?.type ?? 'null']}))`;
+      const placeholder = `?${parameters.indexOf(name) + 1 || parameters.push(name)}`;
+      return `(+CAST(${placeholder} AS ${CASTS[values.get(name)?.type ?? 'null']}))`;
     });
     if (this.#prepared.size >= PREPARED_MAX) this.#prepared.clear();
     const prepared = { sql: sql.trimEnd(), parameters };
@@ -204,7 +206,7 @@ export class Engine {
   }
 }
 
-function bound(value: WireValue | undefined): Value {
+function fromWire(value: WireValue | undefined): Value {
   if (!value) throw new Error('an argument is missing');
   if (value.type === 'null') return null;
   if (value.type === 'blob') return Uint8Array.fromBase64(value.base64).buffer;

@@ -21,7 +21,7 @@ const SENDING_MS_MAX = 30_000;
 export class SealpostDatabase extends DurableObject implements Database {
   readonly #engine = new Engine(this.ctx.storage);
   readonly #capacity = new Capacity(this.ctx.storage, this.#engine);
-  readonly #sending = new Set<{ since: number }>();
+  readonly #activeSends = new Set<{ since: number }>();
 
   /**
    * Runs one request that needs the schema `version`. `wasRefused` means that Cloudflare rejected the caller's last
@@ -68,11 +68,12 @@ export class SealpostDatabase extends DurableObject implements Database {
     const pending = this.ctx.storage.sql.exec("SELECT 1 FROM outbox WHERE id = ? AND status = 'pending'", id);
     if (pending.toArray().length === 0) return false;
     const mail = { since: Date.now() };
-    for (const other of this.#sending) if (mail.since - other.since > SENDING_MS_MAX) this.#sending.delete(other);
-    if (this.#sending.size >= SENDING_MAX) return false;
-    this.#sending.add(mail);
+    for (const other of this.#activeSends)
+      if (mail.since - other.since > SENDING_MS_MAX) this.#activeSends.delete(other);
+    if (this.#activeSends.size >= SENDING_MAX) return false;
+    this.#activeSends.add(mail);
     const sending = wholeInstance().then((instance) => instance.sendOffered(this, id, isUrgent, this.env, this.ctx));
-    this.ctx.waitUntil(sending.finally(() => this.#sending.delete(mail)));
+    this.ctx.waitUntil(sending.finally(() => this.#activeSends.delete(mail)));
     return true;
   }
 }

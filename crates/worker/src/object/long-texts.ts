@@ -45,26 +45,27 @@ export class LongTexts {
 
   /** Creates the triggers that count references. The migrations must have created the tables first. */
   createTriggers(): void {
-    const has = (row: string): string => `instr(${row}.body, '${this.mark}')`;
-    const named = (row: string): string => `id IN (SELECT atom FROM json_tree(${row}.body) WHERE key = '${this.mark}')`;
-    const use = `UPDATE object_parts SET uses = uses + 1 WHERE ${named('NEW')};`;
-    const release = `UPDATE object_parts SET uses = uses - 1 WHERE ${named('OLD')}; DELETE FROM object_parts WHERE uses = 0 AND ${named('OLD')};`;
+    const hasReference = (row: string): string => `instr(${row}.body, '${this.mark}')`;
+    const isReferencedBy = (row: string): string =>
+      `id IN (SELECT atom FROM json_tree(${row}.body) WHERE key = '${this.mark}')`;
+    const addUses = `UPDATE object_parts SET uses = uses + 1 WHERE ${isReferencedBy('NEW')};`;
+    const releaseUses = `UPDATE object_parts SET uses = uses - 1 WHERE ${isReferencedBy('OLD')}; DELETE FROM object_parts WHERE uses = 0 AND ${isReferencedBy('OLD')};`;
     for (const table of TABLES) {
-      this.#sql.exec(`CREATE TRIGGER IF NOT EXISTS object_${table}_inserted AFTER INSERT ON ${table} WHEN ${has('NEW')} BEGIN ${use} END;
-        CREATE TRIGGER IF NOT EXISTS object_${table}_updated AFTER UPDATE OF body ON ${table} WHEN ${has('OLD')} OR ${has('NEW')} BEGIN ${use} ${release} END;
-        CREATE TRIGGER IF NOT EXISTS object_${table}_deleted AFTER DELETE ON ${table} WHEN ${has('OLD')} BEGIN ${release} END`);
+      this.#sql.exec(`CREATE TRIGGER IF NOT EXISTS object_${table}_inserted AFTER INSERT ON ${table} WHEN ${hasReference('NEW')} BEGIN ${addUses} END;
+        CREATE TRIGGER IF NOT EXISTS object_${table}_updated AFTER UPDATE OF body ON ${table} WHEN ${hasReference('OLD')} OR ${hasReference('NEW')} BEGIN ${addUses} ${releaseUses} END;
+        CREATE TRIGGER IF NOT EXISTS object_${table}_deleted AFTER DELETE ON ${table} WHEN ${hasReference('OLD')} BEGIN ${releaseUses} END`);
     }
   }
 
   /** If the body is too long, stores its parts and returns it with references in their place. */
   shortened(body: string): string {
     if (!isTooLong(body, BODY_BYTES_MAX)) return body;
-    let [short, done] = ['', 0];
+    let [shortBody, copiedUpTo] = ['', 0];
     for (const [start, end] of partsOf(body)) {
-      short += `${body.slice(done, start)}{"${this.mark}":"${this.#store(body.slice(start, end))}"}`;
-      done = end;
+      shortBody += `${body.slice(copiedUpTo, start)}{"${this.mark}":"${this.#store(body.slice(start, end))}"}`;
+      copiedUpTo = end;
     }
-    return short + body.slice(done);
+    return shortBody + body.slice(copiedUpTo);
   }
 
   /**
@@ -73,18 +74,18 @@ export class LongTexts {
    */
   deflateAttachment(): boolean {
     // The margin ensures that the file itself is long enough to be a part, and not only the row with its name.
-    const large = 'SELECT body, outbox_id, position FROM attachments WHERE octet_length(body) > ? + 2000 LIMIT 1';
-    const [value, ...key] = this.#sql.exec(large, STRING_UNITS_MIN).raw().toArray()[0] ?? [];
+    const findLarge = 'SELECT body, outbox_id, position FROM attachments WHERE octet_length(body) > ? + 2000 LIMIT 1';
+    const [value, ...key] = this.#sql.exec(findLarge, STRING_UNITS_MIN).raw().toArray()[0] ?? [];
     const body = String(value ?? '');
     const [span] = partsOf(body);
     if (!span) return false;
     const id = crypto.randomUUID();
     // `slice` copies the result into a buffer of exactly its size.
     const bytes = deflateSync(new TextEncoder().encode(body.slice(...span))).slice().buffer;
-    const short = `${body.slice(0, span[0])}{"${this.mark}":"${id}"}${body.slice(span[1])}`;
+    const shortBody = `${body.slice(0, span[0])}{"${this.mark}":"${id}"}${body.slice(span[1])}`;
     // The row shrinks first, to free pages. Its trigger cannot count the part yet, so `uses` is set to 1 here. Each
     // SELECT yields one row, and serves only to make `SQLITE_FULL` fail the statement instead of resetting the object.
-    this.#sql.exec('UPDATE attachments SET body = ? WHERE outbox_id IN (SELECT ?) AND position = ?', short, ...key);
+    this.#sql.exec('UPDATE attachments SET body = ? WHERE outbox_id IN (SELECT ?) AND position = ?', shortBody, ...key);
     this.#sql.exec('INSERT INTO object_parts (id, uses) SELECT ?, 1 FROM json_each(0)', id);
     this.#sql.exec('INSERT INTO object_pieces (id, start, text) SELECT ?, 0, ? FROM json_each(0)', id, bytes);
     return true;

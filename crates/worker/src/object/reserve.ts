@@ -17,7 +17,7 @@ const FROZEN_BYTES_MAX = FROZEN_MAILS_MAX * TEMPLATE_BYTES;
  * SQL for the size of a mail's future provider request: its content (`letter_bytes`) plus its template. It is 0 if the
  * mail is finished (no `relay_at`) or its request is already stored (`request_id`).
  */
-const TO_FREEZE = `iif(relay_at IS NOT NULL AND request_id IS NULL, letter_bytes + (template IS NOT NULL) * ${TEMPLATE_BYTES}, 0)`;
+const FUTURE_REQUEST_BYTES = `iif(relay_at IS NOT NULL AND request_id IS NULL, letter_bytes + (template IS NOT NULL) * ${TEMPLATE_BYTES}, 0)`;
 
 /** The number of waiting mails up to the sequence number `seq`, and the bytes of their future provider requests. */
 export type Waiting = { seq: number; mails: number; bodyBytes: number };
@@ -40,7 +40,7 @@ export function newestSeq(sql: SqlStorage): number {
 /** Sums up the mails recorded after `seq`. Returns undefined if there are none. */
 export function recordedAfter(sql: SqlStorage, seq: number): Recorded | undefined {
   // `count(relay_at)` counts the unfinished mails. Priority 0 means urgent.
-  const query = `SELECT max(seq) AS seq, count(relay_at) AS mails, total(${TO_FREEZE}) AS bodyBytes,
+  const query = `SELECT max(seq) AS seq, count(relay_at) AS mails, total(${FUTURE_REQUEST_BYTES}) AS bodyBytes,
     CASE WHEN max(bulk) THEN 'bulk' WHEN max(priority) THEN 'ordinary' ELSE 'urgent' END AS kind FROM outbox WHERE seq > ?`;
   const row = sql.exec(query, seq).one();
   return row.seq === null ? undefined : (row as Recorded);
@@ -48,9 +48,9 @@ export function recordedAfter(sql: SqlStorage, seq: number): Recorded | undefine
 
 /** Counts the waiting mails up to `seq`. Request sizes are summed only for those that are due first. */
 export function countWaiting(sql: SqlStorage, seq: number): Waiting {
-  const waiting = 'FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL AND seq <= ?1';
-  const query = `SELECT ?1 AS seq, (SELECT count(*) ${waiting}) AS mails, total(bytes) AS bodyBytes
-    FROM (SELECT ${TO_FREEZE} AS bytes ${waiting} ORDER BY relay_at LIMIT ${FROZEN_MAILS_MAX})`;
+  const fromWaitingMails = 'FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL AND seq <= ?1';
+  const query = `SELECT ?1 AS seq, (SELECT count(*) ${fromWaitingMails}) AS mails, total(bytes) AS bodyBytes
+    FROM (SELECT ${FUTURE_REQUEST_BYTES} AS bytes ${fromWaitingMails} ORDER BY relay_at LIMIT ${FROZEN_MAILS_MAX})`;
   return sql.exec(query, seq).one() as Waiting;
 }
 

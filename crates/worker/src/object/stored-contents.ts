@@ -54,12 +54,12 @@ export class StoredContents {
     const { sql } = this.#storage;
     // From the inside out: take the rows after the saved position, add a running total of their sizes, and cut the
     // batch off by that total. `place` is the rowid. `body` is NULL if it is too short or already compressed.
-    const next = `SELECT place, iif(bytes >= ${CONTENT_BYTES_MIN} AND NOT instr(body, ?), body, NULL) AS body
+    const nextBatch = `SELECT place, iif(bytes >= ${CONTENT_BYTES_MIN} AND NOT instr(body, ?), body, NULL) AS body
       FROM (SELECT place, bytes, sum(bytes) OVER (ORDER BY place) - bytes AS bytes_before
         FROM (SELECT rowid AS place, octet_length(body) AS bytes FROM letters
           WHERE rowid > coalesce((SELECT CAST(mark AS INTEGER) FROM object_mark WHERE rowid = 2), 0) ORDER BY rowid LIMIT ${OLD_CONTENTS_MAX}))
       CROSS JOIN letters ON letters.rowid = place WHERE bytes_before < ${OLD_BYTES_MAX} ORDER BY place`;
-    const rows = sql.exec(next, this.#mark).toArray() as { place: number; body: string | null }[];
+    const rows = sql.exec(nextBatch, this.#mark).toArray() as { place: number; body: string | null }[];
     this.#hasOld = rows.length > 0;
     if (!this.#hasOld) return false;
     const changed = rows
