@@ -36,14 +36,14 @@ export function reportSecrets(state: State, secrets: string): void {
 
 /** Refuses to restore a backup into a Worker that has other secrets. */
 export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Record<string, string>): void {
-  const fits = [
-    backup.keySecrets.some((hash) => state.keySecrets.includes(hash)),
-    backup.recipientSecret === state.recipientSecret,
-  ];
-  const mismatchedNames = NAMES.filter((_, at) => !fits[at]);
+  const matches = {
+    KEY_SECRETS: backup.keySecrets.some((hash) => state.keySecrets.includes(hash)),
+    RECIPIENT_SECRET: backup.recipientSecret === state.recipientSecret,
+  };
+  const mismatchedNames = NAMES.filter((name) => !matches[name]);
   // KEY_SECRETS is a list, to allow rotation. A mail's idempotency key is hashed with every entry, so one shared entry
   // is enough to recognise repeats of recent mails.
-  if (fits[0] && !backup.keySecrets.every((hash) => state.keySecrets.includes(hash)))
+  if (matches.KEY_SECRETS && !backup.keySecrets.every((hash) => state.keySecrets.includes(hash)))
     sayPart(
       'warning',
       "the Worker's KEY_SECRETS lacks one of the backup's. Unless you have retired it, add it: a repeated request from before a rotation could be a second mail",

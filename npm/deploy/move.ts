@@ -236,11 +236,9 @@ export function checkObjectStays(
   turso: Turso | undefined,
   { awaited }: DatabasePlan,
 ): void {
-  if (
-    !running ||
-    (running.database === environment.database && turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited)))
-  )
-    return;
+  if (!running) return;
+  const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited));
+  if (running.database === environment.database && isTursoReady) return;
   const { migrations = [], exports = {} } = environment.config;
   // Only the migrations after the last applied one will run.
   const steps = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);

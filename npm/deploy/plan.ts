@@ -111,7 +111,8 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
   // The Worker is provably ours if it has accepted our admin token (`state`), or this machine has deployed it.
   // Otherwise, another queue name or a project without an address yet suggests a clash of names.
   const isProvablyOurs = running?.state || (kept.operatorToken && kept.workerUrl);
-  if (!isForeign && (!running || isProvablyOurs || !(differs('QUEUE_NAME') || (isAddressNew && !ciWorkerName)))) return;
+  const looksLikeOtherProject = differs('QUEUE_NAME') || (isAddressNew && !ciWorkerName);
+  if (!isForeign && (!running || isProvablyOurs || !looksLikeOtherProject)) return;
   const other = isForeign ? name : running?.name;
   const clash = other === name ? 'would replace it' : `would take its queue ${environment.variable('QUEUE_NAME')}`;
   const remedy = isForeign
@@ -131,7 +132,8 @@ function checkFilesStay(
   const keepsDatabase = running?.database === environment.database;
   const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
   // The running version's files count if its Durable Object stays, or if its mails are not being given up.
-  if (!turso?.hasFiles && !(runningHasFiles && (keepsDatabase ? !turso : !flag))) return false;
+  const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
+  if (!turso?.hasFiles && !inheritsFiles) return false;
   const again = `run \`${environment.command('deploy')}\` again`;
   const currentLocation = running?.filesAt ?? kept.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;

@@ -13,7 +13,7 @@ export function versionWithMails({ environment, running, newest, health: { body 
   // `state` is the Worker's report on its database, and needs an admin's token. Without it, the problems in the public
   // `/health` show whether the database is open (accepts mail), provided that the deployed version has responded.
   const troubles = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID ? body.troubles : undefined;
-  // Any problem with the settings or the database leaves that in doubt, except a full database.
+  // Any problem with the settings or the database counts as not open, except a full database.
   const isOpen = state ? !state.isClosed : troubles?.every((trouble) => !/^(database_(?!full)|setting)/.test(trouble));
   // An open database has the mails. So does a closed one whose `move` is null, which means that none has replaced it.
   if (isOpen || state?.move === null) return running;

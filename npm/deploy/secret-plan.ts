@@ -146,8 +146,8 @@ If they are lost, or you have retired that secret since, \`${environment.command
       // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
       if (environment.variable(name)) return;
       // An optional secret that a running Worker lacks may have been deleted on purpose.
-      const value =
-        shell[name] ?? (!this.has(name) && (source || running?.name !== environment.config.name) && this.kept[name]);
+      const mayUseFile = !this.has(name) && (source || running?.name !== environment.config.name);
+      const value = shell[name] ?? (mayUseFile && this.kept[name]);
       if (value) this.#set(name, value);
       // The database is read and migrated from here, so its token is needed even where the Worker has one.
       if (source && !(name === 'DATABASE_TOKEN' ? this.kept[name] : this.has(name)))
@@ -212,16 +212,17 @@ If they are lost, or you have retired that secret since, \`${environment.command
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
       );
     this.hasSigningSecrets = Boolean(passedList) || isCurrent;
+    // Upload a trusted list if it was passed, is the first, or has changed. Warn if an untrusted one holds a change back.
     if (
       this.hasSigningSecrets &&
       completeList &&
       (passedList || !this.has(APP_WEBHOOK) || sha256(completeList) !== deployedHash)
     )
       this.#set(APP_WEBHOOK, completeList);
+    const addsEndpoint = deployedEndpoints.length < endpoints.length;
     if (
       !this.hasSigningSecrets &&
-      (deployedEndpoints.length < endpoints.length ||
-        (localList && sha256(completeList) !== (deployedHash ?? kept.appWebhookSha256)))
+      (addsEndpoint || (localList && sha256(completeList) !== (deployedHash ?? kept.appWebhookSha256)))
     )
       this.warnings.push(
         `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`,

@@ -227,10 +227,8 @@ async function pollHealth(
         : `${faultOf(url, health) ?? otherVersionFault}${dnsHint}`;
     if (!fault) return health.body;
     // Once the new version responds, only database errors can be temporary, so other faults end the wait.
-    if (
-      Date.now() >= deadline ||
-      (isOurs && !/database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles)))
-    )
+    const mayBeTemporary = /database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles));
+    if (Date.now() >= deadline || (isOurs && !mayBeTemporary))
       throw new Failure(
         `The Worker was uploaded, but ${fault}.\nThen run \`${environment.command('deploy')}\` again; --wait gives it more seconds.`,
       );

@@ -95,12 +95,9 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
       const isLowerCase = name === name.toLowerCase();
       const hasSecret = !listing && hasOwnSecret(secretNames, kind, name);
       const isNew = !oldNames.includes(name);
-      if (
-        tokenNames.includes(name) ||
-        (hasSecret && isLowerCase && !removedNames.some(isAlike(name))) ||
-        !(isNew || knowsAllTokens)
-      )
-        continue;
+      const hasToken = tokenNames.includes(name) || (hasSecret && isLowerCase && !removedNames.some(isAlike(name)));
+      const isWorthReporting = isNew || knowsAllTokens;
+      if (hasToken || !isWorthReporting) continue;
       const intendedName =
         nearestName(name, [...removedNames, ...tokensWithoutEntry]) ?? (hasSecret ? undefined : removedNames[0]);
       const problem = `${setting} names ${name}, which has no token${knowsAllTokens ? '' : ' as far as the names of the secrets tell'}`;
