@@ -13,7 +13,7 @@ export function addressIn(mailbox: string): string {
 }
 
 /**
- * Prefers the team's address (`TEAM_MAIL`, by default the sender), and then `REDIRECT_TO`. Returns undefined if only a
+ * Prefers the team's address (`TEAM_MAIL` or its default), and then `REDIRECT_TO`. Returns undefined if only a
  * no-reply address is known, because a bounce harms a new account's reputation.
  */
 export async function defaultRecipient({ config }: Environment, { team, from }: Settings): Promise<string | undefined> {

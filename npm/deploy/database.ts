@@ -11,7 +11,8 @@ import { requestJson } from './worker.ts';
 
 /**
  * The queries for `hasMails`, `hasFiles`, `isOpen` and `createdAt`. They are separate, because an empty database or an
- * earlier schema lacks some of their tables and columns.
+ * earlier schema lacks some of their tables and columns. `intent_keys` holds mails' idempotency keys, `object` is a key
+ * in R2, and closing a database raises `serves_from` above 1.
  */
 const STATE_QUERIES = [
   'SELECT 1 FROM intent_keys LIMIT 1',

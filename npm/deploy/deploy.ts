@@ -39,7 +39,7 @@ export async function deploy(options: Record<string, string>): Promise<void> {
 
 async function planAndAct({ environment: name = '', wait = '0', ...flags }: Record<string, string>): Promise<void> {
   const environment = findEnvironment(name);
-  // These warn of unused .env files, and of an app that would serve the project's secrets.
+  // These warn of settings in files that are not read, and of an app that would serve the project's secrets.
   for (const warning of [...loadEnvFiles(environment.name), ...servedWarnings()]) sayPart('warning', warning);
   const shellEnvironment = process.env.CLOUDFLARE_ENV?.trim();
   if (!name && shellEnvironment && !(shellEnvironment === 'production' && environment.isProduction))

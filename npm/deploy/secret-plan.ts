@@ -212,7 +212,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
       );
     this.hasSigningSecrets = Boolean(passedList) || isCurrent;
-    // Upload a trusted list if it was passed, is the first, or has changed. Warn if an untrusted one holds a change back.
+    // Upload a trusted list if it was passed, is the first, or has changed. Otherwise warn of a skipped change.
     if (
       this.hasSigningSecrets &&
       completeList &&

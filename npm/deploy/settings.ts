@@ -16,7 +16,7 @@ export interface Settings {
   databaseUrl: string | null;
   publicUrl: string | null;
   from: string;
-  /** The address for mails to the team: `TEAM_MAIL`, or else the sender. */
+  /** The address for mails to the team: `TEAM_MAIL`, or else the reply address or the sender. */
   team: string;
   /** The provider of each family, which is a kind of mail declared in families.toml. */
   providerOf: Record<string, string>;

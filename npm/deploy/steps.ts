@@ -202,7 +202,7 @@ export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, terms, shell } = deploying;
   const expected = [
     awaitsBackup(terms.awaited) ? 'database_closed' : '',
-    // Cloudflare's CI generates no tokens, so no app may have one yet.
+    // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
     isWorkersBuilds(shell) ? 'producer_door_closed' : '',
   ];
   const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, ...expected));
