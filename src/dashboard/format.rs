@@ -6,10 +6,10 @@ use maud::{Markup, html};
 use crate::http::message::Response;
 use crate::http::responses::Time;
 use crate::mail::codes::RefusalCode;
+use crate::mail::time::DAY_MS;
 use crate::mail::time::{Millis, whole_ms};
 use crate::mail::wait::Wait;
 
-const DAY_MS: i64 = 86_400_000;
 const MONTHS: [&str; 12] = [
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
 ];

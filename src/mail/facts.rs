@@ -208,8 +208,7 @@ impl Mail {
     /// unsent. Bulk mails are stopped anyway, because honouring an unsubscribe matters more for them.
     pub fn must_be_repeated_for_others(&self) -> bool {
         // A request for a single mail has that mail's idempotency key as its id, so any other id is a batch's.
-        let is_shared = self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key);
-        is_shared && !self.bulk && self.may_have_been_accepted()
+        self.is_in_a_batch() && !self.bulk && self.may_have_been_accepted()
     }
 
     /// Whether the provider may have accepted the current request. If so, the mail must never be reported as unsent.

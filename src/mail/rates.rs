@@ -6,9 +6,7 @@ use serde::Serialize;
 
 use super::alarm::Alarm;
 use super::time::Millis;
-
-/// Milliseconds of a day.
-pub const DAY_MS: i64 = 86_400_000;
+use crate::mail::time::DAY_MS;
 
 /// The histogram buckets for the time until the provider accepts a mail, as upper bounds in ms. `outbox_rates` has a
 /// column for each.

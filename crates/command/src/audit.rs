@@ -46,8 +46,8 @@ pub(super) async fn verify(
         }
         let items = response.body.get("items").and_then(Value::as_array);
         for item in items.context("the response has no lines of the log")? {
-            let line =
-                read(item).context("a line of the log has an unexpected format: is this command as new as the Worker?")?;
+            let line = read(item)
+                .context("a line of the log has an unexpected format: is this command as new as the Worker?")?;
             if line.seq != last_seq + 1 {
                 say(&format!(
                     "broken before line {} of {}: {} before it were taken out",

@@ -83,11 +83,6 @@ impl Keys {
         self.by_age.push_back((now, key.to_owned()));
     }
 
-    /// Unlocks a key whose request sent no mail.
-    pub fn free(&mut self, key: &str) {
-        self.entries.remove(key);
-    }
-
     /// Deletes expired keys. Moving the clock back only delays the deletion, and `look_up` checks expiry itself.
     fn forget_old(&mut self, now: Millis) {
         while let Some((at, key)) = self.by_age.front() {
@@ -135,13 +130,5 @@ mod tests {
         );
         assert_eq!(keys.entries.len(), 2);
         assert_eq!(keys.by_age.len(), 2);
-    }
-
-    #[test]
-    fn a_freed_key_may_carry_another_body() {
-        let mut keys = Keys::default();
-        keys.lock("k");
-        keys.free("k");
-        assert_eq!(keys.look_up(Millis::new(0), "k", "b"), KeyState::Free);
     }
 }

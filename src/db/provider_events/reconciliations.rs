@@ -5,12 +5,11 @@ use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::mail::time::DAY_MS;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::without_reports;
 
-/// Milliseconds of a day.
-pub(in crate::db) const DAY_MS: i64 = 86_400_000;
 /// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
 const GRACE_MS: i64 = 7_200_000;
 

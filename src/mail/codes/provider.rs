@@ -153,11 +153,6 @@ impl ProviderCode {
         Self::RefusalUnexplained == reason || Self::TestingRecipient == reason || Cause::ProviderRefuses == reason
     }
 
-    /// Whether it is one of [`OUTAGE_CODES`].
-    pub fn is_outage(self) -> bool {
-        OUTAGE_CODES.contains(&self.as_str())
-    }
-
     /// Whether it is one of [`ACCOUNT_CODES`].
     pub fn is_account_fault(self) -> bool {
         ACCOUNT_CODES.contains(&self.as_str())

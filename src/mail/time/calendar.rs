@@ -2,14 +2,13 @@
 //!
 //! Sealpost needs nothing else from a date library, so it includes none. The tests compare the results with `jiff`.
 
+use crate::mail::time::DAY_MS;
 use core::fmt;
 
 /// The number of days in 400 years, after which the calendar repeats.
 const CYCLE_DAYS: i64 = 146_097;
 /// Days from 1 March of the year 0 to 1 January 1970.
 const EPOCH_DAYS: i64 = 719_468;
-/// Milliseconds of a day, which has no leap seconds here.
-const DAY_MS: i64 = 86_400_000;
 /// The maximum number of digits in a fraction of a second: nanosecond precision.
 const FRACTION_DIGITS_MAX: usize = 9;
 

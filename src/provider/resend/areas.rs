@@ -101,11 +101,9 @@ impl OpenPath<'_> {
 
 /// Percent-decodes a part of a URL. Invalid UTF-8 becomes U+FFFD.
 pub(crate) fn percent_decoded(segment: &str) -> String {
-    // The form decoder would treat `&` and `=` as separators, and `+` as a space.
-    let escaped = segment.replace('&', "%26").replace('=', "%3D").replace('+', "%2B");
-    form_urlencoded::parse(escaped.as_bytes())
-        .map(|(name, _)| name)
-        .collect()
+    percent_encoding::percent_decode_str(segment)
+        .decode_utf8_lossy()
+        .into_owned()
 }
 
 /// Whether a decoded segment is safe: no server could read it as several segments, as `..`, or as the end of the path.

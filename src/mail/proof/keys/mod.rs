@@ -236,10 +236,7 @@ impl Parts {
     }
 
     fn finish(self) -> String {
-        let digest = self.0.finalize().into_bytes();
-        let digit = |nibble: u8| char::from_digit(u32::from(nibble), 16).unwrap_or('0');
-        let digits = digest.iter().flat_map(|byte| [digit(byte >> 4), digit(byte & 15)]);
-        digits.collect()
+        hex::encode(self.0.finalize().into_bytes())
     }
 }
 

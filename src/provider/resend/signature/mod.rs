@@ -93,14 +93,6 @@ impl SignatureError {
     pub const fn code(self) -> &'static str {
         self.refusal().as_str()
     }
-
-    /// Whether our configuration is at fault rather than the sender.
-    pub const fn is_ours(self) -> bool {
-        match self {
-            Self::EndpointClosed | Self::SecretInvalid => true,
-            Self::Missing | Self::Malformed | Self::Expired | Self::Invalid => false,
-        }
-    }
 }
 
 /// Finds the three headers of a webhook and checks them against its body.

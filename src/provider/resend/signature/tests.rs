@@ -350,17 +350,16 @@ fn debug_shows_no_secret() {
 }
 
 #[test]
-fn the_text_of_an_error_is_its_code_and_says_who_must_act() {
-    // (error, its public code, whether our configuration is at fault rather than the sender)
-    for (error, code, ours) in [
-        (SignatureError::EndpointClosed, "receipt_door_closed", true),
-        (SignatureError::SecretInvalid, "receipt_secret_invalid", true),
-        (SignatureError::Missing, "signature_missing", false),
-        (SignatureError::Malformed, "signature_malformed", false),
-        (SignatureError::Expired, "signature_expired", false),
-        (SignatureError::Invalid, "signature_invalid", false),
+fn the_text_of_an_error_is_its_code() {
+    for (error, code) in [
+        (SignatureError::EndpointClosed, "receipt_door_closed"),
+        (SignatureError::SecretInvalid, "receipt_secret_invalid"),
+        (SignatureError::Missing, "signature_missing"),
+        (SignatureError::Malformed, "signature_malformed"),
+        (SignatureError::Expired, "signature_expired"),
+        (SignatureError::Invalid, "signature_invalid"),
     ] {
-        assert_eq!((error.to_string().as_str(), error.is_ours()), (code, ours));
+        assert_eq!(error.to_string(), code);
         assert_eq!(error.code(), code);
     }
 }
