@@ -368,7 +368,7 @@ pub(super) fn events(listed: &ListContext<'_>, items: &[UndeliveredEvent]) -> Ma
                 .button(&url("retry_events", &[("event", &event.event)]), "Retry"),
         ]
     };
-    let columns = ["Event", "Mail", "App", "Last response", "Next try", ""];
+    let columns = ["Event", "Mail", "App", "Last response", "Next attempt", ""];
     html! {
         @if !items.is_empty() { (buttons(&[listed.visit.button("/dashboard/retry_events", "Retry all events")])) }
         (table(&columns, items, "No event is waiting for the app.", &cells))

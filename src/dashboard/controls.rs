@@ -206,7 +206,7 @@ pub(super) fn families(queues: &[Queue]) -> Markup {
             limit(family.rate_per_minute, " a minute"),
         ]
     };
-    let columns = ["Family", "Mode", "Priority", "Tries", "Rate limit"];
+    let columns = ["Family", "Mode", "Priority", "Attempts", "Rate limit"];
     html! {
         (table(&columns, &queue.families, "There are no families.", &cells))
         h2 { "Settings for all families" }

@@ -204,7 +204,7 @@ fn render(
     let each = &course.recipients;
     let body = html! {
         div.card {
-            p.state_text { (state_badge(state)) " " (state_text(explained, each)) }
+            p.standing { (state_badge(state)) " " (state_text(explained, each)) }
             @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
             (recipients(visit, each))
             (facts(&[
@@ -223,7 +223,7 @@ fn render(
                     } else if explained.attempts.is_empty() {
                         "Goes out"
                     } else {
-                        "Next try"
+                        "Next attempt"
                     },
                     goes_out(visit, explained)
                 ),

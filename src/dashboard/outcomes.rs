@@ -67,7 +67,7 @@ fn erased(removed: &Removed) -> Vec<String> {
         (removed.contents, "mail text"),
         (removed.attachments, "attachment"),
         (removed.quarantined, "unreadable input"),
-        (removed.letterbox, "letter"),
+        (removed.letterbox, "letterbox row"),
         (removed.leads, "lead"),
         (removed.applications, "application"),
         (removed.invitations, "invitation"),

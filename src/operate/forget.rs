@@ -35,7 +35,7 @@ const MENTIONS_STAY: &str =
 const NOT_ALL_SEARCHED: &str = "Only the newest mails to other people were searched for the address. Older ones may have it until their retention ends.";
 
 /// The warning if the person's mail is part of a stored batch request that is still needed.
-const SHARED_CALL_STAYS: &str = "This person's address and text are still in the stored request of a shared call, whose other mails are still owed. Run this again when those are over.";
+const SHARED_CALL_STAYS: &str = "This person's address and text are still in the stored request of a shared call, whose other mails are not sent yet. Run this again when those have ended.";
 
 /// The warning if the file store failed.
 const FILES_STAY: &str =
