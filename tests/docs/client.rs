@@ -118,6 +118,7 @@ fn sorted<C: Codes>(codes: &[C]) -> Vec<String> {
     names.into_iter().map(str::to_owned).collect()
 }
 
+/// Appends a TypeScript union type of string literals, with `about` as its doc comment.
 fn union(text: &mut String, name: &str, about: &str, words: Vec<String>) {
     assert!(!words.is_empty(), "{name}");
     let words: String = words.iter().map(|word| format!("\n  | '{word}'")).collect();

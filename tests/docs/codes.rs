@@ -11,7 +11,8 @@ use crate::text::{read, renewed};
 
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs";
 
-/// The rows of a table. `middle` gives the cell between the codes and their text, where the table has one.
+/// Formats all codes of `C` as Markdown table rows. `middle` returns the optional cell between the codes and their
+/// description.
 fn rows<C: Codes>(middle: impl Fn(C) -> Option<String>) -> String {
     some_rows(|_| true, middle)
 }
@@ -22,6 +23,7 @@ fn some_rows<C: Codes>(belongs: impl Fn(C) -> bool, middle: impl Fn(C) -> Option
         let cells = [Some(names.join(", ")), middle(codes[0]), Some(text.trim().to_owned())];
         format!("| {} |\n", cells.into_iter().flatten().collect::<Vec<_>>().join(" | "))
     };
+    // Each entry of `ROWS` is a description with the codes that share it, so the first code represents its row.
     C::ROWS.iter().filter(|(_, codes)| belongs(codes[0])).map(row).collect()
 }
 
@@ -36,6 +38,7 @@ fn assert_tables(name: &str, tables: &[(&str, String)]) {
             .split_inclusive('\n')
             .take_while(|line| line.starts_with('|'));
         let end = first + old.map(str::len).sum::<usize>();
+        // A link to this same page is shortened to its anchor.
         document.replace_range(first..end, &rows.replace(&format!("]({name}#"), "](#"));
     }
     renewed(&path, &document, RENEW);

@@ -1,5 +1,5 @@
-//! Generates `docs/commands.md` from the list that `sealpost --help` prints, and from the roles in the catalogue of
-//! operations. A test of the command keeps that list complete.
+//! Generates `docs/commands.md` from the list that `sealpost --help` prints. A command that calls one of the Worker's
+//! admin operations is listed with the role that the operation needs.
 
 use std::fmt::Write as _;
 

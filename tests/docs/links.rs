@@ -74,6 +74,7 @@ fn every_link_inside_the_repository_leads_somewhere() {
             }
         }
     }
+    // Guards against a broken parser that finds no links, and so checks nothing.
     assert!(links > 10, "only {links} links were found");
 }
 
@@ -110,7 +111,7 @@ fn every_folder_and_file_that_a_document_names_exists() {
                 .iter()
                 .any(|folder| word.starts_with(folder));
             let is_one = word.bytes().all(|b| b.is_ascii_alphanumeric() || b"/._-".contains(&b));
-            // That page names the files of a project of its own.
+            // The template paths on this page are examples from a user's project.
             let is_example = name == "docs/templates.md" && word.starts_with("templates/");
             if is_path && is_one && !is_example {
                 assert!(root().join(word).exists(), "{name}: there is no {word}");

@@ -1,5 +1,5 @@
-//! Writes `docs/openapi.json` from the catalogue of operations, the table of the other routes, and the types of their bodies. The
-//! contract tests compare the document with the responses of the running Worker.
+//! Generates `docs/openapi.json` from `OPERATIONS` (the operators' endpoints), `ROUTES` (all others) and the Rust types
+//! of their bodies. The contract tests compare the document with the responses of the running Worker.
 
 use sealpost::api::schemas::schemars::generate::SchemaSettings;
 use sealpost::api::schemas::schemars::transform::{RecursiveTransform, Transform as _};
@@ -49,6 +49,7 @@ pub(crate) fn document() -> Value {
     for operation in OPERATIONS {
         add(operation.path, operation.method, described(operation, &mut types));
     }
+    // A route without a description is left out of the document.
     for route in ROUTES.iter().filter(|route| !route.about.is_empty()) {
         // Resend is the only provider that posts signed events.
         add(
@@ -115,7 +116,7 @@ fn simplify(schema: &mut Schema) {
         schema.insert("type".to_owned(), "string".into());
         schema.insert("enum".to_owned(), words.into());
     }
-    // Generators of clients overlook the members that stand beside a reference.
+    // Client generators ignore `properties` next to a `$ref`, so move the reference into `allOf`.
     if schema.get("properties").is_some()
         && let Some(reference) = schema.remove("$ref")
     {
@@ -149,11 +150,14 @@ fn responses(status: u16, bodies: &Bodies, schema: &Value, types: &mut Types) ->
 
 /// Describes a route that is not an operator's operation, such as `/v1/intents` or a dashboard page.
 fn described_route(route: &Route, types: &mut Types) -> Value {
+    // A path has at most one placeholder. `document` replaces `{provider}`, so that one is no parameter.
     let placeholder = route.path.split(['{', '}']).nth(1).filter(|name| *name != "provider");
     let in_path = placeholder.map(|name| (name, "path", true));
     let in_query = route.query.iter().map(|&(name, required)| (name, "query", required));
     let parameter = |(name, place, required)| json!({ "name": name, "in": place, "required": required, "schema": { "type": "string" } });
     let mut parameters: Vec<Value> = in_path.into_iter().chain(in_query).map(parameter).collect();
+    // `producer` is an app's token. A public form also works without one (`{}`). With `ByHandler`, the route needs no
+    // bearer token, and makes any check itself.
     let security = match route.access {
         Access::Producer => json!([{ "producer": [] }]),
         Access::Operator => json!([{ "operator": [] }]),
@@ -182,6 +186,7 @@ fn described_route(route: &Route, types: &mut Types) -> Value {
         responses["200"] =
             json!({ "description": "Done, for a browser that sent the form itself", "content": { HTML: page } });
     }
+    // These routes imitate Resend's API, including its error format.
     if route.path.starts_with("/emails") {
         responses["default"]["content"] = json!({ JSON: { "schema": RESEND_ERROR(&mut types.responses) } });
         if route.method == Method::Post && request.is_some() {
@@ -237,6 +242,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
     }
     let bodies = bodies_of(operation.method, operation.path);
     let mut response: Value = (bodies.response)(&mut types.responses).into();
+    // Every operation that writes accepts an optional idempotency id (`ORDER_ID`), and supports a dry run.
     if operation.effect == Effect::Changes {
         allow_null(&mut schema["properties"][ORDER_ID]);
         let mark = json!({ "const": true, "description": "Only in the response to a dry run." });

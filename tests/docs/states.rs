@@ -16,13 +16,16 @@ fn every_state_is_explained_and_the_diagram_draws_real_changes() {
         .collect();
     let all: BTreeSet<String> = Status::ALL.iter().map(|status| status.as_str().to_owned()).collect();
     assert_eq!(explained, all);
+    // The page's first code block is the Mermaid diagram.
     let diagram = document.split("```").nth(1).unwrap();
     let drawn: Vec<(&str, &str)> = diagram
         .lines()
         .filter_map(|line| line.trim().split_once(" --> "))
         .collect();
+    // Guards against a change of syntax that would leave nothing to check.
     assert!(drawn.len() > 10);
     for (from, to) in drawn {
+        // The diagram's start marker parses to `None`. It matches a change without source states, which creates a mail.
         let from = Status::of(from);
         let is_real = |change: &&StateChange| {
             Status::of(to) == Some(change.to) && from.map_or(change.from.is_empty(), |from| change.from.contains(&from))

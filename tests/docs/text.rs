@@ -47,7 +47,7 @@ fn collect(folder: &Path, extension: &str, found: &mut Vec<String>) {
     }
 }
 
-/// The words between `before` and the next `after`, wherever that happens.
+/// Returns every substring that lies between an occurrence of `before` and the next `after`.
 pub(crate) fn between<'a>(text: &'a str, before: &str, after: &str) -> BTreeSet<&'a str> {
     text.split(before)
         .skip(1)
@@ -55,8 +55,8 @@ pub(crate) fn between<'a>(text: &'a str, before: &str, after: &str) -> BTreeSet<
         .collect()
 }
 
-/// The rows of the tables below a heading, up to the next heading of the same or a higher level: cells without the
-/// outer bars. Rules and headings of tables are left out.
+/// Returns the cells of each table row in the section under `heading`, including its subsections. The first header row
+/// and all separator rows are omitted.
 pub(crate) fn table(document: &str, heading: &str) -> Vec<Vec<String>> {
     let level = heading.split(' ').next().unwrap().len();
     let mut lines = document.lines().skip_while(|line| *line != heading);
@@ -84,7 +84,7 @@ pub(crate) fn ticked(text: &str) -> BTreeSet<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }
 
-/// The members of the TypeScript interface `Families` for the repository's own project.
+/// Compiles this repository's mail templates, and returns the TypeScript that describes each family (kind of mail).
 pub(crate) fn types() -> String {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
     sealpost_templates::compile_folder(root).unwrap().types

@@ -1,4 +1,6 @@
 //! Fuzzes the parsing of email addresses, given as one string or as a separate address and display name.
+//!
+//! Some inputs contain the marker `MARK`, and `hides_input` checks that an error does not echo it.
 
 use proptest::prelude::*;
 use sealpost::mail::message::address::{self, Address, EMAIL_BYTES_MAX, LOCAL_BYTES_MAX, NAME_BYTES_MAX};
@@ -22,6 +24,8 @@ fn local() -> BoxedStrategy<String> {
 fn domain() -> BoxedStrategy<String> {
     let label = prop_oneof![
         2 => "[a-zA-Z0-9-]{1,12}",
+        // In order: letters with unusual case mappings, combining accents and other scripts, and emoji and invisible
+        // characters.
         5 => "[a-z\u{e4}\u{df}\u{130}\u{131}\u{17f}\u{212a}\u{3b1}\u{3c2}\u{4e2d}\u{fb01}]{1,20}",
         2 => "[a-z]{1,5}\u{301}{1,4}|[\u{5d0}-\u{5ea}]{1,8}|[\u{627}-\u{63a}]{1,8}|[\u{905}-\u{914}]{1,8}",
         1 => "[a-z\u{1f600}\u{200c}\u{200d}\u{ad}\u{2060}]{1,8}",
@@ -31,6 +35,7 @@ fn domain() -> BoxedStrategy<String> {
         1 => "[a-z]{60,64}",
         1 => "\\PC{1,6}",
     ];
+    // International domain names treat the three Unicode full stops as dots.
     let dot = prop::sample::select(vec![
         ".", ".", ".", ".", ".", ".", "\u{3002}", "\u{ff0e}", "\u{ff61}", "..",
     ]);
@@ -95,7 +100,8 @@ fn assert_valid(address: &Address) -> Result<(), TestCaseError> {
         let has_bidi_override = name.contains('\u{202e}');
         prop_assert!(hostile::is_one_line(name) && !has_bidi_override);
     }
-    // Parsing the result again changes nothing, with either function. The hash input ignores case.
+    // Parsing the result again changes nothing, with either function. `hash_input`, the form by which recipients are
+    // compared, ignores case.
     let again = address::parse(&address.mailbox());
     prop_assert!(
         again.as_ref() == Ok(address),
@@ -122,6 +128,7 @@ proptest! {
         match address::from_parts(&email, name.as_deref()) {
             Ok(address) => {
                 assert_valid(&address)?;
+                // The address must also survive being stored as a mail's recipient and read back.
                 let mut content = MailContent::from_json(r#"{"v":1,"to":{"email":""},"data":{}}"#).unwrap();
                 content.recipients = address.into();
                 prop_assert!(MailContent::from_json(&content.to_json()) == Ok(content));

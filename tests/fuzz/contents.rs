@@ -1,5 +1,7 @@
 //! Fuzzes the stored forms of a mail: its content as JSON, its tags, canonical JSON, and the hashed key that identifies
 //! a repeated request.
+//!
+//! Some inputs contain the marker `MARK`. The `hides_input` checks fail if an error or `Debug` output echoes it.
 
 use std::collections::BTreeMap;
 
@@ -21,6 +23,7 @@ pub const NAMES: &[&str] = &[
     "locale",
 ];
 
+/// Generates stored content: with template data, with a finished body, or of a different format version (`v`).
 pub fn content() -> impl Strategy<Value = Value> {
     prop_oneof![
         Just(
@@ -56,6 +59,8 @@ fn value() -> impl Strategy<Value = Value> {
     })
 }
 
+/// Generates the app's identifier of a mail: named fields (`Tuple`) or one idempotency key (`Caller`). The alphabets
+/// are tiny, so that equal and nearly equal pairs occur.
 fn identity() -> impl Strategy<Value = Identity> {
     let part = prop_oneof![
         "[ab1-]{0,3}".prop_map(KeyValue::Text),
@@ -103,6 +108,7 @@ proptest! {
         one in identity(), two in identity(), families in ("[ab]{1,2}", "[ab]{1,2}"), revisions in (0_u32..2, 0_u32..2),
     ) {
         let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
+        // The key also covers the family (kind of mail) and the revision, which an app raises to send a mail again.
         let first = business_key(&secret, &families.0, &one, revisions.0);
         let second = business_key(&secret, &families.1, &two, revisions.1);
         let same = families.0 == families.1 && revisions.0 == revisions.1 && one == two;
@@ -114,6 +120,7 @@ proptest! {
     #[test]
     fn escaped_tags_are_valid_and_round_trip(pairs in prop::collection::btree_map(hostile::text(), hostile::text(), 0..5)) {
         let pairs: BTreeMap<String, String> = pairs;
+        // Providers allow few characters in tags. Cleaning escapes the others, and `restore` reverses that.
         match tags::clean_user(&pairs, tags::Spelling::Escaped) {
             Ok(cleaned) => {
                 prop_assert_eq!(cleaned.len(), pairs.len());

@@ -18,6 +18,7 @@ use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
 use crate::world::{StubDatabase, block_on, with_database};
 
+/// The member names that mutations of the body may insert.
 const NAMES: &[&str] = &[
     "intents",
     "family",
@@ -195,6 +196,7 @@ proptest! {
         let response = block_on(respond(&world, &config(), &request));
         prop_assert!([400, 401, 404, 405, 413, 415, 422, 500, 503].contains(&response.status), "{}", response.status);
         prop_assert!(!text_without_paths(&response).contains(MARK) && !world.logs.take().contains(MARK));
+        // No mail is handed to the queue.
         prop_assert!(response.to_publish.is_empty());
         if path != "/health" {
             prop_assert_eq!(response.content_type, "application/problem+json");
@@ -234,6 +236,8 @@ proptest! {
                 prop_assert_eq!(response.status, 405);
             } else {
                 prop_assert_eq!(response.content_type, "text/html; charset=utf-8");
+                // With a valid token, `GET` only shows a form. `POST` unsubscribes, so its status depends on the
+                // database.
                 let expected: &[u16] = match (path == &ours, method.as_str()) {
                     (false, _) => &[404],
                     (true, "GET" | "HEAD") => &[200],
@@ -265,6 +269,7 @@ proptest! {
     fn a_misconfigured_worker_does_not_reveal_the_invalid_value(path in path(), name in prop::sample::select(SETTINGS), value in hostile::text()) {
         let lookup = |asked: &str| {
             let found = SETTINGS.iter().find(|(other, _)| *other == asked).map(|(_, value)| (*value).to_owned());
+            // The control character makes the value invalid for most settings.
             if asked == name.0 { Some(format!("{MARK}\u{1}{value}")) } else { found }
         };
         if let Err(error) = Config::read(&lookup) {

@@ -8,6 +8,7 @@ use serde_json::json;
 use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
 
+/// The member names that mutations may insert.
 const NAMES: &[&str] = &["kind", "version", "outboxId", "telemetry"];
 
 pub fn body() -> impl Strategy<Value = Option<String>> {
@@ -22,7 +23,9 @@ pub fn body() -> impl Strategy<Value = Option<String>> {
         8 => mutated.prop_map(Some),
         1 => hostile::text().prop_map(Some),
         1 => hostile::token().prop_map(Some),
+        // The Worker uses this prefix to represent a queue message whose body is not a string.
         1 => hostile::text().prop_map(|text| Some(format!("{NOT_TEXT_MARK}{text}"))),
+        // A valid envelope, padded to a length around the size limit.
         1 => (4_000_usize..5_000).prop_map(|length| {
             Some(format!("{}{}", Envelope::to_row("inv_0123456789").to_body(), " ".repeat(length)))
         }),
@@ -45,6 +48,7 @@ proptest! {
             }
             Err(error) => {
                 let text = error.to_string();
+                // `MARK` occurs only in the input, so an error that contains it has echoed the input.
                 prop_assert!(text.starts_with("envelope_") && !text.contains(MARK));
                 if body.is_some_and(|body| body.trim_start().starts_with('[')) {
                     // A JSON array must be reported as unreadable, not as an envelope of another kind or version.

@@ -135,6 +135,7 @@ fn configured_addresses_and_tokens() {
 
 #[test]
 fn events() {
+    // Some bodies must parse as an event about a mail, and some as one that could concern several recipients.
     assert_mixed_results(webhooks::body(), |body| {
         matches!(Resend.event(&body, "production"), Reading::About(_))
     });

@@ -2,7 +2,7 @@
 //! mistaken for a commit, nor for a certain rollback.
 //!
 //! A transaction of `count` statements has `count + 3` steps: `BEGIN`, the statements, `COMMIT` and a conditional
-//! `ROLLBACK`.
+//! `ROLLBACK`. A skipped step has a null result. The error `Ambiguous` means that the transaction may have committed.
 
 use libsql::Value as Sql;
 use proptest::prelude::*;
@@ -15,6 +15,7 @@ use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
 use crate::world::block_on;
 
+/// The member names that mutations may insert.
 const NAMES: &[&str] = &[
     "baton",
     "base_url",
@@ -77,6 +78,7 @@ fn step_result() -> impl Strategy<Value = Value> {
         })
 }
 
+/// Generates a server error. Its message has the marker that the `hides_input` checks search for.
 fn error() -> impl Strategy<Value = Value> {
     prop::sample::select(CODES).prop_map(|code| json!({ "message": format!("SQLite error: {MARK}"), "code": code }))
 }
@@ -93,6 +95,7 @@ fn response_of(count: usize) -> impl Strategy<Value = Value> {
         (prop::collection::vec(step_result(), steps), 0..steps, error()).prop_map(move |(mut results, at, error)| {
             let mut errors = vec![Value::Null; steps];
             errors[at] = error;
+            // The failed step and all later ones have no result, except the final `ROLLBACK`.
             for result in results.iter_mut().take(steps - 1).skip(at) {
                 *result = Value::Null;
             }
@@ -102,6 +105,7 @@ fn response_of(count: usize) -> impl Strategy<Value = Value> {
         json!({ "type": "ok", "response": { "type": "batch", "result": { "step_results": results, "step_errors": errors } } })
     });
     let first = prop_oneof![8 => batch, 1 => error().prop_map(|error| json!({ "type": "error", "error": error }))];
+    // A baton is Hrana's handle for a stream that the server has left open.
     let baton = prop::option::of(hostile::text());
     (first, baton).prop_map(|(first, baton)| {
         json!({ "baton": baton, "base_url": null, "results": [first, { "type": "ok", "response": { "type": "close" } }] })
@@ -157,6 +161,7 @@ fn proves_commit(body: &[u8], count: usize) -> bool {
 
 /// A transport that returns this response once, and then fails as disconnected.
 fn once(status: u16, body: Vec<u8>) -> CannedTransport {
+    // Spare replies, for a client that retries or closes the stream.
     let nobody = vec![Err(TransportError::Disconnected); 2];
     CannedTransport::of([vec![Ok(Reply { status, body })], nobody].concat())
 }
@@ -249,6 +254,7 @@ fn a_failed_commit_is_undone_for_certain_only_by_a_constraint_or_a_rollback() {
     let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
     let code = |code: &str| json!({ "message": "no", "code": code });
     let decided = |error| Err(WireError::Database(error));
+    // Each case is the error of `COMMIT`, the result of `ROLLBACK` (null if it did not run), and the expected outcome.
     for (error, rolled_back, outcome) in [
         (
             code("SQLITE_CONSTRAINT_FOREIGNKEY"),

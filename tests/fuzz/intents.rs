@@ -23,6 +23,7 @@ use serde_json::{Value, json};
 use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
 
+/// The member names that mutations may insert.
 pub const NAMES: &[&str] = &[
     "intents",
     "family",
@@ -60,6 +61,8 @@ pub const NAMES: &[&str] = &[
 /// The longest path of an invalid field: five segments, each a slash and 64 bytes that escaping can double.
 const PATH_BYTES_MAX: usize = 5 * (2 * 64 + 1);
 
+/// Two families (kinds of mail). `invitation` has a template, and is sent 72 to 24 hours before its `businessAt`.
+/// `notice` takes finished content and attachments.
 pub fn families() -> Vec<FamilyShape> {
     let family = |name: &str, key_fields: &[&str], has_template| FamilyShape {
         name: name.to_owned(),
@@ -120,6 +123,7 @@ fn assert_valid(intents: &[Intent]) -> Result<(), TestCaseError> {
             "the letter comes back otherwise: {stored}"
         );
         prop_assert_eq!(canonical(&json::read(stored.as_bytes()).unwrap()), stored);
+        // An app identifies a mail by one `idempotencyKey` (`Caller`), or by the fields of `key` (`Tuple`).
         match &intent.identity {
             Identity::Caller(key) => prop_assert!((1..=CALLER_KEY_BYTES_MAX).contains(&key.len())),
             Identity::Tuple(parts) => {
@@ -136,6 +140,7 @@ fn assert_valid(intents: &[Intent]) -> Result<(), TestCaseError> {
                 .not_before
                 .is_none_or(|start| intent.not_after.is_none_or(|end| start < end))
         );
+        // The effective sending window combines the requested times with the family's.
         let (opens, closes) = (intent.window.opens, intent.window.closes);
         prop_assert!(opens.is_none_or(|start| closes.is_none_or(|end| start < end)));
         prop_assert!(
@@ -245,6 +250,7 @@ fn large() -> impl Strategy<Value = Value> {
         (1_usize..=40).prop_map(|levels| (0..levels).fold(json!(1), |inner, _| json!([inner]))),
         (VALUES_MAX - 60..VALUES_MAX + 5).prop_map(|values| json!(vec![0; values])),
         (CONTENT_BYTES_MAX - 200..CONTENT_BYTES_MAX + 5).prop_map(|bytes| json!("a".repeat(bytes))),
+        // JSON escapes this character as six bytes.
         (CONTENT_BYTES_MAX / 6 - 50..CONTENT_BYTES_MAX / 6 + 5).prop_map(|times| json!("\u{1}".repeat(times))),
     ]
 }
@@ -261,7 +267,8 @@ proptest! {
 
     #[test]
     fn errors_never_echo_values(changes in changes(NAMES), member in prop::sample::select(NAMES), at in 0_usize..2) {
-        // Errors may echo field names, so the marker must occur only in values.
+        // Errors may echo field names, so the marker must occur only in values. If a mutation uses it as a name, that
+        // name is replaced or the case is skipped.
         let mut request = request();
         request["intents"][at][member] = json!(format!("a{MARK}\n"));
         let body = String::from_utf8_lossy(&changed(&request, &changes)).replace(&format!("\"{MARK}\":"), "\"x\":");
@@ -281,6 +288,7 @@ proptest! {
             let other = serde_json::to_string_pretty(&json::read(&body).unwrap()).unwrap();
             let again = parse_intents(other.as_bytes(), &[], &families()).unwrap();
             for (one, two) in intents.iter().zip(&again) {
+                // The key identifies the mail, and the fingerprint its content. Both use the ring's current secret.
                 let hashes = |intent: &Intent| {
                     [business_key(ring.mint(), &intent.family, &intent.identity, intent.revision), fingerprint(ring.mint(), intent)]
                 };
@@ -303,6 +311,7 @@ proptest! {
 }
 
 proptest! {
+    // Large inputs are slow, so run an eighth of the usual cases.
     #![proptest_config(ProptestConfig { cases: ProptestConfig::default().cases / 8, ..ProptestConfig::default() })]
 
     #[test]

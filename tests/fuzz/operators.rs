@@ -15,6 +15,7 @@ use crate::endpoints::{SETTINGS, stub_database};
 use crate::hostile::{self, MARK};
 use crate::world::{StubDatabase, block_on, with_database};
 
+/// The member names that mutations of the body may insert.
 const NAMES: &[&str] = &[
     "address",
     "recipientHash",
@@ -47,6 +48,7 @@ fn config() -> Config {
     Config::read(&lookup).expect("the settings are right")
 }
 
+/// Generates a fixed path, or one in which an arbitrary id replaces `@`.
 fn path() -> impl Strategy<Value = String> {
     let name = prop_oneof![
         hostile::text(),
@@ -159,6 +161,7 @@ proptest! {
             };
             let response = block_on(respond(&world, &config(), &request));
             prop_assert!((200..600).contains(&response.status));
+            // A failing database must never lead to a 200.
             prop_assert!(response.status != 200 || world.database().0.is_ok());
         }
     }

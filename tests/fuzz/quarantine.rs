@@ -74,7 +74,9 @@ fn unreadable_messages_are_quarantined_and_acknowledged() {
         };
         // The database has no mails, so even valid messages are quarantined, and then acknowledged.
         prop_assert_eq!(decisions, vec![AckOrRetry::Acknowledge; deliveries.len()]);
+        // `MARK` occurs only in the input, so this checks that no body is logged.
         prop_assert!(!world.logs.take().contains(MARK));
+        // Drop the recorded requests, which would otherwise pile up over all cases.
         world.transport.take_requests();
         let kept = kept(world.database());
         for (body, bytes) in &kept {
@@ -91,6 +93,7 @@ fn unreadable_messages_are_quarantined_and_acknowledged() {
 fn a_full_batch_of_the_longest_bodies_is_kept() {
     let world = with_engine();
     for (round, piece) in ["\u{1}", "\"", "\u{1f600}", "a"].into_iter().enumerate() {
+        // The limits of Cloudflare Queues: 100 messages of 128 kB. The prefix makes each body unique.
         let deliveries: Vec<ReceivedMessage> = (0..100)
             .map(|number| ReceivedMessage {
                 body: Some(format!("{round} {number} {}", piece.repeat(128_000 / piece.len()))),

@@ -1,4 +1,5 @@
-//! Fuzzes `POST /v1/replays`, with which an app submits a named batch of past intents, for example after an outage.
+//! Fuzzes `POST /v1/replays`, with which an app submits a named batch of past intents (requests for one mail each), for
+//! example after an outage. The mode `send` sends the missing mails, and `backfill` records them as already sent.
 //!
 //! The intents include the optional `id` and `secret`. The marker `MARK` reveals errors that echo the input.
 
@@ -20,6 +21,7 @@ use crate::hostile::MARK;
 use crate::intents::families;
 use crate::world::{StubDatabase, block_on, with_database};
 
+/// The member names that mutations may insert.
 const NAMES: &[&str] = &[
     "batch",
     "mode",
@@ -59,10 +61,12 @@ proptest! {
                 let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
                 prop_assert!((1..=BATCH_CHARS_MAX).contains(&replay.batch.len()) && replay.batch.bytes().all(legal));
                 match replay.replayed {
+                    // A backfill parses to `Facts`, which identify the mails and have no content.
                     Replayed::Facts(facts) => prop_assert!((1..=REPLAY_INTENTS_MAX).contains(&facts.len())),
                     Replayed::Intents(intents) => {
                         prop_assert!((1..=REPLAY_INTENTS_MAX).contains(&intents.len()));
                         for intent in &intents {
+                            // The id is optional, so a missing one is replaced by a valid one.
                             let id = intent.send_id.as_deref().unwrap_or("x");
                             prop_assert!((1..=SEND_ID_BYTES_MAX).contains(&id.len()));
                             let secret = &intent.content.secret;
@@ -92,6 +96,8 @@ proptest! {
     ) {
         let world = with_database(StubDatabase(Err(error)));
         let mut document = request("send");
+        // The sample invitation fits only the test's own mail definitions. Replace it, so that the request can reach
+        // the database.
         document["intents"][0] = json!({ "family": "notice", "idempotencyKey": "n0", "to": "a@b.example", "content": { "subject": "s", "text": "t" } });
         let body = changed(&document, &changes);
         let request = Request {

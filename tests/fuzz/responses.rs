@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use crate::document::{changed, changes};
 use crate::hostile;
 
+/// The member names that mutations may insert.
 const NAMES: &[&str] = &["id", "name", "message", "statusCode", "error", "data", "object"];
 
 const ERROR_NAMES: &[&str] = &[
@@ -70,6 +71,7 @@ fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
         1 => hostile::text().prop_map(|text| Some(text.into_bytes())),
         1 => prop::collection::vec(any::<u8>(), 0..80).prop_map(Some),
         1 => Just(Some(b"<html><body>502 Bad Gateway</body></html>".to_vec())),
+        // Nested deeper than the JSON parser's limit of 128.
         1 => (130_usize..20_000).prop_map(|depth| Some("[".repeat(depth).into_bytes())),
         1 => Just(None),
     ]
@@ -130,6 +132,7 @@ proptest! {
             ProviderResponse::Declined { .. } => prop_assert_eq!(status, 451),
             ProviderResponse::Throttled { wait, .. } => prop_assert!(status == 429 && is_wait(*wait)),
             ProviderResponse::InProgress { wait } => prop_assert!(status == 409 && is_wait(*wait)),
+            // This class means an outage that certainly accepted nothing, which no response of Resend proves.
             ProviderResponse::Unavailable { .. } => prop_assert!(false, "over HTTP nothing proves that"),
             ProviderResponse::PayloadConflict => prop_assert_eq!(status, 409),
             ProviderResponse::Ambiguous { wait, .. } => prop_assert!(wait.is_none_or(is_wait)),

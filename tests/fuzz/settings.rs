@@ -118,6 +118,7 @@ pub fn url() -> impl Strategy<Value = String> {
     (scheme, host, end).prop_map(|(scheme, host, end)| format!("{scheme}{host}{end}"))
 }
 
+/// Generates values for `KEY_SECRETS`: a list of `id:base64` entries, called a key ring.
 pub fn secrets() -> impl Strategy<Value = String> {
     let entry = prop_oneof![
         12 => ("[a-z0-9_-]{1,3}", "[A-Za-z0-9+/]{24}").prop_map(|(id, bytes)| format!("{id}:{bytes}")),
@@ -133,6 +134,7 @@ pub fn secrets() -> impl Strategy<Value = String> {
         .prop_map(|(entries, separator)| entries.join(separator))
 }
 
+/// Generates lists of SHA-256 hashes of tokens. Near misses include `+f`, which Rust's integer parser accepts as hex.
 pub fn tokens() -> impl Strategy<Value = String> {
     let hash = prop_oneof![3 => Just(TOKEN_HASH.to_owned()), 2 => "[0-9a-fA-F]{64}", 1 => Just("+f".repeat(32)), 1 => "[0-9a-f]{62}[+-][0-9]", 1 => "[0-9a-f\u{e9}]{60,66}", 1 => Just(MARK.to_owned())];
     prop::collection::vec(hash, 0..19).prop_map(|hashes| hashes.join(","))
@@ -193,7 +195,8 @@ proptest! {
                 let debug = format!("{config:?}");
                 for secret in ["KEY_SECRETS", "RECIPIENT_SECRET", "PRODUCER_TOKENS", "OPERATOR_TOKENS", "RESEND_API_KEY", "RESEND_READ_KEY", "DATABASE_TOKEN", "WEBHOOK_SECRETS"] {
                     let value = changes.get(secret).map(|value| value.trim()).unwrap_or_default();
-                    // A setting that is no secret may have the same value, and is shown.
+                    // `Debug` must not show a secret. Short values may occur in it by chance, and so may a value that
+                    // another setting shares.
                     let occurs_elsewhere = changes.iter().any(|(name, other)| *name != secret && other.contains(value));
                     prop_assert!(value.len() < 20 || occurs_elsewhere || !debug.contains(value));
                 }
@@ -213,6 +216,7 @@ proptest! {
             || (entries.len() <= 16 && entries.iter().all(|hash| hash.len() == 64 && hash.bytes().all(|byte| byte.is_ascii_hexdigit())));
         prop_assert_eq!(outcome.is_ok(), legal, "{}", list);
         if let Ok(config) = outcome {
+            // `producers` holds the apps' tokens. An empty list closes the API to all apps.
             prop_assert_eq!(config.producers.is_closed(), list.trim().is_empty());
             prop_assert!(!config.producers.admits(&token) || token == "test");
             prop_assert_eq!(config.producers.admits("test"), entries.iter().any(|hash| hash.eq_ignore_ascii_case(TOKEN_HASH)));
@@ -228,6 +232,7 @@ proptest! {
                 unique.sort_unstable();
                 unique.dedup();
                 prop_assert!(unique.len() == ids.len() && ids.len() <= SECRETS_MAX);
+                // The first secret is the one that new keys are made with.
                 prop_assert_eq!(ring.mint().id(), ids[0]);
             }
             Err(error) => prop_assert!(hostile::hides_input(&error)),

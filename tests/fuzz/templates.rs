@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 use crate::document::{changed, changes};
 use crate::hostile;
 
+/// The fields of all built-in templates.
 pub const NAMES: &[&str] = &[
     "company",
     "companyAddress",
@@ -147,6 +148,7 @@ proptest! {
         let stored = json!({ "v": 1, "to": { "email": to }, "content": { "subject": subject, "text": "Hi" } });
         let mut content = MailContent::from_json(&stored.to_string()).unwrap();
         (content.head.headers, content.tags) = (headers.clone(), tags);
+        // Test both kinds of body: the finished subject and text above, or data for a template.
         if !ready {
             content.body = Body::Data(data);
         }

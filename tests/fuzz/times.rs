@@ -69,8 +69,10 @@ pub fn time_text() -> impl Strategy<Value = String> {
         .prop_map(|(date, separator, clock, fraction, offset)| format!("{date}{separator}{clock}{fraction}{offset}"))
 }
 
-/// The grammar of RFC 3339, section 5.6, with a space for the T, and the offsets that databases print.
+/// Whether the text has the syntax of RFC 3339, section 5.6. A space for the `T`, and offsets such as `+01` that
+/// databases print, are allowed too.
 fn is_time(text: &str) -> bool {
+    // Replace every digit with 0, so that the text can be compared with fixed patterns.
     let shape: String = text
         .chars()
         .map(|c| {

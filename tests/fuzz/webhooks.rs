@@ -1,4 +1,7 @@
 //! Fuzzes the signature verification and the parsing of Resend's webhook events, such as "delivered" and "bounced".
+//!
+//! The parser returns `Reading::About` for a valid event about a mail. Its field `named` is the affected recipient, or
+//! `Several` if the event does not show which one it concerns.
 
 use std::collections::BTreeSet;
 
@@ -23,6 +26,7 @@ use serde_json::{Map, Value, json};
 use crate::document::{changed, changes};
 use crate::hostile;
 
+/// The member names that mutations may insert.
 const NAMES: &[&str] = &[
     "type",
     "created_at",
@@ -75,6 +79,7 @@ fn event(kind: &str, to: &[&str], extra: Map<String, Value>) -> Value {
         body: body.as_bytes(),
         list: None,
     };
+    // The fake provider reports events only for mails that it has accepted, so send the mail first.
     let Next::Running { ticket, .. } = model.arrive(Millis::new(0), &call).next else {
         panic!("a good mail was refused")
     };
@@ -143,6 +148,7 @@ fn signed() -> impl Strategy<Value = Signed> {
     let text =
         prop_oneof![2 => hostile::text(), 1 => Just(event("email.sent", &["a@acme.test"], Map::new()).to_string())];
     let at_s = prop_oneof![3 => 1_500_000_000_i64..2_500_000_000, 1 => 0_i64..9_000_000_000_000_000];
+    // An id has any visible ASCII characters except the dot, which separates the signed parts: `id.timestamp.body`.
     (secret(), "[!-\\-/-~]{1,60}", at_s, text).prop_map(|(secret, id, at_s, text)| Signed {
         signature: sign(&secret, &id, at_s, &text).unwrap(),
         timestamp: at_s.to_string(),
@@ -187,6 +193,7 @@ proptest! {
         offset_s in -1_000_i64..1_000,
         fraction_ms in 0_i64..1_000,
     ) {
+        // During a rotation two secrets are configured, and either position must work.
         let both = if first {
             format!("{},{other}", signed.secret)
         } else {
@@ -296,6 +303,7 @@ proptest! {
                 _ => around["data"]["tags"][name] = value,
             }
         }
+        // Sealpost does not depend on these documented members either.
         for name in ["broadcast_id", "template_id", "subject", "from"] {
             around["data"][name] = Value::Null;
         }
@@ -317,6 +325,7 @@ proptest! {
                         Value::Array(entries) => entries.clone(),
                         entry @ (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Object(_)) => vec![entry.clone()],
                     };
+                    // The distinct recipients. `hash_input` is the normalised address, and `None` is an unreadable one.
                     let people: BTreeSet<Option<String>> = entries
                         .iter()
                         .filter(|entry| !entry.is_null())

@@ -28,8 +28,10 @@ use sealpost::provider::{ALL, Access, Call, Provider, build_request};
 use sealpost::render::{Draft, Sender};
 use serde_json::{Value as Json, json};
 
-/// Freezes a mail in the JSON format of `corpus.py`. Returns the body, and the files that it references in the file
-/// store.
+/// Freezes a mail. Returns the body, and the files that it references in the file store.
+///
+/// `mail` has `content`, an optional display `name`, and `files`, each with the attachment under `given`. With
+/// `stored`, the files go to the file store instead of into the body.
 fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
     let ada = address::from_parts("ada@example.com", mail["name"].as_str()).unwrap();
     let sender = Sender {
@@ -146,6 +148,7 @@ fn html_gets_a_text_part_unless_the_provider_adds_one_or_the_mail_is_too_large()
             body.contains("Hello")
         };
         assert_eq!(has_text("<b>H</b>ello", json!([])), provider.name() != "resend");
+        // Together with the long HTML, this file leaves no space for a text part.
         let file = json!({ "given": { "filename": "a.pdf", "content": "A".repeat(2_700_000) } });
         assert!(!has_text(
             &format!("<b>H</b>ello {}", "a".repeat(1_300_000)),
@@ -164,11 +167,13 @@ fn a_blank_text_part_is_replaced() {
 fn json_in_a_header_is_encoded_as_a_whole() {
     let headers = json!({ "X-Data": r#"{"a": "ü"}"# });
     let mail = json!({ "content": { "subject": "s", "text": "t", "headers": headers }, "files": [] });
+    // The base64 of the entire header value.
     assert!(sent(frozen(&Ses, &mail)).contains("?eyJhIjogIsO8In0=?=\r\n"));
 }
 
 #[test]
 fn at_cloudflare_only_a_file_that_is_shown_is_inline() {
+    // The HTML shows only `a`. File `b` is unused, and the third file repeats an id.
     let files =
         ["a", "b", "a"].map(|id| json!({ "given": { "filename": "a.png", "contentId": id, "content": "aGk=" } }));
     let mail = json!({ "content": { "subject": "s", "html": "<img src=cid:a>" }, "files": files });
@@ -182,6 +187,7 @@ fn at_cloudflare_only_a_file_that_is_shown_is_inline() {
 
 #[test]
 fn at_cloudflare_a_text_file_names_its_charset() {
+    // The contents are base64: "ü" in UTF-8, a byte that is invalid in UTF-8, and "hi".
     for (given, content, wanted) in [
         ("text/csv;", "w7w=", "text/csv; charset=utf-8"),
         ("text/csv", "/A==", "text/csv"),
@@ -208,6 +214,7 @@ fn mime_with_text_in_all_fields(text: &str) -> String {
 
 #[test]
 fn already_encoded_words_pass_unchanged() {
+    // Each case is a text with RFC 2047 encoded words, and the quotation mark that it needs as a display name, if any.
     for (text, quote) in [
         ("=?utf-8?q?Doe=2C_John?=", ""),
         ("=?ISO-8859-1?Q?=D6l?= and =?UTF-8?B?w7w=?= =?UTF-8?b?w7w?=", ""),
@@ -255,6 +262,7 @@ fn a_frozen_request_keeps_its_bytes() {
 
 #[test]
 fn the_added_headers_are_read_from_any_frozen_request() {
+    // Six addresses make the header long enough to be folded. The bodies in `frozen.json` have the same header.
     let header = ("X-MC-BccAddress".to_owned(), ["eve@example.org"; 6].join(", "));
     let mail = json!({ "content": { "subject": "s", "text": "t", "headers": { &header.0: header.1 } } });
     for provider in ALL {
@@ -274,6 +282,8 @@ fn the_added_headers_are_read_from_any_frozen_request() {
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
+    // The pattern mixes header syntax, non-ASCII text, fragments of encoded words, and runs near the line limit of 998
+    // bytes.
     #[test]
     fn any_value_is_one_header_in_short_lines_of_ascii(value in r#"([<>()",\\@:. aü🎉]|[<>()", ü]|=\?|\?=|=\?a\?[qb]\?|=\?a\?q\?b\?=| {1000}|x{970}){0,12}[aü>)"]"#) {
         let headers = json!({ "List-Id": value, "Message-ID": value, "X-A": value });

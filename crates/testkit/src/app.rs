@@ -18,6 +18,7 @@ use super::world::TestWorld;
 /// A request that the app received.
 pub struct Posted {
     pub url: String,
+    /// The name of the service binding through which the request came, if any.
     pub binding: Option<String>,
     pub headers: Vec<(&'static str, String)>,
     pub body: String,
@@ -75,6 +76,7 @@ impl WebhookSender for TestApp {
         let response = self.response.borrow()(&posted);
         self.posted.borrow_mut().push(posted);
         let open = Rc::clone(&self.open);
+        // The `- 1` excludes the reference that `self` holds.
         self.open_max.set(self.open_max.get().max(Rc::strong_count(&open) - 1));
         let latency = match response {
             Err(PostError::TimedOut) => post.timeout,
@@ -94,6 +96,7 @@ impl TestWorld {
         // The state passes through its text form, as it does when the Worker calls itself to start a run.
         let start = async |next: RunState| started.borrow_mut().extend(RunState::from_text(&next.to_text()));
         let mut runs: Vec<Pin<Box<dyn Future<Output = ()>>>> = Vec::new();
+        // A minimal executor: it polls all runs concurrently, adds those that they start, and ends when none is left.
         poll_fn(|context| {
             loop {
                 for before in started.take() {

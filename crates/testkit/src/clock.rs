@@ -18,7 +18,8 @@ pub const DAY: Duration = Duration::from_secs(86_400);
 /// first.
 const ROUNDS: u32 = 8;
 
-/// Holds the milliseconds since [`START_MS`], and the sleeping tasks. Clones share both.
+/// The virtual clock. Field 0 is the milliseconds since [`START_MS`], and field 1 is the sleeping tasks. Clones share
+/// both.
 #[derive(Clone, Default)]
 pub struct TestClock(Rc<Cell<i64>>, Rc<Sleepers>);
 

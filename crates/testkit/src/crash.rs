@@ -4,9 +4,10 @@ use std::future::poll_fn;
 use std::pin::pin;
 use std::task::Poll;
 
-/// Runs `work`, and drops it at the first suspension at which `marker` returns true. Returns `None` after such a crash.
+/// Runs `work`, and drops it at the first suspension at which `should_crash` returns true. Returns `None` after such a
+/// crash.
 ///
-/// A `marker` that counts its calls lets a test crash at each `await` in turn.
+/// A predicate that counts its calls lets a test crash at each `await` in turn.
 pub async fn crash_when<F: Future>(mut marker: impl FnMut() -> bool, work: F) -> Option<F::Output> {
     let mut work = pin!(work);
     poll_fn(move |context| match work.as_mut().poll(context) {

@@ -3,8 +3,8 @@
 //! It supports only the requests that Sealpost's client sends (`src/db/hrana/request.rs`), and panics on any other. Its
 //! responses match a real server's in every field that the client reads.
 //!
-//! JSON is read with `parse` and written as text: `from_str` and `json!` would be compiled here, unoptimised, and take a
-//! third of the tests' time.
+//! For speed, JSON is read with `parse` and mostly written as text. The generic code of `from_str` and `json!` would be
+//! compiled in this unoptimised crate, and take a third of the tests' time.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD_NO_PAD;
@@ -21,7 +21,8 @@ const KEPT_STATEMENTS_MAX: usize = 500;
 /// The longest row or value that a real server accepts.
 const ROW_BYTES_MAX: i32 = 5_000_000;
 
-/// The longest argument that a Durable Object accepts, except `:long_text`.
+/// The longest argument that Sealpost's other database, a Durable Object, accepts. It is enforced here so that
+/// statements work on both. The parameter `:long_text` is exempt.
 const ARGUMENT_BYTES_MAX: usize = 2_000_000;
 
 /// The maximum total size of the texts and blobs in one response of a real server.
@@ -58,7 +59,8 @@ pub fn places(statement: &Statement<'_>, sql: &str, names: &[&str], count: usize
     places
 }
 
-/// Runs a statement with its arguments at their [`places`].
+/// Binds each argument to the parameter index at the same position of `places`, runs the statement, and returns its
+/// rows.
 pub fn rows(statement: &mut Statement<'_>, places: &[usize], args: &[Sql]) -> rusqlite::Result<Vec<Vec<Sql>>> {
     for (place, value) in places.iter().zip(args) {
         statement.raw_bind_parameter(*place, ToSqlOutput::Borrowed(borrowed(value)))?;

@@ -1,4 +1,5 @@
-//! Fixtures that several test modules share: prepared worlds, mails in a given state, and sample intents.
+//! Fixtures that several test modules share: test environments (worlds), mails in a given state, and sample intents. An
+//! intent is an app's JSON request for one mail, and its family is the kind of mail.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -40,6 +41,7 @@ pub async fn without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
 /// the idempotency keys have expired, so a retry is unsafe.
 pub async fn unknown_mails(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.notices(count).await;
+    // -1 applies the fault to every call.
     world.mailer.fault("accept_then_drop", -1);
     world.deliver().await;
     world.mailer.clear_faults();
@@ -47,6 +49,7 @@ pub async fn unknown_mails(world: &TestWorld, count: usize) -> Vec<String> {
     let list: Vec<&str> = ids.iter().map(String::as_str).collect();
     world.deliver_ids(&list).await;
     assert_eq!(world.count("unknown").await, i64::try_from(count).unwrap());
+    // Reset the count of database requests, so that the test counts only its own.
     world.transport.take_requests();
     ids
 }
@@ -66,7 +69,8 @@ pub fn config_without_family(family: &str, config: &Config) -> Config {
     }
 }
 
-/// Creates `count` dead letters of the class `pipeline`, by consuming mails while their family is not configured.
+/// Creates `count` dead letters (mails that wait for an operator), by consuming mails while their family is not
+/// configured. Their class is `pipeline`, because the deployment is at fault and not the mail.
 pub async fn pipeline_dead_letters(world: &mut TestWorld, count: usize) -> Vec<String> {
     let known = world.config.clone();
     let ids = world.notices(count).await;
@@ -86,6 +90,7 @@ pub async fn bulk(world: &TestWorld, family: &str, prefix: &str, count: usize) -
             let mut intent = notice_with_key(&format!("{prefix}{number}"));
             intent["family"] = json!(family);
             if family == "renewal_notice" {
+                // This family may be sent only shortly before its renewal date, and tests start on 1 January.
                 intent["businessAt"] = json!("2026-01-03T12:00:00Z");
             }
             intent
@@ -112,6 +117,7 @@ pub fn report(run: &str, attachments: Json) -> Json {
 
 /// An attachment of this size.
 pub fn file(name: &str, bytes: usize) -> Json {
+    // A prime period keeps the pattern from lining up with any chunk size.
     let content: Vec<u8> = (0..bytes).map(|at| u8::try_from(at % 251).unwrap()).collect();
     json!({ "filename": name, "contentType": "application/pdf", "content": BASE64_STANDARD.encode(content) })
 }

@@ -16,6 +16,7 @@ use super::provider;
 pub struct ModelMailer {
     pub model: RefCell<Model>,
     clock: TestClock,
+    /// The number of message ids generated so far.
     ids: Cell<u64>,
     /// How long a call takes.
     pub latency: Cell<Duration>,
@@ -32,7 +33,7 @@ pub struct ModelMailer {
     pub most_at_once: Cell<usize>,
     /// Overrides the responses to the next sends. The model still processes those sends.
     pub responses: RefCell<VecDeque<CallResult>>,
-    /// Overrides the responses to the next look-ups.
+    /// Overrides the responses to the next look-ups, in which Sealpost reads sent mails back from the provider.
     pub look_up_results: RefCell<VecDeque<CallResult>>,
     /// The look-ups that were made, with their times.
     pub looked_up: RefCell<Vec<(i64, String)>>,
@@ -155,10 +156,12 @@ impl ModelMailer {
         }
         let (key, body) = (Some(request.idempotency_key), request.body.whole());
         let next = provider::arrive(&mut self.model.borrow_mut(), self.clock.now(), &request, key, &body);
-        // The model refuses a health check without using up a fault that needs an accepted mail. Remove the leftover.
+        // An outage's fault stays unused if the model refuses the request first, as it does a health check. Clear it,
+        // so that it cannot hit the other provider's next call.
         if self.outages.borrow().contains_key(request.provider) {
             self.clear_faults();
         }
+        // `Err` is no failure here: it holds a send that the provider finishes after the latency.
         let work = match next {
             Next::Responded(outcome) => Ok(outcome),
             Next::Running { ticket, .. } => Err(PendingSend {

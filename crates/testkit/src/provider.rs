@@ -24,6 +24,7 @@ pub fn message_id(number: u64) -> String {
     format!("00000000-0000-4000-8000-{number:012}")
 }
 
+/// Whether the call goes to Cloudflare Email Service, which a Worker reaches through a binding instead of HTTP.
 pub fn is_binding(request: &MailRequest<'_>) -> bool {
     request.provider == "cloudflare"
 }
@@ -49,6 +50,8 @@ pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Op
 pub fn respond(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (CallResult, bool) {
     let mut reply = if is_binding(request) { result_of(&reply) } else { reply };
     let body = std::mem::take(&mut reply.body);
+    // `wire` is the simulated network's behaviour. `AfterRelease` holds a response until a test releases it, which this
+    // adapter never does. `StallBody` delivers only the status and headers.
     match wire {
         Wire::Whole => (response(&reply, Some(body)), false),
         Wire::Cut => (CallResult::Disconnected, false),

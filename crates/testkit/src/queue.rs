@@ -98,7 +98,7 @@ impl TestWorld {
         while self.deliver_due().await > 0 {}
     }
 
-    /// Delivers one batch, and crashes the consumer at the first `await` at which `marker` returns true.
+    /// Delivers one batch, and crashes the consumer at the first `await` at which `should_crash` returns true.
     ///
     /// Returns whether the crash happened. If so, the messages are redelivered after `delay`.
     pub async fn crash_in_batch_when(&self, marker: impl FnMut() -> bool, delay: Duration) -> bool {

@@ -1,8 +1,8 @@
 //! A load scenario that sends many bulk mails under rate limits, and measures throughput and database cost.
 //!
-//! One consumer works through the queue. Each minute the relay runs (a *tick*), and one urgent mail is submitted to see
-//! whether bulk mail delays it. Costs are measured for each tenth of the mails, to show whether they grow during the
-//! run.
+//! One consumer works through the queue. Each minute, a periodic job queues more mails (a *tick*), and one urgent mail
+//! is submitted to see whether bulk mail delays it. Costs are measured for each tenth of the mails, to show whether
+//! they grow during the run.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -13,6 +13,7 @@ use super::policy::{ONE_BY_ONE, policy_with};
 use super::settings::config_with;
 use super::world::{TestWorld, integer, notice_with_key};
 
+// The scenario's rate limits: for the provider, for one family (kind of mail), and for each recipient domain.
 pub const PER_SECOND: usize = 5;
 pub const FAMILY_PER_MINUTE: usize = 60;
 pub const DOMAIN_PER_MINUTE: usize = 120;
@@ -156,6 +157,7 @@ async fn recorded(count: usize) -> TestWorld {
 pub async fn release(count: usize) -> Measurements {
     let world = recorded(count).await;
     let began = world.clock.now();
+    // Each `take_` method returns a counter and resets it. These two calls discard the cost of the setup.
     world.transport.take_requests();
     world.transport.take_largest();
     let mut urgent = BTreeMap::new();
@@ -176,6 +178,7 @@ pub async fn release(count: usize) -> Measurements {
             let tick = world.tick().await;
             part.visited += visited() - before;
             let used = world.transport.take_requests() + world.broker.batches.get();
+            // A tick's budget: three database or queue requests for each 100 mails that it queues, plus two.
             assert!(
                 used <= 3 * tick.published.div_ceil(100) + 2,
                 "{used} requests for {tick:?}"
@@ -187,6 +190,7 @@ pub async fn release(count: usize) -> Measurements {
         let (before, visited_before) = (calls(&world), visited());
         if world.deliver_due().await == 0 {
             world.clock.advance(Duration::from_secs(1));
+            // The run is over when every bulk and urgent mail has had its call.
             if before >= count + urgent.len() {
                 break;
             }
@@ -205,6 +209,7 @@ pub async fn release(count: usize) -> Measurements {
             part_began = std::time::Instant::now();
             parts.push(std::mem::take(&mut part));
         }
+        // At 300 mails a minute, allow ten times the ideal duration, plus an hour.
         assert!(ticks < 10 * count as u64 / 300 + 60, "it never ends");
     }
     let unsent = world

@@ -1,4 +1,5 @@
-//! Test helpers that send HTTP requests to the Worker, as an app or as an operator.
+//! Test helpers that send HTTP requests to the Worker, as an app or as an operator. An *intent* is the API's name for a
+//! request for one mail.
 
 use std::time::Duration;
 
@@ -29,6 +30,7 @@ impl TestWorld {
         if !response.to_publish.is_empty() {
             publish_and_send(self, &self.broker, &self.config, &response.to_publish).await;
         }
+        // The request made waiting mails due, for example by ending a pause. The sweep queues them.
         if response.sweeps {
             sweep(self, &self.broker, &self.config).await;
         }
@@ -125,7 +127,7 @@ impl TestWorld {
     }
 }
 
-/// The body of a request with one notice.
+/// The body of a request for one plain mail.
 pub fn one_intent() -> Json {
     json!({ "intents": [notice_with_key("n0")] })
 }

@@ -16,6 +16,7 @@ impl TestWorld {
     /// Claims these mails as a consumer does, by taking a lease under `token`. Returns the ids that could be claimed.
     pub async fn claim(&self, ids: &[&str], token: &str) -> Vec<String> {
         let now = self.clock.now();
+        // The limits on rate, calls and bytes are set so that none of them excludes a mail.
         let request = ClaimRequest {
             slot_by: None,
             daily_limits: &self.config.daily_limits,

@@ -73,10 +73,12 @@ impl EngineTransport {
             let database = Hrana::new(transport.clone(), clock.clone());
             let done = migrate(&database, MIGRATIONS, clock.now()).await;
             done.expect("the migrations apply");
+            // Move the migrated connection out of the transport, leaving an empty one in its place.
             Mutex::new(transport.0.database.replace(engine::open()))
         });
         let migrated = migrated.await.lock().expect("nobody fails with it");
         let transport = Self::new();
+        // `step(-1)` copies all pages at once.
         let copied = Backup::new(&migrated, &mut transport.0.database.borrow_mut()).and_then(|copy| copy.step(-1));
         copied.expect("a copy of the migrated database");
         transport

@@ -61,7 +61,8 @@ impl BodyParts for Parts<'_> {
 }
 
 impl TestWorld {
-    /// Enables the isolate's memory budget, and makes concurrent sleeps end in the order of their wake times.
+    /// Enables the Worker's limit on the memory that concurrent requests use, and makes concurrent sleeps end in the
+    /// order of their wake times.
     pub fn with_memory(mut self) -> Self {
         self.clock.wake_in_order();
         self.memory = Some(Default::default());
@@ -88,6 +89,8 @@ impl TestWorld {
             arrived: sending.start,
             per_second: sending.per_second,
         };
+        // `with_body` reads the parts under the Worker's limits, and then calls this closure. `uploads` holds the
+        // attachments that it took out of the text while reading.
         let handle = async |Body { text, uploads }| {
             let whole = Request {
                 body: text.as_deref(),

@@ -1,8 +1,9 @@
 //! `TestWorld`, the environment in which a test runs the Worker's code: an in-memory database and queue, a fake
 //! provider, a virtual clock and a captured log.
 //!
-//! A typical test records mails with `notices`, runs the consumer with `deliver`, and checks the result with `state`. A
-//! *notice* is a mail of the family `notice`, which needs no template. Other files of this crate add more methods.
+//! A typical test records mails with `notices`, runs the consumer with `deliver`, and checks the result with `state`.
+//! An *intent* is an app's JSON request for one mail, and a *notice* is a plain mail that needs no template. Other
+//! files of this crate add more methods.
 
 use std::time::Duration;
 
@@ -38,14 +39,18 @@ use super::transport::EngineTransport;
 
 pub struct TestWorld<D = Hrana<EngineTransport, TestClock>> {
     database: D,
+    /// The connection to the database, which counts requests and injects faults.
     pub transport: EngineTransport,
     pub mailer: ModelMailer,
     pub clock: TestClock,
     random: Seeded,
     pub logs: TestLog,
+    /// The queue.
     pub broker: TestBroker,
     pub config: Config,
+    /// Receives the events that Sealpost's webhook posts.
     pub app: TestApp,
+    /// Receives the requests that Sealpost proxies to Resend.
     pub account: TestAccount,
     /// None, unless [`TestWorld::with_file_store`] gave it one.
     pub files: Option<Files<TestFileStore>>,
@@ -156,6 +161,7 @@ impl TestWorld {
     /// The same world, in which concurrent requests share their transactions.
     pub fn with_groups(self) -> Self {
         self.clock.wake_in_order();
+        // A one-time signal that wakes a waiting request. Dropping the sender completes the receiver.
         let signal = || {
             let (sender, receiver) = tokio::sync::oneshot::channel::<()>();
             Signal {

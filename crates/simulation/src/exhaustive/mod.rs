@@ -24,7 +24,7 @@ use super::store::Store;
 /// How many steps after the first fault a second one may be injected. This covers the rest of the invocation and the
 /// first steps of the recovery.
 const PAIR_REACH: usize = 8;
-/// How long the machine stalls in a standstill fault. Every claim and reservation expires in this time.
+/// How long the machine stalls in a standstill fault. Every lease that a Worker holds on a mail expires in this time.
 const STANDSTILL_MS: i64 = 310_000;
 /// The most violations that are printed for one path. Further ones rarely add information.
 const SHOWN_MAX: usize = 3;
@@ -32,6 +32,7 @@ const SHOWN_MAX: usize = 3;
 /// A scenario into whose steps faults are injected.
 pub struct Path {
     pub name: &'static str,
+    /// The preset of settings and provider that the Worker runs with.
     pub profile: Profile,
     /// The business events of the scenario, each of which should cause one mail.
     pub facts: fn() -> Vec<Fact>,
@@ -123,6 +124,7 @@ fn faults_for_pairs(io: Io) -> Vec<Injection> {
             Injection::DieBefore,
             Injection::DieAfter,
             Injection::Database(DatabaseFault::ResponseLost),
+            // The request takes effect 20 s after the client has given up.
             Injection::DatabaseLate(20_000),
             Injection::DatabaseOutage,
         ],
@@ -148,7 +150,9 @@ fn faults_for_pairs(io: Io) -> Vec<Injection> {
 pub struct Totals {
     pub steps: usize,
     pub kinds: BTreeMap<Io, usize>,
+    /// The number of runs with one fault.
     pub singles: usize,
+    /// The number of runs with two faults.
     pub pairs: usize,
     /// For each run that broke an invariant: the injected faults and the first violation.
     pub broken: Vec<(Vec<(usize, Injection)>, Violation)>,
@@ -188,6 +192,7 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
             continue;
         }
         for first in faults_for_pairs(calm.taken[*step].io) {
+            // The first fault changes the steps that follow it, so run it alone to list them.
             let single = run(path, store, planted, &[(*step, first)], false);
             for (second_step, taken) in single.taken.iter().enumerate().skip(*step + 1).take(PAIR_REACH) {
                 for second in faults_for_pairs(taken.io) {
@@ -247,6 +252,7 @@ pub fn main(only: Option<&str>) -> i32 {
     let paths: Vec<&Path> = paths::all().filter(wanted).collect();
     let results = parallel_map(
         paths.len(),
+        // Each thread gets a database. The empty lists mean that no bug is planted in its schema or SQL.
         || Rc::new(Store::open(&[], &[])),
         |store, at| exhaust(paths[at], store, &NOTHING, true),
     );

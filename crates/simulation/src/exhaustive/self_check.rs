@@ -28,6 +28,7 @@ static ALWAYS_ACKNOWLEDGES: Planted = Planted {
     ..NOTHING
 };
 
+/// The schema overlooks an attempt without an outcome, although a Worker that crashed may have sent its mail.
 static COUNTS_NO_DOUBTS: Planted = Planted {
     name: "an attempt that was opened and not closed leaves no doubt",
     breaks: Invariant::I6,
@@ -35,6 +36,7 @@ static COUNTS_NO_DOUBTS: Planted = Planted {
     ..NOTHING
 };
 
+/// The Worker gets the default provider's settings, and so relies on idempotency keys that its real provider ignores.
 static TRUSTS_KEYS: Planted = Planted {
     name: "trusts in keys where the provider keeps none",
     breaks: Invariant::I6,

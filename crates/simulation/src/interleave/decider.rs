@@ -45,6 +45,7 @@ impl Decider {
         let chosen = self.prefix.get(self.taken.len()).copied().unwrap_or(0);
         self.taken.push((chosen, count));
         let stands_still = chosen >= options.len();
+        // With two tasks, `options` is [current, other], and decision 2 selects `options[1]` after a standstill.
         let task = options[if stands_still { chosen - others } else { chosen }];
         if self
             .current

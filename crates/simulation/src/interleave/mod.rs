@@ -34,7 +34,7 @@ const SWITCHES_MAX: usize = 4;
 const SWITCHES_FINE_MAX: usize = 2;
 /// The most standstills in one run. In a standstill, the clock jumps ahead while no invocation makes progress.
 const STANDSTILLS_MAX: usize = 1;
-/// Added to a standstill, so that it outlasts every earlier claim and reservation.
+/// Added to a standstill, so that it outlasts every lease that an invocation holds on a mail.
 const STANDSTILL_MARGIN_MS: i64 = 2_000;
 /// The most steps of one run. More would mean an endless loop.
 const STEPS_MAX: usize = 300;
@@ -44,6 +44,7 @@ const SHOWN_MAX: usize = 3;
 /// A scenario in which two invocations race.
 pub struct Pair {
     pub name: &'static str,
+    /// The preset of settings and provider that the Worker runs with.
     pub profile: Profile,
     /// The business events of the scenario, each of which should cause one mail.
     pub facts: fn() -> Vec<Fact>,
@@ -102,6 +103,8 @@ fn run(
     let participants = participants(&sim);
     let (inside, world, all) = (Rc::clone(&decider), Rc::clone(&sim), participants.clone());
     let standstill = standstill_ms(&sim);
+    // The kernel is the simulation's executor. It calls this closure with the suspended tasks, and resumes the one
+    // whose index is returned.
     sim.kernel.schedule_by(Some(Box::new(move |tasks| {
         let mut waiting: Vec<TaskId> = tasks.iter().copied().filter(|task| all.contains(task)).collect();
         waiting.sort_unstable();
@@ -174,6 +177,7 @@ impl Broken {
             Grain::Effects => "effects",
             Grain::Responses => "answers",
         };
+        // Trailing zeros are omitted, because 0 is the default decision.
         let last = self
             .prefix
             .iter()
@@ -279,6 +283,7 @@ pub fn main(only: Option<&str>) -> i32 {
     let pairs: Vec<&Pair> = pairs::ALL.iter().filter(wanted).collect();
     let results = parallel_map(
         pairs.len(),
+        // Each thread gets a database. The empty lists mean that no bug is planted in its schema or SQL.
         || Rc::new(Store::open(&[], &[])),
         |store, at| interleave(pairs[at], store, &NOTHING, false),
     );

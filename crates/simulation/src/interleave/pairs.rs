@@ -2,8 +2,12 @@
 //! whose steps are run in every order.
 //!
 //! A fact is a business event that should cause one mail; the arguments `0` and `&[0]` refer to the pair's only fact.
-//! `prepare` brings its mail into a state, and `go` starts both invocations. `calls` repeats the search with different
-//! provider responses, and `at_least` is the minimum number of orders.
+//! `prepare` brings its mail into a state, and `start` starts both invocations. `varies_response` repeats the search
+//! with different provider responses, and `at_least` is the minimum number of orders. `profile` selects the settings:
+//! `Short` has short leases, and `WindowZero` has a provider without idempotency keys.
+//!
+//! The intake records a new mail, and a consumer sends it. The relay, whose runs are called ticks, queues overdue
+//! mails.
 //!
 //! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
 //! holding it. The intake's "mark" sets a published mail to `enqueued`, and a lone "click" is an unsubscription.
@@ -12,6 +16,7 @@ use super::Pair;
 use crate::setting::{Fact, Profile, START_MS, fact_of};
 use crate::stage::{LOST_RESPONSE, Stage};
 
+/// One mail without a start time or deadline, and with complete template data.
 fn one() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, None), true)]
 }
@@ -36,11 +41,13 @@ fn consumer_and_dead_letters(stage: &Stage) {
     stage.dead_letter_consumer(&[0], &[]);
 }
 
+/// Lets a consumer crash while it holds the mail, and waits until its lease has expired.
 fn crashed_worker(stage: &Stage) {
     stage.claimed(&[0]);
     stage.until_claims_end(&[0]);
 }
 
+/// Records the mail without queueing it, and waits until the relay would pick it up.
 fn overdue(stage: &Stage) {
     stage.pending(&[0]);
     stage.until_relay(&[0]);
@@ -64,6 +71,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two consumers, a retry in doubt",
+        // Makes a first provider call, whose response is lost, and waits until the retry is due.
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         ..USUAL
     },
@@ -94,6 +102,7 @@ pub const ALL: &[Pair] = &[
         facts: one_with_deadline,
         prepare: |stage| {
             stage.enqueued(&[0]);
+            // Leaves about 20 s until the deadline.
             stage.wait(100_000);
         },
         ..USUAL
@@ -252,6 +261,7 @@ pub const ALL: &[Pair] = &[
             while stage.sim.main.len() == 0 {
                 stage.sim.kernel.step();
             }
+            // Empties the main queue, because the next line delivers the message by hand.
             stage.sim.main.take();
             stage.consumer(&[0], &[]);
         },

@@ -1,8 +1,8 @@
 //! Checks that the simulation's search for races, which runs a pair of invocations in every order, can find bugs at
 //! all.
 //!
-//! Each bug below is planted on purpose by replacing SQL text, and shows only when two invocations overlap. Some order
-//! must violate the invariant in `breaks`:
+//! Each bug below is planted on purpose by (old, new) replacements in the Worker's SQL, and shows only when two
+//! invocations overlap. Some order must violate the invariant in `breaks`:
 //!
 //! - I9: Only the holder of a mail's claim (its lease) may change the mail.
 //! - A2: An SMTP mail counts as possibly sent from the handover on, which the claim's holder records just before the
@@ -21,6 +21,7 @@ struct Expected {
     pair: &'static str,
 }
 
+/// Claiming ignores another consumer's lease. The second replacement removes a guard that would hide the bug.
 static CLAIMS_WHAT_IS_CLAIMED: Planted = Planted {
     name: "claims what another holds",
     breaks: Invariant::I9,
@@ -37,6 +38,7 @@ static CLAIMS_WHAT_IS_CLAIMED: Planted = Planted {
     ..NOTHING
 };
 
+/// A consumer stores its outcome although another consumer has taken the mail over.
 static SETTLES_WITHOUT_ITS_CLAIM: Planted = Planted {
     name: "settles without its claim",
     breaks: Invariant::I9,
@@ -47,6 +49,7 @@ static SETTLES_WITHOUT_ITS_CLAIM: Planted = Planted {
     ..NOTHING
 };
 
+/// The intake sets a published mail to `enqueued`, although a consumer has already claimed it.
 static MARKS_WHAT_WAS_CLAIMED: Planted = Planted {
     name: "marks what somebody has moved since",
     breaks: Invariant::I9,
@@ -64,6 +67,7 @@ static MARKS_WHAT_WAS_CLAIMED: Planted = Planted {
     ..NOTHING
 };
 
+/// A consumer completes its SMTP message although it has lost its claim.
 static HANDS_OVER_WITHOUT_ITS_CLAIM: Planted = Planted {
     name: "smtp: a lost claim hands its mail over",
     breaks: Invariant::A2,

@@ -65,12 +65,14 @@ pub fn expected() -> BTreeSet<String> {
 
 /// Whether the table allows this transition with this cause.
 pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
+    // A consumer may postpone its mail for any cause in the Worker's separate table of waits, which `Entry::of` reads.
     if (from, to) == ("processing", "retry") && Entry::of(cause).is_some() {
         return true;
     }
     let has_cause = |named: &[Cause]| named.iter().any(|named| *named == cause);
     let is_named = |change: &StateChange| matches!(change.causes, Causes::Of(named) if has_cause(named));
-    // A cause that no `Causes::Of` lists is treated as an error code, which the other variants allow.
+    // A `Causes::Of` entry allows only the causes that it lists. The other variants also allow any error code, and
+    // every cause that no `Causes::Of` entry lists is assumed to be one.
     let is_code = !ALL.iter().any(is_named);
     ALL.iter()
         .filter(|change| Status::of(to) == Some(change.to) && begins(change).any(|begin| begin == from))

@@ -25,6 +25,7 @@ impl State {
         of_batches
             .map(|(key, _)| key.clone())
             .chain([row.key.clone()])
+            // The key of an unresolved call that was abandoned in order to try the other provider.
             .chain(self.responses.first_copies.get(&row.id).cloned())
             .collect()
     }
@@ -43,7 +44,8 @@ impl State {
         }
         let rows = self.batches.get(key)?;
         let of_fact = |id: &&String| self.fact_of.get(*id).is_some_and(|known| known == fact);
-        // A batch may have two copies that operators made of one mail. The provider accepts them in their order.
+        // A batch may hold two operator-made copies of one fact. The provider accepts mails in order, so choose the
+        // first that has not been accepted yet.
         let is_accepted = |id: &String| self.mail_of.values().any(|row| row == id);
         let turn = |id: &&String| (is_accepted(id), self.rows.get(*id).and_then(|row| row.position));
         rows.iter().filter(of_fact).min_by_key(turn).cloned()
@@ -92,6 +94,7 @@ impl State {
                 .iter()
                 .chain([&key.to_owned()])
                 .any(|key| self.batches.contains_key(key));
+            // Joining or leaving a batch also replaces a key. `check_batch_change` checks the leaving.
             let given_up = |other: &String| batched || self.keys_given_up.contains(other);
             if others
                 .iter()

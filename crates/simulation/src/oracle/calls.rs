@@ -5,8 +5,8 @@
 //!
 //! - I2: Providers accept at most one mail for each fact.
 //! - I3: A mail that went out is never reported as not sent.
-//! - I5: Every call under one key sends the bytes that were frozen (stored before the first call; "sealed" in
-//!   messages).
+//! - I5: Every call under one key sends the bytes that were frozen, that is, stored before the first call. Violation
+//!   messages call this stored request "the seal".
 //! - I6: A call needs a live claim (a lease on the mail), the right account and a permitted time.
 //! - I7: No call goes to an address that was suppressed before the claim.
 
@@ -55,13 +55,13 @@ impl Oracle {
         state.calls.len() - 1
     }
 
-    /// Checks that the calling version sends only families that are live in its `policy`. For a family that it lacks,
-    /// it may only retry a mail that may already have gone out.
+    /// Checks that the calling version sends only families (kinds of mail) that its `policy` enables. For a family that
+    /// it lacks, it may only retry a mail that may already have gone out.
     pub fn check_families_live(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_under(key) {
-            // The count includes this call's open attempt, unless the mail is already `sent` and its batch is retried
-            // for the other members.
+            // This call's own attempt is already counted, so more than one means an earlier unresolved call. A `sent`
+            // mail has no new attempt: its batch is retried for the other members.
             let doubts = state.doubts(&row);
             let sends = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
@@ -110,6 +110,7 @@ impl Oracle {
             let what = format!("{obligation_name} was accepted {} times", ids.len());
             state.broken(Invariant::I2, what);
         }
+        // A family in shadow mode records its mails, and must never send them.
         if state
             .facts
             .get(&fact)
@@ -199,6 +200,7 @@ impl State {
     ) {
         let mut wrong = Vec::new();
         let token = row.token.clone().or_else(|| self.claim_ended_by_proof(who, row));
+        // The invocation and the transaction number of the claim, if the caller is its holder.
         let own = token
             .as_ref()
             .and_then(|token| self.tokens.get(token))
@@ -230,6 +232,8 @@ impl State {
             .sha256
             .as_ref()
             .and_then(|request_hash| self.assembled.get(request_hash));
+        // A frozen request with stored files has placeholders, so its hash differs from the body's. Compare such a body
+        // with the request that the oracle assembled.
         if assembled.map_or(row.sha256 != Some(sha256), |assembled| assembled != body) {
             self.broken(
                 Invariant::I5,
@@ -296,6 +300,7 @@ impl State {
                 .truth_of(row)
                 .is_some_and(|truth| body.contains(&truth.recipients[0].address))
         {
+            // Only counts coverage: mail that its recipient asked for passed a suppression of all families (`*`).
             self.report.event("requested: sent in spite of a complaint");
         }
     }
@@ -364,6 +369,7 @@ fn learned(response: &CallResult) -> Learned {
             match status {
                 200..=299 if id => Learned::Accepted,
                 200..=299 | 408 | 409 | 421 | 425 | 500..=599 => Learned::Doubt,
+                // A 400 without JSON may come from a proxy, and so proves nothing.
                 400 if json.is_none() => Learned::Doubt,
                 _ => Learned::NotAccepted,
             }

@@ -1,5 +1,5 @@
-//! The part of the simulation's oracle (its checker of invariants) that checks the events that apps get by webhook or
-//! read from the feed.
+//! The part of the simulation's oracle (its checker of invariants) that checks the events, such as `email.sent`, that
+//! apps get by webhook or by polling a paged list (the feed).
 //!
 //! It derives the expected events from state changes, matched provider events and unsubscriptions, and compares them
 //! with what the apps received. It does not trust the webhook's own tables. One simulated app, "the shop", may have its
@@ -43,6 +43,7 @@ pub struct Routes {
 }
 
 impl Routes {
+    /// Returns the endpoint for a mail's events. The shop falls back to the common endpoint, unless it is isolated.
     fn endpoint(self, belongs_to_shop: bool) -> Option<usize> {
         let endpoint = usize::from(belongs_to_shop && (self.is_apart || self.has_endpoint[1]));
         self.has_endpoint[endpoint].then_some(endpoint)
@@ -102,6 +103,7 @@ pub(super) struct Tracker {
 impl Tracker {
     /// Returns the events that have an endpoint, each with the records up to `until` that the webhook must deliver.
     fn for_webhook(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = (&Key, &ExpectedEvents, Vec<Record>)> {
+        // The lower bound is on the writer's clock, so events within the clock skew of it are not required.
         let since = self.webhook_since.map_or(0, |at| at - REACH_MS + skew_ms);
         let routed = |expected: &ExpectedEvents| {
             self.routes
@@ -138,6 +140,7 @@ impl State {
         if who.role.is_for_apps() {
             tracker.feed_since.get_or_insert(now);
         }
+        // Each entry is the row id, the event type, when it happened, and when it was recorded.
         let mut new = Vec::new();
         for id in changes
             .iter()
@@ -183,6 +186,8 @@ impl State {
             expected.belongs_to_shop = belongs_to_shop;
             expected.records.push(Record { at: now, stamp });
         }
+        // `receipts` holds provider events, and `letters` holds content. The helper always binds one argument, and with
+        // the empty string, `> ?1` means "is not empty".
         const LEFT: &str = "SELECT count(*) FROM receipts WHERE details > ?1
           AND NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = receipts.outbox_id)";
         self.report.checked(I8);
@@ -265,6 +270,7 @@ impl Oracle {
         let state = &mut *self.inner.borrow_mut();
         let id = event["id"].as_str().unwrap_or_default();
         let Some(key) = state.match_app_event(event, now) else {
+            // The unexpected event has been reported as a violation, and has no position.
             return usize::MAX;
         };
         let tracker = &mut state.events;
@@ -280,6 +286,7 @@ impl Oracle {
             last_at: 0,
             is_taken: false,
         });
+        // 5 s after one post, 10 s after two, and so on. `min(16)` keeps the shift from overflowing.
         let wait = ((WAITS_MS.0 << posts.count.min(16)) / 2).min(WAITS_MS.1) - state.skew_ms;
         // After a day, an early post may be an operator's manual retry.
         let is_needless_or_early =
@@ -414,6 +421,8 @@ impl Oracle {
     /// Checks at the end of a run that no delivery rows exist without a webhook, and no event rows for apps if the feed
     /// was unused too.
     pub fn check_no_unused_app_rows(&self, store: &Store) {
+        // `?1` is the empty string, so the comparisons match any value that is set. `receipts` holds provider events,
+        // and `news` is an event's type.
         const DELIVERIES: &str = "SELECT count(*) FROM outbox_deliveries WHERE endpoint >= ?1";
         const OTHERS: &str = "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)
           + (SELECT count(*) FROM receipts WHERE details > ?1 AND news IN ('opened', 'clicked'))";

@@ -8,9 +8,9 @@
 //! - F2: The fallback gets a mail only if the mail's own provider is paused or has already been tried. While one
 //!   provider works, a mail probes the other only if health checks cannot be relied on.
 //!
-//! A Worker reads the pauses when it claims a mail, and may repeat that transaction. So a call is a violation only if
-//! it is wrong under every state of the pauses since the claim. A mail in doubt (one that a provider may have accepted)
-//! must stay with that provider, which `calls.rs` checks.
+//! A Worker reads the pauses when it claims (leases) a mail, and they may change before its call. So a call is a
+//! violation only if it is wrong under every state of the pauses since the claim. A mail in doubt (one that a provider
+//! may have accepted) must stay with that provider, which `calls.rs` checks.
 
 use std::collections::btree_map::Range;
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,8 +23,8 @@ use crate::deploys::has_two_reply_addresses;
 use crate::report::Invariant::{F1, F2};
 use crate::store::{OutboxRow, PauseRow};
 
-/// The minimum time for which failing health checks are trusted before a real mail probes. The time grows with the
-/// pause's age.
+/// A health check may keep failing although mails would succeed, so a real mail eventually probes instead. It waits as
+/// long as the pause had lasted at the last failed mail: at least this time, and at most eight times as long.
 const TRUSTED_MS: i64 = 45 * 60_000;
 
 #[derive(Default)]
@@ -33,7 +33,7 @@ pub(super) struct Tracker {
     pub(super) workers: BTreeSet<u64>,
     /// Every state of the pauses, by the number of the transaction that produced it.
     pub(super) history: BTreeMap<u64, Rc<BTreeMap<String, PauseRow>>>,
-    /// The rows with `at_least_once` that discarded their request while the database showed them in doubt.
+    /// The rows that abandoned a request in doubt to try the other provider, which the option `at_least_once` allows.
     pub(super) second_copies: BTreeSet<String>,
     /// The rows that went to the fallback, by the token of their claim and their id.
     moved: BTreeSet<(String, String)>,
@@ -59,8 +59,8 @@ impl Oracle {
         self.inner.borrow_mut().pauses.fallback.workers.insert(who.invocation);
     }
 
-    /// Checks that a Worker with a fallback is right to call `provider` (F2). `own` is the provider of the mails'
-    /// families.
+    /// Checks that a Worker with a fallback is right to call `provider` (F2). `primary` is the mails' own provider, and
+    /// `key` is the call's idempotency key.
     pub fn routed(
         &self,
         who: Who,
@@ -84,6 +84,7 @@ impl Oracle {
         if is_in_doubt || rows.iter().any(|row| row.token.is_none()) {
             return state.report.event("fallback: a mail in doubt stayed");
         }
+        // `.1` is the number of the transaction that made the claim.
         let since = tracker.since(state.tokens[&token].1);
         let pauses_of = |provider| {
             since
@@ -112,6 +113,8 @@ impl Oracle {
             });
             wrong.extend(other_works.then_some("although its own provider works"));
         }
+        // A call to a provider that was paused throughout is a probe. It needs a mail that has never been tried, and a
+        // pause that has no counted failures (`strikes`) or has waited long enough for a health check.
         if other_works && pauses_of(provider).all(|pause| pause.is_some()) {
             state.report.event("fallback: a mail probed in a check's place");
             let needs_a_mail = |pause: &PauseRow| pause.strikes == 0 || needs_a_mail_at(pause) <= now + who.skew;

@@ -1,12 +1,13 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks the recipients and attachments in each
-//! request to a provider. A fact is a business event that should cause one mail, and its `ExpectedMail` describes that mail.
+//! request to a provider. A fact is a business event that should cause one mail, which its `ExpectedMail` describes.
 //!
 //! - I1: The request has every attachment, and every recipient in the right field, unless there is a reason to omit
 //!   them.
 //! - I7: Mail is withheld from exactly the addresses that are suppressed, not allowed or over their limit.
 //! - I8: No `bcc` address is visible to the other recipients.
 //!
-//! The "requested family" is mail that its recipient asked for. A complaint about another family does not stop it.
+//! A family is a kind of mail. The "requested family" is mail that its recipient asked for, such as a password reset. A
+//! spam complaint about another family does not stop it, but a bounce does.
 
 use serde_json::Value as Json;
 
@@ -15,7 +16,8 @@ use crate::full_messages::{ALLOWED, REQUESTED_FAMILY};
 use crate::report::Invariant;
 use crate::store::{OutboxRow, Store};
 
-/// The start of the placeholder for a stored file in a frozen request. The placeholder ends at the next quotation mark.
+/// Starts the placeholder for a large file in a frozen request (the body that is stored before the first call). The
+/// placeholder ends at the next quotation mark.
 const REFERENCE: &str = r"\u0000file ";
 /// A file that is longer than this in base64 goes to the file store.
 const SMALL_BYTES_MAX: usize = 64 * 1024;
@@ -55,8 +57,8 @@ impl Oracle {
 
 /// Returns the (hash, scope) entries that would suppress a mail of this family.
 ///
-/// The scope `*` is omitted for the requested family, because [`Store::suppressed`] lists that family separately
-/// whenever a general suppression covers it.
+/// The scope `*` means all families. It is omitted for the requested family, because [`Store::suppressed`] lists that
+/// family separately whenever a general suppression covers it.
 fn suppression_keys(hash: &str, family: &str) -> impl Iterator<Item = (String, String)> {
     let scopes = [family].into_iter().chain((family != REQUESTED_FAMILY).then_some("*"));
     scopes.map(move |scope| (hash.to_owned(), scope.to_owned()))
@@ -88,10 +90,12 @@ impl State {
             return;
         }
         let request: Json = serde_json::from_str(body).unwrap_or_default();
+        // A batch call's body is an array of mails.
         let mails = request.as_array().cloned().unwrap_or_else(|| vec![request]);
         let is_its_own = |mail: &Json| truth.is_in(&mail["to"].to_string());
         let mut mail = mails.into_iter().find(is_its_own).unwrap_or_default();
         self.report.checked(Invariant::I1);
+        // Files are in `attachments`, or in `parts` if the request describes a MIME message.
         let files = mail["attachments"].take();
         let files = files.as_array().into_iter().flatten().map(|file| &file["content"]);
         let parts = mail["parts"].as_array().into_iter().flatten();
@@ -100,6 +104,7 @@ impl State {
         }
         for one in &truth.recipients {
             let is_named = mail[one.field].to_string().contains(&one.address);
+            // The address may occur once, in the `bcc` field itself, and nowhere else in the body.
             if one.field == "bcc" && body.matches(&one.address).count() > usize::from(is_named) {
                 self.broken(Invariant::I8, format!("{fact} shows a bcc recipient to the others"));
             }

@@ -19,13 +19,15 @@ use crate::store::{EventRow, Store};
 /// States for which the app gets no event.
 const STATES_WITHOUT_EVENT: [&str; 6] = ["pending", "enqueued", "processing", "retry", "external", "shadowed"];
 
-/// Selects the state that polling returns for a mail id.
+/// Selects the state that polling returns for a mail id. `{reported_mail_seq}` expands to the Worker's own SQL for
+/// choosing the row that represents the id.
 static POLLED_STATE_SQL: LazyLock<String> = LazyLock::new(|| {
     statement_text(
         "SELECT told.status FROM outbox o JOIN outbox told ON told.seq = {reported_mail_seq} WHERE o.id = ?1",
     )
 });
-/// Selects the state that an entry of the event log reports to the app, if the app gets that entry.
+/// Selects the state that an entry of the event log reports to the app. `{is_for_app}` expands to the Worker's own
+/// condition for the entries that apps receive.
 static EVENT_STATE_SQL: LazyLock<String> = LazyLock::new(|| {
     statement_text("SELECT coalesce(e.id_status, e.to_status) FROM events e WHERE e.seq = ?1 AND {is_for_app}")
 });
@@ -68,6 +70,8 @@ impl State {
                 None => id.rows.push((row.clone(), change.to.clone())),
             }
             let newest = |states: &[&str]| id.rows.iter().rfind(|(_, state)| states.contains(&state.as_str()));
+            // The states in order of precedence (`external` means sent by another system). If every row has ended
+            // unsent, the latest change decides, except that a row that was replaced defers to its copy.
             let state = newest(&["sent", "external"])
                 .or_else(|| newest(&["unknown"]))
                 .or_else(|| newest(&["dead_letter"]))
@@ -128,6 +132,7 @@ impl State {
     pub(super) fn first_was_proved(&self, row: &str, before: impl Fn(&str) -> bool) -> bool {
         let rows = self.ids.given.get(row).map(|given| &self.ids.ids[given].rows);
         let mut earlier = rows.into_iter().flatten().take_while(|(id, _)| id != row);
+        // `resolved_at` shows that an operator has decided about the mail, so it was `unknown` before.
         earlier.any(|(id, state)| state == "sent" && self.rows[id].resolved_at.is_some() && before(id))
     }
 }

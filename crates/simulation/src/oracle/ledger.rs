@@ -3,9 +3,10 @@
 //!
 //! - A backfill records that another system has sent a fact's mail, so that Sealpost never sends it.
 //! - An app can submit a fact by writing a row into the letterbox table, which Sealpost then adopts as a mail.
-//! - A new fact is absorbed by a waiting mail with the same send name. A fact that already has a mail is not.
-//! - A later revision of a fact must reuse the secret link that the recipient may already have, for as long as the
-//!   earlier content is stored (I5).
+//! - An app may give a send a name. While that mail waits, a new fact with the same name is *absorbed*: it gets the
+//!   waiting mail's id and no mail of its own.
+//! - A revision is a deliberate further mail for a fact, such as a repeated invitation. It must reuse the secret link
+//!   that the recipient may already have, for as long as the earlier content is stored (I5).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -26,7 +27,8 @@ impl Oracle {
             .map(|(_, link)| link.clone())
     }
 
-    /// Checks that a backfill's response names the fact's own row. `made` is whether the backfill created that row.
+    /// Checks that a backfill's response names the fact's own row. If the backfill created the row, its state must be
+    /// `external` (sent by another system).
     pub fn backfilled(&self, fact: &str, id: &str, made: bool) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
@@ -66,7 +68,8 @@ impl State {
         if row.status != "external" {
             return None;
         }
-        // Two revisions may go to one person.
+        // Two revisions may go to one person, so compare the revision too. It ends the fact's name, as in "fact 3
+        // revision 1".
         let revision = |name: &str| {
             name.split_once(" revision ")
                 .map_or(0, |(_, number)| number.parse().unwrap_or(0))
@@ -99,9 +102,9 @@ impl State {
 
     /// Checks and records the secret link in a row's content.
     ///
-    /// The link must be that of the fact's first mail to the same person which still has its content and was, may have
-    /// been, or may yet be sent. Without such a mail, the row must have its own revision's link. A resend or copy keeps
-    /// its original's link.
+    /// For example, revision 0 was sent with link A, and the app submits revision 1 with link B. Revision 1 must store
+    /// A. It keeps B if revision 0 went to somebody else, ended unsent, or has had its content deleted. An operator's
+    /// resend or copy always keeps its original's link.
     fn check_link(&mut self, row: &OutboxRow, content: &str, store: &Store) {
         let Some(link) = link_of(content) else { return };
         let before = self.links.iter().position(|(id, _)| *id == row.id);
@@ -135,6 +138,7 @@ impl State {
                     self.broken(Invariant::I5, format!("{} has another link than {first}", row.id));
                 }
             }
+            // Simulated apps end each link with the number of its revision.
             None if !link.ends_with(&format!(".{}.", row.revision)) => {
                 self.broken(Invariant::I5, format!("{} has a link that is not its own", row.id));
             }

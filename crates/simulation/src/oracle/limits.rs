@@ -1,5 +1,5 @@
-//! The part of the simulation's oracle (its checker of invariants) that checks a family's `max_per_recipient` and an
-//! app's `per_day`.
+//! The part of the simulation's oracle (its checker of invariants) that checks two limits: `max_per_recipient`, for one
+//! family (kind of mail) within a time window, and `per_day`, an app's daily quota of recipients.
 //!
 //! - L1: Nobody gets more mails than `max_per_recipient` allows.
 //! - L2: A mail is withheld only from a person who has reached that limit.
@@ -18,12 +18,13 @@ use crate::limits::Stage;
 use crate::report::Invariant::{L1, L2, L3, L4};
 use crate::store::{AttemptRow, OutboxRow, Store};
 
-/// How much earlier than its row's timestamp a request may have read the clock, because it waited for a group commit.
+/// How much earlier than its row's timestamp a request may have read the clock, because it waited to share a
+/// transaction with other requests (a group commit).
 const SLACK_MS: i64 = 3_000;
 
 #[derive(Default)]
 pub(super) struct Tracker {
-    /// The limits of each invocation, and the day on which it began.
+    /// The limits that were deployed for each invocation (its `Stage`), and the day on which it began.
     workers: BTreeMap<u64, (Stage, i64)>,
     /// The facts that are subject to the limits, and whether each is metered.
     facts: BTreeMap<String, bool>,
@@ -51,7 +52,7 @@ struct CountedMail {
     mails: usize,
     window_ms: i64,
     is_accepted: bool,
-    /// A purged mail stops counting, even if an operator undoes the purge.
+    /// Whether an operator has purged (bulk-canceled) the mail. It then stops counting, even if the purge is undone.
     was_purged: bool,
 }
 
@@ -101,8 +102,8 @@ impl Oracle {
         self.inner.borrow_mut().limits.facts.insert(fact.to_owned(), is_metered);
     }
 
-    /// Checks L4 after a run of the relay. The first held mail may keep waiting only if the day's attempts and the
-    /// released mails fill its share of the quota.
+    /// Checks L4 after a run of the relay, the periodic job that releases held mails. The next mail in line may keep
+    /// waiting only if its share of the quota is used up.
     pub fn check_daily_release(&self, who: Who, now: i64) {
         let state = &mut *self.inner.borrow_mut();
         let held = state.rows.values().filter(|row| row.is_over_limit());
@@ -110,6 +111,7 @@ impl Oracle {
             return;
         };
         let (stage, first_day) = &state.limits.workers[&who.invocation];
+        // A mail uses quota if it had an attempt today, or was released and is still unfinished (has `relay_at`).
         let uses_quota = |row: &&OutboxRow| {
             let mut opened = state.limits.opened.iter();
             opened.any(|(id, days, _)| *id == row.id && days.end() >= first_day && *days.start() <= day(who, now))
@@ -194,6 +196,7 @@ impl State {
             };
             self.report.event(event);
             self.limits.held_at.entry(row.id.clone()).or_insert(now);
+            // A mail in doubt (`doubts > 0`) must never be held, because only a prompt retry reveals its outcome.
             if stage.per_day.is_none() || self.is_metered(&row.id) != Some(true) || row.doubts > 0 {
                 self.broken(L4, format!("{} is held by a limit that does not apply to it", row.id));
             }
@@ -241,6 +244,7 @@ impl State {
                     !self.limits.stopped.contains(&other.address)
                         && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
                 };
+                // The slack widens the window here and narrows it for L1, so that a borderline case passes both.
                 if !place.exceeds_limit(self.limits.places.iter().filter(counts), SLACK_MS) {
                     self.broken(L2, format!("{} is kept from somebody who has room for it", row.id));
                 }
@@ -261,6 +265,7 @@ impl State {
         let rows = self.rows_under(key);
         let is_in_doubt = rows.iter().any(|row| {
             let claim = row.token.clone().map(|token| (token, row.id.clone()));
+            // A member without a claim means that this call repeats an earlier batch.
             claim.is_none_or(|claim| self.claimed_in_doubt.contains(&claim))
         });
         for row in rows {
@@ -277,6 +282,7 @@ impl State {
                     self.limits.charges.insert(row.id, charge);
                 }
                 None if is_in_doubt => {}
+                // The limit has been removed, so this call is free, and the earlier one certainly sent nothing.
                 None => drop(self.limits.charges.remove(&row.id)),
             }
         }
@@ -313,8 +319,7 @@ impl State {
         }
     }
 
-    /// Checks L3. A day's mails must fit the highest limit of that day, in total and in each share. Also, the
-    /// recipients sent to before this mail's claim must not have filled its share.
+    /// Checks L3 for a mail that the provider has just accepted.
     fn within_per_day(&mut self, row: &OutboxRow) {
         let Some(own) = self.limits.charges.get_mut(&row.id) else {
             return;
@@ -345,6 +350,10 @@ impl State {
         let highest = of_day.clone().map(|(_, one)| one.per_day).max().unwrap_or(per_day);
         let share = |id: &String| self.share_of(&self.rows[id], highest, day);
         let of_its_share = of_day.filter(|(id, _)| share(id) <= share(&row.id)).count();
+        // Three ways to exceed the limit:
+        // - The recipients of calls made before this mail was claimed had already filled its share.
+        // - The day has more mails than its highest limit. A deployment may change the limit during the day.
+        // - The mails with this share or a smaller one together exceed this share.
         if ahead >= self.share_of(row, per_day, day) || mails > highest || of_its_share > share(&row.id) {
             let what = format!(
                 "{} is mail {mails} of its day, after {ahead} recipients, with per_day={per_day}",

@@ -32,8 +32,8 @@ impl Oracle {
         }
     }
 
-    /// Checks that an invocation may acknowledge this message. The mail must have been unclaimed after one of the
-    /// invocation's own writes; later changes by others do not count.
+    /// Checks that an invocation may acknowledge this message. After one of the invocation's own writes, no consumer
+    /// must have held a claim (lease) on the mail. Later changes by others do not count.
     pub fn acknowledged(&self, who: Who, body: &str, store: &Store) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
@@ -49,12 +49,13 @@ impl Oracle {
             .ok()
             .and_then(|envelope| state.rows.get(&envelope.outbox_id));
         match row {
+            // The message names no existing mail, so it must be in the quarantine, the table `parking`.
             None if store.one_number("SELECT count(*) FROM parking WHERE body = ?1", body) == 0 => {
                 let what = "a message that nobody understood is forgotten, and was not parked".to_owned();
                 state.broken(Invariant::I11, what);
             }
-            // The dead-letter queue's handler is exempt: it leaves a claimed mail to the relay, which looks at the mail
-            // when the claim expires.
+            // The dead-letter queue's handler is exempt, because the periodic job queues a mail again when its claim
+            // expires.
             Some(row) if who.role == Role::Consumer && !free.contains(&row.id) => {
                 let what = format!("the message of {} is forgotten while a claim of it is alive", row.id);
                 state.broken(Invariant::I11, what);

@@ -5,9 +5,13 @@
 //! judges by these observations, and never by what the code under test believes. This file holds its state, and each
 //! submodule checks one topic.
 //!
-//! A *fact* is a business event, such as one invitation, that should cause one mail however often an app submits it. A
-//! *row* is a mail's row in `outbox`, a *call* is a request to a provider, and a *key* is a call's idempotency key.
-//! `report.rs` defines the invariants' ids, such as I1 (no accepted mail is lost) and I2 (one fact, one mail).
+//! Methods named `record_*` only store an observation, and those named `check_*` can report a violation. `report.rs`
+//! defines the invariants' ids, such as I1 (no accepted mail is lost) and I2 (one fact, one mail). The terms are:
+//!
+//! - A *fact* is a business event, such as one invitation, that should cause one mail however often an app submits it.
+//! - A *row* is a mail's row in `outbox`, and its *family* is its kind, such as `invitation`.
+//! - A *call* is a request to a provider, and a *key* is its idempotency key. Its body is *frozen* (stored) beforehand.
+//! - A *claim* is one invocation's lease on rows, identified by a random token.
 
 pub mod arrows;
 mod batches;
@@ -51,8 +55,10 @@ pub struct Violation {
 /// The kind of invocation that performs a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
+    /// An app's request that submits mails.
     Intake,
     Consumer,
+    /// The periodic job that queues the due mails.
     Relay,
     DeadLetters,
     /// The handler of provider events.
@@ -98,7 +104,8 @@ pub struct ExpectedMail {
     pub family: &'static str,
     /// The sending window and quiet hours, computed independently of the Worker.
     pub times: Times,
-    /// The send name, if any. While a mail waits, new intents of its family with the same name create no mail.
+    /// The name that the app gave this send, if any. While the mail waits, requests of the same family and name create
+    /// no further mail.
     pub name: Option<String>,
     /// Contents of its attachments, in base64.
     pub files: Vec<String>,
@@ -194,7 +201,9 @@ struct State {
     retried_at: BTreeMap<String, i64>,
     last_event: i64,
     violations: Vec<Violation>,
+    /// Counts how often each invariant was checked and each rare situation occurred.
     report: Report,
+    // This field and the next four are copied from `Limits`.
     windows_ms: BTreeMap<&'static str, i64>,
     skew_ms: i64,
     call_ms: i64,
@@ -221,7 +230,7 @@ pub struct Limits {
     pub is_restricted: bool,
     /// The families that a deployment removes.
     pub removed: &'static [&'static str],
-    /// The families with `at_least_once`.
+    /// The families with `at_least_once`, which prefer a duplicate to a lost mail.
     pub twice: &'static [&'static str],
 }
 
@@ -416,6 +425,7 @@ impl State {
     /// Whether a call under this key was accepted, or could have been as far as the Worker can determine.
     fn may_have_gone(&self, key: &str) -> bool {
         let is_open = |call: &Call| matches!(call.learned, None | Some(Learned::Doubt | Learned::Accepted));
+        // A body that the provider refuses as malformed cannot have been accepted in an earlier call either.
         let mut calls = self.calls.iter().filter(|call| call.key == key);
         calls.any(|call| call.accepted || (is_open(call) && !self.malformed.contains(key)))
     }

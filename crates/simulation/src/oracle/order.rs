@@ -3,8 +3,8 @@
 //!
 //! - Bulk mails are admitted (put into the queue) only by the relay, the job that runs every minute, or singly by an
 //!   operator.
-//! - The relay admits no more than the family's and the provider's rate limits can send within its next two runs,
-//!   counting the unfinished mails that were admitted earlier.
+//! - The relay admits no more than the rate limits of the provider and the family (kind of mail) can send within its
+//!   next two runs. If that is 120 mails, and 50 admitted ones are unfinished, it may admit 70.
 //! - Attempts that a Worker opened in one transaction are sent in order of priority. This is not checked if a family or
 //!   domain has a rate limit, which may change the order.
 
@@ -23,8 +23,8 @@ pub(super) struct Tracker {
     /// Each invocation's last single-mail call: when it requested its rate limit slot, and its priority. With a rate
     /// limit, there is an entry for each provider.
     last: BTreeMap<(u64, Option<&'static str>), (i64, u8)>,
-    /// For each run of the relay, the bulk mails that have stayed admitted and unfinished since it first looked. It
-    /// must count at least these.
+    /// For each run of the relay, the bulk mails that were admitted and unfinished at each of its transactions so far.
+    /// Others may have changed while it ran, so only these are certain to be in its count.
     asked: BTreeMap<u64, BTreeSet<String>>,
 }
 
@@ -36,6 +36,7 @@ fn is_bulk(row: &OutboxRow) -> bool {
     row.bulk
 }
 
+/// Whether a bulk mail needs admission. One that the provider may have accepted (`doubts`) is retried without it.
 fn waits(row: &OutboxRow) -> bool {
     is_bulk(row) && row.doubts == 0 && ["pending", "retry"].contains(&row.status.as_str())
 }
@@ -99,6 +100,7 @@ impl State {
             return;
         }
         self.report.event("bulk: a mail was admitted");
+        // The relay counts again before it admits more mails.
         self.order.asked.remove(&who.invocation);
         let already_admitted = |of: &str| {
             let count = |rows: &BTreeMap<String, OutboxRow>| {
@@ -109,6 +111,7 @@ impl State {
         };
         let intervals = self.intervals().clone();
         let all: i64 = fresh.values().sum();
+        // A deployed version cannot apply the limit of a family that it does not have.
         fresh.retain(|name, _| !self.rate_limit.lacks.contains(&(who.invocation, (*name).to_owned())));
         // Each limit is the family (`*` for all), the newly admitted mails, and the ms between two mails (0 for no
         // limit).
@@ -118,6 +121,7 @@ impl State {
             .chain([("*", all, intervals.provider)]);
         for (name, count, every) in limits.filter(|(_, _, every)| *every > 0).collect::<Vec<_>>() {
             self.report.checked(Invariant::P2);
+            // `drain` is twice the time between two runs of the relay, in ms.
             let capacity = (intervals.drain / every - already_admitted(name)).max(0);
             if count > capacity {
                 let what = format!(
@@ -150,6 +154,7 @@ impl State {
         let (id, asked) = (row.id.clone(), self.asked(who));
         // Each provider has its own rate limit, so calls are then ordered only within a provider.
         let is_rate_limited = intervals.provider > 0;
+        // Store this call, and get the previous one. Equal request times mean that one transaction opened both.
         let Some((_, before)) = self
             .order
             .last

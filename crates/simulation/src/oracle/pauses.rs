@@ -1,10 +1,11 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks pauses.
 //!
-//! A pause is a circuit breaker for a scope: one family, one provider, or all mail (`*`). When its time is up, a single
-//! probe tests whether it can end. The probe is a health check, or belongs to one claim (a consumer's lease on mails,
-//! identified by a token). Invariant P3 requires:
+//! A pause is a circuit breaker for a scope: one family (kind of mail), one provider, or all mail (`*`). When its time
+//! is up, a single *probe* tests whether it can end, while other mails keep waiting. The probe is a health check, or a
+//! real send by one claim (a consumer's lease on mails). The pause then stores the prober's token in `probe`, and the
+//! probe's timeout in `until`. Invariant P3 requires:
 //!
-//! - No attempt is opened in a scope that is paused according to the Worker's own clock (`local` in the code).
+//! - No attempt is opened in a scope that is paused according to the Worker's own clock.
 //! - An operator's pause lasts until the confirmed time, unless somebody lifts it.
 //! - No probe starts before the pause or the previous probe has expired.
 //! - A probe makes one call. If its mail is released without a call, the probe is released too.
@@ -103,10 +104,12 @@ impl State {
         let current = store.pauses();
         let before = std::mem::replace(&mut self.pauses.current, Rc::clone(&current));
         let history = &mut self.pauses.fallback.history;
+        // The store returns the same `Rc` until the table is written.
         if history.is_empty() || !Rc::ptr_eq(&before, &current) {
             history.insert(self.transactions, Rc::clone(&current));
         }
         let local = now + who.skew;
+        // Check the probes that this transaction started.
         for (scope, pause) in current.iter().filter(|(_, pause)| pause.probe.is_some()) {
             if let Some(old) = before.get(scope).filter(|old| old.probe != pause.probe) {
                 self.pauses.probers.insert((who.invocation, scope.clone()));
@@ -118,6 +121,8 @@ impl State {
                 }
             }
         }
+        // Count postponed mails for coverage (`paced` is the rate limit), and find those that a provider event proved
+        // sent.
         for (id, row) in rows {
             let old = rows_before.get(id);
             if row.cause == "paused" && old.is_none_or(|old| old.cause != "paused") {
@@ -146,6 +151,8 @@ impl State {
                 store,
             );
         }
+        // Find the pauses that were deleted, were shortened by an operator, or had their probe released. The pauses of
+        // providers, whose scopes have this prefix, are not checked for waking.
         for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
             let lifted = match current.get(scope) {
                 None => true,
@@ -264,6 +271,7 @@ impl State {
     /// Checks an attempt under a partial pause. For a mail that the pause holds, it is a violation only if the pause
     /// has been in force ever since the claim.
     fn opened_in_a_partial_pause(&mut self, row: &OutboxRow, (token, scope): (&str, &str), local: i64, store: &Store) {
+        // Counts whether the mail's current provider has refused it before. Temporary deferrals do not count.
         const REFUSALS: &str = "SELECT count(*) FROM outbox o, json_each(o.refusals) r WHERE o.id = ?1
           AND r.value ->> 'provider' = o.provider AND r.value ->> 'count' > 0 AND r.value ->> 'deferrals' IS NULL";
         if !row.bulk && (self.intervals().is_urgent(row) || store.one_number(REFUSALS, &row.id) == 0) {
@@ -273,9 +281,11 @@ impl State {
             return self.report.event("pause: a mail passed a partial one");
         }
         self.report.checked(Invariant::P3);
+        // The pause's end in every snapshot since the claim's transaction, or `None` if one of them lacks the pause.
         let since = self.pauses.fallback.since(self.tokens[token].1);
         let ends: Option<Vec<i64>> = since.map(|(_, snapshot)| Some(snapshot.get(scope)?.until)).collect();
         let Some(ends) = ends else { return };
+        // The claim has seen the pause and still sends a mail that it holds, so this attempt counts as a probe.
         let probes = self.pauses.probes.entry(token.to_owned()).or_default();
         probes.entry(scope.to_owned()).or_default();
         if ends.iter().all(|end| *end > local) {
@@ -307,6 +317,7 @@ impl State {
                 .any(|other| other != scope && (other == "*" || *other == row.family))
         };
         let was_woken = |row: &OutboxRow| row.cause == "pause_ran_out" && before.get(&row.id) != Some(row);
+        // The causes with which no mail may keep waiting.
         let causes: &[&str] = match current.get(scope) {
             None if scope != "*" => &["paused", "provider_refuses"],
             // When the probe of a quota pause is released, waking a few mails for the next probe is enough.

@@ -36,6 +36,7 @@ const RETENTION_MS: i64 = 604_800_000;
 /// Returns the sort key by which one event decides the delivery status: the worst wins, then the latest, then the
 /// furthest stage of delivery.
 fn weight(reported: &ReportedEvent) -> (u8, i64, u8) {
+    // All harmless events have severity 0, so that time decides among them.
     let (worse, rank) = match reported.event_type {
         "scheduled" => (0, 0),
         "sent" => (0, 1),
@@ -97,6 +98,8 @@ impl Oracle {
                     hash,
                 );
                 let stops = |family: &str| state.suppressed.contains_key(&(hash.clone(), family.to_owned()));
+                // A suppression of all families (`*`) is required. Mail that the recipient asked for must be stopped
+                // too, unless the event is a complaint about another kind of mail.
                 let stands = stops("*") && (stops(REQUESTED_FAMILY) || !state.suppresses_requested_mail(&reported));
                 // A suppression that was lifted after the event stays lifted. The comparison allows for clock skew.
                 if !stands && lifted + state.skew_ms < reported.at {
@@ -113,8 +116,8 @@ impl Oracle {
     }
 }
 
-/// Selects when an event was matched with its mail: 0 if it has been deleted, `i64::MAX` if it is unmatched. The
-/// parameter is the message id, a space and the event type.
+/// Selects when an event (in table `receipts`) was matched with its mail: 0 if it has been deleted, `i64::MAX` if it is
+/// unmatched. The parameter is the message id, a space and the event type.
 const APPLIED_AT: &str = "SELECT iif(count(*) = 0, 0, coalesce(min(processed_at), 9223372036854775807))
   FROM receipts WHERE message_id || ' ' || news = ?1";
 
@@ -125,6 +128,7 @@ impl State {
         let now = self.transactions;
         let active = store.suppressed();
         self.suppressed.retain(|of, _| active.contains(of));
+        // Each suppression is a recipient's hash and a family (kind of mail).
         for of in active.iter() {
             if self.suppressed.contains_key(of) {
                 continue;
@@ -134,6 +138,7 @@ impl State {
                    AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
                 &of.0,
             );
+            // An address that the provider refused as nonexistent is suppressed without any event.
             let by_event = by_event > 0 && !self.responses.unknown_users.contains(&of.0);
             let said = |reported: &&ReportedEvent| reported.suppresses.as_ref() == Some(&of.0);
             let last = self
@@ -257,7 +262,8 @@ impl State {
                 continue;
             };
             self.report.checked(Invariant::I1);
-            // A delivery whose event was stored but not acknowledged voids an out-of-office reply, and a later event outweighs both.
+            // If the deciding bounce may be an out-of-office reply, an unacknowledged delivery may have canceled it.
+            // The lowest acceptable weight is then that delivery's.
             let arrivals = self.occurred_events.iter().filter(|reported| {
                 last.may_be_out_of_office && reported.message_id == *message_id && is_delivery(reported)
             });
@@ -267,7 +273,9 @@ impl State {
                 .iter()
                 .filter(|reported| reported.message_id == *message_id && counts(reported))
                 .filter(|reported| weight(reported) >= least);
-            // If the mail went out through two providers, a delivered copy outweighs one that a provider dropped.
+            // If the mail went out through two providers, the other copy's events may decide. Its delivery wins unless
+            // this copy had a real bounce or a complaint. Its failure wins if it is more severe (`.0` of the weight),
+            // except that a dropped copy never outweighs a delivered one.
             let is_dropped = |reported: &ReportedEvent| ["failed", "suppressed"].contains(&reported.event_type);
             let of_the_other = self
                 .occurred_events

@@ -1,14 +1,14 @@
 //! The part of the simulation's oracle (its checker of invariants) that checks rate limits.
 //!
-//! Each provider, family and recipient domain has a bucket of slots, which are points in time one interval apart. A
-//! call needs one slot of the provider, and each of its mails needs one of its family and domain. Invariant P1 requires
-//! that no slot is used twice, and that no call is made before its slot.
+//! Each provider, family (kind of mail) and recipient domain has a bucket of slots, which are points in time one
+//! interval apart. A call needs one slot of the provider, and each of its mails needs one of its family and domain.
+//! Invariant P1 requires that no slot is used twice, and that no call is made before its slot.
 //!
 //! A stalled Worker may call long after its slot, so counting calls per second would report false violations. Nor does
 //! the oracle trust the slots in the database. It relies only on this: a slot lies between the Worker's last database
-//! request (`asked`) and its call (`called`). So all calls that were both requested and made within some period must
-//! fit into that period. For example, with an interval of 100 ms, a period of 250 ms can hold three calls. Times are
-//! read from the Workers' own clocks, as slots are, so clock skew needs no tolerance.
+//! request (`asked`) and its call (`called_at`). So all calls that were both requested and made within some
+//! period must fit into that period. For example, with an interval of 100 ms, a period of 250 ms can hold three calls.
+//! Times are read from the Workers' own clocks, as slots are, so clock skew needs no tolerance.
 //!
 //! One Worker's calls must also stay the provider's interval apart, however late they are.
 //!
@@ -30,6 +30,7 @@ const WAITED_MS: i64 = 400;
 /// The oracle's state for these checks.
 #[derive(Default)]
 pub(super) struct Tracker {
+    /// The ms between two slots of each bucket, or 0 for no limit.
     intervals: Intervals,
     /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
     pub(super) lacks: BTreeSet<(u64, String)>,
@@ -40,7 +41,7 @@ pub(super) struct Tracker {
     last: BTreeMap<(u64, &'static str), (i64, i64)>,
 }
 
-/// One call's use of a bucket: `mails` slots, the first of which lies between `asked` and `called`.
+/// One call's use of a bucket: `mails` slots, the first of which lies between `asked` and `called_at`.
 #[derive(Clone, Copy)]
 struct SlotUse {
     asked: i64,
@@ -70,6 +71,7 @@ impl Oracle {
     /// Records the time of a database request. The retry of a failed request keeps the first one's time.
     pub fn asks(&self, who: Who, now: i64) {
         let mut state = self.inner.borrow_mut();
+        // A new entry starts as "succeeded", so that the first request's time is stored too.
         let asked = state.rate_limit.asked.entry(who.invocation).or_insert((0, true));
         if asked.1 {
             *asked = (now + who.skew, false);
@@ -158,6 +160,7 @@ impl State {
             mails,
         };
         let slots = self.rate_limit.buckets.entry(bucket.to_owned()).or_default();
+        // For coverage only: whether this call waited, and an earlier call's slots ended during that wait.
         let kept_back = taken.called - taken.asked > WAITED_MS
             && slots
                 .iter()

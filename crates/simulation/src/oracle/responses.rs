@@ -40,7 +40,7 @@ impl Oracle {
         state.responses.bad.extend(state.calls[call].rows.clone());
     }
 
-    /// Records that the provider refuses one address, as nonexistent if `is_unknown`. That may fail a mail only if it
+    /// Records that the provider refuses one address, as nonexistent if `is_nonexistent`. That may fail a mail only if it
     /// has no other recipient.
     pub fn is_junk(&self, call: CallId, address: &str, is_unknown: bool) {
         let state = &mut *self.inner.borrow_mut();
@@ -74,6 +74,8 @@ impl Oracle {
                 .attempts
                 .values()
                 .filter(|one| one.outbox_id == id && one.outcome.is_none());
+            // An SMTP attempt is stored as ruled out (certainly not accepted) until the handover. `tokens` maps its
+            // claim, the lease on the mail, to the invocation that holds it.
             match open.find(|one| !one.is_ruled_out && state.tokens[&one.token].0 == who.invocation) {
                 None => state.broken(A2, format!("{id} gets its final dot, and no attempt says so")),
                 Some(one) if state.claim_ends[&one.token] < now + who.skew => {
@@ -140,6 +142,7 @@ impl State {
                 );
             }
         }
+        // `doubts` is the row's count of attempts that may have been accepted.
         let first_copy = self.responses.first_copies.get(&row.id);
         if row.doubts == 0 && row.status == "retry" && first_copy.is_some_and(|key| self.may_have_gone(key)) {
             self.broken(

@@ -48,6 +48,7 @@ impl Oracle {
         let attempts_before = std::mem::replace(&mut state.attempts, attempts);
         state.report.checked(Invariant::I10);
         state.suppressions_changed(store);
+        // The store returns the same `Rc` until a table is written.
         let is_written = !Rc::ptr_eq(&before, &after);
         if is_written {
             state.rows_changed(who, now, (&before, &after), store);
@@ -67,6 +68,7 @@ impl Oracle {
             } else {
                 Vec::new()
             };
+            // If the row has been replayed as far as `pending`, its creation event has already been seen.
             first.into_iter().skip(usize::from(known.is_some()))
         });
         let events = Vec::from_iter(first.chain(store.events(state.last_event)));
@@ -124,6 +126,7 @@ impl State {
                 Some(old) => {
                     self.moved(who, now, old, row);
                     self.check_deferral(old, row, store);
+                    // `sha256` is the hash of the frozen request: the bytes that are stored for all calls of this mail.
                     if old.sha256 != row.sha256 {
                         self.frozen(row, store);
                     }
@@ -219,8 +222,8 @@ impl State {
         self.key_of.insert(row.key.clone(), row.id.clone());
     }
 
-    /// Checks that a row is deferred only by a pause or hold that applies to it, and that the relay then skips it until
-    /// it is nearly due.
+    /// Checks that a row is deferred only by a pause or hold of its own family (kind of mail) or of all mail. The
+    /// relay, the periodic job that queues mails, must then skip it until it is nearly due.
     fn check_deferral(&mut self, old: &OutboxRow, row: &OutboxRow, store: &Store) {
         const NEARLY_DUE_MS: i64 = 5 * 60_000;
         let is_early = row.next_attempt_at > Some(row.updated_at + NEARLY_DUE_MS);
@@ -236,7 +239,8 @@ impl State {
         let own = match row.cause.as_str() {
             "paused" => store.one_number("SELECT count(*) FROM pauses WHERE scope IN ('*', ?1)", &row.family) > 0,
             "held" if self.removed.contains(&row.family.as_str()) => true,
-            // After a rollback, the running version lacks the family `invitation`, and so holds its mails.
+            // The simulation configures the first two families not to send in some versions. A rolled-back version
+            // lacks the third.
             "held" => [HELD_FAMILY, SWITCHED_FAMILY, "invitation"].contains(&row.family.as_str()),
             _ => return,
         };
@@ -279,6 +283,7 @@ impl State {
             .get(token)
             .is_some_and(|(owner, _)| *owner == who.invocation);
         let alive = old.expires_at.is_some_and(|end| now + who.skew < end);
+        // `message_id_conflict` records an acceptance too, but with a message id that another row already has.
         let proof = row.status == "sent" || row.cause == "message_id_conflict";
         let untouched =
             old.status == row.status && old.token == row.token && old.next_attempt_at == row.next_attempt_at;

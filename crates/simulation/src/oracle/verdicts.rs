@@ -36,8 +36,8 @@ impl Oracle {
         }
     }
 
-    /// Checks that the id `again` in a response to an operator is a resend of `row`, and that a repeated request gets
-    /// the same id.
+    /// Checks that the id in a response to an operator names a resend of `row`, and that a repeated request gets the
+    /// same id.
     pub fn sent_again(&self, row: &str, again: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
@@ -72,8 +72,8 @@ impl State {
         }
     }
 
-    /// Records a copy's obligation. A dead letter never went out, so its copy inherits the obligation. `first` is the
-    /// original before the transaction.
+    /// Records a copy's obligation. A dead letter (a mail that Sealpost gave up on) never went out, so its copy
+    /// inherits the obligation. `original` is the row as it was before the transaction.
     pub(super) fn copied(&mut self, row: &OutboxRow, first: &OutboxRow) {
         let obligation_name = if first.status == "dead_letter" || first.cause == "replaced_by_copy" {
             self.report.event("operator: a dead letter got a copy");

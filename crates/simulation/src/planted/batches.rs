@@ -46,6 +46,7 @@ pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
     name: "a list that may have been accepted is given up",
     breaks: Invariant::I5,
     sql: &[
+        // Zeroes the count of possibly accepted attempts for a batch, whose request id is not the mail's own key.
         (
             " AS doubts, o.first_copy_provider",
             " * (o.request_id IS o.idempotency_key) AS doubts, o.first_copy_provider",
@@ -96,7 +97,7 @@ static IDS_IN_ANOTHER_ORDER: Planted = Planted {
     ..BASE
 };
 
-/// Only single mails are checked against the suppressions.
+/// Only single mails, whose request id is their own idempotency key, are checked against the suppressions.
 static REPEATED_FOR_THE_SUPPRESSED: Planted = Planted {
     name: "a list is repeated for the suppressed",
     breaks: Invariant::I7,

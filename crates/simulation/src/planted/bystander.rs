@@ -6,7 +6,7 @@
 //!
 //! - I6: The provider is called only when the time, the claim and the settings allow it.
 //! - I7: Mail is withheld from exactly the addresses that should be blocked.
-//! - P3: A pause stops calls, allows one probe, and wakes its mails when it ends.
+//! - P3: A pause stops calls, allows one trial call, and wakes its mails when it ends.
 //! - L2: A mail is withheld only from a person who has reached `max_per_recipient`.
 //! - L3: No app exceeds `per_day`, or the share of it that a kind of mail may use.
 //! - B1: A good urgent mail, such as a sign-in code, goes out within seconds if a provider would accept it.
@@ -24,6 +24,8 @@ const RESERVED_FROM_BULK: &str = "(rule.value ->> 'per_day') / 5";
 const PAUSES: &str = "AS probing FROM pauses";
 
 pub static ALL: [Planted; 11] = [
+    // A partial pause should hold only bulk and refused mail. `2 <>` is true for any boolean, and so removes that
+    // exception.
     in_sql(
         "bystander: a partial pause holds every mail",
         B1,
@@ -32,6 +34,7 @@ pub static ALL: [Planted; 11] = [
             "p.probe_token IS NOT :token AND 2 <> ",
         )],
     ),
+    // Cloudflare's error about one recipient is turned into a lost connection.
     Planted {
         name: "bystander: a failed delivery counts as an outage",
         breaks: B1,
@@ -47,21 +50,25 @@ pub static ALL: [Planted; 11] = [
         B1,
         &[(RESERVED_FROM_BULK, "0")],
     ),
+    // Removes the tenth of the daily limit that is reserved for urgent mail.
     in_sql(
         "bystander: a backlog takes the whole day",
         B1,
         &[("(rule.value ->> 'per_day') / 10", "0")],
     ),
+    // Bulk mail leaves only the urgent tenth, and nothing for ordinary mail.
     in_sql(
         "bystander: a mailing leaves room only for codes",
         L3,
         &[(RESERVED_FROM_BULK, "(rule.value ->> 'per_day') / 10")],
     ),
+    // The limit also counts `cc` and `bcc`, such as an archive address that gets a copy of every mail.
     in_sql(
         "bystander: an archive has a limit",
         L2,
         &[("r.outbox_id = o.id AND r.is_to))", "r.outbox_id = o.id))")],
     ),
+    // Monitoring overlooks the pauses that follow refusals which Sealpost cannot classify.
     in_sql(
         "bystander: a limit in unknown words raises no alarm",
         B2,
@@ -70,6 +77,7 @@ pub static ALL: [Planted; 11] = [
             "AND reason NOT IN ('provider_refuses', 'refusal_unexplained') AND iif(scope LIKE 'provider:%', created_at <= :down_since",
         )],
     ),
+    // Consumers overlook such a pause, and keep calling the provider.
     in_sql(
         "bystander: a mailing hammers a full account",
         B2,
@@ -83,6 +91,7 @@ pub static ALL: [Planted; 11] = [
             "AND :family IS NULL LIMIT :rows_max) RETURNING",
         )],
     ),
+    // Drops a deadline of exactly ten minutes, which is the one that `expires_after` sets in this scenario.
     in_sql(
         "bystander: expires_after sets no deadline",
         I6,
@@ -91,6 +100,7 @@ pub static ALL: [Planted; 11] = [
             "nullif(j.value ->> 'not_after', :now + 600000), j.value ->> 'letter_bytes'",
         )],
     ),
+    // Only an address that was refused as nonexistent (`is_unknown`) should be suppressed.
     in_sql(
         "bystander: every refused recipient is suppressed",
         I7,

@@ -36,7 +36,8 @@ pub const ALL: [&Planted; 14] = [
     &SUPPRESSED_AT_INTAKE_ONLY,
 ];
 
-/// Removes a second guard: mails whose claim has expired run in isolation.
+/// Removes a second guard, which treats a mail that is still `processing` as a possible cause of a crash ("poison"),
+/// and keeps it out of ordinary claims.
 const CLAIMED_LIKE_OTHERS: (&str, &str) = (
     "o.suspect = 1 OR o.status = 'processing' AS is_poison",
     "o.suspect = 1 AS is_poison",
@@ -56,7 +57,7 @@ static LIVE_CLAIM_IGNORED: Planted = Planted {
     ..BASE
 };
 
-/// Every family is treated as live, so Sealpost sends mails that it should hold or leave to another system.
+/// Every family (kind of mail) is set to send, including those that Sealpost should hold or leave to another system.
 static NOT_LIVE: Planted = Planted {
     name: "a family that is not live is sent all the same",
     breaks: Invariant::I6,
@@ -97,6 +98,7 @@ static CRASHES_UNCOUNTED: Planted = Planted {
 static SUSPECTS_AMONG_OTHERS: Planted = Planted {
     name: "a row that kills its worker does not run alone",
     breaks: Invariant::I1,
+    // Always true. The parameter must stay in the statement, because the Worker still binds it.
     sql: &[("max(is_poison) = :alone", ":alone = :alone")],
     ..BASE
 };
@@ -196,7 +198,7 @@ static TOO_LATE: Planted = Planted {
     ..BASE
 };
 
-/// A request that was frozen for one account goes out through another.
+/// A request that was stored for one provider account goes out through another.
 static OTHER_ACCOUNT: Planted = Planted {
     name: "the provider's account is not looked at",
     breaks: Invariant::I6,

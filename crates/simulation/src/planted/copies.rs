@@ -14,6 +14,7 @@ use crate::report::Invariant::I2;
 const SKIP_COPY_CHECK: (&str, &str) = (" AS copied_recipients", " * 0 AS copied_recipients");
 
 pub static ALL: [Planted; 2] = [
+    // Making the copy does not cancel the dead letter, so an operator can retry it as well.
     in_sql(
         "copies: the dead letter can still be retried",
         I2,
@@ -22,6 +23,7 @@ pub static ALL: [Planted; 2] = [
             SKIP_COPY_CHECK,
         ],
     ),
+    // Removes the check that no earlier copy has gone out or may still go out.
     in_sql(
         "copies: a dead letter gets a second one",
         I2,

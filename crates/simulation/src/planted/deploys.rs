@@ -1,26 +1,28 @@
 //! Planted bugs in recognising a request that an app repeats after a deployment has changed the settings.
 //!
-//! Most of them validate the request against the new settings first, or look for its deduplication key only under the
-//! app's current name and rule. "The rule" is `mails=own`, which gives an app keys of its own.
+//! For example, an app submits a mail and loses the response, its token gets a name, and it retries. The retry must
+//! still find the first mail. Most bugs validate the request against the new settings first, or look for its
+//! deduplication key only under the app's current name. In the bugs' names, "the rule" is `mails=own`, which separates
+//! an app's keys from those of other apps.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
 //!
 //! - I2: One business event causes at most one mail.
-//! - I5: A revision of a mail reuses the secret link that the recipient may already have.
+//! - I5: A deliberate repeat (revision) of a mail reuses the secret link that the recipient may already have.
 //! - D1: A repeated request gets its first response, whatever was deployed since.
-//! - D2: A corrected notice does not go out, whatever was deployed since.
+//! - D2: A waiting mail that the app has replaced by a correction does not go out, whatever was deployed since.
 
 use super::Planted;
 use super::full_messages::in_sql;
 use crate::report::Invariant::{D1, D2, I2, I5};
 
-/// The join condition that matches an intent's key with a stored one.
+/// The join condition that matches a submitted mail's key with a stored one.
 const KNOWN: &str = "known.key = k.value ->> 'key'";
 
 pub static ALL: [Planted; 11] = [
-    // Two guards are removed: the fingerprint covers a mail's position in its batch, and a batch must be either
-    // entirely known or entirely new.
+    // If new settings refuse one mail of a repeated batch, the others shift to new positions and keys. Two guards
+    // against that are removed: a key's content must be unchanged, and a batch must be entirely known or entirely new.
     in_sql(
         "deploys: a batch is numbered by what is accepted today",
         I2,
@@ -32,6 +34,7 @@ pub static ALL: [Planted; 11] = [
             ("WHERE known NOT IN (0, mails)", "WHERE false"),
         ],
     ),
+    // This bug and the next disable the lookup that recognises a repetition which the new settings would refuse.
     in_sql(
         "deploys: /emails refuses before it looks for the key",
         D1,
@@ -48,6 +51,7 @@ pub static ALL: [Planted; 11] = [
             "AS is_own FROM json_each(:intents) j CROSS JOIN outbox before ON false AND ",
         )],
     ),
+    // Here and below, `$.none` is a JSON path that does not exist, so the list that it replaces reads as empty.
     in_sql(
         "deploys: a form's mails have the keys of their sender",
         I2,
@@ -66,6 +70,7 @@ pub static ALL: [Planted; 11] = [
         I5,
         &[("'$.former_facts'", "'$.none'")],
     ),
+    // Of the names under which the app may have recorded mails, only the first is recognised.
     in_sql(
         "deploys: a token with a name disowns its earlier mails",
         I2,
@@ -77,6 +82,7 @@ pub static ALL: [Planted; 11] = [
             ("coalesce(before.app, '') NOT IN", "before.app IS NULL AND '' NOT IN"),
         ],
     ),
+    // A request is looked up under several keys. This bug and the next each skip those of one earlier configuration.
     in_sql(
         "deploys: a token with a name forgets its earlier keys",
         I2,
@@ -93,6 +99,7 @@ pub static ALL: [Planted; 11] = [
             "known.key = k.value ->> 'key' AND k.value ->> 'is_sought' IS NULL",
         )],
     ),
+    // Disables the guard that recognises an invitation which was already recorded.
     in_sql(
         "deploys: a colleague is invited again under a new id",
         I2,

@@ -103,6 +103,7 @@ pub fn messages_of_new_rows(transaction: &Transaction, now: i64) -> Vec<QueueMes
         return Vec::new();
     };
     rows.iter()
+        // A `shadowed` mail is only recorded, and never sent.
         .filter(|row| row["status"] != "shadowed")
         .map(|row| {
             let wait = row["not_before"].as_i64().map_or(0, |at| (at - now).max(0));

@@ -43,8 +43,8 @@ static OPEN_IS_NO_DOUBT: Planted = Planted {
     ..BASE
 };
 
-/// Ambiguous attempts are counted, but no statement that ends a mail checks them. The schema's CHECK, which would
-/// refuse each such end, is removed too.
+/// Ambiguous attempts are counted in the column `doubts`, but no statement that ends a mail checks it. The schema's
+/// CHECK, which would refuse each such end, is removed too.
 static DOUBT_DECIDES_NOTHING: Planted = Planted {
     name: "a mail that may have been accepted ends like any other",
     breaks: Invariant::I3,

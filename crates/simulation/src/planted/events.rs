@@ -1,4 +1,5 @@
-//! Planted bugs in the events that apps receive by webhook or read from the feed.
+//! Planted bugs in the events, such as `email.sent`, that apps receive by webhook or by polling a paged list (the
+//! feed).
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
@@ -19,6 +20,7 @@ use crate::report::Invariant::{E1, E2, E3, E4, E5, E6, I8};
 const DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
 
 pub static ALL: [Planted; 13] = [
+    // A delivery that a crashed webhook run had leased is never retried.
     in_sql(
         "apps: the lease of a dead run never ends",
         E1,
@@ -36,6 +38,7 @@ pub static ALL: [Planted; 13] = [
             "SELECT seq, endpoint, :now - 21600000, 0",
         )],
     ),
+    // The events of an isolated app go to the endpoint that the other apps share.
     in_sql(
         "apps: the common endpoint hears of an app kept apart",
         E2,
@@ -49,23 +52,28 @@ pub static ALL: [Planted; 13] = [
         E2,
         &[("coalesce(o.first_id, o.id) AS email_id", "o.id AS email_id")],
     ),
+    // A mail and its resend share one id, which shows the highest-ranking state. With `unknown` ranked lowest, a failed
+    // resend hides that the original may have gone out.
     Planted {
         name: "apps: the end of a resend outweighs an unknown mail",
         breaks: E6,
         schema: &[("WHEN status = 'unknown' THEN 4", "WHEN status = 'unknown' THEN 0")],
         ..BASE
     },
+    // A resend's events report its own state instead of the shared one.
     Planted {
         name: "apps: each resend tells its own state",
         breaks: E6,
         schema: &[("iif(NEW.first_id IS NULL, NULL, '')", "NULL")],
         ..BASE
     },
+    // A log entry that changes no state, such as a delivery, is reported as another `email.sent`.
     in_sql(
         "apps: news of a sent mail says sent once more",
         E2,
         &[("(e.from_status IS NOT e.to_status", "(true")],
     ),
+    // The feed's first use does not import the provider events that are already stored.
     in_sql(
         "apps: a new feed leaves out the provider's events",
         E3,
@@ -89,6 +97,7 @@ pub static ALL: [Planted; 13] = [
                (SELECT min(event_seq) FROM outbox_deliveries WHERE last_error = 'http_400'), event_seq)",
         )],
     ),
+    // No delivery is due while another endpoint has one that was leased at least a second earlier.
     in_sql(
         "apps: events wait behind another endpoint that hangs",
         E4,
@@ -105,6 +114,7 @@ pub static ALL: [Planted; 13] = [
         schema: &[("  AND EXISTS (SELECT 1 FROM outbox_feed)\nBEGIN", "BEGIN")],
         ..BASE
     },
+    // Disables the trigger that clears the details when the mail's content is deleted.
     Planted {
         name: "apps: an event's details outlive the letter",
         breaks: I8,

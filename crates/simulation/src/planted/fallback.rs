@@ -62,6 +62,7 @@ pub static ALL: [Planted; 16] = [
             "DELETE FROM pauses WHERE scope NOT LIKE 'provider:%' AND (probe_token",
         )],
     ),
+    // An expired pause is deleted without a probe, even if it has counted failures (`strikes`).
     in_sql(
         "fallback: a pause is forgotten by time",
         F2,
@@ -70,11 +71,13 @@ pub static ALL: [Planted; 16] = [
             "until <= :now OR scope NOT IN",
         )],
     ),
+    // The paused fallback (`:standby`) waits for a real mail to probe it, although no mail goes there.
     in_sql(
         "fallback: its own pause waits for a mail",
         F3,
         &[("OR scope = :standby", "OR false AND scope = :standby")],
     ),
+    // The expression is the time from which a real mail may probe. This bug makes it 0, and the next one unsets it.
     in_sql(
         "fallback: any new mail probes",
         F2,
@@ -90,6 +93,7 @@ pub static ALL: [Planted; 16] = [
         F2,
         &[(" AS is_proof", " OR true AS is_proof")],
     ),
+    // A health check takes the probe even if the pause or another probe has not expired.
     in_sql(
         "fallback: a health check does not wait for its turn",
         P3,
@@ -100,11 +104,14 @@ pub static ALL: [Planted; 16] = [
         A3,
         &[("coalesce(change.refusals, outbox.refusals)", "outbox.refusals")],
     ),
+    // A request with an unknown outcome is kept even with `at_least_once`, so the mail cannot change its provider.
     in_sql(
         "second copy: the first request is never given up",
         A3,
         &[("NOT given_up.is_first_copy", "true")],
     ),
+    // An SMTP attempt starts with `ruled_out_at` set, meaning "certainly not sent", and the handover clears it. This
+    // bug never sets it, and the next one never clears it.
     in_sql(
         "smtp: an attempt counts before its handover",
         A2,
@@ -134,6 +141,7 @@ pub static ALL: [Planted; 16] = [
             ],
         )
     },
+    // A refusal that Sealpost cannot classify ends the mail as `failed`, although it may concern the whole account.
     in_sql(
         "refusals: one in unknown words fails the mail",
         A1,

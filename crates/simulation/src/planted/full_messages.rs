@@ -2,7 +2,7 @@
 //! Resend-compatible API.
 //!
 //! The "sweep" deletes stored files that no mail refers to. "Requested" mail is mail that its recipient asked for,
-//! which a complaint about another family must not stop.
+//! which a spam complaint about another family (kind of mail) must not stop. In the SQL, `news` holds provider events.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
@@ -46,6 +46,7 @@ pub static ALL: [Planted; 13] = [
             "DELETE FROM attachments WHERE false AND outbox_id IN (",
         )],
     ),
+    // `forget` erases a person's data. It misses the mails in which that person is a further recipient.
     in_sql(
         "forget finds only the first recipient",
         I8,
@@ -56,6 +57,8 @@ pub static ALL: [Planted; 13] = [
         I7,
         &[("= coalesce(r.recipient_hash, o.recipient_hash)", "= o.recipient_hash")],
     ),
+    // `is_exact` means that a bounce or complaint identifies one recipient. This bug assumes it, and the next ignores
+    // it.
     in_sql(
         "an event about one of several suppresses the first",
         I7,
@@ -82,11 +85,13 @@ pub static ALL: [Planted; 13] = [
             ),
         ],
     ),
+    // Empties the list of families that the recipient complained about, which stay blocked even if requested.
     in_sql(
         "a complaint spares its own family",
         I7,
         &[("group_concat(DISTINCT news.family)", "''")],
     ),
+    // Every idempotency key counts as expired, because the timestamp alone is always true.
     in_sql(
         "a key of Resend's API is forgotten at once",
         I2,

@@ -26,6 +26,8 @@ pub static ALL: [Planted; 6] = [
     Planted {
         name: "groups: one caller's conflict fails them all",
         breaks: G1,
+        // `other_meaning` reports a key that was reused with different content. Disguised as a busy database, it fails
+        // the whole group, whose members should instead have retried separately.
         database: |result, _| match result {
             Err(error) if error.refused_by().is_some_and(|guard| guard.0 == "other_meaning") => {
                 Err(DatabaseError::Busy)
@@ -37,10 +39,11 @@ pub static ALL: [Planted; 6] = [
     Planted {
         name: "groups: members wait for a dead leader",
         breaks: G1,
-        // Stretches the second after which members assume that their leader has crashed to a minute.
+        // Members assume after 1 s that their leader has crashed. This makes them wait a minute.
         intake_sleep: |ms| if ms == 1_000 { 60_000 } else { ms },
         ..BASE
     },
+    // Shifts the result rows by one position.
     in_sql(
         "groups: a caller gets its neighbour's answer",
         G1,
@@ -54,6 +57,7 @@ pub static ALL: [Planted; 6] = [
         I1,
         &[("(SELECT value FROM json_each(:event_ids))", "(:event_ids ->> 0)")],
     ),
+    // Only the group's first provider event is stored, but all are acknowledged.
     in_sql(
         "groups: all events get the result of the first",
         I7,

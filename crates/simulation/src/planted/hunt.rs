@@ -57,6 +57,7 @@ fn seen(bug: &Planted) -> Option<u64> {
 /// `seeds_max`. The results and their order are deterministic.
 pub fn run_all(seeds_max: u64, named: &str) -> Vec<Line> {
     let bugs: Vec<&'static Planted> = all().into_iter().filter(|bug| bug.name.contains(named)).collect();
+    // `parallel_map` takes a job count, a constructor of per-thread state (none here), and the job.
     let mut lines = parallel_map(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
     // A seed that also fails without the bug proves nothing.
     let seeds: BTreeSet<u64> = lines.iter().filter(|line| line.caught).map(|line| line.seed).collect();

@@ -41,17 +41,20 @@ static KEY_BEFORE_ROW: Planted = Planted {
     breaks: Invariant::I1,
     parts: key_before_row,
     sql: &[
+        // The mail is still inserted if the only stored key is the one that this request has just written.
         (
             "JOIN intent_keys known ON known.key = k.value ->> 'key') AND NOT j.value",
             "JOIN intent_keys known ON known.key = k.value ->> 'key' AND known.outbox_id <> j.value ->> 'id')
              AND NOT j.value",
         ),
+        // The key is inserted although its mail does not exist yet.
         (
             "own.value ->> 'secret_id', before.id FROM json_each(:intents) j CROSS JOIN",
             "own.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
                JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')
              FROM json_each(:intents) j LEFT JOIN",
         ),
+        // The remaining replacements build the response from the key alone.
         (
             "SELECT j.key AS position, o.id, o.seq, mail.status, mail.cause",
             "SELECT j.key AS position,
@@ -85,8 +88,11 @@ static FRESH_KEY: Planted = Planted {
     ..BASE
 };
 
-/// The frozen request is not read, so each claim renders again, perhaps with another version. Three guards are removed:
-/// the first request is never overwritten, no attempt is opened for other bytes, and the schema's trigger.
+/// The request that was stored for the first attempt is not read, so each retry renders the mail again, perhaps with
+/// another version.
+///
+/// Three guards are removed: the first request is never overwritten, no attempt is opened for other bytes, and a
+/// trigger protects the request's hash.
 static RENDERED_AGAIN: Planted = Planted {
     name: "rendered again on each retry",
     breaks: Invariant::I5,
@@ -112,7 +118,8 @@ static RENDERED_AGAIN: Planted = Planted {
     ..BASE
 };
 
-/// A mail counts as complete if any of its attachments is there.
+/// Only the first attachment is read. The content's count of attachments is lowered to match, so that the Worker does
+/// not notice.
 static WITHOUT_A_FILE: Planted = Planted {
     name: "a mail goes out without its second attachment",
     breaks: Invariant::I1,

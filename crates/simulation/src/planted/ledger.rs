@@ -1,6 +1,9 @@
-//! Planted bugs in special cases of deduplication. A replay submits old requests again, a backfill records mails that
-//! another system sent, and a revision is a deliberate new mail for the same key. A send name lets a waiting mail
-//! absorb new requests with that name.
+//! Planted bugs in special cases of deduplication:
+//!
+//! - A replay submits old requests again, under a name such as `outage-7`.
+//! - A backfill records mails that another system sent, in the state `external`.
+//! - A revision is a deliberate new mail for the same key.
+//! - An app may name a send. While that mail waits, new requests with the same name get its id and create no mail.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
 //! the Worker's SQL. `breaks` is the invariant that the bug must violate:
@@ -26,6 +29,7 @@ static BATCH_IN_THE_KEY: Planted = Planted {
     name: "the replay's name enters the key",
     breaks: Invariant::I2,
     replayed: |batch, intent| {
+        // A request has either one `idempotencyKey`, or an object of key fields.
         let value = match intent.get("idempotencyKey") {
             Some(_) => &mut intent["idempotencyKey"],
             None => {

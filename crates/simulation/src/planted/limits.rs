@@ -1,4 +1,6 @@
-//! Planted bugs in the limits `max_per_recipient`, `per_day` and `pause_on_bounces`.
+//! Planted bugs in three limits. `max_per_recipient` caps the mails of one family (kind of mail) to one person in a
+//! time window. `per_day` is an app's daily quota of recipients. `pause_on_bounces` pauses a family that bounces too
+//! often.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
@@ -24,6 +26,7 @@ pub static ALL: [Planted; 15] = [
         L2,
         &[("j.value ->> 'due_at', j.value ->> 'mails'", ":now, j.value ->> 'mails'")],
     ),
+    // When a provider request is discarded and rebuilt, it includes the recipients who were over their limit.
     in_sql(
         "limits: a new request forgets who was left out",
         L1,
@@ -49,6 +52,8 @@ pub static ALL: [Planted; 15] = [
         schema: &[("AND c.family = NEW.family", "")],
         ..BASE
     },
+    // A claim is the set of mails that one consumer is sending. The quota that other consumers are about to use is
+    // ignored.
     in_sql(
         "limits: a claim overlooks the other claims",
         L3,
@@ -64,6 +69,7 @@ pub static ALL: [Planted; 15] = [
         L3,
         &[("sum(m.value ->> 'recipients')", "max(m.value ->> 'recipients')")],
     ),
+    // A retry uses quota again, although its mail has already been counted.
     in_sql(
         "limits: each try counts",
         L4,
@@ -79,6 +85,7 @@ pub static ALL: [Planted; 15] = [
         L4,
         &[("under_way, has_token)", "under_way, false)")],
     ),
+    // Bounces from before an operator lifted the pause still count.
     in_sql(
         "limits: the same bounces pause again",
         L5,

@@ -44,7 +44,7 @@ use super::report::Invariant;
 use super::sim::Sim;
 use super::store::Rewrites;
 
-/// A replacement for the intake, used by the dual-write bugs in `designs.rs`.
+/// A replacement for the intake, the code that records an app's mails. The bugs in `designs.rs` use it.
 pub type Intake = for<'a> fn(
     &'a Worker,
     &'a Config,
@@ -93,11 +93,11 @@ pub struct Planted {
     /// Rewrites a time zone's UTC offset at an instant, in seconds.
     pub zones: fn(&Sim, Who, Millis, Option<i32>) -> Option<i32>,
     pub intake: Option<Intake>,
-    /// Changes how a database call is described to the group commit.
+    /// Changes the description by which concurrent database calls are grouped into one transaction.
     pub call: fn(&mut Call),
     /// Rewrites the length of a sleep in the intake, in ms.
     pub intake_sleep: fn(i64) -> i64,
-    /// Rewrites an intent that is replayed. The first argument is the replay's name.
+    /// Rewrites a mail request that an app submits again in a replay. The first argument is the replay's name.
     pub replayed: fn(&str, &mut serde_json::Value),
 }
 

@@ -103,8 +103,8 @@ static LATEST_EVENT_WINS: Planted = Planted {
     ..BASE
 };
 
-/// An event that arrives before its mail's message id is stored is never matched. Both the consumer and the relay would
-/// match it later, so both statements are disabled.
+/// An event that arrives before its mail's message id is stored stays unmatched in the table `receipts`. Both the
+/// consumer and the periodic job would match it later, so both statements are disabled.
 static NEVER_JOINED: Planted = Planted {
     name: "an event that waits is never joined",
     breaks: Invariant::I1,
@@ -142,7 +142,7 @@ static OTHER_ENVIRONMENT: Planted = Planted {
     ..BASE
 };
 
-/// An old event that is sent again brings back a lifted suppression.
+/// An old bounce or complaint that is delivered again restores a suppression that an operator has removed.
 static OLD_EVENT_UNDOES_LIFT: Planted = Planted {
     name: "an old event undoes a lift",
     breaks: Invariant::I7,
@@ -200,7 +200,7 @@ static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
     ..BASE
 };
 
-/// A mail that a full mailbox sent back stays delivered.
+/// A bounce from a full mailbox is ignored like an out-of-office reply, so the mail still counts as delivered.
 static FULL_MAILBOX: Planted = Planted {
     name: "every transient bounce is an absence note",
     breaks: Invariant::I1,

@@ -42,6 +42,7 @@ static MARKED_THOUGH_REFUSED: Planted = Planted {
     broker: |_| Ok(()),
     sql: &[(
         "relay_at = :relay_at + max(0,",
+        // `nullif(x, x)` is NULL, and keeps the parameter that the Worker binds.
         "relay_at = nullif(:relay_at, :relay_at) + max(0,",
     )],
     schema: &[RELAY_AT_OPTIONAL],
@@ -122,7 +123,7 @@ static HELD_MAILS_FILL_PAGE: Planted = Planted {
     ..BASE
 };
 
-/// A pause of one family applies to all families.
+/// A pause of one family (kind of mail) is read as a pause of all mail (`*`).
 static PAUSED_WITH_OTHERS: Planted = Planted {
     name: "a pause of one family holds back the others",
     breaks: Invariant::I12,

@@ -1,7 +1,8 @@
 //! Planted bugs in rate limits, priorities and pauses.
 //!
-//! Workers share a rate limit by reserving slots (sending times) in a bucket in the database. A pause is a circuit
-//! breaker, and a probe is the single call that tests whether it can end.
+//! Workers share a rate limit by reserving slots (sending times) in a bucket in the table `pace`. Each provider, family
+//! (kind of mail) and recipient domain has a bucket. A pause is a circuit breaker, and a probe is the single call that
+//! tests whether it can end. An operator can also lift (end) it.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
 //! the Worker's SQL. `breaks` is the invariant that the bug must violate:
@@ -37,12 +38,13 @@ static PROVIDER_NOT_TAKEN: Planted = Planted {
     breaks: Invariant::P1,
     sql: &[(
         "ON a.id = t.value ->> 'attempt' GROUP BY",
+        // Keeps only the buckets with a prefix such as `family:`. A provider's bucket has none.
         "ON a.id = t.value ->> 'attempt' WHERE t.value ->> 'bucket' LIKE '%:%' GROUP BY",
     )],
     ..BASE
 };
 
-/// A family's slots are counted within each batch of the queue alone.
+/// A family's slots are not stored, so its limit holds only within one queue batch.
 static FAMILY_NOT_TAKEN: Planted = Planted {
     name: "a family's slots are not taken",
     breaks: Invariant::P1,
@@ -53,7 +55,7 @@ static FAMILY_NOT_TAKEN: Planted = Planted {
     ..BASE
 };
 
-/// A domain's slots are counted within each batch of the queue alone.
+/// A domain's slots are not stored, so its limit holds only within one queue batch.
 static DOMAIN_NOT_TAKEN: Planted = Planted {
     name: "a domain's slots are not taken",
     breaks: Invariant::P1,
@@ -64,7 +66,7 @@ static DOMAIN_NOT_TAKEN: Planted = Planted {
     ..BASE
 };
 
-/// A batch call reserves no slot in any bucket.
+/// A batch call, whose request id begins with `bat`, reserves no slot in any bucket.
 static BATCH_TAKES_NOTHING: Planted = Planted {
     name: "a list takes no slots",
     breaks: Invariant::P1,
@@ -75,7 +77,7 @@ static BATCH_TAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// Each run of the relay queues bulk mails as if none were queued yet.
+/// Each run of the relay (the periodic job) queues bulk mails as if none were queued yet, and no slots were reserved.
 static ADMITTED_WITHOUT_LIMIT: Planted = Planted {
     name: "bulk mails are admitted without a limit",
     breaks: Invariant::P2,
@@ -128,6 +130,7 @@ static NO_PROBE: Planted = Planted {
     sql: &[
         (
             "AS probing FROM pauses",
+            // This statement has no `:now`, so the latest change to any mail stands in for it.
             "AS probing FROM pauses WHERE until > (SELECT max(updated_at) FROM outbox)",
         ),
         (
@@ -142,6 +145,7 @@ static NO_PROBE: Planted = Planted {
 static LIFT_WAKES_NOTHING: Planted = Planted {
     name: "a lift wakes nothing",
     breaks: Invariant::P3,
+    // `:lifted` is the scope that an operator lifted. It is NULL when a probe wakes the mails.
     sql: &[("AND coalesce(:lifted, '*') IN ('*', family)", "AND :lifted IS NULL")],
     ..BASE
 };

@@ -11,7 +11,7 @@ use crate::report::Invariant;
 
 pub const ALL: [&Planted; 3] = [&NO_EVENT, &OLD_CAUSE, &CONTENT_IN_THE_ERROR];
 
-/// One change of state writes no event.
+/// The change from `pending` to `enqueued`, which is derived from `published_at`, is missing from the log.
 static NO_EVENT: Planted = Planted {
     name: "no event where a row is published",
     breaks: Invariant::I10,

@@ -1,4 +1,5 @@
-//! Planted bugs in the times at which a mail may be sent: its family's window, and the recipient's quiet hours.
+//! Planted bugs in the times at which a mail may be sent. Its family (kind of mail) may have a window, such as one to
+//! three days before a renewal, and quiet hours in the recipient's time zone.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `breaks` is the invariant that the bug
 //! must violate:
@@ -14,7 +15,7 @@ use crate::report::Invariant;
 
 pub const ALL: [&Planted; 3] = [&HOURS_UNCHECKED_BEFORE_THE_CALL, &HOURS_IN_UTC, &FAMILY_WINDOW_IGNORED];
 
-/// Once the attempt is open, the check of quiet hours always sees noon.
+/// The last check of quiet hours, between recording the attempt and calling the provider, always sees noon.
 static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
     name: "quiet hours are not looked at before the call",
     breaks: Invariant::I6,
@@ -23,6 +24,7 @@ static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
             return offset;
         }
         let of_day = i32::try_from(at.get().rem_euclid(86_400_000) / 1_000).expect("a day's seconds");
+        // The UTC offset that makes this instant 12:00 local time.
         Some(43_200 - of_day)
     },
     ..BASE

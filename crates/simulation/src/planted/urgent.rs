@@ -12,7 +12,8 @@ use super::full_messages::in_sql;
 use super::{BASE, Planted};
 use crate::report::Invariant::{P1, P5, P6};
 
-/// The start of the claim's check for free rate limit slots. A null `:slot_by` skips the check.
+/// Starts the check for free rate limit slots that a consumer makes when it claims (leases) mails. A null `:slot_by`
+/// skips the check.
 const FREE_SLOT_CHECK: &str = "(:slot_by IS NULL OR ";
 
 pub static ALL: [Planted; 7] = [
@@ -30,22 +31,26 @@ pub static ALL: [Planted; 7] = [
         config: |config| config.timing.urgent_per_second = 0,
         ..BASE
     },
-    // A claim of at most 25 s identifies an inline send, which the intake starts right after its response.
+    // An urgent mail is normally sent by the request that submitted it, without this check. The bug applies the check
+    // to such sends, which it recognises by their lease of at most 25 s.
     in_sql(
         "urgent: they leave at once only if few mails are claimed",
         P5,
         &[(FREE_SLOT_CHECK, "(:slot_by IS NULL AND :expires_at - :now > 25000 OR ")],
     ),
+    // `yields` sorts surplus urgent mails to the back, so that ordinary mails get a turn.
     in_sql(
         "urgent: a flood takes every call of a claim",
         P5,
         &[("ORDER BY yields, ", "ORDER BY ")],
     ),
+    // Urgent calls inherit the delay of the ordinary lane.
     in_sql(
         "urgent: they move back with the other calls of their claim",
         P5,
         &[("max(iif(urgent_lane, ms, 0))", "max(ms)")],
     ),
+    // A batch in doubt must be retried unchanged. This bug and the next end one of its mails, which blocks that retry.
     in_sql(
         "shared: a mail of a call in doubt is canceled",
         P6,

@@ -2,8 +2,10 @@
 //! steps.
 //!
 //! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
-//! `go` delivers their queue messages to a consumer. Arguments such as `&[0, 2]` are indexes into the path's `facts`.
-//! `at_least` is the minimum number of IO steps, and `pairs` enables combinations of two faults.
+//! `start` delivers their queue messages to a consumer. Arguments such as `&[0, 2]` are indexes into the path's
+//! `facts`. `at_least` is the minimum number of IO steps, and `pairs` enables combinations of two faults. `profile`
+//! selects the settings and the provider. Omitted fields come from `DEFAULTS`, in which a consumer gets one enqueued
+//! mail.
 //!
 //! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
 //! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
@@ -14,6 +16,7 @@ use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS, fact_of};
 use crate::stage::{LOST_RESPONSE, REFUSED, UNAVAILABLE};
 
 fn one_invitation() -> Vec<Fact> {
+    // `true` gives the mail all the data that it needs to be rendered.
     vec![fact_of(0, "invitation", ANY_TIME, true)]
 }
 
@@ -64,6 +67,7 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, a batch in doubt, one message of it",
         facts: batch_of_three,
+        // Makes a first provider call, whose response is lost, and waits until the retry is due.
         prepare: |stage| stage.called(&[0, 1, 2], LOST_RESPONSE),
         start: |stage| _ = stage.consumer(&[1], &[]),
         ..USUAL
@@ -101,6 +105,7 @@ pub const ALL: &[Path] = &[
         profile: Profile::Short,
         facts: one_invitation,
         prepare: |stage| {
+            // A consumer claims (leases) the mail, records an attempt and crashes. Then its claim expires.
             stage.claimed(&[0]);
             stage.until_claims_end(&[0]);
         },
@@ -114,6 +119,7 @@ pub const ALL: &[Path] = &[
         prepare: |stage| {
             stage.claimed(&[0]);
             stage.until_claims_end(&[0]);
+            // The next consumer finds the family paused, and postpones the mail by a minute.
             stage.sim.pause("invitation", 60_000);
             stage.consumed(&[0]);
             stage.are(&[0], "retry");
@@ -128,6 +134,7 @@ pub const ALL: &[Path] = &[
         profile: Profile::Short,
         facts: one_invitation,
         prepare: |stage| {
+            // A consumer crashes right after claiming, before it records an attempt.
             stage.only_claimed(&[0]);
             stage.until_claims_end(&[0]);
         },
@@ -163,6 +170,8 @@ pub const ALL: &[Path] = &[
         pairs: false,
         ..USUAL
     },
+    // Without keys, a crash makes every started attempt `unknown`, so the consumer starts only a few (a wave) at a
+    // time.
     Path {
         name: "consumer, waves: a provider without keys",
         profile: Profile::WindowZero,
@@ -215,6 +224,7 @@ pub const ALL: &[Path] = &[
         name: "consumer, both copies in doubt",
         profile: Profile::SecondCopy,
         prepare: |stage| {
+            // Neither the first provider nor the fallback gives a clear response.
             stage.called(&[0], LOST_RESPONSE);
             stage.called_again(&[0], UNAVAILABLE);
             stage.wait(60_000);

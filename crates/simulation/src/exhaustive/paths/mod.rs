@@ -2,8 +2,11 @@
 //! consumer's paths are in `consumer.rs`.
 //!
 //! A fact is a business event that should cause one mail. In each path, `prepare` brings the mails into a state, and
-//! `go` starts the handler under test. Arguments such as `&[0, 2]` are indexes into the path's `facts`. `at_least` is
-//! the minimum number of IO steps, and `pairs` enables combinations of two faults.
+//! `start` starts the handler under test, which `role` names. Arguments such as `&[0, 2]` are indexes into the path's
+//! `facts`. `at_least` is the minimum number of IO steps, and `pairs` enables combinations of two faults.
+//!
+//! The intake records an app's new mails. The relay is the periodic job that queues the due ones, and a tick is one run
+//! of it. A mail is "in doubt" if the provider may have accepted it. `Profile::Short` shortens leases and timeouts.
 
 mod consumer;
 
@@ -20,6 +23,7 @@ const UNREADABLE_MESSAGE: &str = "hello";
 /// A valid queue message for a mail that does not exist.
 const ORPHAN_MESSAGE: &str = r#"{"kind":"sealpost-outbox","version":1,"outboxId":"ntc_00000000000000000000000000"}"#;
 
+/// Builds `count` plain mails. The last argument, `true`, gives a mail all the data that it needs to be rendered.
 fn notices(count: u32) -> Vec<Fact> {
     (0..count)
         .map(|number| fact_of(number, "notice", ANY_TIME, true))
@@ -121,6 +125,8 @@ const OTHERS: &[Path] = &[
         profile: Profile::Short,
         facts: for_the_relay,
         prepare: |stage| {
+            // Mail 1 waits for a retry. The consumers of 3 and 4 crashed, with and without an open attempt. Mail 2 lost
+            // its queue message. The rest were never queued: 5 is on hold, 6 is paused, and 7 has a deadline.
             stage.called(&[1], LOST_RESPONSE);
             stage.claimed(&[3]);
             stage.enqueued(&[2]);
@@ -139,6 +145,7 @@ const OTHERS: &[Path] = &[
         name: "relay, a health check",
         profile: Profile::SecondCopy,
         prepare: |stage| {
+            // This profile has a fallback provider, so the outage pauses the first one until a health check passes.
             stage.called(&[0], UNAVAILABLE);
             stage.wait(60_000);
         },
@@ -154,6 +161,7 @@ const OTHERS: &[Path] = &[
         prepare: |stage| {
             stage.enqueued(&[0, 2]);
             stage.consumer(&[0, 2], &[]);
+            // After nine days, the sent mails are past their retention.
             stage.wait(9 * 86_400_000);
             stage.are(&[0, 2], "sent");
             stage.enqueued(&[1]);
@@ -170,6 +178,7 @@ const OTHERS: &[Path] = &[
         profile: Profile::Short,
         facts: three,
         prepare: |stage| {
+            // The dead-letter queue delivers messages for a waiting mail (0), a sent one (1) and a claimed one (2).
             stage.enqueued(&[1]);
             stage.consumer(&[1], &[]);
             stage.wait(3_000);
@@ -223,6 +232,7 @@ const OTHERS: &[Path] = &[
     Path {
         name: "send again",
         profile: Profile::WindowZero,
+        // This provider has no idempotency keys, so a lost response makes the mail `unknown`. An operator resends it.
         prepare: |stage| stage.unknown(&[0]),
         start: |stage| stage.judge(0, r#"{"verdict":"send_again","note":"it matters"}"#),
         role: Role::People,
