@@ -13,8 +13,7 @@ const IS_POWERSHELL = process.platform === 'win32' && !process.env.MSYSTEM;
 export function withVariables(variables, command, isPowerShell = IS_POWERSHELL) {
   const entries = Object.entries(variables);
   if (!isPowerShell) return [...entries.map(([name, value]) => `${name}=${posixWord(value)}`), command].join(' ');
-  // PowerShell also ends a string at a typographic quote.
-  const set = entries.map(([name, value]) => `$env:${name}='${value.replace(/['\u2018-\u201b]/g, '$&$&')}'`);
+  const set = entries.map(([name, value]) => `$env:${name}=${powerShellString(value)}`);
   // Unset the variables, or PowerShell would keep them for the next command, which may deploy another environment.
   return [...set, command, ...entries.map(([name]) => `$env:${name}=$null`)].join('; ');
 }
@@ -22,4 +21,14 @@ export function withVariables(variables, command, isPowerShell = IS_POWERSHELL) 
 /** @param {string} text */
 function posixWord(text) {
   return /^[\w…./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** PowerShell also ends a string at a typographic quote. @param {string} text */
+function powerShellString(text) {
+  return `'${text.replace(/['\u2018-\u201b]/g, '$&$&')}'`;
+}
+
+/** Quotes a command's argument if the user's shell would otherwise interpret it. @param {string} text */
+export function shellWord(text, isPowerShell = IS_POWERSHELL) {
+  return isPowerShell && posixWord(text) !== text ? powerShellString(text) : posixWord(text);
 }

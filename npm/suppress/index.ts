@@ -7,6 +7,7 @@ import { basename } from 'node:path';
 import { Worker } from '../backup/worker.ts';
 import { ask } from '../lib/machine.mjs';
 import { Failure, say, WrongArguments } from '../lib/say.mjs';
+import { shellWord } from '../lib/shell.mjs';
 import { type Entry, type List, readList } from './list.ts';
 import type { LeftOut } from './rows.ts';
 import { REASONS, type Reason } from './words.ts';
@@ -180,12 +181,8 @@ async function sendUndo(job: Job): Promise<Outcome> {
 }
 
 function undoCommand({ options, worker }: Job): string {
-  const quoted = (word: string): string => {
-    if (/^[\w./:-]+$/.test(word)) return word;
-    return process.platform === 'win32' ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
-  };
   const flags = ['file', 'reason', 'family'].flatMap((name) =>
-    options[name] ? [`--${name}`, quoted(options[name])] : [],
+    options[name] ? [`--${name}`, shellWord(options[name])] : [],
   );
   return worker.commands.command(`lift-suppression ${flags.join(' ')}`);
 }

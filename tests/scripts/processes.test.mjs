@@ -11,7 +11,7 @@ import { after, test } from 'node:test';
 import { overwrite } from '../../npm/lib/overwrite.mjs';
 import { groupLives, Part } from '../../npm/lib/part.mjs';
 import { clearStaleRecord, isUp, readRecord, recordStack } from '../../npm/lib/record.mjs';
-import { withVariables } from '../../npm/lib/shell.mjs';
+import { shellWord, withVariables } from '../../npm/lib/shell.mjs';
 
 const WAIT_MS_MAX = 60_000;
 const IDLE = `setTimeout(() => {}, ${2 * WAIT_MS_MAX})`;
@@ -102,4 +102,5 @@ test('a printed command sets its variables in POSIX or PowerShell syntax', () =>
   const variables = { A: '…', B: "it's $x" };
   assert.equal(withVariables(variables, 'run', false), "A=… B='it'\\''s $x' run");
   assert.equal(withVariables(variables, 'run', true), "$env:A='…'; $env:B='it''s $x'; run; $env:A=$null; $env:B=$null");
+  assert.deepEqual([shellWord('a.csv', true), shellWord("it's $x", true)], ['a.csv', "'it''s $x'"]);
 });
