@@ -6,8 +6,7 @@ use maud::{Markup, html};
 use crate::http::message::Response;
 use crate::http::responses::Time;
 use crate::mail::codes::RefusalCode;
-use crate::mail::time::DAY_MS;
-use crate::mail::time::{Millis, whole_ms};
+use crate::mail::time::{DAY_MS, Millis, whole_ms};
 use crate::mail::wait::Wait;
 
 const MONTHS: [&str; 12] = [

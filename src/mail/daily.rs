@@ -3,8 +3,7 @@
 
 use serde::Serialize;
 
-use super::rates::DAY_MS;
-use super::time::Millis;
+use super::time::{DAY_MS, Millis};
 
 /// The due time, in the year 9999, of a mail that waits for quota and has no deadline.
 ///

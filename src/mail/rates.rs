@@ -5,8 +5,7 @@
 use serde::Serialize;
 
 use super::alarm::Alarm;
-use super::time::Millis;
-use crate::mail::time::DAY_MS;
+use super::time::{DAY_MS, Millis};
 
 /// The histogram buckets for the time until the provider accepts a mail, as upper bounds in ms. `outbox_rates` has a
 /// column for each.

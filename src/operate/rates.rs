@@ -8,9 +8,9 @@ use crate::db::monitoring::rates::of_days;
 use crate::http::lists::refuse_unknown_family;
 use crate::http::responses::responses;
 use crate::mail::codes::RefusalCode;
-use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, DAY_MS, as_percent, first_day};
+use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, as_percent, first_day};
 use crate::mail::sorting::Gather;
-use crate::mail::time::Millis;
+use crate::mail::time::{DAY_MS, Millis};
 use crate::ports::{Clock as _, World};
 use crate::provider::lowest_tolerance;
 

@@ -8,37 +8,28 @@ pub const SUBJECT_BYTES_MAX: usize = 998;
 
 /// Why a mail could not be rendered. `Display` prints a stable code, and never any of the mail's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.code())]
 pub enum RenderError {
     /// This version of the Worker has no template of that name.
-    #[error("template_missing")]
     TemplateMissing,
     /// The template names a value that the data does not have, or has as null.
-    #[error("template_data_incomplete")]
     DataIncomplete,
     /// A value does not suit its use in the template, such as a list printed as text, or a link with a forbidden
     /// scheme.
-    #[error("template_data_invalid")]
     DataInvalid,
     /// The template itself is wrong.
-    #[error("template_failed")]
     TemplateFailed,
     /// The subject is empty, too long, or has a line break or another control character.
-    #[error("subject_invalid")]
     SubjectInvalid,
     /// The mail has neither an HTML nor a text part.
-    #[error("letter_empty")]
     ContentEmpty,
     /// The output exceeds [`CONTENT_BYTES_MAX`], or rendering exceeds its work limit.
-    #[error("letter_too_large")]
     ContentTooLarge,
     /// A mailbox or a header has a control character, which could start a header of its own.
-    #[error("header_invalid")]
     HeaderInvalid,
     /// A tag is invalid. Request validation should have caught it earlier.
-    #[error("tags_invalid")]
     TagsInvalid,
     /// The message exceeds a limit of its provider, or uses a feature that the provider lacks.
-    #[error("not_carried")]
     NotCarried,
 }
 

@@ -1,12 +1,11 @@
 //! Lists the individual discrepancies of one day, for `sealpost differences`. The daily reconciliation only counts
 //! them: it checks that every recorded mail still exists, and that every sent mail has a provider event.
 
-use super::reconciliations::DAY_MS;
 use crate::db::operate::mails::ListedMail;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::time::Millis;
+use crate::mail::time::{DAY_MS, Millis};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider::without_reports;
 

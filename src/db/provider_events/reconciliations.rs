@@ -5,8 +5,7 @@ use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
-use crate::mail::time::DAY_MS;
-use crate::mail::time::Millis;
+use crate::mail::time::{DAY_MS, Millis};
 use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::without_reports;
 

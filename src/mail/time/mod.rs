@@ -13,6 +13,9 @@ use az::SaturatingAs;
 
 use crate::mail::time::calendar::Moment;
 
+/// One day in milliseconds, without leap seconds or a change of the clock.
+pub const DAY_MS: i64 = 86_400_000;
+
 /// A point in time, in Unix milliseconds: the one format of every time column, query and comparison.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Millis(i64);

@@ -5,9 +5,7 @@ use serde_json::{Map, Value as Json};
 
 use crate::mail::delivery::{EventKind, Named};
 use crate::mail::message::address::{self, Address};
-
-/// The maximum number of recipients read from an event, which is Resend's limit for one mail.
-pub(super) const RECIPIENTS_MAX: usize = 50;
+use crate::mail::message::recipients::RECIPIENTS_MAX;
 
 /// Returns the only recipient in `to` or, if there are several, the only one that the event's details mention.
 ///

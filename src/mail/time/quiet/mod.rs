@@ -4,7 +4,7 @@
 //! is quiet. If quiet hours end in an hour that the clock skips, the first instant after the gap is permitted. An hour
 //! that the clock repeats is quiet both times.
 
-use crate::mail::time::Millis;
+use crate::mail::time::{DAY_MS, Millis};
 
 /// The maximum length of a time zone's name. The longest in the IANA database has 32 bytes.
 pub const ZONE_BYTES_MAX: usize = 64;
@@ -17,8 +17,6 @@ const OF_THREE_LETTERS: [&str; 13] = [
 
 /// Milliseconds of a minute.
 const MINUTE_MS: i64 = 60_000;
-/// Milliseconds of a day on a wall clock.
-const DAY_MS: i64 = 86_400_000;
 /// The maximum number of clock changes that one search follows. No zone has more within a day.
 const CHANGES_MAX: u32 = 4;
 

@@ -5,6 +5,7 @@ use serde_json::Value as Json;
 
 use super::classify::classify;
 use crate::mail::id::is_message_id;
+use crate::mail::message::recipients::RECIPIENTS_MAX;
 use crate::mail::message::tags::{ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
 use crate::ports::CallResult;
@@ -13,8 +14,6 @@ use crate::provider::response::ProviderResponse;
 
 /// The page size, which is Resend's maximum.
 pub(super) const PAGE_MAILS: usize = 100;
-/// The maximum number of recipients read from a record, which is Resend's limit for one mail.
-const RECIPIENTS_MAX: usize = 50;
 
 /// Parses the response to `GET /emails/{id}`.
 pub(super) fn mail(response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
