@@ -39,7 +39,8 @@ async fn a_session_ends_with_its_token_and_cannot_be_signed_with_another_secret(
         async |world: &TestWorld, cookie: &str| send(world, "/dashboard/pauses", Some(cookie), None).await.status;
     assert_eq!(status(&world, &cookie).await, 200);
 
-    // This cookie has the name that the operator log shows, but is signed with the secret for recipients' hashes.
+    // Forge a session cookie. It has the right name (the first 8 digits of the token's hash, which the operator log
+    // shows), but is signed with another of the Worker's secrets.
     let name = &hash("operator")[..8];
     let session = ConfirmedRequest {
         operator: name,
@@ -73,6 +74,7 @@ async fn a_large_body_is_read_only_from_an_authorised_caller() {
     };
     let mails = body_limit("/v1/intents", Some(APP));
     assert!(mails > 4_000_000, "{mails}");
+    // Without the right token, or on an unknown path, no byte is read.
     for (path, token) in [
         ("/v1/intents", None),
         ("/v1/intents", Some("Bearer wrong")),
@@ -82,6 +84,7 @@ async fn a_large_body_is_read_only_from_an_authorised_caller() {
     ] {
         assert_eq!(body_limit(path, token), 0, "{path} {token:?}");
     }
+    // Public endpoints and operators get a small limit.
     for (path, token) in [
         ("/v1/flows/demo-requests", None),
         ("/v1/receipts/resend", None),

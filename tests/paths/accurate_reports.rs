@@ -14,6 +14,7 @@ use crate::send_again::{again, sent_again};
 #[tokio::test]
 async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
     let mut world = TestWorld::with(config_with(&[("PERSONAL_DATA", "shown")])).await;
+    // The mail has `a` and `b` in `to`, `c` in `cc`, and `d` in `bcc`.
     let id = send(&world, to_four("k")).await;
     world.suppress("a@one.example.com").await;
     let (mut browser, url) = (Browser::sign_in(&world).await, format!("/dashboard/send_again?id={id}"));
@@ -42,8 +43,10 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
     let actions = [0, 1, 2].map(|at| log["items"][at]["action"].as_str().unwrap());
     assert_eq!(actions, ["mail_sent_again", "suppression_lifted", "mail_sent_again"]);
 
+    // A hash that belongs to none of the mail's recipients is refused.
     let stranger = again(&world, &id, json!({ "recipientHash": "0" })).await;
     assert_eq!(refusal(&stranger).1, "order_invalid");
+    // Each row has the only allowed address, and whether a, b, c and d are left out. Without a `to`, nobody gets it.
     for (allowed, left_out) in [
         ("b@one.example.com", [true, false, true, true]),
         ("c@two.example.com", [true; 4]),
@@ -57,6 +60,7 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
     }
 }
 
+/// A sensitive family (kind of mail) carries secrets such as sign-in codes, so an operator must not redirect it.
 #[tokio::test]
 async fn a_sensitive_mail_goes_only_to_an_address_as_its_app_wrote_it() {
     let mut world = TestWorld::new().await;
@@ -99,12 +103,15 @@ async fn a_mail_to_somebody_else_that_names_the_person_is_erased_or_counted() {
             done["warning"].is_string()
         ])
     };
+    // Fourteen mails mention Ann: the form, the twelve long ones and the waiting one. "joann@" does not count.
     assert_eq!(forget(false).await, json!([0, 0, 14, true]));
     assert_eq!(forget(true).await, json!([13, 1, 0, true]));
     world.deliver().await;
     assert_eq!(forget(true).await, json!([1, 0, 0, false]));
 }
 
+/// `elsewhere` counts other people's mails that contain the address. An operator must not be able to use that count to
+/// test guesses at a sign-in link.
 #[tokio::test]
 async fn forgetting_confirms_no_guess_at_a_sensitive_text() {
     let mut world = TestWorld::new().await;
@@ -123,6 +130,7 @@ async fn forgetting_confirms_no_guess_at_a_sensitive_text() {
 async fn a_mail_in_doubt_is_explained_as_possibly_sent_whatever_it_waits_for() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
+    // The provider accepts the mail but its response is lost, which leaves the mail "in doubt".
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     let says_so = async |why: &str| {

@@ -1,5 +1,8 @@
 //! Tests of how bulk mails are admitted to the queue. Each run of the relay (a tick) queues only as many as the rate
 //! limit can send soon, by their family's priority, so that bulk mails never delay other mails.
+//!
+//! A family is a kind of mail. `campaign`, `announcement` and `renewal_notice` are bulk families, and `notice` is not.
+//! To "publish" a mail is to put its message into the queue (`world.broker`).
 
 use std::time::Duration;
 
@@ -20,7 +23,11 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
     // Two minutes at just under one call a second are 118 calls.
     assert_eq!(world.tick().await.published, 118);
     world.clock.advance(MINUTE);
-    assert_eq!(world.tick().await.published, 0, "nothing of them has left yet");
+    assert_eq!(
+        world.tick().await.published,
+        0,
+        "the queued mails have not been sent yet"
+    );
     // The backlog does not delay 3 ordinary mails, and canceling 50 queued mails frees their capacity.
     world.broker.refuse(true);
     world.notices(3).await;
@@ -31,6 +38,7 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
     world.clock.advance(MINUTE);
     assert_eq!(world.tick().await.published, 3 + 50);
     let health = operator_get(&world, "/health").await.body;
+    // Of the 300 mails, 118 + 50 have been queued.
     assert_eq!(health["bulk"]["waiting"], 132, "{health}");
     // Campaigns go out in batches, so a hundred of their mails count as one call.
     for id in &ids[50..] {
@@ -45,6 +53,7 @@ async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
     let mut world = rate_limited().await;
     world.config.policy = policy_with(|family| {
         (family.quiet_hours, family.batch) = (None, false);
+        // A lower number is a higher priority.
         match family.name {
             "campaign" => family.priority = 9,
             "announcement" => family.priority = 8,
@@ -74,10 +83,12 @@ async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
 async fn an_urgent_mail_goes_past_all_bulk_mails_that_wait() {
     let world = rate_limited().await;
     bulk(&world, "announcement", "a", 200).await;
+    // The queue refuses the notice at first, so that the relay has to queue it together with the bulk mails.
     world.broker.refuse(true);
     world.record(&[notice_with_key("urgent")]).await;
     world.broker.refuse(false);
     world.clock.advance(MINUTE);
+    // The notice (`ntc_`) comes before the 118 bulk mails.
     assert_eq!(world.tick().await.published, 119);
     let first = world.broker.take().remove(0).body;
     assert!(first.contains("ntc_"), "{first}");
@@ -94,12 +105,13 @@ async fn a_tick_waits_for_capacity_when_too_many_bulk_mails_are_queued() {
     world.clock.wake_in_order();
     bulk(&world, "campaign", "a", 1).await;
     assert_eq!(world.tick().await.published, 1);
+    // Copy the queued mail until the limit of 10,000 queued bulk mails is reached. The copies' ids contain an `x`.
     copy_rows(&world, "outbox", "'id', 'idempotency_key'", 10_000).await;
     bulk(&world, "campaign", "b", 1).await;
     assert_eq!(
         world.tick().await.published,
         0,
-        "it ends before the next but one begins"
+        "the tick gives up waiting within two minutes"
     );
     // The 10,000 copied rows disappear while the next tick is waiting.
     let leave = async {

@@ -1,5 +1,7 @@
 //! Tests of `PRODUCER_RULES`, which restricts an app to certain families and senders, or isolates it (`mails=own`), so
 //! that it sees only its own mails and has its own idempotency keys.
+//!
+//! A family is a kind of mail, and an intent is an app's request for one mail. The app `admin` never has a rule.
 
 use sealpost::config::Config;
 use sealpost_testkit::{Response, TestWorld, config_with, notice_with_key, refusal, tokens_of};
@@ -23,6 +25,7 @@ async fn post(world: &TestWorld, token: &str, intent: Json) -> Response {
     world.submit(token, &[intent]).await
 }
 
+/// Submits one intent, and returns its mail's id.
 async fn record(world: &TestWorld, token: &str, intent: Json) -> String {
     let response = post(world, token, intent).await;
     response.body["intents"][0]["id"]
@@ -60,9 +63,11 @@ async fn an_isolated_app_can_access_only_its_own_mails() {
 async fn isolated_apps_share_neither_keys_nor_send_ids() {
     let world = TestWorld::with(config(ISOLATED)).await;
     let mut intent = notice_with_key("k");
+    // An intent's `id` normally makes other intents with that `id` duplicates while its mail waits.
     intent["id"] = json!("digest");
     let of_shop = record(&world, SHOP, intent.clone()).await;
     assert_ne!(record(&world, BLOG, intent.clone()).await, of_shop);
+    // A backfill marks mails as sent by another system. The blog's backfill must not end the shop's mail.
     let backfill = json!({ "batch": "b", "mode": "backfill", "intents": [intent] });
     world.post("/v1/replays", BLOG, &backfill).await;
     assert_eq!(record(&world, SHOP, intent).await, of_shop);
@@ -76,6 +81,7 @@ async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
         record(&world, SHOP, notice_with_key("own")).await,
         record(&world, SHOP, notice_with_key("old")).await,
     );
+    // Make the second mail look like one from a release that did not store the app.
     world
         .sql(
             "UPDATE outbox SET app = NULL WHERE id = ?1",
@@ -83,6 +89,7 @@ async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
         )
         .await;
     world.config = config(ISOLATED);
+    // A dry run of a replay (a resubmission of intents) must recognise both keys.
     let replay = json!({ "batch": "b", "dryRun": true, "intents": [notice_with_key("own"), notice_with_key("old")] });
     assert_eq!(
         world.post("/v1/replays", SHOP, &replay).await.body["forecast"]["known"]["count"],
@@ -99,6 +106,7 @@ async fn a_mail_recorded_before_the_app_was_isolated_is_still_a_duplicate() {
     );
     assert_eq!(record(&world, SHOP, notice_with_key("own")).await, own);
     assert_eq!(record(&world, SHOP, notice_with_key("old")).await, unowned);
+    // The blog gets a new mail for the shop's key, and for the ownerless key if the content differs.
     assert_ne!(record(&world, BLOG, notice_with_key("own")).await, own);
     assert_ne!(record(&world, BLOG, changed("old")).await, unowned);
 }
@@ -151,6 +159,7 @@ async fn every_endpoint_restricts_a_token_to_its_families_and_senders() {
         (intent["from"], intent["family"]) = (json!(from), json!(family));
         intent
     };
+    // Columns: the intent, and the path and code of its error.
     for (intent, path, code) in [
         (
             from(Some("a@shop.example.com"), "report"),
@@ -180,6 +189,7 @@ async fn every_endpoint_restricts_a_token_to_its_families_and_senders() {
             );
         }
     }
+    // The other endpoints refuse too, because their family or sender is not the shop's.
     let demo = json!({ "id": "form-0001-0001-0001", "name": "Ada", "email": "ada@example.com" });
     for response in [
         world.post("/emails", SHOP, &email("ada")).await,

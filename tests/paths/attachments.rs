@@ -28,10 +28,12 @@ async fn attachments_arrive_unchanged_and_cost_no_extra_round_trip() {
     let world = TestWorld::new().await;
     let mut intents = vec![report("w0", two_files()), notice_with_key("n0")];
     intents.extend((1..20).map(|run| report(&format!("w{run}"), json!([file("a", 60_000), file("b", 40_000)]))));
+    // Reset the count of database round trips. Each later call returns the count since the one before.
     world.transport.take_requests();
     let ids = world.record(&intents).await;
     assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
     world.deliver().await;
+    // Any batch takes three round trips: claiming the mails, storing their requests, and writing the results.
     assert_eq!(world.transport.take_requests(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 21]);
     let hash = |bytes: &[u8]| -> String { hex::encode(Sha256::digest(bytes)) };
@@ -54,11 +56,16 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
         assert!(largest.to_string().len() < INTAKE_BYTES_MAX);
         world.record(&[largest]).await;
     }
+    // The first call gets a 502, so one mail is retried later, in a fourth call.
     world.mailer.fault("bad_gateway_html", 1);
     for calls in 1..=3 {
         world.transport.take_requests();
         assert!(world.deliver_due().await > 0);
-        assert_eq!(world.mailer.calls(), calls, "two of them do not fit into one claim");
+        assert_eq!(
+            world.mailer.calls(),
+            calls,
+            "a consumer loads only one mail of this size at a time"
+        );
         assert_eq!(world.transport.take_requests(), 3);
         world.clock.advance(Duration::from_secs(1));
     }
@@ -80,11 +87,13 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
     );
 }
 
+/// A dead letter is a mail that could not go out and waits for an operator.
 #[tokio::test]
 async fn a_mail_with_a_missing_or_corrupt_attachment_becomes_a_dead_letter() {
     let world = TestWorld::new().await;
     let intents: Vec<Json> = (0..4).map(|run| report(&format!("w{run}"), two_files())).collect();
     let ids = world.record(&intents).await;
+    // The number is the attachment's position. The fourth mail stays intact.
     world.lose_attachment(&ids[0], 0).await;
     world.lose_attachment(&ids[1], 1).await;
     world.corrupt_attachment(&ids[2], 1).await;

@@ -1,5 +1,8 @@
 //! Tests the Worker's backup and restore steps (`/v1/backup/…`), and which suppressions and pauses apply after a
 //! restore. `tests/object/backup.test.mjs` tests the commands that call these steps.
+//!
+//! Before a restore the database is "closed": it refuses new mails. Afterwards all mail (the scope `*`) is paused until
+//! an operator lifts the pause, because the backup's waiting mails may have been sent meanwhile.
 
 use std::time::Duration;
 
@@ -11,6 +14,7 @@ use sealpost_testkit::{
 };
 use serde_json::{Value, json};
 
+/// Runs the step `name` for the backup with this id, and returns the response's body.
 async fn step(world: &TestWorld, name: &str, backup: &str) -> Value {
     let response = operator_post(
         world,
@@ -24,6 +28,7 @@ async fn step(world: &TestWorld, name: &str, backup: &str) -> Value {
 #[tokio::test]
 async fn a_backup_has_every_table_with_its_key_after_those_that_it_refers_to() {
     let world = TestWorld::new().await;
+    // For each table: its name, primary key, parent tables, and how many columns are neither text nor integer.
     let all = "SELECT s.name, (SELECT group_concat(name) FROM (SELECT name FROM pragma_table_info(s.name) WHERE pk ORDER BY pk)),
         (SELECT coalesce(group_concat(\"table\"), '') FROM pragma_foreign_key_list(s.name)),
         (SELECT count(*) || '' FROM pragma_table_info(s.name) WHERE type NOT IN ('TEXT', 'INTEGER'))
@@ -53,6 +58,7 @@ async fn a_backup_ends_when_another_begins_or_nobody_reads_it() {
         step(&world, "begin", backup).await;
     }
     assert_eq!(step(&world, "changes", "bkp_first").await["code"], "backup_replaced");
+    // The cron job ends a backup that nobody has read for an hour. Each read restarts the hour.
     for (minutes, is_running) in [(59, true), (59, true), (61, false)] {
         world.clock.advance(Duration::from_secs(minutes * 60));
         world.tick().await;
@@ -61,10 +67,12 @@ async fn a_backup_ends_when_another_begins_or_nobody_reads_it() {
             is_running
         );
     }
+    // With no backup running, a new mail is not tracked as a change.
     world.notices(1).await;
     assert!(world.sql("SELECT 1 FROM outbox_changes", vec![]).await.is_empty());
 }
 
+/// The letterbox is the table into which apps write mail requests directly.
 #[tokio::test]
 async fn a_closed_database_refuses_requests_and_letterbox_rows() {
     let world = TestWorld::new().await;
@@ -103,6 +111,7 @@ async fn a_letterbox_row_with_invalid_utf8_is_backed_up_whole() {
     let page = json!({ "backup": "bkp_letters", "table": "letterbox", "limit": 10 });
     let page = operator_post(&world, "/v1/backup/page", &page).await.body;
     let columns = "SELECT json_group_array(name) FROM pragma_table_info('letterbox')";
+    // A page is the column names followed by the rows. The invalid byte becomes U+FFFD.
     assert_eq!(page[0].to_string(), text(&world.sql(columns, vec![]).await[0][0]));
     assert_eq!(page[1][2], "{\u{fffd}}");
 }
@@ -155,6 +164,7 @@ async fn restore(world: &TestWorld, tables: &[Value]) {
         step(world, name, "bkp_present").await;
     }
     step(world, "begin-restore", "bkp_nightly").await;
+    // Clear child tables before their parents, and collect the row counts that `finish` verifies.
     let mut last = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {} });
     for table in tables.iter().rev() {
         ok(operator_post(world, "/v1/backup/clear", table).await);
@@ -163,6 +173,7 @@ async fn restore(world: &TestWorld, tables: &[Value]) {
     for table in tables.iter().filter(|table| table["rows"] != json!([])) {
         ok(operator_post(world, "/v1/backup/insert", table).await);
     }
+    // `finish` works in portions, and returns `isOpen` after the last.
     while ok(operator_post(world, "/v1/backup/finish", &last).await)["isOpen"].is_null() {}
 }
 
@@ -193,12 +204,14 @@ async fn a_restore_keeps_the_newer_of_two_suppressions() {
     let backup = snapshot(&world).await;
     world.suppress("since@example.com").await;
     ok(operator_post(&world, "/v1/suppressions/lift", &lifted).await);
+    // Restore the same backup over both databases. The strings are the expected states of a new mail to each address.
     for (world, back, since) in [(&world, "sent", "suppressed"), (&former, "suppressed", "sent")] {
         restore(world, &backup).await;
         lift(world).await;
         assert_eq!(state_of(world, mail("notice", "back")).await, back);
         assert_eq!(state_of(world, mail("notice", "since")).await, since);
     }
+    // The history of `world` keeps both suppressions and the lift.
     assert_eq!(
         integer(&world.sql("SELECT count(*) FROM suppression_history", vec![]).await[0][0]),
         3
@@ -215,6 +228,7 @@ async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
     }
     restore(&world, &backup).await;
     lift(&world).await;
+    // Click the announcement's unsubscribe link, although the restore has removed that mail.
     let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
     let link = header.as_str().unwrap().trim_matches(['<', '>']);
     let (path, query) = link
@@ -260,6 +274,7 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
             .contains("sending_paused")
     );
 
+    // An operator's own pause of all mail stops urgent mail too. It and the restore's pause need one lift each.
     pause(&world, "*").await;
     assert_eq!(state_of(&world, mail("notice", "stopped")).await, "retry");
     lift(&world).await;

@@ -2,6 +2,9 @@
 //!
 //! If the response is lost, the batch is "in doubt": the provider may have accepted it, so it can only be repeated
 //! whole and unchanged. A batch that was certainly not accepted may be split up.
+//!
+//! Of the provider faults used here, `accept_then_drop` loses the response to an accepted call. `rate_limit`, `refuse`
+//! and the others accept nothing. `unknown` is the state of a mail in doubt that cannot be retried.
 
 use std::time::Duration;
 
@@ -22,7 +25,7 @@ fn mail(contact: &str) -> Json {
     })
 }
 
-/// Records these mails and has the relay hand them to the queue.
+/// Records these mails, and runs the relay (the cron job), which queues them. Returns their ids.
 async fn admitted(world: &TestWorld, mails: &[Json]) -> Vec<String> {
     let ids = world.record(mails).await;
     world.tick().await;
@@ -71,6 +74,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     let mut mails: Vec<Json> = (0..95).map(|number| mail(&format!("c{number}"))).collect();
     mails.extend((0..5).map(|number| notice_with_key(&format!("n{number}"))));
     let ids = admitted(&world, &mails).await;
+    // Count the database round trips of the delivery alone.
     world.transport.take_requests();
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_requests(), 3);
@@ -98,6 +102,7 @@ async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
     world.deliver().await;
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 6]);
+    // One call for the single mail, and at least two for the six large ones.
     assert!(world.mailer.calls() >= 3, "{} calls", world.mailer.calls());
     assert_message_ids_match(&world, &alone, 7).await;
 }
@@ -142,7 +147,7 @@ async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
         assert_eq!(
             refusal(&world.cancel(&ids[0]).await),
             (409, "too_late"),
-            "not one by itself"
+            "one mail of a batch in doubt cannot be canceled alone"
         );
         // The provider declines the first retry and accepts the second.
         world.mailer.fault("security_error", 1);
@@ -229,6 +234,7 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
     assert_eq!(world.statuses(&[first, ids[1].clone()]).await, ["sent"; 2]);
 }
 
+/// Builds the provider's 200 response with this list of message ids.
 fn batch_response(data: &Json) -> CallResult {
     CallResult::Response {
         status: 200,
@@ -254,6 +260,7 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
     // Switching to another provider account is harmless, because the old one accepted nothing.
     world.config.provider_scope = config_with(&[("PROVIDER_SCOPE", "other")]).provider_scope;
     world.clock.advance(5 * MINUTE);
+    // The first delivery discards the stored batch, and the second builds a new one from the remaining mails.
     deliver(&world, &ids).await;
     let state = |status: &str, cause: &str| (status.to_owned(), cause.to_owned());
     assert_eq!(world.state(&ids[3]).await, state("retry", "batch_stopped"));
@@ -282,7 +289,8 @@ async fn the_queue_message_of_a_finished_member_does_not_send_its_batch() {
     assert_eq!(world.statuses(&ids).await, ["suppressed", "retry", "retry"]);
     world.clock.advance(5 * MINUTE);
     deliver(&world, &ids[..1]).await;
-    assert_eq!(world.mailer.calls(), 1, "the rate limit is the one answer");
+    assert_eq!(world.mailer.calls(), 1, "only the rate-limited call was made");
+    // The first delivery discards the stored batch, and the second sends the other two mails.
     for _ in 0..2 {
         deliver(&world, &ids[1..]).await;
         world.clock.advance(SECOND);
@@ -293,6 +301,7 @@ async fn the_queue_message_of_a_finished_member_does_not_send_its_batch() {
 
 #[tokio::test]
 async fn a_batch_is_retried_unchanged_after_a_rate_limit_a_bad_api_key_or_an_account_change() {
+    // `scope` names the provider account at the time of the retry. A batch in doubt waits for its original account.
     for (fault, scope) in [
         ("rate_limit", "main"),
         ("invalid_key", "main"),
@@ -341,6 +350,7 @@ async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
         let mut mails = ["c0", "c1", "c2"].map(mail);
         mails[1]["content"]["from"] = json!("Other <post@other.example>");
         let ids = admitted(&world, &mails).await;
+        // The provider refuses every call (`-1`) that contains the second mail.
         let rule = json!({ "kind": refused, "count": -1, "match": { "to": "c1@" } });
         world.mailer.rule(&rule);
         world.deliver().await;
@@ -349,7 +359,7 @@ async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
         deliver(&world, &ids).await;
         assert_eq!(world.statuses(&ids).await, ["sent", "failed", "sent"], "{refused}");
         assert_eq!(world.mailer.paths(), ["/emails/batch", "/emails", "/emails", "/emails"]);
-        assert!(world.logs.alarms().is_empty(), "nobody is paused");
+        assert!(world.logs.alarms().is_empty(), "sending is not paused");
     }
 }
 
@@ -383,6 +393,7 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     world.deliver().await;
     assert_eq!(world.transport.take_requests(), 3, "no more round trips");
     assert_eq!(world.statuses(&ids).await, ["sent"; 5]);
+    // One batch is for New York and US/Eastern, and one for Tokyo and Seoul.
     assert_eq!(world.mailer.calls(), 2);
     // London's clock is that of UTC until the next day, and then an hour ahead.
     let world = TestWorld::new().await;
@@ -393,8 +404,8 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     assert_eq!((world.count("sent").await, world.mailer.calls()), (4, 2));
 }
 
-/// The recipients' quiet hours cover the whole day between them. Only a deployment without quiet hours builds such a
-/// batch.
+/// At any hour, one of these recipients has quiet hours, which are turned on after the first call. An unaccepted batch
+/// is split. A batch in doubt can never be repeated, and becomes `unknown`.
 #[tokio::test]
 async fn a_retried_batch_respects_the_quiet_hours_of_every_recipient() {
     for (fault, after_an_hour, in_the_end, accepted) in [
@@ -420,6 +431,7 @@ async fn batches_to_other_domains_do_not_wait_for_each_other() {
     let settings = [("PACE_PER_SECOND", "5"), ("PACE_PER_DOMAIN_PER_MINUTE", "60")];
     let world = TestWorld::with(config_with(&settings)).await;
     world.clock.wake_in_order();
+    // Move to noon, outside the quiet hours.
     world.clock.advance(12 * HOUR);
     // Half of the recipients are in another time zone, so each hundred mails make two batches.
     let mails: Vec<Json> = (0..PEOPLE)

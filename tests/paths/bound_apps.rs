@@ -47,6 +47,7 @@ async fn only_a_listed_name_is_admitted_and_its_rules_hold() {
         ("PRODUCER_RULES", "desk: families=report"),
     ]))
     .await;
+    // `door_closed` is the code for an app that `BINDING_APPS` does not list.
     for name in ["", "blog", "Shop", " shop", "shop, desk"] {
         assert_eq!(refusal(&send(&world, name, "k").await), (403, "door_closed"), "{name}");
     }
@@ -68,6 +69,7 @@ async fn a_bound_app_can_call_only_the_endpoints_for_apps() {
     ];
     let world = TestWorld::with(config_with(&settings)).await;
     world.tick().await;
+    // A bound app gets the same `/health` response as an anonymous caller.
     let health = bound(&world, "shop", "GET", "/health", &Json::Null).await;
     assert_eq!(
         (health.status, health.body),
@@ -91,6 +93,7 @@ async fn a_bound_app_can_call_only_the_endpoints_for_apps() {
 
 #[tokio::test]
 async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_binding() {
+    // The token has a name or none, and the app's rule changes from `before` to `after` when it moves to the binding.
     for name in [Some("app"), None] {
         for (before, after) in [
             ("", "per_day=99"),
@@ -99,6 +102,7 @@ async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_bi
             ("mails=own", "per_day=99"),
         ] {
             let mut world = TestWorld::with(deployed(name, before)).await;
+            // Submit mails through every endpoint with the token, and note their ids and their number.
             let (first, count) = (submit_all(&world).await, mails(&world).await);
             let app = world.config.producers.all()[0].name.clone();
             let rules = format!("{app}: {after}");
@@ -131,6 +135,8 @@ async fn held_mails_go_out_when_the_daily_limit_is_lifted_but_not_when_the_app_i
         let mut world = TestWorld::with(config("shop", "shop: per_day=1")).await;
         send(&world, "shop", "a").await;
         send(&world, "shop", "b").await;
+        // Successive deployments: the bound apps, the rules, and the total sent. The second mail is over the daily
+        // limit.
         for (apps, rules, sent) in [
             ("shop", "shop: per_day=1", 1),
             ("", "shop: per_day=9", 1),
@@ -150,8 +156,10 @@ async fn events_that_wait_for_a_webhook_go_to_the_handler_that_replaces_it() {
         let mut world = TestWorld::with(config_with(&[("BINDING_APPS", "shop"), ("APP_WEBHOOK_URL", url)])).await;
         send(&world, "shop", "k").await;
         world.deliver().await;
+        // The URL has no signing secret, so the event stays undelivered.
         world.run_webhook().await;
         world.config = config_with(&[("BINDING_APPS", "shop"), ("APP_EVENTS", "a binding")]);
+        // The handler fails once and then succeeds. `waiting` is the number of undelivered events afterwards.
         for (response, waiting) in [(Err(PostError::HandlerFailed), 1), (Ok(200), 0)] {
             world.app.responds(move |_| response);
             world.clock.advance(MINUTE);

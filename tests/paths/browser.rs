@@ -47,6 +47,7 @@ impl<'a> Browser<'a> {
                 path,
                 query: Some(query),
                 cookie: Some(&cookies.join("; ")),
+                // `take` leaves `None`, so that a redirect is followed with a `GET`.
                 body: form.take().map(str::as_bytes),
                 ..Request::default()
             };

@@ -1,5 +1,8 @@
 //! Tests of canceling mails, discarding dead letters and lifting suppressions. A waiting mail can be canceled, but a
 //! mail that the provider may have accepted is never reported as canceled.
+//!
+//! A dead letter is a mail that could not go out and waits for an operator. A mail is `unknown` if the provider may
+//! have accepted it and it will not be retried. A suppression blocks all mail to an address.
 
 use serde_json::{Value as Json, json};
 
@@ -28,6 +31,7 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
     let tried = world.post(&path, APP, &json!({ "dryRun": true })).await;
     assert_eq!((tried.status, &tried.body["dryRun"]), (200, &json!(true)));
     assert_eq!(world.status(&ids[4]).await, before);
+    // A repeated cancel must get the same response. Columns: the mail, and the response's `canceled` and `status`.
     for _ in 0..2 {
         for (id, canceled, status) in [
             (&ids[0], true, "canceled"),
@@ -52,13 +56,14 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
     );
     assert_eq!(world.mailer.calls(), 3);
     let again = world.intake(&[notice_with_key("waits")]).await.expect("known");
-    assert!(again.mails[0].duplicate, "the fact stays known");
+    assert!(again.mails[0].duplicate, "the key of a canceled mail stays known");
 }
 
 #[tokio::test]
 async fn a_mail_that_is_being_sent_cannot_be_canceled() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
+    // Hold back the provider's response, and cancel while the call is in flight.
     world.mailer.hold_next.set(true);
     let meanwhile = async {
         while world.mailer.calls() == 0 {
@@ -94,7 +99,9 @@ async fn a_cancel_also_stops_the_copy_that_an_operator_requested() {
 #[tokio::test]
 async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
     let mut world = TestWorld::new().await;
+    // These mails became dead letters because their family was not configured. It is again, so they would be retried.
     let ids = pipeline_dead_letters(&mut world, 3).await;
+    // Discard one by its id and one by a selection. `/v1/parking` is the quarantine, which lists such dead letters.
     let one = format!("/v1/parking/row-{}/discard", ids[0]);
     assert_eq!(
         operator_post(&world, &one, &json!({ "note": "not needed" }))
@@ -125,6 +132,7 @@ async fn repeating_a_lift_leaves_a_newer_complaint_in_force() {
     let mail = message_ids(&world).remove(0);
     world.suppress("n0@example.com").await;
     let list = async || operator_get(&world, "/v1/suppressions").await.body["items"].clone();
+    // A lift identifies the suppression by its `createdAt`.
     let lift = |list: Json| json!({ "address": "n0@example.com", "createdAt": list[0]["createdAt"] });
     let first = lift(list().await);
     for _ in 0..2 {

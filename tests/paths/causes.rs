@@ -29,6 +29,7 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     let world = TestWorld::new().await;
     let since = world.clock.now().to_string();
     let ids = world.notices(3).await;
+    // Every call (`-1`) gets a 503.
     world.mailer.fault("service_unavailable", -1);
     world.deliver().await;
     assert_eq!(causes(&world).await, [cause("provider", "service_unavailable", 3)]);
@@ -42,9 +43,11 @@ async fn an_outage_is_listed_as_one_cause_until_the_provider_recovers() {
     assert_eq!((listed.len(), &listed[0]["cause"]), (3, &json!("published")));
     assert_eq!(causes(&world).await, [cause("provider", "service_unavailable", 3)]);
     assert_eq!(items(&world, "/v1/mails?cause=paused").await.len(), 0);
+    // Only waiting mails can be filtered by cause.
     let sent = operator_get(&world, "/v1/mails?which=sent&cause=paused").await;
     assert_eq!(refusal(&sent), (422, "query_invalid"));
 
+    // The three mails fail once more. A second later a new mail succeeds, which shows that the provider has recovered.
     world.deliver().await;
     world.mailer.clear_faults();
     world.clock.advance(MINUTE / 60);
@@ -63,8 +66,9 @@ async fn a_wrong_api_key_a_manual_pause_and_a_stalled_queue_are_distinguished() 
     assert_eq!(
         causes(&world).await,
         [],
-        "what is on its way or waits for its time is no trouble"
+        "newly queued and scheduled mails are not listed"
     );
+    // No consumer runs, so the three queued (`published`) mails become overdue.
     world.clock.advance(3 * MINUTE);
     assert_eq!(causes(&world).await, [cause("queue", "published", 3)]);
     world.mailer.fault("invalid_key", -1);
@@ -86,11 +90,13 @@ async fn a_wrong_api_key_a_manual_pause_and_a_stalled_queue_are_distinguished() 
 #[tokio::test]
 async fn a_cause_that_needs_an_operator_lists_the_possible_operations() {
     let world = TestWorld::new().await;
+    // Create a mail whose outcome is unknown, and one that cannot be sent because its content is missing.
     let unknown = unknown_mail(&world).await;
     let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
     world.corrupt_content(&dead, None).await;
     world.deliver_ids(&[&dead]).await;
     let found = items(&world, "/v1/causes").await;
+    // `may` lists the operations that can help. The class `ours` means a problem in Sealpost's own data.
     let reported: Vec<_> = found
         .iter()
         .map(|item| (&item["class"], &item["example"], &item["may"]))

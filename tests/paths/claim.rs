@@ -1,6 +1,9 @@
 //! Tests of claims. A claim is the lease that a queue consumer takes on mails before it sends them. If the consumer
 //! crashes, another takes over when the claim expires. A consumer that has lost its claim may still record that the
 //! provider accepted the mail, but must not otherwise change the mail's state.
+//!
+//! A consumer makes three database round trips: it claims the mails, stores ("freezes") their provider requests, and
+//! writes the results. The test mails go to `n0@example.com`, `n1@example.com` and so on.
 
 use std::time::Duration;
 
@@ -23,7 +26,8 @@ async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     let AckOrRetry::Retry { delay_seconds } = decisions[0] else {
         panic!("acknowledged a mail that another worker holds");
     };
-    assert_eq!(delay_seconds, 26, "the mail goes on within a minute of the death");
+    // The queue message is delayed until just after the claim expires.
+    assert_eq!(delay_seconds, 26, "the mail is retried within a minute of the crash");
     assert_eq!(
         (world.status(&id).await.as_str(), world.mailer.calls()),
         ("processing", 1)
@@ -49,6 +53,7 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
         ] {
             let world = TestWorld::new().await;
             let id = world.notices(1).await.remove(0);
+            // Let the earlier round trips pass, so that the fault hits this step.
             for _ in 0..step {
                 world.transport.next(DatabaseFault::Pass);
             }
@@ -79,12 +84,14 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
         );
         world.clock.advance(LEASE + 2 * SECOND);
         assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
+        // This is the first message id that the fake provider assigns.
         let first = json!("00000000-0000-4000-8000-000000000001");
         assert_eq!(world.intent(&id).await["providerMessageId"], first, "{wire:?}");
         assert_eq!(world.mailer.accepted(), 1);
     }
 }
 
+/// The quarantine (`/v1/parking`) stores unreadable input for an operator.
 #[tokio::test]
 async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
     let world = TestWorld::new().await;
@@ -104,6 +111,7 @@ async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
     assert_eq!(world.deliver_bodies(&bodies).await, [ready; 6]);
     assert_eq!(world.mailer.calls(), 2);
     let quarantined = all_pages(&world, "/v1/parking", 100).await;
+    // The fourth entry is the message for a mail that does not exist.
     assert_eq!(quarantined.len(), 4, "{quarantined:?}");
     let without_row = quarantined
         .iter()
@@ -124,6 +132,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     list.splice(90.., ids[10..20].iter().map(String::as_str));
     assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_requests(), 3);
+    // Of the 90 distinct mails, one is suppressed and one is corrupt.
     assert_eq!((world.count("sent").await, world.mailer.calls()), (88, 88));
     let state = |status: &str, cause: &str| (status.to_owned(), cause.to_owned());
     assert_eq!(world.state(&ids[0]).await, state("suppressed", "recipient_suppressed"));
@@ -152,6 +161,7 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
 async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_it() {
     let mut world = TestWorld::new().await;
     let ids = world.notices(2).await;
+    // The provider declines the first mail. It accepts the second, but that response is lost.
     world
         .mailer
         .rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
@@ -162,13 +172,18 @@ async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_
     assert_eq!(world.statuses(&ids).await, ["retry"; 2]);
     world.config = config_with(&[("PROVIDER_SCOPE", "other"), ("MAIL_FROM", "New <mail@new.example>")]);
     world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
-    assert_eq!(world.status(&ids[0]).await, "sent", "frozen anew");
+    assert_eq!(
+        world.status(&ids[0]).await,
+        "sent",
+        "its request was rebuilt for the new account"
+    );
     let waits = ("retry".to_owned(), "provider_scope_changed".to_owned());
     assert_eq!(world.state(&ids[1]).await, waits, "the old account may have it");
     assert_eq!(world.mailer.calls(), 3);
     world.config = config_with(&[]);
     world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
     assert_eq!(world.status(&ids[1]).await, "sent");
+    // The first mail got a new idempotency key with its new request, so there are three keys.
     assert_eq!((world.mailer.accepted(), world.mailer.hashes_by_key().len()), (2, 3));
 }
 
@@ -185,7 +200,7 @@ async fn calls_that_stall_hold_up_no_other_and_end_before_the_claim() {
     let began = world.clock.now();
     world.deliver_due().await;
     let took = world.clock.now().since(began);
-    assert!(took <= 21 * SECOND, "two rounds of the time limit: {took:?}");
+    assert!(took <= 21 * SECOND, "at most two timeouts of 10 s in a row: {took:?}");
     assert_eq!((world.count("sent").await, world.count("retry").await), (4, 6));
     world.run_queue_for(120 * SECOND, 5 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 10]);
@@ -194,6 +209,7 @@ async fn calls_that_stall_hold_up_no_other_and_end_before_the_claim() {
 
 #[tokio::test]
 async fn calls_run_side_by_side_up_to_the_limit_of_the_setting_or_of_the_platform() {
+    // A Worker may have only six connections open.
     for (limit, at_once) in [(1, 1), (7, 6)] {
         let settings = [
             ("CALLS_AT_ONCE", limit.to_string()),
@@ -242,6 +258,7 @@ async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance()
         let world = TestWorld::new().await;
         let id = world.record(&[notice_with_key("n0")]).await.remove(0);
         world.mailer.fault(first, 1);
+        // The first consumer's response is held back until its claim has expired and a second consumer has tried.
         world.mailer.hold_next.set(true);
         let other = async {
             while world.mailer.calls() == 0 {

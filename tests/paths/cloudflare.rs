@@ -2,6 +2,9 @@
 //!
 //! This provider has no idempotency keys, so a call whose response is lost cannot be retried. Its events carry only its
 //! own message id. Without that id, they are matched to a mail by recipient and subject.
+//!
+//! A mail whose response was lost (the fault `accept_then_drop`) is `unknown` until such an event proves it sent. The
+//! fake provider logs calls to Cloudflare as `/binding`, and calls to Resend as `/emails`.
 
 use serde_json::{Value as Json, json};
 
@@ -73,6 +76,7 @@ async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves
 async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
     let world = with_provider("cloudflare").await;
     let id = world.notices(1).await.remove(0);
+    // The consumer crashes just after the provider accepts, so the call still seems to be running.
     let dies = sealpost_testkit::crash_when(|| world.mailer.accepted() == 1, world.deliver());
     assert_eq!(dies.await, None);
     let message = message_ids(&world).remove(0);
@@ -167,6 +171,7 @@ async fn headers_that_together_exceed_the_limits_are_refused_by_the_api_and_the_
         assert_eq!(error["code"], "header_not_taken");
         let path = error["path"].as_str().expect("a path");
         assert_eq!(path, format!("/intents/0/content/headers/{name}"));
+        // The same mail, written directly into the letterbox table, ends in the quarantine (`/v1/parking`).
         world.put_in_letterbox("letter-headers", &mail.to_string()).await;
         world.tick().await;
         assert_eq!(
@@ -178,6 +183,7 @@ async fn headers_that_together_exceed_the_limits_are_refused_by_the_api_and_the_
 
 #[tokio::test]
 async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
+    // Columns: Cloudflare's error code, Sealpost's reason, and part of the advice for operators.
     for (code, reason, advice) in [
         (
             "E_SENDER_DOMAIN_NOT_CONFIGURED",
@@ -193,6 +199,7 @@ async fn a_mistake_in_the_set_up_keeps_the_mail_and_says_what_to_do() {
         let id = world.notices(1).await.remove(0);
         world.mailer.throws(code);
         world.deliver().await;
+        // An error about one recipient delays only that mail. The others pause sending.
         let is_paused = reason != "testing_recipient";
         assert_eq!(
             world.state(&id).await,
@@ -216,6 +223,7 @@ async fn a_complaint_suppresses_after_the_account_has_changed() {
     let mut world = with_provider("cloudflare").await;
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
+    // Switch to another account at the provider.
     "second".clone_into(&mut world.config.provider_scope);
     queue_provider_event(&world, &message_ids(&world)[0], "email.complained").await;
     assert_eq!(delivery(&world, &id).await, "complained");
@@ -227,6 +235,8 @@ async fn a_complaint_suppresses_after_the_account_has_changed() {
 
 #[tokio::test]
 async fn health_reports_a_provider_whose_events_are_not_set_up() {
+    // This code means that a provider's events cannot be received. Resend needs a webhook secret, and Cloudflare a
+    // queue.
     let closed = "receipt_door_closed";
     for (provider, webhook, queue, receives_events) in [
         ("cloudflare", "", "events", true),
@@ -272,6 +282,7 @@ async fn an_invalid_api_key_at_the_old_provider_does_not_pause_the_new_one() {
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
+    // The first mail must stay with Resend, which refuses the API key on the next three retries.
     world
         .mailer
         .rule(&json!({ "kind": "invalid_key", "count": 3, "match": { "to": "n0@" } }));
@@ -314,6 +325,8 @@ async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
 async fn mails_to_a_disallowed_recipient_keep_waiting_and_delay_no_others() {
     for provider in ["cloudflare", "resend"] {
         let world = with_provider(provider).await;
+        // An account in testing mode may send only to certain addresses. The provider refuses this one every time
+        // (`-1`).
         world
             .mailer
             .rule(&json!({ "kind": "testing_address", "count": -1, "match": { "to": "barred@" } }));

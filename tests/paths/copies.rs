@@ -2,6 +2,8 @@
 //!
 //! They cover dead letters with several copies, and data from release 0.3.0, which left the original open after copying
 //! it. The app has only the original's id, so the status and events of that id must reflect the copies.
+//!
+//! The original goes to `n0@example.com`. Sending it again with `{}` keeps its recipients, and `to(..)` replaces them.
 
 use std::time::Duration;
 
@@ -12,6 +14,7 @@ use sealpost_testkit::{
     APP, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters, refusal,
 };
 
+/// Returns the arguments that send the copy to `name` only.
 fn to(name: &str) -> Json {
     json!({ "to": format!("{name}@example.com") })
 }
@@ -153,6 +156,8 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
             assert_eq!(retry(&world, &id).await, "canceled");
             continue;
         }
+        // Only Ada got a copy. A retry would mail her twice and a cancel would leave Bo out, so an operator must
+        // decide.
         assert_eq!(retry(&world, &id).await, "still_unreadable");
         run_to_the_end(&world).await;
         let events = world.intent(&id).await["events"].take();
@@ -161,6 +166,7 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
         assert_eq!(status_for_app(&world, &id).await, "sent");
         assert_eq!(world.state(&id).await.1, "partly_sent_again");
         sent_again(&world, &id, to("bo")).await;
+        // Each array has an entry for each sent mail: the first went to Ada only, and the second to Bo only.
         assert_eq!(mentions(&world, "ada@example.com"), [true, false]);
         assert_eq!(mentions(&world, "bo@example.com"), [false, true]);
     }
@@ -181,6 +187,7 @@ async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
     let (mut world, id) = dead_letter().await;
     let dead = dead_copy(&mut world, &id, json!({})).await;
     failed_copy(&world, &id, to("eve")).await;
+    // The first copy is a dead letter and may still go out, so the second copy's failure is not reported.
     assert_eq!(later_event_types(&world).await, ["sealpost.dead_letter"]);
     failed_copy(&world, &dead, json!({})).await;
     assert_eq!(
@@ -215,6 +222,7 @@ async fn a_copy_that_did_not_go_out_is_not_sent_to_somebody_who_has_another() {
             false => failed_copy(&world, &id, to("typo")).await,
         };
         let sent = sent_again(&world, &id, json!({})).await;
+        // The original recipient has just been sent a copy, so the mistyped one cannot be redirected to them.
         let second = again(&world, &mistyped, to("n0")).await;
         assert_eq!(refusal(&second), (409, "already_sent_again"));
         // A deliberate second mail is still possible, by copying the copy that was sent.

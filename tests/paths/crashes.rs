@@ -33,6 +33,7 @@ async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
         crash_after(&world, &[&id], first).await;
+        // The mail is given up after five crashes on its own. If an attempt was open, it may have been sent: `unknown`.
         for _ in 0..5 {
             world.clock.advance(CLAIM_OVER);
             crash_after(&world, &[&id], alone).await;
@@ -53,8 +54,10 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
     // The consumer crashes once with the whole batch, and then whenever it stores the provider request of `ids[4]`.
     let kills = || {
         let requests = world.transport.bodies();
+        // Only the database request that stores a provider request has a `sha256` member.
         let is_written = |request: &&String| request.contains(&ids[4]) && request.contains("sha256\\\":");
         let alone = requests.iter().skip(1).any(|request| is_written(&request));
+        // `take` resets the flag, so the whole batch crashes only once.
         alone || (!requests.is_empty() && together.take())
     };
     for _ in 0..15 {
@@ -69,6 +72,7 @@ async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
 
 #[tokio::test]
 async fn neither_full_batches_nor_a_small_budget_nor_a_pause_keep_back_a_mail_that_runs_alone() {
+    // Columns: the subrequest budget, the healthy mails in each batch, and whether sending is paused for a while.
     for (budget, others, pause) in [("9", 0, false), ("50", 99, false), ("1000", 0, true)] {
         let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", budget)])).await;
         let id = world.notices(1).await.remove(0);
@@ -118,6 +122,7 @@ async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left
     world.transport.take_requests();
     world.deliver_ids(&ids).await;
     let used = world.transport.take_requests() + world.mailer.calls();
+    // More than 19 calls means that some of the four crashed mails went out beside the 19 healthy ones.
     assert!(used <= 50 && world.mailer.calls() > 19, "{used} requests");
 }
 
@@ -126,6 +131,7 @@ async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left
 async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;
     world.notices(12).await;
+    // Crash during the second round of five calls.
     let died = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
     assert!(died.is_none());
     world.run_for(60 * MINUTE, 10 * MINUTE).await;

@@ -1,6 +1,10 @@
 //! Tests of `per_day`, the rule that limits how many recipients an app may send to each day, and of purging the mails
 //! that a leaked token submitted. Mails over the limit are held, with the cause `app_limit`. The simulation tests the
 //! limit under crashes and other faults.
+//!
+//! To purge is to cancel waiting mails in bulk. A call is "in doubt" if the provider may have accepted it (the fault
+//! `accept_then_drop`); it must then be repeated unchanged. The clock starts at midnight UTC, when a day's count
+//! begins.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -36,7 +40,7 @@ pub async fn submit(world: &TestWorld, app: &str, keys: Range<u32>) -> Vec<Strin
     .await
 }
 
-/// Records a mail of the shop with `notBefore` or `notAfter`.
+/// Records a mail of the shop whose `field` (`notBefore` or `notAfter`) is `time` from now.
 async fn timed(world: &TestWorld, field: &str, time: Duration) -> String {
     let mut mail = notice_with_key(field);
     mail[field] = json!(world.clock.now().plus(time).to_string());
@@ -61,6 +65,7 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "app_limit_near");
     let ids = submit(&world, "shop", 4..15).await;
     submit(&world, "blog", 0..1).await;
+    // Five mails of the shop and one of the blog.
     assert_eq!(sent_after(&world, MINUTE).await, 6);
 
     let receipt = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
@@ -71,6 +76,7 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
         json!([explained["why"], explained["may"]]),
         json!(["app_limit", ["cancel"]])
     );
+    // Neither `try-now`, nor waking the mails, nor the end of a pause releases them.
     assert_eq!(
         ok(operator_post(&world, "/v1/queues/main/try-now", &json!({})).await)["woken"],
         0
@@ -86,8 +92,10 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     for alarm in items(&world, "/v1/alarms").await {
         assert!(alarm["text"].as_str().unwrap().ends_with(": shop."), "{alarm}");
     }
+    // Ten of `ids` and the late mail are held.
     assert_eq!(items(&world, "/v1/causes").await[0]["mails"], 11);
 
+    // A higher limit releases two more mails today and seven tomorrow. Removing it releases the last two.
     world.config = config("shop: per_day=7");
     world.run_queue_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids[..4]).await, ["sent", "sent", "sent", "retry"]);
@@ -101,9 +109,11 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
 async fn quota_reserved_by_a_claimed_or_released_mail_is_not_granted_twice() {
     let mut world = TestWorld::with(config("shop: per_day=2")).await;
     let ids = submit(&world, "shop", 0..9).await;
+    // Another consumer claims (leases) a mail, which reserves one of the day's two places until that claim expires.
     world.claim(&[&ids[8]], "another").await;
     assert_eq!(sent_after(&world, SECOND).await, 1);
     assert_eq!(sent_after(&world, HOUR).await, 2);
+    // The next mail has the highest priority. Tomorrow's first tick queues it and one other, which reserves the quota.
     world.config.policy = policy_with(|family| family.priority = 0);
     let first = submit(&world, "shop", 9..10).await.remove(0);
     for (time, published) in [(DAY, 2), (MINUTE, 0)] {
@@ -127,6 +137,7 @@ async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never(
     ];
     let ids = record(&world, "shop", &mails).await;
     world.run_queue_for(2 * HOUR, 30 * MINUTE).await;
+    // The third mail starts below the limit, so it is sent whole although it exceeds it.
     assert_eq!(world.statuses(&ids).await, ["suppressed", "sent", "sent", "retry"]);
     assert_eq!(world.state(&scheduled).await, state("retry", "app_limit"));
 }
@@ -165,6 +176,7 @@ async fn a_retry_counts_once_and_a_new_limit_splits_a_shared_call_unless_that_is
 async fn held_mails_that_were_already_counted_use_no_more_quota() {
     let mut world = TestWorld::with(config("shop: per_day=1")).await;
     submit(&world, "shop", 0..1).await;
+    // The first mail is counted, but the provider declines it. Its retry must leave the second place to another mail.
     world.mailer.fault("rate_limit", 1);
     world.deliver_due().await;
     world.config = config("shop: per_day=0");
@@ -180,6 +192,7 @@ async fn a_call_delayed_past_midnight_uses_the_new_days_quota() {
     let mut world = TestWorld::with(config("shop: per_day=2")).await;
     world.config.timing.calls_per_second = 1;
     world.config.policy = policy_with(|family| family.batch = false);
+    // Half a second before midnight, only one call still fits into the day. The next day allows two more.
     world.clock.advance(DAY - SECOND / 2);
     for key in 0..5 {
         submit(&world, "shop", key..key + 1).await;
@@ -220,6 +233,7 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
     // A placeholder keeps the app's name and the first 8 digits of its hash, but matches no token.
     let placeholder = format!("{}{}{}", &tokens_of(&["shop"])[..13], "0".repeat(32), "a".repeat(24));
     let next = tokens_of(&["next"]).replace("next:", "shop:");
+    // The held mails stay held whether the token is withdrawn, replaced by another, or removed with its app.
     for (tokens, rules) in [
         (&placeholder, "shop: per_day=1"),
         (&placeholder, ""),
@@ -265,8 +279,10 @@ async fn released_bulk_mails_that_are_paused_leave_their_quota_to_others() {
     world.config.policy = policy_with(|family| family.bulk = family.name == "notice");
     submit(&world, "shop", 0..2).await;
     world.pause("notice", DAY).await;
+    // The two notices are released, but their family (kind of mail) is paused.
     world.config.daily_limits = config("shop: per_day=2").daily_limits;
     assert_eq!(sent_after(&world, MINUTE).await, 0);
+    // Hold a mail of another family too, and then release it. The paused notices must not have used the quota.
     world.config.daily_limits[0].per_day = 0;
     ok(world.post("/emails", "Bearer shop", &crate::emails::email("ada")).await);
     world.config.daily_limits[0].per_day = 2;
@@ -288,6 +304,7 @@ async fn the_rows_read_do_not_grow_with_the_number_of_held_mails() {
         let mut world = TestWorld::with(config("shop: per_day=1")).await;
         submit(&world, "shop", 0..2).await;
         world.deliver().await;
+        // Copy the one held mail `held` times.
         let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
           INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
             idempotency_key, status, cause, letter_bytes, next_attempt_at, relay_at, created_at, updated_at, app, app_tokens, published_at)
@@ -303,5 +320,6 @@ async fn the_rows_read_do_not_grow_with_the_number_of_held_mails() {
         assert_eq!(sent_after(&world, MINUTE).await, 3);
         costs.push(world.transport.rows_read() - before);
     }
+    // Ten times the mails may cost at most 10% more.
     assert!(costs[1] * 10 <= costs[0] * 11, "{costs:?}");
 }

@@ -22,6 +22,7 @@ pub async fn logged(world: &TestWorld) -> Vec<Json> {
 pub async fn world_with_problems() -> TestWorld {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.run_webhook().await;
+    // A mail whose outcome is unknown, and three sent ones: without any event, delivered, and bounced.
     unknown_mail(&world).await;
     let named = |keys: &[&str]| keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>();
     world.record(&named(&["silent", "delivered", "bounced"])).await;
@@ -30,15 +31,18 @@ pub async fn world_with_problems() -> TestWorld {
     let bounce = json!({ "bounce": { "type": "Permanent" } });
     post_provider_event(&world, "e1", &messages.pop().unwrap(), "email.bounced", bounce).await;
     post_provider_event(&world, "e2", &messages.pop().unwrap(), "email.delivered", Json::Null).await;
+    // An unreadable provider event, and a vanished row that the next day's check finds.
     post_event(&world, "e3", "not an event").await;
     world.lose_mails(1).await;
     world.clock.advance(25 * 60 * MINUTE);
     world.tick().await;
+    // A mail that cannot be sent because its family (kind of mail) is not configured.
     let known = world.config.clone();
     world.record(&named(&["dead"])).await;
     world.config = config_without_family("notice", &known);
     world.deliver().await;
     world.config = known;
+    // A provider outage, a queued mail, a pause, and a failing webhook.
     world.record(&named(&["failing"])).await;
     world.mailer.fault("service_unavailable", 1);
     world.deliver().await;
@@ -99,12 +103,17 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
         .map(|one| one.name)
         .filter(|name| !offered.contains(*name))
         .collect();
-    assert_eq!(missing, ["replay_parked"], "the parked event is still no event");
+    assert_eq!(
+        missing,
+        ["replay_parked"],
+        "the quarantined event is still unreadable, so no replay is offered"
+    );
 }
 
 #[tokio::test]
 async fn markup_in_every_field_of_a_mail_stays_text() {
     let world = TestWorld::new().await;
+    // Each field gets a tag with its own name, such as `<x-subject>`, which must appear only escaped.
     let marked = |field: &str| format!("'><x-{field}>&amp;");
     let mailbox = |field: &str| json!({ "email": format!("o'{field}&amp@example.com"), "name": marked(field) });
     let mail = json!({
@@ -162,6 +171,7 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
             .any(|text| page.contains(text))
     };
     let mut browser = Browser::sign_in(&world).await;
+    // Searching by id, message id, key or address finds the mail without revealing anything.
     for text in [&id, &message_id, "n0", " n0@example.com"] {
         let page = browser.submit("Search", &[("q", text)]).await;
         assert!(page.contains(&id) && !is_personal(page), "{text}");
@@ -178,6 +188,8 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
     let views = ["mails_revealed", "message_revealed"].map(|action| json!([action, "ticket 7"]));
     assert_eq!(logged(&world).await, views);
 
+    // A second session opens the same URL and copies the cookie that reveals personal data. The cookie must not work
+    // there.
     world.clock.advance(MINUTE);
     let mut other = Browser::sign_in(&world).await;
     other.cookies.clear();
@@ -187,13 +199,19 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
     other
         .cookies
         .insert("sealpost_reveal".to_owned(), browser.cookies["sealpost_reveal"].clone());
-    assert!(!is_personal(other.open(&list).await), "the step counts for one session");
+    assert!(
+        !is_personal(other.open(&list).await),
+        "revealing applies to one session only"
+    );
     assert!(is_personal(
         other.submit("Search", &[("q", &id), ("reveal", "true")]).await
     ));
     assert!(!is_personal(other.submit("Hide", &[]).await));
     world.clock.advance(14 * MINUTE);
-    assert!(!is_personal(browser.open(&list).await), "and for a quarter of an hour");
+    assert!(
+        !is_personal(browser.open(&list).await),
+        "revealing ends after 15 minutes"
+    );
 }
 
 #[tokio::test]
@@ -243,6 +261,7 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
     let mut browser = Browser::sign_in(&world).await;
     let preview = browser.open("/dashboard/purge").await;
     assert!(preview.contains("2 mails will be canceled"));
+    // A `GET` changes nothing, even with the confirmation token. Neither does a form with a missing or invalid reason.
     let proof = attributes(preview, "name=\"confirm\" value").remove(0);
     browser
         .open(&format!("/dashboard/purge?note=why&confirm={proof}"))
@@ -255,6 +274,7 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
             .await
             .contains("Leave email addresses out")
     );
+    // The selection has changed since the preview, so the form shows a new preview.
     world.record(&[notice_with_key("third")]).await;
     assert!(
         browser
@@ -269,6 +289,7 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
             .await
             .contains("3 mails were canceled")
     );
+    // The log has one entry for each of the three mails.
     assert_eq!(logged(&world).await, [(); 3].map(|()| json!(["purged", "a mistake"])));
     assert!(
         !browser

@@ -1,5 +1,7 @@
 //! Tests Cloudflare's dead-letter queue, which receives the queue messages whose retries are used up. Such a message
 //! never ends a mail: a waiting mail is left for the relay to queue again, and any other mail is unchanged.
+//!
+//! The relay is the cron job that queues due mails, and `tick` runs it once.
 
 use std::time::Duration;
 
@@ -24,6 +26,7 @@ async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     tomorrow["notBefore"] = world.clock.now().plus(Duration::from_secs(86_400)).to_string().into();
     let later = world.record(&[tomorrow]).await.remove(0);
     let waits = world.record(&[notice_with_key("waits")]).await.remove(0);
+    // Empty the main queue. The dead-letter queue gets a message for each mail, an unreadable one, and one for no mail.
     world.broker.take();
     let mut messages: Vec<String> = [&unknown, &sent, &held, &later, &waits].map(|id| envelope(id)).to_vec();
     messages.extend(["no envelope".to_owned(), envelope("ntc_nobody123")]);
@@ -33,6 +36,7 @@ async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     world.transport.always(None);
     let comes_again = |decision: &AckOrRetry| matches!(decision, AckOrRetry::Retry { .. });
     assert!(decisions.iter().all(comes_again), "without the database: {decisions:?}");
+    // A repeated delivery must change nothing more.
     for _ in 0..2 {
         assert_eq!(world.deliver_dead(&messages).await, [AckOrRetry::Acknowledge; 7]);
     }
@@ -43,6 +47,7 @@ async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     );
     assert_eq!(world.state(&ids[4]).await.1, "queue_exhausted");
     assert_eq!(world.broker.len(), 0, "only the relay publishes");
+    // The last two messages are kept in the quarantine for an operator.
     let quarantined = all_pages(&world, "/v1/parking", 100).await;
     assert_eq!(
         quarantined

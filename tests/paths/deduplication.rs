@@ -4,6 +4,9 @@
 //! - an intent's `id` blocks other mails with that `id` while it waits;
 //! - replays skip known keys, and backfills record what another system has sent;
 //! - families in shadow or hold mode send nothing.
+//!
+//! An intent is an app's request for a mail, and a higher `revision` asks for a corrected version. A replay resubmits
+//! many intents, for example after an outage. A family is a kind of mail.
 
 use serde_json::{Value as Json, json};
 
@@ -77,6 +80,7 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
         }
         world.deliver_ids(&[id]).await;
         assert_eq!(world.status(id).await, first_mail);
+        // Undo the set-up, so that the revisions can go out.
         world.config = usual;
         operator_post(
             &world,
@@ -84,6 +88,7 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
             &json!({ "address": "ada@example.com" }),
         )
         .await;
+        // The transaction is retried after a lost response, which must not change the result.
         world.transport.next(DatabaseFault::LoseResponse);
         let second = send(&world, &renewal(1, "ada@example.com")).await;
         let other = send(&world, &renewal(2, "bob@example.com")).await;
@@ -101,7 +106,7 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
             panic!("{mails:?}")
         };
         assert!(to_ada.contains(&link(code)), "{first_mail}: {to_ada}");
-        assert!(to_bob.contains(&link(2)), "nobody is told another person's code");
+        assert!(to_bob.contains(&link(2)), "another recipient gets a link of their own");
     }
 }
 
@@ -114,6 +119,7 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
         intent["id"] = json!("welcome");
         intent
     });
+    // Returns for each intent what made it a duplicate: its `key`, its `id`, or nothing (`new`).
     let ask = async || {
         let response = world.submit(APP, &intents).await;
         [0, 1].map(|at| {
@@ -130,7 +136,7 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
     assert_eq!(
         ask().await,
         ["key", "new"],
-        "the first one is sent, and the second fact is owed"
+        "the first mail is sent, so its id blocks nothing"
     );
     world.deliver().await;
     assert_eq!(
@@ -148,6 +154,7 @@ async fn a_replay_matches_the_forecast_of_its_dry_run() {
     changed["content"]["text"] = json!("Other words.");
     let mut gone = notice_with_key("gone");
     gone["notAfter"] = json!("2025-01-01T00:00:00Z");
+    // In order: known, changed, new (but never sendable), new, and known from this same request.
     let intents = [
         notice_with_key("n0"),
         changed,
@@ -165,9 +172,14 @@ async fn a_replay_matches_the_forecast_of_its_dry_run() {
     let kept = operator_get(&world, "/v1/replays/outage").await.body["modes"][0].clone();
     for (name, count) in [("new", 2), ("known", 2), ("changed", 1)] {
         let counts = [&foretold[name]["count"], &done[name], &kept[name]];
-        assert_eq!(counts, [&json!(count); 3], "{name}: foretold, done and written down");
+        assert_eq!(
+            counts,
+            [&json!(count); 3],
+            "{name}: forecast, response and stored count"
+        );
     }
     world.run_for(5 * MINUTE, MINUTE).await;
+    // The two first notices and the mail "new".
     assert_eq!(world.mailer.accepted(), 3);
 }
 
@@ -182,6 +194,7 @@ async fn what_another_system_sent_is_not_sent_from_here() {
     let ids = world.record(&[waits.clone(), may_have_gone.clone()]).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&ids[1]]).await;
+    // `n0` is the key of the unknown mail.
     let intents = json!([notice_with_key("n0"), waits, may_have_gone, never_seen]);
     let done = replay(
         &world,
@@ -189,6 +202,7 @@ async fn what_another_system_sent_is_not_sent_from_here() {
     )
     .await;
     assert_eq!((&done["known"], &done["new"]), (&json!(3), &json!(1)));
+    // Only mails that certainly have not gone out become `external` (sent by another system).
     for (id, status) in [
         (&unknown, "unknown"),
         (&again, "external"),
@@ -212,6 +226,7 @@ async fn what_another_system_sent_is_not_sent_from_here() {
 
 #[tokio::test]
 async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
+    // A mail recorded in shadow mode is never sent. One recorded on hold is sent afterwards.
     for (mode, recorded_meanwhile) in [(Mode::Shadow, "shadowed"), (Mode::Hold, "sent")] {
         let mut world = TestWorld::new().await;
         let ids = world.notices(2).await;
@@ -224,7 +239,7 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
         assert_eq!(
             world.status(&ids[0]).await,
             "unknown",
-            "it may have gone out, and its window has closed"
+            "it may have gone out, and the provider has forgotten its idempotency key"
         );
         in_mode(&mut world, Mode::Live);
         world.run_for(5 * MINUTE, MINUTE).await;
@@ -238,6 +253,7 @@ async fn a_mail_in_doubt_is_retried_only_with_the_same_provider_account() {
     let mut world = TestWorld::new().await;
     let usual = world.config.clone();
     let id = world.notices(1).await.remove(0);
+    // The provider accepts the mail but the response is lost ("in doubt"). Another account would not recognise its key.
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     world.config = config_with(&[("PROVIDER_SCOPE", "other")]);

@@ -1,5 +1,7 @@
 //! Tests of `DELETE_AFTER_DAYS`: which finished mails the relay deletes, how many in one run, and that unsubscribe
 //! links and complaints still work afterwards. Pruning is the earlier step, which removes only a mail's personal data.
+//!
+//! The relay is the cron job that queues due mails and cleans up. One run is a tick.
 
 use sealpost_testkit::{
     APP, AckOrRetry, DAY, HOUR, MINUTE, Request, TestWorld, config_with, integer, items, message_ids, notice_to,
@@ -46,6 +48,7 @@ async fn the_size_stays_level_for_200_days() {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.config.timing = config_with(SETTINGS).timing;
     let mut sizes = Vec::new();
+    // Each day sends five mails, by the API, the letterbox table and a replay.
     for day in 0..200 {
         let key = |kind: &str| format!("{kind}-{day:03}");
         let several = notice_to(&key("several"), json!(["ada@example.com", "bo@example.com"]));
@@ -62,8 +65,10 @@ async fn the_size_stays_level_for_200_days() {
         world.deliver().await;
         let last = message_ids(&world).pop().unwrap();
         post_provider_event(&world, &key("event"), &last, "email.delivered", json!({})).await;
+        // The app gets five `email.sent` events and one `email.delivered`.
         assert_eq!(world.run_webhook().await.len(), 6);
         world.clock.advance(DAY);
+        // Measure rows and pages on the 40th and the last day. Two tables of daily statistics are meant to grow.
         if [39, 199].contains(&day) {
             let is_daily = |row: &String| row.starts_with("outbox_rates:") || row.starts_with("reconciliations:");
             let rows = world
@@ -80,6 +85,7 @@ async fn the_size_stays_level_for_200_days() {
         sizes[1].1 <= sizes[0].1 + 12,
         "the daily counts take a few pages: {sizes:?}"
     );
+    // The statistics still count all 1,000 mails, and the daily check for lost rows has never found a difference.
     world.tick().await;
     assert_eq!(
         query_integer(&world, "SELECT sum(sent) FROM outbox_rates WHERE day >= 0").await,
@@ -98,7 +104,9 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
     let ids = world.notices(1).await;
     world.deliver().await;
     after_days(&world, 4_000).await;
+    // The same request still finds the same mail.
     assert_eq!(world.notices(1).await, ids);
+    // The schema has only the table itself, without the index that deletion needs.
     assert_eq!(
         query_integer(
             &world,
@@ -107,6 +115,7 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
         .await,
         1
     );
+    // Seven days are too few, and a longer retention (30 days here) postpones deletion.
     assert!(try_config(&[("DELETE_AFTER_DAYS", "7")]).is_err());
     let longer = config_with(&[SETTINGS[0], ("RETENTION_MS", "2592000000")]);
     assert_eq!(longer.timing.delete_after, Some(30 * DAY));
@@ -123,6 +132,7 @@ async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_
     after_days(&world, 1).await;
     assert!(!world.dump_database().await.iter().any(|row| row.contains(&first[0])));
     assert_eq!(world.deliver_ids(&[&first[0]]).await, [AckOrRetry::Acknowledge]);
+    // The app's event feed starts after the deleted events.
     ok(world.get("/v1/events", APP).await);
     assert_eq!(
         query_integer(&world, "SELECT kept_after FROM outbox_feed").await,
@@ -148,6 +158,7 @@ async fn the_reconciliation_distinguishes_a_lost_row_from_a_deleted_one() {
     world.notices(3).await;
     world.deliver().await;
     after_days(&world, 10).await;
+    // Three mails have been deleted. Record two more, and remove the first of them as if by accident.
     world.lose_row(&world.notices(2).await[0]).await;
     after_days(&world, 2).await;
     let day = items(&world, "/v1/reconciliation").await.remove(0);
@@ -184,6 +195,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
             (0, kept)
         );
         let waiting = world.record(&[newsletter("waits")]).await.remove(0);
+        // Unsubscribe, and then resubscribe. Columns: the form's body, and the key and state of the next newsletter.
         for (body, key, status) in [("", "unwanted", "suppressed"), ("again=yes", "wanted", "sent")] {
             let request = Request {
                 method: "POST",
@@ -210,6 +222,7 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
         .await;
         send(&world, notice_with_key("n0")).await;
         after_days(&world, 10).await;
+        // This mail's outcome is unknown, and it has the deleted mail's recipient and subject.
         let alike = unknown_mails(&world, 1).await.remove(0);
         let deleted = message_ids(&world).remove(0);
         if provider == "resend" {
@@ -230,6 +243,8 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
 #[tokio::test]
 async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
     let world = deleting().await;
+    // These must stay: unknown mails, mails that were sent again and their copies, one whose scheduled time or deadline
+    // is still ahead, one that could not be sent, and those that invitations, pledges and applications refer to.
     let unknown = unknown_mails(&world, 2).await;
     assert!(
         resolve(
@@ -284,6 +299,7 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
 async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_backup() {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.config.timing = config_with(SETTINGS).timing;
+    // Start the webhook before the mail exists. Its event is then left unposted for 20 days.
     world.run_webhook().await;
     send(&world, notice_with_key("one")).await;
     after_days(&world, 20).await;
@@ -331,6 +347,8 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
         let found = query_integer(&world, "SELECT count(*) FROM outbox WHERE pruned_at IS NULL").await;
         assert_eq!((found, mail_count(&world).await), (not_pruned, left));
     }
+    // A deleted mail's unsubscribe link still works. Then skip a million sequence numbers, as if those were deleted
+    // too.
     sealpost_testkit::click(&world, "ntc_years1").await;
     world.lose_mails(1_000_000).await;
     world.notices(1).await;

@@ -2,6 +2,9 @@
 //!
 //! The changes include renaming an app's token, removing a family, and isolating an app (`mails=own`), which gives it
 //! idempotency keys of its own.
+//!
+//! An intent is an app's request for a mail, and a family is a kind of mail. A higher `revision` of the same key asks
+//! for a new version, such as a reminder or a correction. The letterbox is a table into which apps write intents.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
@@ -23,6 +26,8 @@ const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-valid
 pub fn deployed(name: Option<&str>, rules: &str) -> Config {
     let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
     let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
+    // A token without a name is called by the first 8 digits of its hash. Empty rules leave a trailing space, tested
+    // below.
     let rules = format!("{}: {rules}", name.unwrap_or(&hash[..8]));
     config_with(&[
         ("PRODUCER_TOKENS", &format!("{token},{}", tokens_of(&["blog"]))),
@@ -135,6 +140,7 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
         world.config = after;
         assert_eq!(submit_all(&world).await, first, "{case}");
         let reminded = ask(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
+        // The seventh request is the invitation. Its reminder adds two mails, one for each colleague.
         assert_eq!(reminded[1], first[6][1], "a reminder has the same link, {case}");
         assert_eq!(mails(&world).await, 12 + 2, "{case}");
     })
@@ -144,6 +150,7 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
 #[tokio::test]
 async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner() {
     for_each_owner_change(async |mut world, after, case| {
+        // Submits a notice of a subscription that renews on this day of January. Each has a secret cancellation link.
         let submit_notice = async |world: &TestWorld, revision, day| {
             let body = json!({ "notices": [notice(revision, day)] });
             world.post("/v1/flows/renewal-notices", SHOP, &body).await.body["notices"][0].take()
@@ -174,6 +181,8 @@ async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it(
         "invitation",
         "renewal_notice",
     ];
+    // Change every family so that the requests become invalid. `xor` removes a template, or adds one where there is
+    // none.
     let changed = policy_with(|family| {
         family.template = family.template.xor(Some("invitation"));
         (family.attachments, family.unsubscribe, family.window_hours) = (false, true, Some((0, 1)));
@@ -246,6 +255,7 @@ async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
 
 #[tokio::test]
 async fn events_of_a_renamed_isolated_app_reach_no_other_app() {
+    // `events` is how many of the shop's events the blog and the common webhook get.
     for (rules, events) in [("mails=own", 0), ("", 1)] {
         let mut world = TestWorld::with(deployed(Some("shop"), rules)).await;
         let id = record(&world, SHOP, &notice_with_key("k")).await;
@@ -303,6 +313,7 @@ async fn a_form_creates_one_mail_whoever_posts_it() {
         body: Some(body.as_bytes()),
         ..Request::default()
     };
+    // `None` is a visitor's browser, which has no token.
     for senders in [[None, Some(SHOP), Some(BLOG)], [Some(SHOP), None, Some(BLOG)]] {
         let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
         for authorization in senders {
@@ -326,6 +337,7 @@ async fn an_app_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
     let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
     let shared = record(&world, BLOG, &notice_with_key("shared")).await;
     assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
+    // While this mail waits, its `id` makes an intent with another key a duplicate.
     let mut named = notice_with_key("first");
     named["id"] = json!("digest");
     let digest = record(&world, SHOP, &named).await;
@@ -391,6 +403,7 @@ async fn the_mails_of_an_app_with_a_new_name_do_not_become_anothers() {
     let tokens = tokens_of(&["shop", "blog"]).replace("shop:", "store:");
     world.config = config_with(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", "blog: mails=own")]);
     ask_as(&world, BLOG).await;
+    // Each app has its own two invitations and one notice.
     assert_eq!(mails(&world).await, 6);
 }
 
@@ -435,6 +448,7 @@ async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowe
             );
         }
         assert_eq!(mails(&world).await, before.len());
+        // A different batch under the same idempotency key is a conflict.
         world.config = senders("abc");
         let other = json!([from_three_domains()[0]]);
         assert_eq!(

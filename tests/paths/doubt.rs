@@ -2,6 +2,8 @@
 //!
 //! Such a mail can only end as `sent` or `unknown`. It is retried only within the provider's window: the 24 hours for
 //! which the provider remembers an idempotency key, less a margin.
+//!
+//! The margin is one hour. The test mails go to `n0@example.com`, `n1@example.com` and so on.
 
 use serde_json::json;
 
@@ -46,12 +48,13 @@ async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
 async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_closes() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
+    // Every call (`-1`) gets a 503, which does not prove that nothing was sent.
     world.mailer.fault("service_unavailable", -1);
     let began = world.clock.now();
     world.deliver_all_due().await;
     world.run_queue_for(26 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&id).await, window_closed());
-    assert!(world.mailer.calls() > 12, "more than any family's limit of tries");
+    assert!(world.mailer.calls() > 12, "more than any limit on attempts");
     let model = world.mailer.model.borrow();
     let last = model.ledger().requests().back().expect("calls").at.since(began);
     assert!(
@@ -82,6 +85,7 @@ async fn the_window_starts_at_the_first_attempt_and_is_checked_just_before_the_c
     for id in &ids {
         assert_eq!(world.state(id).await, window_closed());
     }
+    // The second attempt was closed without a call, so only the two original calls were made.
     assert_eq!(world.attempts(&ids[1]).await[1].0, "not_sent");
     assert_eq!(world.mailer.calls(), 2);
 }
@@ -124,6 +128,8 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
         let ids = world.record(&intents).await;
         world.mailer.fault("accept_then_drop", 4);
         world.deliver().await;
+        // The four obstacles: a suppression, the deadline above, and a stored provider request (`seal_`) that is lost
+        // or corrupt.
         world.suppress("n0@example.com").await;
         world.lose_frozen_request(&ids[2]).await;
         world.corrupt_frozen_request(&ids[3]).await;

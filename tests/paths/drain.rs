@@ -16,7 +16,12 @@ async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtak
         release.rows + usize::try_from(release.ticks).expect("few"),
         "each once"
     );
-    assert!(release.share() >= 0.95, "{:.3} of the pace", release.share());
+    assert!(
+        release.share() >= 0.95,
+        "only {:.3} of the rate limit was used",
+        release.share()
+    );
+    // These four fields are peaks: the most calls in any second or minute, overall and for one kind of mail or domain.
     assert!(release.second <= PER_SECOND, "{} calls within a second", release.second);
     assert!(release.minute <= 60 * PER_SECOND, "{} within a minute", release.minute);
     assert!(release.family <= FAMILY_PER_MINUTE, "{} of the family", release.family);
@@ -28,6 +33,7 @@ async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtak
         "{} queued",
         release.most_queued
     );
+    // Each part measures a tenth of the mails.
     for part in &release.parts {
         let per_100 = release.consumer_per_100(part);
         assert!(per_100 <= 6.0, "{per_100} round trips per 100 rows: {part:?}");
@@ -35,6 +41,7 @@ async fn two_thousand_bulk_mails_leave_at_the_rate_limit_and_urgent_ones_overtak
     let [first, .., last] = release.parts.as_slice() else {
         panic!("too few parts");
     };
+    // Compare the rows read, and the size of the largest database request, which may grow by 10%.
     assert!(last.visited <= first.visited, "{last:?} after {first:?}");
     assert!(last.largest * 10 <= first.largest * 11, "{last:?} after {first:?}");
 }

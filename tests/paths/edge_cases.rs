@@ -12,6 +12,7 @@ const REQUEST_BYTES: usize = 20_000_000;
 async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
     let world = TestWorld::new().await;
     let ids = world.notices(40).await;
+    // A trigger makes the database refuse to mark this one mail as sent.
     world.refuse_sent_update(&ids[16], true).await;
     let decisions = world.deliver().await;
     for (number, decision) in decisions.iter().enumerate() {
@@ -25,6 +26,7 @@ async fn failing_to_store_one_outcome_does_not_affect_the_rest_of_the_batch() {
         (world.count("sent").await, world.status(&ids[16]).await.as_str()),
         (39, "processing")
     );
+    // Remove the trigger. The retry has the same idempotency key, so the provider sends no second mail.
     world.refuse_sent_update(&ids[16], false).await;
     world.run_for(15 * MINUTE, 5 * MINUTE).await;
     assert_eq!(
@@ -44,9 +46,11 @@ async fn contents_that_double_in_json_are_recorded_and_sent_in_requests_that_the
             intent
         })
         .collect();
+    // Reset the measurement of the largest database request.
     world.transport.take_largest();
     let ids = world.record(&intents).await;
     let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
+    // A consumer loads only a few megabytes at a time, so deliver the messages several times.
     for _ in 0..4 {
         world.deliver_ids(&batch).await;
         world.clock.advance(MINUTE);

@@ -38,10 +38,12 @@ async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
     let mut mail = email("ada");
     mail["scheduled_at"] = json!("in 1 min");
     let first = id_of(&post_with_key(&world, "/emails", &mail).await);
+    // Until the last millisecond of its day, the key returns the first mail and refuses a changed one.
     let last_moment = world.clock.now().plus(24 * HOUR - Duration::from_millis(1));
     world.run_for(2 * MINUTE, MINUTE).await;
     world.clock.advance(last_moment.since(world.clock.now()));
     assert_eq!(id_of(&post_with_key(&world, "/emails", &mail).await), first);
+    // This tag selects the kind of mail, and so the prefix `ntc_` of its id.
     mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);
     assert_eq!(
         error(&post_with_key(&world, "/emails", &mail).await),
@@ -54,6 +56,7 @@ async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
         world.post("/emails", APP, &mail).await;
     }
     world.run_for(2 * MINUTE, MINUTE).await;
+    // Two mails under the key, and two without one.
     assert_eq!(world.mailer.accepted(), 4);
 }
 
@@ -68,6 +71,7 @@ async fn a_batch_has_one_key() {
         ),
         (200, &first.body)
     );
+    // A shorter or longer batch under the same key is a conflict.
     for other in [2, 4] {
         assert_eq!(
             error(&post_with_key(&world, "/emails/batch", &emails(other)).await),
@@ -105,6 +109,8 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
 async fn a_batch_arrives_whole_where_it_cannot_be_one_call() {
     let mut with_file = emails(3);
     with_file[0]["attachments"] = json!([{ "filename": "a.txt", "content": [104, 105] }]);
+    // Cloudflare has no batches (3 calls). A refused batch is sent singly (1 + 3), and a mail with a file goes alone (1
+    // + 1).
     for (provider, fault, batch, calls) in [
         ("cloudflare", None, emails(3), 3),
         ("resend", Some("refuse"), emails(3), 4),
@@ -181,6 +187,7 @@ async fn a_scheduled_mail_can_be_rescheduled_or_canceled_until_it_is_sent() {
 #[tokio::test]
 async fn last_event_follows_the_mails_state_and_provider_events() {
     let world = TestWorld::new().await;
+    // The immediate first attempt is declined, so the mail stays queued.
     world.mailer.fault("rate_limit", 1);
     let sent = id_of(&world.post("/emails", APP, &email("ada")).await);
     assert_eq!(last_event(&world, &sent).await, "queued");
@@ -198,6 +205,7 @@ async fn last_event_follows_the_mails_state_and_provider_events() {
         .await;
         assert_eq!(last_event(&world, &sent).await, kind);
     }
+    // The provider's responses are lost. The mail may have gone out, so canceling makes it `unknown`.
     world.mailer.fault("accept_then_drop", -1);
     let lost = id_of(&world.post("/emails", APP, &email("eve")).await);
     let cancel = world.post(&format!("/emails/{lost}/cancel"), APP, &Json::Null).await;
@@ -216,6 +224,7 @@ async fn a_list_is_paged_in_both_directions() {
     let world = TestWorld::new().await;
     let ids = world.post("/emails/batch", APP, &emails(5)).await.body["data"].take();
     let at = |position: usize| ids[position]["id"].as_str().unwrap();
+    // The list is newest first. `positions` are indexes into the batch.
     for (query, positions, has_more) in [
         (String::new(), [4, 3], true),
         (format!("&after={}", at(2)), [1, 0], false),
@@ -242,9 +251,11 @@ async fn tags_and_a_message_id_reach_the_provider_as_the_app_wrote_them() {
     let (mut mail, value) = (email("ada"), "a--b".repeat(64));
     mail["tags"] = json!([{ "name": "token", "value": value }]);
     mail["headers"] = json!({ "Message-Id": "<own@example.com>" });
+    // A base URL with a trailing slash produces this double slash.
     world.post("//emails", APP, &mail).await;
     world.deliver().await;
     let sent = world.mailer.messages().remove(0);
+    // The first two tags are Sealpost's own.
     assert_eq!(
         (&sent["tags"][2], &sent["headers"]),
         (&mail["tags"][0], &mail["headers"])

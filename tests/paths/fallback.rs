@@ -2,6 +2,10 @@
 //!
 //! A mail moves only if its own provider cannot have accepted it, unless its family is `at_least_once` and so allows a
 //! second copy. The pause ends after a successful health check or probe (a single mail that is sent as a test).
+//!
+//! A family is a kind of mail. A mail is "in doubt" if its provider may have accepted it, as after a lost response
+//! (`accept_then_drop`), a 503 or a timeout (`stall`). A tick is one run of the cron job, which makes the health
+//! checks.
 
 use std::collections::BTreeSet;
 
@@ -21,6 +25,7 @@ async fn world(settings: &[(&str, &str)]) -> TestWorld {
     world_with(settings, false).await
 }
 
+/// Like `world`, and sets `at_least_once` for every family.
 async fn world_with(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
     let config = config_with(&[settings, SETTINGS].concat());
     let policy = policy_with(|family| (family.urgent, family.at_least_once) = (family.name == "notice", at_least_once));
@@ -71,6 +76,7 @@ async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
         world.run_without_ticks(2 * SECOND).await;
         assert_eq!(status_and_provider(&world, &id).await, sent_by("cloudflare"), "{fault}");
         assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
+        // The alarm is raised once the pause has lasted 30 s.
         world.run_queue_for(40 * SECOND, 40 * SECOND).await;
         assert_eq!(column(&world, "/v1/alarms", "alarm").await, ["provider_down"]);
         assert_eq!(column(&world, "/v1/causes", "pausedFor").await, ["provider:resend"]);
@@ -89,6 +95,7 @@ async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() 
         status_and_provider(&world, &first).await,
         (json!("retry"), json!("resend"))
     );
+    // End the outage.
     world.mailer.outages.take();
     world.run_queue_for(5 * MINUTE, 10 * SECOND).await;
     assert_eq!(status_and_provider(&world, &first).await, sent_by("resend"));
@@ -164,6 +171,7 @@ async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later
 #[tokio::test]
 async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
     let world = world(&[]).await;
+    // The fault hits two calls: one to each provider.
     world.mailer.fault("unverified_domain", 2);
     let id = send_urgent(&world, "a").await;
     world.run_without_ticks(2 * SECOND).await;
@@ -181,6 +189,7 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
     let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
     world.run_without_ticks(5 * SECOND).await;
     let before = world.mailer.calls();
+    // The lift wakes three mails and leaves none waiting.
     assert_eq!(world.lift("provider%3Aresend").await, (3, 0));
     let [a, b, c] = [0, 1, 2].map(|at| [ids[at].as_str()]);
     tokio::join!(world.deliver_ids(&a), world.deliver_ids(&b), world.deliver_ids(&c));
@@ -189,6 +198,7 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
 
 #[tokio::test]
 async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
+    // Columns: the fault of the fallback's call, and how many copies the providers accept in total.
     for (fault, copies) in [("accept_then_drop", 2), ("refuse", 1)] {
         let world = world_with(&[], true).await;
         world.mailer.fault("accept_then_drop", 1);
@@ -222,6 +232,7 @@ async fn only_the_first_urgent_mail_is_delayed_in_a_half_hour_outage() {
             }
             let waits = waits_of_codes(&world).await;
             println!("{own}, {fault}: {waits:?} ms");
+            // The other nine take only the 20 ms of the fake provider's call.
             assert!(
                 waits[0] < responded_after_ms + 5_000 && waits[1..] == [20; 9],
                 "{own} {fault} {waits:?}"
@@ -242,6 +253,7 @@ async fn a_tick_without_a_fallback_ends_only_the_pauses_that_are_older_than_itse
     let mut world = world(&[]).await;
     world.mailer.fault("daily_quota", 1);
     send_urgent(&world, "a").await;
+    // Date the pause 30 s ahead, as if a newer deployment that has a fallback had created it during the tick.
     world
         .sql("UPDATE pauses SET created_at = created_at + 30000", vec![])
         .await;
@@ -271,6 +283,7 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
     let world = world(&[]).await;
     fail(&world, "resend", "invalid_key");
     fail(&world, "cloudflare", "refuse");
+    // Cloudflare does not support this header, so only the other mail causes a call to it (`/binding`).
     let mut strange = notice_with_key("header");
     strange["content"]["headers"] = json!({ "Disposition": "b" });
     let ids = world.record(&[notice_with_key("refused"), strange]).await;
@@ -316,12 +329,15 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
     let start = world.clock.now();
     let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
     world.deliver_all_due().await;
+    // The first mail is the probe, and times out. The others go through the fallback at once.
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
     assert!(world.mailer.sends().iter().all(|seen| seen.at.since(start) < SECOND));
 }
 
 #[tokio::test]
 async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
+    // Allow one report a minute (0 means no limit). The second mail uses the first slot, and the probe must get the
+    // next.
     let policy = policy_with(|family| family.rate_per_minute = u32::from(family.name == "report"));
     let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
     let world = TestWorld::with(Config { policy, ..config }).await;
@@ -351,6 +367,7 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
             if step % 10 == 0 {
                 world.tick().await;
             }
+            // Run the queue until the next step, so that the hundred steps are six seconds apart.
             let next = start.plus(6 * SECOND * (step + 1));
             world
                 .run_without_ticks(next.since(world.clock.now()).saturating_sub(SECOND))
@@ -377,6 +394,7 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
             codes_that_stay,
             "{waits:?}"
         );
+        // Nearly all of the 1,100 mails went out before the outage ended.
         assert!(in_time > 1_070, "{in_time}");
         let last = world.record(&[ordinary("last")]).await.remove(0);
         world.deliver_all_due().await;

@@ -9,7 +9,7 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
-/// Reads the feed to its end. Returns the events and the last cursor.
+/// Reads the feed from the cursor `after` to its end, in pages of `limit`. Returns the events and the last cursor.
 async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec<Json>, String) {
     let (mut events, mut after) = (Vec::new(), after.to_owned());
     loop {
@@ -28,6 +28,7 @@ async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec
     }
 }
 
+/// Returns every event in the feed.
 async fn all(world: &TestWorld) -> Vec<Json> {
     read(world, APP, "", 100).await.0
 }
@@ -85,9 +86,11 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         data.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
         assert_eq!(event["data"], data);
     }
+    // Opens appear in the feed, but not as state changes in the mail's history.
     let history = world.intent(id).await.to_string();
     assert!(!history.contains(r#""cause":"opened""#), "{history}");
 
+    // Erasing the person removes personal data from the events. The bounce (the seventh event) keeps its type.
     operator_post(
         &world,
         "/v1/recipients/forget",
@@ -119,6 +122,7 @@ async fn cloudflares_events_have_the_same_shape_and_name_their_recipient() {
 #[tokio::test]
 async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
     let mut world = TestWorld::new().await;
+    // Create one mail for each outcome: unsendable (a dead letter), canceled, suppressed and expired.
     pipeline_dead_letters(&mut world, 1).await;
     let mut late = notice_with_key("late");
     late["notAfter"] = json!(world.clock.now().plus(Duration::from_secs(60)).to_string());
@@ -141,6 +145,7 @@ async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
             "sealpost.expired"
         ]
     );
+    // The recipient clicks the mail's unsubscribe link.
     click(&world, &ids[0]).await;
     assert_eq!(types(&read(&world, APP, &end, 100).await.0), ["sealpost.unsubscribed"]);
 }
@@ -167,6 +172,7 @@ async fn the_feed_stores_nothing_until_its_first_read_which_includes_earlier_eve
     post_provider_event(&world, "e2", &message_id, "email.opened", opened).await;
     click(&world, &id).await;
     world.tick().await;
+    // Select the rows that only the feed needs. `receipts` holds provider events, and `news` is the event type.
     let rows = "SELECT 1 FROM outbox_feed UNION ALL SELECT 1 FROM events WHERE news IS NOT NULL
         UNION ALL SELECT 1 FROM receipts WHERE details IS NOT NULL AND news <> 'bounced'";
     assert!(world.sql(rows, vec![]).await.is_empty());
@@ -191,6 +197,7 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
         ids.iter()
             .all(|id| events.iter().any(|event| event["data"]["email_id"] == *id))
     );
+    // The retention is seven days. After eight, only the event of day six remains.
     world.clock.advance(6 * DAY);
     post_provider_event(&world, "e2", &message_ids(&world)[0], "email.opened", json!({})).await;
     world.clock.advance(2 * DAY);
@@ -204,6 +211,7 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     assert_eq!(types(&all(&world).await), ["email.opened"]);
     world.clock.advance(7 * DAY);
     world.tick().await;
+    // After the retention, one history row remains for each mail.
     assert_eq!(world.sql("SELECT seq FROM events", vec![]).await.len(), ids.len());
 }
 

@@ -36,7 +36,10 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
         .unwrap()
         .to_owned();
     assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
+    // A key is the environment, the mail's id and the attachment's position. The small attachment stays in the
+    // database.
     assert_eq!(world.files().keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
+    // The first call gets a 502, so the mail needs two attempts.
     world.mailer.fault("bad_gateway_html", 1);
     world.deliver().await;
     assert!(world.transport.bodies().iter().all(|body| body.len() < LARGE));
@@ -47,6 +50,7 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
         ("sent", 2, &body_hashes[1])
     );
 
+    // The provider gets the same attachments from a world without a file store.
     let plain = TestWorld::new().await;
     post(&plain, "1", &sizes).await;
     plain.deliver().await;
@@ -75,6 +79,7 @@ async fn without_the_store_a_refusal_names_the_binding() {
         report("1", json!([file("a", 1_600_000)])),
         report("2", json!([file("a", 1_600_000)])),
     ];
+    // One file is too large for the database, and so are two mails together.
     for (response, wanted) in [
         (
             post(&world, "1", &[2 * 1024 * 1024 + 1]).await,
@@ -141,6 +146,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
         .await
         .with_file_store();
     let id = record(&world, "1").await;
+    // The response is lost, and an operator sends the mail again. The new mail shares the first one's file.
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     let again = operator_post(
@@ -158,6 +164,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
         )
         .await
     };
+    // Erasing the recipient's data clears the first mail, but must keep the file for the waiting one.
     assert_eq!(forget(false).await.body["removed"]["attachments"], 1);
     // The lost response has paused sending for some seconds.
     world.run_for(MINUTE, MINUTE).await;
@@ -165,6 +172,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
         text(&world.sql("SELECT status FROM outbox WHERE resend = 1", vec![]).await[0][0]),
         "sent"
     );
+    // A dry run keeps the file, and the real run deletes it.
     forget(true).await;
     assert_eq!(world.files().keys().len(), 1);
     forget(false).await;
@@ -201,6 +209,7 @@ async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_pa
         put(format!("test/new_{number}/0")).await;
     }
     world.run_for(3 * MINUTE, MINUTE).await;
+    // Only the file that is an hour old has been deleted.
     assert_eq!(world.files().keys().len(), 451);
     world.run_for(2 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.files().keys(), ["production/em_1/0"]);

@@ -79,6 +79,7 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
 #[tokio::test]
 async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
     let world = TestWorld::new().await;
+    // This template's subject names the plan "Tea", and the mail's secret link contains "s3cr3t".
     let mut own_subject = crate::message::with_link();
     (own_subject["subject"], own_subject["idempotencyKey"]) = (json!("Your code is S3CR3T"), json!("own"));
     let ids = world.record(&[crate::message::with_link(), own_subject]).await;
@@ -86,6 +87,7 @@ async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
     assert_eq!(found(&world, "your code").await, ids[1..]);
     assert_eq!(found(&world, "s3c").await, [] as [String; 0]);
 
+    // Without the template, the subject cannot be rendered for the search.
     world
         .sql("UPDATE outbox SET search_text = NULL, template = 'gone'", vec![])
         .await;
@@ -94,7 +96,7 @@ async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
     assert_eq!(
         found(&world, "TEA").await,
         ids[..1],
-        "a text without its subject was not stored"
+        "the incomplete search text must not have been stored"
     );
 }
 
@@ -123,6 +125,7 @@ async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
 async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing() {
     let world = TestWorld::new().await;
     let oldest = world.record(&[mail("ada@example.com", "Hello")]).await.remove(0);
+    // Add 1,200 newer mails with another subject and no search text, which is more than one page fills in.
     copy_rows(&world, "outbox", "'id', 'idempotency_key'", 1_200).await;
     copy_rows(&world, "letters", "'outbox_id'", 1_200).await;
     world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
@@ -145,6 +148,7 @@ async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing(
         "the texts are stored now"
     );
 
+    // Page through all 1,201 mails, newest first.
     let (mut seqs, mut after) = (Vec::new(), Json::Null);
     while seqs.is_empty() || !after.is_null() {
         let page = find(&world, json!({ "q": "ada", "limit": 100, "after": after })).await;

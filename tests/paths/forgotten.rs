@@ -2,6 +2,9 @@
 //!
 //! `forget` deletes the records of flows such as invitations and pledges. Duplicates must be recognised without those
 //! records, also if the app's rule `mails=own`, which isolates it from other apps, was added or removed meanwhile.
+//!
+//! The helpers come from `deployments.rs`. The settings have two apps, the shop and the blog, and vary the shop's token
+//! name and rules. An invitation and a demo request make two mails each, and a pledge makes one.
 
 use sealpost_testkit::{DAY, Request, TestWorld, operator_post};
 use serde_json::{Value as Json, json};
@@ -44,6 +47,7 @@ async fn post(world: &TestWorld, authorization: Option<&str>, path: &str, form: 
 #[tokio::test]
 async fn a_repeated_request_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
     let shop = Some("shop");
+    // Each row has the token's name and rules before and after the erasure.
     for change in [
         [(shop, ""), (shop, OWN)],
         [(shop, OWN), (shop, "")],
@@ -53,6 +57,7 @@ async fn a_repeated_request_gets_the_same_ids_after_isolation_is_turned_on_or_of
     ] {
         let [before, after] = change.map(|(name, rules)| deployed(name, rules));
         let mut world = TestWorld::with(before).await;
+        // Submit 12 mails, through every endpoint.
         let first = submit_all(&world).await;
         forget_ada(&world).await;
         world.config = after;

@@ -25,10 +25,12 @@ async fn cost(world: &TestWorld, work: impl Future) -> [u64; 2] {
     ]
 }
 
+/// Measures one load of the overview and one scrape, and extrapolates both to a day.
 async fn assert_within_a_quarter(world: &TestWorld) {
     let mut browser = Browser::sign_in(world).await;
     let page = cost(world, browser.send("/dashboard", None)).await;
     let scrape = cost(world, operator_get(world, "/metrics")).await;
+    // The page loads of a day: as many refreshes as the budget pays for, and two more.
     let pages = 2 + BUDGET_MS / attributes(&browser.page, "data-cost-ms")[0].parse::<u64>().unwrap();
     let [rows, requests] = [0, 1].map(|at| pages * page[at] + SCRAPES * scrape[at]);
     println!("{pages} pages of {page:?} and scrapes of {scrape:?}: {rows} rows, {requests} requests");
@@ -38,6 +40,7 @@ async fn assert_within_a_quarter(world: &TestWorld) {
 #[tokio::test]
 async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
     let (world, ..) = world_with_sent_mail().await;
+    // Build a large database: 100,000 old mails, 5,000 suppressions, and a day with 200 new mails.
     let differ = "'id', 'idempotency_key', 'provider_message_id'";
     copy_rows(&world, "outbox", differ, 100_000).await;
     // The copies stand for mails whose events the ticks have counted long ago.

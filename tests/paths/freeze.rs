@@ -18,6 +18,7 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
         },
     });
     let mut ids = world.record(&[notice_with_key("n1"), invitation]).await;
+    // Both first calls get a 503, which leaves two frozen requests to retry.
     world.mailer.fault("service_unavailable", 2);
     world.deliver_due().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 2], "{}", world.logs.text());
@@ -30,10 +31,12 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
     ids.extend(world.record(&[notice_with_key("n2")]).await);
     world.run_queue_for(120 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
+    // Each idempotency key was always sent with the same body.
     let seen = world.mailer.hashes_by_key();
     assert_eq!(seen.len(), 3);
     assert!(seen.values().all(|bodies| bodies.iter().all(|body| *body == bodies[0])));
     let model = world.mailer.model.borrow();
+    // Only the mail recorded after the change has the new sender.
     for sent in model.ledger().sent() {
         let sender = if sent.mail.to[0].contains("n2@") {
             "other@"
@@ -52,6 +55,7 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
 #[tokio::test]
 async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     let expired = state("expired", "window_missed");
+    // The test clock starts at 2026-01-01T00:00:00Z.
     let late = |closes: &str| {
         let mut intent = notice_with_key("late");
         intent["notAfter"] = closes.into();
@@ -78,11 +82,13 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
 async fn a_mail_whose_frozen_request_was_lost_or_changed_is_not_made_anew() {
     let world = TestWorld::new().await;
     let ids = world.notices(2).await;
+    // The provider declines both first calls.
     world.mailer.fault("security_error", 2);
     world.deliver().await;
     world.lose_frozen_request(&ids[0]).await;
     world.corrupt_frozen_request(&ids[1]).await;
     world.run_for(7_200 * SECOND, 600 * SECOND).await;
+    // Both mails wait for an operator. In these codes, "seal" means the frozen request.
     for (id, cause) in ids.iter().zip(["seal_missing", "seal_corrupt"]) {
         assert_eq!(world.state(id).await, ("dead_letter".to_owned(), cause.to_owned()));
     }

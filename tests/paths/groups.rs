@@ -50,9 +50,11 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
             let extra = json!({ "bounce": { "type": "Permanent", "message": id } });
             post_provider_event(&world, &format!("{kind}-{id}").replace('.', "-"), id, kind, extra).await
         });
+        // All twenty provider events are recorded (`heard`), in two transactions (1 + 19).
         assert_eq!(join_all(posts).await, ["heard"; 20]);
         assert_eq!(world.transport.take_requests(), 2);
     }
+    // Each bounce and suppression must belong to the right mail. The bounce's text was set to its message id above.
     let own = "SELECT o.delivery FROM outbox o JOIN suppressions s ON s.outbox_id = o.id
         JOIN receipts r ON r.outbox_id = o.id AND r.news = 'bounced' AND r.details ->> 'message' = o.provider_message_id";
     let rows = world.sql(own, vec![]).await;
@@ -88,6 +90,8 @@ async fn a_group_shares_the_failure_of_an_unreachable_database() {
 async fn a_member_reports_an_ambiguous_outcome_after_its_leader_crashed() {
     let world = TestWorld::new().await.with_groups();
     let [first, leader, member] = ["a", "b", "c"].map(|key| record(&world, notice_with_key(key)));
+    // The leader crashes after the group's transaction has run, and the database refuses the member's own retry. The
+    // member must not report that nothing was written.
     let leader = async {
         assert!(crash_when(|| world.transport.executed() == 2, leader).await.is_none());
         world
@@ -115,18 +119,21 @@ async fn a_group_whose_members_all_crashed_is_not_recorded_later() {
 async fn neither_an_urgent_mail_nor_another_app_waits_for_a_transaction() {
     let mut world = TestWorld::new().await.with_groups();
     let start = world.clock.now();
+    // This request crashes at once, so its transaction seems to run for ever.
     crash_when(|| true, record(&world, notice_with_key("endless"))).await;
     let shop = world.config.for_app("shop");
     world.config.policy = policy_with(|family| family.urgent = family.name == "notice");
     record(&world, notice_with_key("urgent")).await.unwrap();
     world.config = shop;
     record(&world, notice_with_key("shop")).await.unwrap();
+    // Any wait would have advanced the test clock.
     assert_eq!(world.clock.now(), start);
 }
 
 #[tokio::test]
 async fn many_mails_of_resends_api_are_left_to_the_queue() {
-    // `at_once` counts the mails that may be sent inline, without waiting for the queue.
+    // `at_once` counts the mails that may be sent without waiting for the queue. The first request always may. The
+    // group of the others may if it has four mails, but not if it has five.
     for (mails, at_once) in [(5, 5), (6, 1)] {
         let world = TestWorld::new().await.with_groups();
         let all = (0..mails).map(async |number| world.post("/emails", APP, &email(&format!("p{number}"))).await);

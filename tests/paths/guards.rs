@@ -2,6 +2,9 @@
 //! through, and are reported to operators.
 //!
 //! The family `notice` is urgent here, and stands for sign-in codes. "Junk" is a code for an undeliverable address.
+//!
+//! A family is a kind of mail, and `per_day` is an app's daily quota. A mailing is a large number of bulk mails. A tick
+//! is one run of the cron job, which queues due mails and raises alarms.
 
 use sealpost::config::Config;
 use sealpost_testkit::{
@@ -18,6 +21,7 @@ const CLOUDFLARE: &[(&str, &str)] = &[
     ("EVENTS_QUEUE_NAME", "events"),
 ];
 
+/// Returns a world with these settings, urgent notices, and no quiet hours.
 async fn world(settings: &[(&str, &str)]) -> TestWorld {
     let policy = policy_with(|family| (family.urgent, family.quiet_hours) = (family.name == "notice", None));
     let mut config = Config {
@@ -53,6 +57,7 @@ async fn a_good_code_after_junk_goes_out_at_once_and_ends_the_pause() {
     let world = world(smtp::SETTINGS).await;
     junk(&world, 15).await;
     assert_eq!(items(&world, "/v1/pauses").await.len(), 1);
+    // The SMTP server accepts the next mail, with a 250 at the end of the dialogue.
     script_dialogue(&world, "End", 250, &[]);
     assert_eq!(world.status(&send_code(&world, "good").await).await, "sent");
     assert!(items(&world, "/v1/pauses").await.is_empty() && items(&world, "/v1/alarms").await.is_empty());
@@ -76,6 +81,7 @@ async fn an_operators_pause_holds_even_urgent_mails_until_it_is_lifted() {
 #[tokio::test]
 async fn failed_deliveries_at_cloudflare_stop_a_mailing_and_no_code() {
     let world = world(CLOUDFLARE).await;
+    // This error does not show whether the mail went out, so each mail that gets it becomes `unknown`.
     for number in 0..10 {
         world.mailer.throws("E_DELIVERY_FAILED");
         let id = send_code(&world, &format!("junk{number}")).await;
@@ -86,7 +92,10 @@ async fn failed_deliveries_at_cloudflare_stop_a_mailing_and_no_code() {
     (0..30).for_each(|_| world.mailer.throws("E_DELIVERY_FAILED"));
     world.tick().await;
     world.run_without_ticks(30 * SECOND).await;
-    assert!(world.count("unknown").await <= 10 + 5, "one round of calls at most");
+    assert!(
+        world.count("unknown").await <= 10 + 5,
+        "the ten codes, and at most one round of five calls"
+    );
 }
 
 #[tokio::test]
@@ -130,6 +139,7 @@ async fn a_junk_code_is_not_late_between_its_deadline_and_the_next_tick() {
 #[tokio::test]
 async fn a_familys_refused_sender_pauses_no_other() {
     let mut world = world(&[]).await;
+    // Only reports have a sender of their own, whose domain the provider refuses.
     world.config.policy = policy_with(|family| family.from = (family.name == "report").then_some("a@new.example"));
     world.record(&[report("a", Json::Null)]).await;
     world.mailer.fault("unverified_domain", 1);
@@ -143,6 +153,7 @@ async fn an_exhausted_quota_is_probed_within_15_minutes_without_waking_the_whole
     let ids = world.notices(30).await;
     world.mailer.fault("daily_quota", -1);
     world.run_queue_for(3 * HOUR, 2 * MINUTE).await;
+    // Only a few mails are woken to test (probe) the quota, so consumers rarely pick up the later half.
     let claims = world
         .sql("SELECT max(claim_count) FROM outbox WHERE seq > 15", vec![])
         .await;
@@ -182,6 +193,7 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
                 assert_eq!(world.status(&id).await, "sent");
             }
             assert_eq!(operator_get(&world, "/health").await.status, 200);
+            // One more urgent mail exceeds the quota, and expires while it is held.
             let mut over = notice_with_key(&format!("over{day}"));
             over["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
             let id = submit(&world, &[over]).await;
@@ -210,6 +222,7 @@ async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
     let id = submit(&world, &[notice_with_key("receipt")]).await;
     world.config.daily_limits[0].per_day = 5;
     world.run_queue_for(2 * MINUTE, MINUTE).await;
+    // The receipt goes first. Bulk mails stop at 80% of the quota, which is four mails.
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 4));
 }
 
@@ -222,6 +235,7 @@ async fn yesterdays_urgent_mails_leave_quota_for_todays() {
     )
     .await;
     world.run_queue_for(DAY + HOUR, 5 * HOUR).await;
+    // Ten went out on the first day and nine on the second, which keeps a tenth of its quota for new mails.
     assert_eq!(world.mailer.accepted(), 19);
     assert_eq!(
         world.status(&submit(&world, &[notice_with_key("new")]).await).await,
@@ -232,10 +246,12 @@ async fn yesterdays_urgent_mails_leave_quota_for_todays() {
 #[tokio::test]
 async fn a_code_does_not_wait_for_a_tick_when_another_claim_has_reserved_the_quota() {
     let world = shop("shop: per_day=1").await;
+    // Another consumer claims (leases) a report, which reserves the day's only place.
     world
         .claim(&[&submit(&world, &[report("a", Json::Null)]).await], "another")
         .await;
     let id = submit(&world, &[notice_with_key("code")]).await;
+    // `paced` is a short wait, as for the rate limit. A mail held with `app_limit` would wait for a tick.
     assert_eq!(world.state(&id).await, state("retry", "paced"));
 }
 

@@ -22,10 +22,13 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
             ..Request::default()
         };
         let response = respond(&world, &world.config, &request).await;
+        // One round trip records the mails before the response.
         assert_eq!((response.status, world.transport.take_requests()), (202, 1), "{count}");
+        // The background work queues the mails, and marks them as queued.
         world.finish(&response).await;
-        assert_eq!(world.transport.take_requests(), 1, "after the answer, for {count}");
+        assert_eq!(world.transport.take_requests(), 1, "after the response, for {count}");
         assert_eq!(world.deliver().await, vec![AckOrRetry::Acknowledge; count]);
+        // The consumer claims the mails, stores their provider requests, and writes the results.
         assert_eq!(world.transport.take_requests(), 3, "for a batch of {count}");
         assert_eq!(world.mailer.accepted(), count);
         assert_eq!(world.count("sent").await, count as i64, "{}", world.logs.text());
@@ -40,6 +43,7 @@ async fn the_relay_publishes_mails_that_the_queue_refused() {
     let ids = world.notices(3).await;
     assert_eq!(world.count("pending").await, 3);
     world.broker.refuse(false);
+    // The relay (the cron job) picks up mails that have not been queued after 30 s.
     world.clock.advance(Duration::from_secs(31));
     assert_eq!(world.tick().await.published, 3, "{}", world.logs.text());
     world.deliver().await;

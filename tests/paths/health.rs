@@ -1,4 +1,7 @@
 //! Tests of `GET /health`: which problems (`troubles`) it reports, and that each disappears after recovery.
+//!
+//! The relay is the cron job that queues due mails, and `tick` runs it once. `broker` is the fake queue, `transport`
+//! the connection to the database, and `mailer` the fake provider.
 
 use std::time::Duration;
 
@@ -60,6 +63,7 @@ async fn health_reports_each_failure_until_it_is_over() {
 #[tokio::test]
 async fn mails_are_late_ten_minutes_after_they_could_have_been_sent() {
     let world = TestWorld::new().await;
+    // Neither a paused mail nor a scheduled one is late, however long it waits.
     world.pause("notice", 180 * MINUTE).await;
     let mut later = notice_with_key("later");
     later["notBefore"] = json!(world.clock.now().plus(130 * MINUTE).to_string());

@@ -9,6 +9,7 @@ use sealpost_testkit::{
 
 #[tokio::test]
 async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_it() {
+    // Columns: the provider error that pauses all mail, and whether an operator lifts the pause or it runs out.
     for (kind, by_operator) in [
         ("daily_quota", true),
         ("invalid_key", true),
@@ -24,6 +25,7 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
         assert_eq!((world.mailer.calls(), world.count("retry").await), (1, 3), "{kind}");
         if by_operator {
             world.clock.advance(SECOND);
+            // Lifting the pause of all mail (`*`) wakes three mails, and leaves none waiting.
             assert_eq!(world.lift("*").await, (3, 0), "{kind}");
         } else {
             // The pause runs out, and a new mail proves that the account works again.
@@ -32,6 +34,8 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
             world.deliver().await;
             assert_eq!(world.status(&proof).await, "sent");
         }
+        // An operator's lift queues the mails at once. Otherwise they wait for the relay, the cron job that queues due
+        // mails.
         let woken = if by_operator {
             state("enqueued", "published")
         } else {
@@ -48,9 +52,11 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
 #[tokio::test]
 async fn a_held_mail_ends_at_its_deadline_even_if_the_pause_lasts_longer() {
     let mut world = TestWorld::new().await;
+    // After a 503 this mail may have been accepted, so it can be retried only while the provider remembers its key.
     let doubtful = world.notices(1).await.remove(0);
     world.mailer.fault("service_unavailable", 1);
     world.deliver().await;
+    // Two more mails have a deadline. One is stopped by a pause, and one because its family (kind of mail) is on hold.
     let closes = world.clock.now().plus(2 * HOUR).to_string();
     let mut intents = ["paused", "held"].map(notice_with_key);
     intents[1]["family"] = json!("report");

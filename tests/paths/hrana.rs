@@ -24,6 +24,7 @@ fn done() -> Json {
     json!({ "cols": [], "rows": [], "affected_row_count": 0, "last_insert_rowid": null })
 }
 
+/// Builds a response with each step's result and error. A step that did not run has null in both lists.
 fn batch(results: Vec<Json>, errors: Vec<Json>) -> Json {
     json!({ "baton": null, "base_url": null, "results": [
         { "type": "ok", "response": { "type": "batch", "result": { "step_results": results, "step_errors": errors } } },
@@ -52,6 +53,7 @@ fn failed_with(step: usize, code: &str, message: &str) -> Json {
     batch(results, errors)
 }
 
+/// The response to a request that failed as a whole, without results for its steps.
 fn refused_whole(code: &str) -> Json {
     json!({ "baton": null, "base_url": null, "results": [
         { "type": "error", "error": { "message": "no", "code": code } } ]})
@@ -97,11 +99,13 @@ async fn only_reads_and_repeatable_writes_are_retried_after_a_lost_response() {
         ] {
             let script = CannedTransport::of(vec![lost.clone(), http(200, committed())]);
             assert!(run(&script, transaction).await.is_ok(), "{shown}");
+            // Each entry of `seen` is a request's base URL and body. A baton would continue an earlier stream.
             let seen = script.seen.borrow();
             assert!(seen.len() == 2 && seen[0] == seen[1], "the very same request: {shown}");
             assert_eq!(seen[1].1.get("baton"), None, "on a stream of its own");
         }
     }
+    // The client gives up after two retries.
     let script = CannedTransport::of(vec![Err(TransportError::Disconnected); 3]);
     let result = run(&script, Transaction::repeatable_write(one_statement())).await;
     assert_eq!((result, script.requests()), (Err(DatabaseError::Ambiguous), 3));
@@ -122,6 +126,7 @@ async fn a_refused_retry_leaves_the_first_attempt_ambiguous() {
 async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
     let (busy, refused) = (DatabaseError::Busy, DatabaseError::Refused { status: 200 });
     for (response, error, requests) in [
+        // A busy `BEGIN` or a 429 is retried four times.
         (http(200, failed_at(0, "SQLITE_BUSY")), busy.clone(), 5),
         // A replica wraps its primary's error in `PROXY_ERROR`.
         (
@@ -156,6 +161,7 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
 
 #[tokio::test]
 async fn a_failure_has_the_name_of_the_statement_that_failed() {
+    /// A guard labels a statement, so that the caller can tell which one failed.
     const NAME: Guard = Guard("a_name");
     for (step, code, error) in [
         (1, "SQLITE_CONSTRAINT", DatabaseError::Constraint { guard: Some(NAME) }),
@@ -204,7 +210,7 @@ async fn status_200_with_a_failed_or_malformed_body_is_an_error() {
             json!({ "results": [{ "type": "error", "error": { "message": "no" } }] }),
         ),
         (
-            "no batch in the answer",
+            "no batch in the response",
             json!({ "results": [{ "type": "ok", "response": { "type": "close" } }] }),
         ),
         ("no results", json!({ "results": [] })),

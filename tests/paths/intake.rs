@@ -1,5 +1,8 @@
 //! Tests of the intake, `POST /v1/intents`. Each "fact" (a business event, identified by the intent's key) gets one
 //! mail, however often the app repeats its request and however the database fails.
+//!
+//! An intent is an app's request for a mail. A known key with the same content is a duplicate. With other content it is
+//! a conflict (`key_known_with_other_meaning`), which is detected by a fingerprint: a keyed hash of the content.
 
 use std::time::Duration;
 
@@ -16,6 +19,7 @@ fn outcome(response: &Response) -> (u16, Option<&str>, Option<bool>) {
 #[tokio::test]
 async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
     let world = TestWorld::new().await;
+    // Each of these faults loses the database's response after the commit.
     let wires = [
         DatabaseFault::LoseResponse,
         DatabaseFault::GatewayAfterCommit,
@@ -28,7 +32,7 @@ async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
         assert_eq!(
             outcome(&first),
             (202, None, Some(false)),
-            "{wire:?}: its own row is no duplicate"
+            "{wire:?}: the retried transaction must not report its own mail as a duplicate"
         );
         let second = world.submit(APP, &fact).await;
         assert_eq!(outcome(&second), (202, None, Some(true)), "{wire:?}");
@@ -162,6 +166,7 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
     const K1: &str = "k1:MDEyMzQ1Njc4OWFiY2RlZg==";
     const K2: &str = "k2:YWJjZGVmMDEyMzQ1Njc4OQ==";
     let (both, old_first) = (format!("{K2},{K1}"), format!("{K1},{K2}"));
+    // Each row has the values of `KEY_SECRETS` in successive deployments. The first secret of a list hashes new mails.
     let orders: [&[&str]; 4] = [
         &[K1, &both, K2],
         &[K2, &both, K1, &both],
@@ -211,7 +216,7 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
     let notice: &[Case] = &[
         ("the same", |_| {}, DUPLICATE),
         (
-            "address in other letters",
+            "address in another case",
             |it| it["to"]["email"] = json!(" N0@EXAMPLE.com "),
             DUPLICATE,
         ),
@@ -304,17 +309,13 @@ async fn a_request_is_recorded_whole_or_not_at_all_and_has_one_mail_for_one_fact
     let errors = refused.body["errors"].as_array().unwrap().iter();
     let paths: Vec<&Json> = errors.map(|error| &error["path"]).collect();
     assert_eq!(paths, ["/intents/41", "/intents/99"]);
-    assert_eq!(world.broker.take().len(), 1, "none of the others");
+    assert_eq!(world.broker.take().len(), 1, "only the earlier mail is queued");
 
     let twice = [notice_with_key("n0"), notice_with_key("n1"), notice_with_key("n0")];
     let response = world.submit(APP, &twice).await;
     let shown = response.body["intents"].as_array().unwrap();
     let duplicates: Vec<&Json> = shown.iter().map(|one| &one["duplicate"]).collect();
-    assert_eq!(
-        duplicates,
-        [false, false, true],
-        "nothing was left of the request before"
-    );
+    assert_eq!(duplicates, [false, false, true], "the refused request recorded nothing");
     assert_eq!(shown[0]["id"], shown[2]["id"]);
     world.deliver().await;
     assert_eq!(world.mailer.accepted(), 2);

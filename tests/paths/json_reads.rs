@@ -54,6 +54,7 @@ impl<'a> Tokens<'a> {
     fn of(sql: &'a str) -> Self {
         let (mut tokens, mut rest) = (Vec::new(), sql.trim());
         while !rest.is_empty() {
+            // The token is a comment, an arrow, a string, a name, or else one character.
             let length = match rest.as_bytes() {
                 [b'-', b'-', ..] => rest.find('\n').unwrap_or(rest.len()),
                 [b'-', b'>', b'>', ..] => 3,
@@ -72,6 +73,7 @@ impl<'a> Tokens<'a> {
         Self(tokens)
     }
 
+    /// Returns the token at `at`, or an empty string beyond the end.
     fn get(&self, at: usize) -> &'a str {
         self.0.get(at).copied().unwrap_or_default()
     }
@@ -91,7 +93,7 @@ impl<'a> Tokens<'a> {
         self.seek(at + 1..self.0.len(), wanted)
     }
 
-    /// The arguments of the function that is named here.
+    /// Returns the token range of each argument of the function whose name is at position `name`.
     fn arguments(&self, name: usize) -> Option<Vec<Range<usize>>> {
         let (mut arguments, mut at) = (Vec::new(), name + 1);
         while self.get(at) != ")" {
@@ -116,10 +118,13 @@ impl<'a> Tokens<'a> {
                 };
                 return Some(vec![format!("{}/{member}", self.source(at - 2)?)]);
             }
+            // The first argument is the JSON. The others are all paths (1), or pairs of a path and a value (2).
             "json_array_length" | "json_each" | "json_extract" | "json_remove" | "json_type" => 1,
             "json_replace" | "json_set" => 2,
+            // These functions read no member by name.
             "json" | "json_array" | "json_group_array" | "json_group_object" | "json_object" | "json_patch"
             | "json_quote" | "json_valid" => return Some(Vec::new()),
+            // An unknown JSON function cannot be traced. Any other token reads nothing.
             other => return (!other.starts_with("json")).then(Vec::new),
         };
         let arguments = self.arguments(at)?;
@@ -133,6 +138,7 @@ impl<'a> Tokens<'a> {
     fn steps(&self, tokens: Range<usize>) -> Option<Path> {
         match &self.0[tokens] {
             [literal] if literal.starts_with('\'') || literal.parse::<usize>().is_ok() => {
+                // `$.a[1]` becomes `/a/1`. SQLite's `#-1`, the last element, becomes `*`.
                 let literal = literal.replace("#-1", "*");
                 let steps = literal
                     .split(['\'', '$', '.', '[', ']'])
@@ -150,14 +156,17 @@ impl<'a> Tokens<'a> {
     /// Returns the path of the JSON value of the expression whose last token is at `end`.
     fn source(&self, end: usize) -> Option<Path> {
         let mut start = end;
+        // Extend the expression back to its opening parenthesis, and to the function's name if there is one.
         if self.get(end) == ")" {
             start = self.seek((0..end).rev(), &["("])?;
             start -= usize::from(self.get(start - 1).starts_with(is_in_name));
         }
+        // In `x -> 'a'`, the path is that of `x` followed by `/a`.
         if self.get(start - 1).starts_with("->") {
             return Some(self.source(start - 2)? + &self.steps(start..end + 1)?);
         }
         let argument = |number: usize| self.source(self.arguments(start)?.get(number)?.end - 1);
+        // Only two functions pass JSON through: `json_replace`, and an `iif` whose branches have the same source.
         match self.get(start) {
             "json_replace" => argument(0),
             "iif" if argument(1) == argument(2) => argument(1),
@@ -181,6 +190,7 @@ impl<'a> Tokens<'a> {
         match self.get(table) {
             name if STORED.contains(&(name, column)) => Some(format!("{name}.{column}")),
             "json_each" if column == "value" => {
+                // `json_each(x, '$.a')` iterates over `x/a`, and `json_each(x)` over `x` itself.
                 let mut below_a_path = self.reads_at(table)?;
                 let list = below_a_path
                     .pop()
@@ -193,6 +203,7 @@ impl<'a> Tokens<'a> {
 
     /// The end of the expression from which a `json_each`, a subquery or a `WITH` table makes this column.
     fn column_of(&self, table: usize, column: &str) -> Option<usize> {
+        // Find the parenthesis that opens the subquery or the definition of the `WITH` table.
         let open = match self.get(table) {
             "json_each" if column == "value" => return Some(self.arguments(table)?[0].end - 1),
             "(" => table,
@@ -203,12 +214,15 @@ impl<'a> Tokens<'a> {
                     + 3
             }
         };
+        // Find the column in the select list, as `expression AS column` or by itself.
         let selected = open + 1..self.after(open, &["FROM", ")"])?;
         let at = self.seek(selected, &[column])?;
         let end = if self.get(at - 1) == "AS" { at - 2 } else { at };
         [",", "FROM"].contains(&self.get(at + 1)).then_some(end)
     }
 
+    /// Whether the token at `at` starts a table reference: after `FROM`, `JOIN`, `UPDATE` or a comma in a `FROM`
+    /// clause.
     fn is_table(&self, at: usize) -> bool {
         let clause = || self.seek((0..at).rev(), &["(", "SELECT", "FROM", "SET", "BY", "RETURNING"]);
         match self.get(at - 1) {
@@ -217,6 +231,7 @@ impl<'a> Tokens<'a> {
         }
     }
 
+    /// Returns the token after the table reference and an optional `AS`, which is its alias if it has one.
     fn alias(&self, table: usize) -> Option<&str> {
         let end = match self.get(table) {
             "json_each" => self.after(table + 1, &[")"])?,

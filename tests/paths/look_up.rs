@@ -1,5 +1,8 @@
 //! Tests of look-ups, which search Resend's list of sent mails for a mail whose outcome is `unknown`. An operator or
 //! the relay starts them. A match makes the mail `sent`; no other result changes its state.
+//!
+//! A mail is `unknown` if its response was lost and the provider has forgotten its idempotency key (after a day). The
+//! relay is the cron job, and a tick is one run of it. The fake provider numbers its message ids from `…0001`.
 
 use std::time::Duration;
 
@@ -35,7 +38,7 @@ fn page(id: &str, to: &str) -> Json {
         "created_at": "2026-01-01 00:00:00+00" }] })
 }
 
-/// Returns the provider's details of message `id`, tagged with Sealpost's mail id (`row`) and environment.
+/// Returns the provider's details of message `id`, tagged with Sealpost's mail id and environment.
 fn tagged(id: &str, row: &str, environment: &str) -> Json {
     json!({ "id": id, "tags": [{ "name": "sealpost_id", "value": row }, { "name": "sealpost_env", "value": environment }] })
 }
@@ -72,6 +75,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         body: Some(b"<html>".to_vec()),
     };
     let of_another = json!([{ "id": "m0" }]);
+    // Columns: a label, the provider's responses (the list, then a candidate's details), and the expected result.
     let cases: Vec<(&str, Vec<CallResult>, &str)> = vec![
         (
             "an empty list",
@@ -126,7 +130,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         ),
         ("no list", vec![garbled], "not_now"),
         ("a failure", vec![response(500, &json!(null))], "not_now"),
-        ("no answer", vec![CallResult::TimedOut], "not_now"),
+        ("no response", vec![CallResult::TimedOut], "not_now"),
         (
             "a rate limit",
             vec![response(429, &json!({ "name": "rate_limit_exceeded" }))],
@@ -154,7 +158,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
     assert_eq!(
         look_up(&world, row).await.body["result"],
         "sent",
-        "another time it works"
+        "the provider's real responses prove the mail sent"
     );
 }
 
@@ -171,6 +175,7 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
     assert_eq!(world.state(&id).await, conflict);
     assert_eq!(look_up(&world, &id).await.body["result"], "message_id_conflict");
     assert_eq!(world.state(&id).await, conflict);
+    // The send and the look-up have each logged the conflict.
     assert_eq!(world.logs.count("message_id_conflict"), 2);
 }
 
@@ -186,6 +191,7 @@ async fn a_look_up_starts_paging_at_a_mail_that_was_sent_later() {
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&id]).await;
     assert_eq!(look_up(&world, &id).await.body["result"], "sent");
+    // The list is newest first, so the first call uses the later mail's message id as its cursor.
     let first = world.mailer.looked_up.borrow()[0].1.clone();
     assert!(first.contains("00000000-0000-4000-8000-000000000002"), "{first}");
 }
@@ -199,6 +205,7 @@ fn look_up_settings(rate_limit: &str) -> [(&str, &str); 2] {
 async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_attempts() {
     let world = TestWorld::with(config_with(&look_up_settings("0"))).await;
     let ids = world.notices(2).await;
+    // Both mails become unknown, but the provider has accepted only the second.
     world
         .mailer
         .rule(&json!({ "kind": "service_unavailable", "match": { "to": "n0@" } }));
@@ -208,6 +215,7 @@ async fn the_relay_looks_up_one_mail_per_tick_with_backoff_and_stops_after_ten_a
     world.deliver().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
+    // Each tick looks up one of them.
     world.tick().await;
     world.tick().await;
     assert_eq!(world.statuses(&ids).await, ["unknown", "sent"]);
@@ -244,7 +252,12 @@ async fn look_ups_keep_to_the_rate_limit_and_to_the_requests_of_an_invocation() 
         .iter()
         .map(|(at, _)| at - began.get())
         .collect();
-    assert_eq!(times, [7_000, 8_020], "each at its own place in the pace");
+    assert_eq!(
+        times,
+        [7_000, 8_020],
+        "the list and the details each wait for the rate limit"
+    );
+    // Columns: the subrequest budget, and the number of unknown mails.
     for (budget, count) in [("12", 2), ("9", 1)] {
         let mut settings = look_up_settings("0").to_vec();
         settings.push(("SUBREQUEST_BUDGET", budget));

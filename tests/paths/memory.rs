@@ -2,6 +2,9 @@
 //!
 //! A large upload reserves a share of the memory, and waits if none is free. An upload that stalls loses its share, so
 //! that one app cannot block another for long.
+//!
+//! `world.upload(delay, upload)` starts a request after the delay, and returns its response and duration. An `Upload`
+//! delivers `start` bytes at once, and then `per_second` bytes each second.
 
 use std::time::Duration;
 
@@ -64,6 +67,7 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
         ..stalled_file()
     };
     let of_text = stalled(with_html("shop", LARGE), None);
+    // Each pair is a slow upload, and one that needs its share. The slow one is refused after 2 s.
     let cases = [
         (stalled_file(), chunked(with_file("blog", LARGE))),
         (trickling, chunked(with_file("shop", LARGE))),
@@ -76,9 +80,11 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
         assert_eq!((refusal(&lost), after, won.status), (TOO_SLOW, 2 * SECOND, 200));
         assert!(lost.headers.contains(&("retry-after", "5".to_owned())) && waited <= 2 * SECOND);
     }
+    // Without a competitor, it is tolerated for 10 s.
     let (alone, after) = world.upload(NOW, &stalled_file()).await;
     assert_eq!((refusal(&alone), after), (TOO_SLOW, 10 * SECOND));
 
+    // The four competitors were recorded, and three of them have a file.
     let files = world.files().keys().len();
     assert_eq!((world.count("pending").await, files), (4, 3));
     let memory = json!({ "reservedBytes": 0, "waiting": 0, "stalledUploads": 5 });
@@ -103,6 +109,7 @@ async fn many_stalled_uploads_that_are_repeated_at_once_cost_another_app_one_tur
             assert!(response.status == 200 && waited <= 5 * SECOND, "{waited:?}");
         }
     };
+    // The stalled uploads repeat for ever, so stop when the other app is done.
     select(Box::pin(stalls), Box::pin(victims)).await;
     assert_eq!(world.count("pending").await, 3);
 }
@@ -136,6 +143,7 @@ async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
     // The platform ends an invocation without running its destructors.
     std::mem::forget(ended);
     world.clock.forget_sleepers();
+    // A share that is not renewed expires within five seconds.
     let (response, waited) = world.upload(NOW, &chunked(with_file("blog", LARGE))).await;
     assert!(
         response.status == 200 && (4..=5).contains(&waited.as_secs()),
@@ -146,6 +154,7 @@ async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
 #[tokio::test]
 async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it() {
     let world = world().await;
+    // The shop reserves all memory for files. `holding` below keeps renewing that reservation.
     let holder = world.memory.as_ref().unwrap().holder("shop");
     assert!(holder.ask(Budget::Files, usize::MAX, world.clock.now()));
     let is_short = async || {
@@ -161,6 +170,7 @@ async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it
     let both = join(world.upload(NOW, &victim), looks);
     let ((response, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
     assert_eq!((refusal(&response), waited), ((503, "worker_busy"), 60 * SECOND));
+    // The shortage stays reported for a minute after the refusal.
     assert!(is_short().await);
     world.clock.advance(61 * SECOND);
     assert!(!is_short().await);
@@ -170,6 +180,7 @@ async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it
 async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
     let world = world().await;
     let mut both = email("shop");
+    // This name sorts before `attachments`, so the body starts with a long text and has its file afterwards.
     both["Html first"] = json!("a".repeat(LARGE));
     both["attachments"] = json!([file("a.pdf", LARGE)]);
     let slow = [
@@ -231,6 +242,7 @@ async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
     let world = world().await;
     let with_files = id_of(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
     world.files().get_latency.set(5 * SECOND);
+    // Reading files may delay the other mails by a second at first. That limit doubles each time, to 8 s in the fourth.
     for _ in 0..4 {
         let plain = id_of(&world.upload(NOW, &with_html("blog", 10)).await.0);
         world.deliver_ids(&[&with_files, &plain]).await;

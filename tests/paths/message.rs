@@ -7,6 +7,7 @@ use sealpost_testkit::{
     post_provider_event, refusal, report, world_with_sent_mail,
 };
 
+/// Returns the mail as an operator sees it, with its content and timeline.
 pub async fn message(world: &TestWorld, id: &str) -> Json {
     ok(operator_post(world, &format!("/v1/intents/{id}/message"), &json!({})).await)
 }
@@ -22,7 +23,7 @@ pub fn with_link() -> Json {
     })
 }
 
-/// Records a bulk mail and lets it go out.
+/// Records a mail, runs the cron job and the queue's consumer, and asserts that it was sent. Returns its id.
 pub async fn send(world: &TestWorld, intent: Json) -> String {
     let id = world.record(&[intent]).await.remove(0);
     world.tick().await;
@@ -46,6 +47,7 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
     let id = world.record(&[intent]).await.remove(0);
     let path = format!("/v1/intents/{id}/message");
     assert_eq!(world.post(&path, APP, &json!({})).await.status, 401);
+    // Count the database round trips of this one request.
     world.transport.take_requests();
     let mail = message(&world, &id).await;
     assert_eq!(world.transport.take_requests(), 1);
@@ -96,6 +98,7 @@ async fn a_template_is_rendered_as_it_was_sent_but_for_its_secrets_and_says_if_i
         .body;
     assert_eq!(listed["items"][0]["subject"], subject);
 
+    // Pretend that the template has changed since the mail was sent, and then that it was removed.
     world.sql("UPDATE outbox SET template_version = 'older'", vec![]).await;
     let changed = message(&world, &id).await;
     assert_eq!(
@@ -114,6 +117,7 @@ async fn a_template_is_rendered_as_it_was_sent_but_for_its_secrets_and_says_if_i
 #[tokio::test]
 async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order() {
     let world = TestWorld::with(crate::webhook::config()).await;
+    // Start the webhook before the mail exists.
     world.run_webhook().await;
     let mut intent = notice_with_key("news");
     intent["family"] = json!("announcement");
@@ -128,6 +132,7 @@ async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order(
     world.clock.advance(SECOND);
     post_provider_event(&world, "e2", &message_id, "email.opened", json!({})).await;
     world.clock.advance(SECOND);
+    // The recipient clicks the unsubscribe link.
     click(&world, &id).await;
     let history = operator_get(&world, &format!("/v1/intents/{id}/timeline")).await.body;
     assert_eq!(
@@ -150,6 +155,7 @@ async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order(
         (&mail["timeline"], &mail["state"]),
         (&history["timeline"], &json!("delivered"))
     );
+    // That link works without signing in, so operators must not see it.
     assert!(world.mailer.messages()[0].to_string().contains("/v1/unsubscribe/"));
     assert!(!mail.to_string().contains("/v1/unsubscribe/"));
 }
@@ -158,6 +164,7 @@ async fn the_timeline_lists_attempts_provider_events_and_webhook_posts_in_order(
 async fn after_the_retention_the_content_is_gone_but_the_timeline_remains() {
     let (world, id, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "e1", &message_id, "email.delivered", json!({})).await;
+    // The retention is seven days.
     world.clock.advance(8 * 86_400 * SECOND);
     world.tick().await;
     let mail = message(&world, &id).await;

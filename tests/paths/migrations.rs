@@ -48,7 +48,7 @@ fn statements(script: &str) -> Vec<String> {
             list.push(std::mem::take(&mut current));
         }
     }
-    assert!(current.trim().is_empty(), "a rest without an end: {current}");
+    assert!(current.trim().is_empty(), "an unterminated statement: {current}");
     list
 }
 
@@ -62,6 +62,7 @@ async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converg
         let earlier = migrate(&database, &MIGRATIONS[..at], clock.now()).await;
         earlier.expect("what came before");
         let before = (schema(&database).await, recorded(&database).await);
+        // Insert a failing statement near the start, in the middle, and at the end.
         for after in [1, list.len() / 2, list.len()] {
             let (done, rest) = list.split_at(after);
             let script = format!("{}SELECT broken FROM nowhere;\n{}", done.concat(), rest.concat()).leak();
@@ -92,12 +93,14 @@ async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs
         DatabaseFault::RespondWith(200, busy.to_owned()),
     ] {
         let (database, transport, clock) = empty().await;
+        // The fault hits the first script, which the database protocol calls a `sequence`.
         transport.next_with("\"sequence\"", wire);
         migrate(&database, MIGRATIONS, clock.now()).await.expect("applied");
         assert_eq!(recorded(&database).await, MIGRATIONS.len());
         let again = migrate(&database, MIGRATIONS, clock.now()).await.expect("again");
         assert_eq!(again.applied.len(), 0);
     }
+    // Two clients migrate the same database concurrently.
     let (one, transport, clock) = empty().await;
     let other = Hrana::new(transport, clock.clone());
     let (first, second) = tokio::join!(
@@ -106,6 +109,7 @@ async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs
     );
     let applied = first.expect("one runner").applied.len() + second.expect("the other runner").applied.len();
     assert_eq!((applied, recorded(&one).await), (MIGRATIONS.len(), MIGRATIONS.len()));
+    // A migration whose script differs from the applied one is refused.
     let other_history = Migration {
         script: "CREATE TABLE other (a);",
         ..MIGRATIONS[0]
@@ -149,6 +153,7 @@ async fn the_documented_schema_is_up_to_date() {
 
 #[tokio::test]
 async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_nothing() {
+    // `serves_from` is the oldest Worker schema version that a migration still supports.
     for (why, sql) in [
         (
             "older than the program",
@@ -176,6 +181,7 @@ async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_n
             health.status == 503 && health.body["troubles"].to_string().contains("schema_mismatch"),
             "{why}"
         );
+        // Neither queue's consumer may drop a message, whether it is valid, for no mail, or unreadable.
         let batch = [envelope(&id), envelope("ntc_nobody123"), "what?".to_owned()];
         for decisions in [world.deliver_bodies(&batch).await, world.deliver_dead(&batch).await] {
             assert!(!decisions.contains(&AckOrRetry::Acknowledge), "{why}: {decisions:?}");

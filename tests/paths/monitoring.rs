@@ -1,5 +1,8 @@
 //! Tests of alarms, which are logged and posted to `ALARM_URL`, and of the daily reconciliation, which detects lost
 //! rows.
+//!
+//! A tick is one run of the cron job, which raises and clears alarms. Several tests cause an alarm with an `unknown`
+//! mail: one that may or may not have gone out. `world.logs.refuses` makes `ALARM_URL` reject posts.
 
 use std::time::Duration;
 
@@ -36,8 +39,8 @@ async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_c
     world.logs.refuses.set(true);
     assert_eq!(tick_after(MINUTE).await, (1, 1));
     world.logs.refuses.set(false);
-    assert_eq!(tick_after(HOUR).await, (1, 2), "it was refused");
-    assert_eq!(tick_after(HOUR).await, (1, 2), "it was taken");
+    assert_eq!(tick_after(HOUR).await, (1, 2), "the refused post is repeated");
+    assert_eq!(tick_after(HOUR).await, (1, 2), "an accepted post is not repeated");
     assert_eq!(tick_after(DAY).await, (2, 3), "once more a day later");
     assert_eq!(alarms(&world).await, ["outcomes_unknown"]);
     assert!(!format!("{:?}", world.logs.posted_alarms.borrow()).contains("example.com"));
@@ -56,6 +59,8 @@ async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_c
 async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     let mut world = TestWorld::new().await;
     unknown_mail(&world).await;
+    // Returns when the alarm was reported, whether its post failed (`unheard`), whether the overview shows that
+    // failure, and the problems in `/health`.
     let after_a_tick = async |world: &TestWorld| {
         world.clock.advance(MINUTE);
         world.tick().await;
@@ -69,7 +74,7 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     assert_eq!(
         after_a_tick(&world).await,
         reported(&world),
-        "without an address, the log is told"
+        "without ALARM_URL, logging the alarm counts as reporting it"
     );
     world.config = config_with(&[("ALARM_URL", "https://pager.example/hook")]);
     world.logs.refuses.set(true);
@@ -83,6 +88,7 @@ async fn an_alarm_that_could_not_be_posted_is_reported_until_a_post_succeeds() {
     assert_eq!(overview.matches("An alarm has reached nobody").count(), 1);
     world.logs.refuses.set(false);
     assert_eq!(after_a_tick(&world).await, reported(&world));
+    // The alarm was logged once, and posted three times.
     assert_eq!(
         (
             world.logs.count("alarm_raised"),
@@ -183,7 +189,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
     world.notices(1).await;
     world.clock.advance(MINUTE);
     world.tick().await;
-    assert_eq!(world.logs.count("alarm_raised"), 0, "it may pass");
+    assert_eq!(world.logs.count("alarm_raised"), 0, "one refusal may be temporary");
     world.clock.advance(HOUR);
     world.tick().await;
     assert_eq!(alarms(&world).await, ["queue_refuses", "rows_late"]);
@@ -210,10 +216,12 @@ async fn an_expired_mail_raises_an_alarm_only_after_a_failed_attempt() {
     for (code, text) in [(554, "5.7.1 not today"), (451, "service failure")] {
         let mut world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
         world.config.policy = policy_with(|family| family.expires_after_s = Some(600));
+        // The first mail expires before any attempt.
         world.record(&[notice_with_key("untried")]).await;
         world.clock.advance(HOUR);
         world.run_for(2 * MINUTE, MINUTE).await;
         assert_eq!((world.count("expired").await, alarms(&world).await.len()), (1, 0));
+        // The SMTP server refuses every attempt of the second mail.
         let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": text }, "refused": [] });
         world
             .mailer
@@ -238,6 +246,7 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
     world.deliver().await;
     post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
     world.clock.advance(3 * HOUR);
+    // Makes this many rows vanish, lets a day pass, and returns whether the alarm about missing rows is raised.
     let lost = async |mails: i64| {
         world.lose_mails(mails).await;
         world.clock.advance(DAY);
@@ -248,6 +257,7 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
     };
     assert!(!lost(0).await);
     let day = items(&world, "/v1/reconciliation").await.remove(0);
+    // `notHeardOf` counts sent mails without any provider event.
     let reported = ["missing", "sent", "notHeardOf"].map(|name| day[name].as_i64());
     assert_eq!(
         (day["day"].as_str(), reported),
@@ -265,5 +275,5 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
         1
     );
     assert!(!lost(0).await);
-    assert!(lost(1).await, "another one");
+    assert!(lost(1).await, "a further loss raises the alarm again");
 }

@@ -2,6 +2,8 @@
 //!
 //! Sending again creates a new row: a "resend" of an `unknown` mail, or a "copy" of any other. The app has only the
 //! original id, so every endpoint and event must report the combined state under that id.
+//!
+//! A mail is `unknown` if the provider may have accepted it. A later provider event "proves" that it was sent.
 
 use serde_json::{Value as Json, json};
 
@@ -47,6 +49,7 @@ async fn an_unknown_mail_is_sent_once_its_resend_is() {
     run_to_the_end(&world).await;
     assert_eq!(agreed_status(&world, &id).await, "sent");
     assert_eq!(world.intent(&id).await["stateOf"], resend);
+    // An event about the original arrives too. It must not cause a second `email.sent`.
     post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(
         event_types(&world, &id).await,
@@ -95,6 +98,7 @@ async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
     for is_by_app in [true, false] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
+        // A purge cancels all waiting mails.
         ok(operator_post(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
         again(&world, &id, json!({})).await;
         assert_eq!(agreed_status(&world, &id).await, "enqueued");
@@ -127,5 +131,6 @@ async fn a_copy_to_a_corrected_address_reports_under_the_original_id_and_both_ar
         &json!({ "address": "right@example.com" }),
     )
     .await;
+    // Erasing the corrected address removes the content (`letters`) of both mails.
     assert_eq!(forgotten.body["removed"]["letters"], 2);
 }

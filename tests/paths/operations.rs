@@ -1,5 +1,7 @@
 //! Tests of operators' actions such as purge, pause and try-now. A dry run changes nothing, an operation with an
 //! `orderId` (its idempotency key) runs once, and a purge spares mails that the provider may have accepted.
+//!
+//! A purge cancels waiting mails in bulk, and try-now ends their retry delay. A family is a kind of mail.
 
 use std::time::Duration;
 
@@ -20,16 +22,19 @@ fn in_an_hour(world: &TestWorld) -> String {
 async fn a_dry_run_changes_nothing() {
     // First create something for each operation to act on.
     let mut world = TestWorld::new().await;
+    // A mail whose response was lost becomes `unknown` after a day.
     let unknown = world.record(&[notice_with_key("unknown")]).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     world.clock.advance(25 * HOUR);
     world.deliver_ids(&[&unknown]).await;
+    // A vanished row appears in that day's reconciliation report.
     world.lose_mails(1).await;
     world.clock.advance(27 * HOUR);
     world.tick().await;
     let day = operator_get(&world, "/v1/reconciliation").await.body["items"][0]["day"].clone();
     let day = day.as_str().expect("a day that is over");
+    // An unsendable mail, a waiting one, and an unreadable queue message, which goes to the quarantine (`/v1/parking`).
     let dead = pipeline_dead_letters(&mut world, 1).await.remove(0);
     let waits = world.record(&[notice_with_key("waits")]).await.remove(0);
     world.broker.take();
@@ -190,6 +195,7 @@ async fn try_now_skips_the_backoff_after_an_outage() {
         [response["woken"].as_i64(), response["remaining"].as_i64()]
     };
     assert_eq!(try_now(&json!({ "family": "campaign" })).await, [Some(0), Some(0)]);
+    // The scheduled mail is never woken, so this call and the next wake one failing mail each.
     assert_eq!(try_now(&json!({ "ids": [ids[0], late] })).await, [Some(1), Some(0)]);
     assert_eq!(try_now(&json!({})).await, [Some(1), Some(0)]);
     world.tick().await;
@@ -221,9 +227,11 @@ async fn mails_are_listed_by_family_and_time_and_purged_from_a_time_on() {
         listed("family=notice".to_owned()).await,
         [ids[2].clone(), ids[1].clone(), ids[0].clone()]
     );
+    // The mails were sent 180, 120 and 60 minutes ago.
     let second = format!("settledFrom={}&settledUntil={}", minutes_ago(130), minutes_ago(110));
     assert_eq!(listed(second).await, ids[1..2]);
     assert_eq!(listed("family=campaign".to_owned()).await, Vec::<String>::new());
+    // The default list has waiting mails, which cannot be filtered by the time at which they finished.
     let waiting = operator_get(&world, "/v1/mails?settledFrom=2026-01-01T00:00:00Z").await;
     assert_eq!(refusal(&waiting), (422, "query_invalid"));
 
@@ -252,6 +260,7 @@ async fn a_purge_cancels_waiting_mails_but_none_that_may_have_gone_out() {
     let purged = operator_post(&world, PURGE, &json!({ "scope": "all", "note": "over" }))
         .await
         .body;
+    // The mail whose response was lost is skipped (`passedOver`).
     let counts = ["purged", "remaining", "passedOver"].map(|name| purged[name].as_i64());
     assert_eq!(counts, [Some(1), Some(0), Some(1)], "{purged}");
     for (id, status) in [

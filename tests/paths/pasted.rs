@@ -91,6 +91,7 @@ async fn record(world: &TestWorld, key: &str, to: &str, subject: &str) -> String
     world.record(&[intent]).await.remove(0)
 }
 
+/// Overwrites the normalised text in which the search looks for this mail.
 async fn store_text(world: &TestWorld, id: &str, text: &str) {
     let update = "UPDATE outbox SET search_text = ?1 WHERE id = ?2";
     world
@@ -118,6 +119,7 @@ async fn what_people_paste_finds_its_mail_also_if_an_earlier_release_stored_it()
             }
         }
     }
+    // These resemble the queries above, but have a part that must not be ignored, so they find nothing.
     for q in [
         "ada@example.com faktura",
         "Rachunek: Your order",
@@ -147,6 +149,8 @@ async fn a_subject_that_has_an_address_finds_its_mail() {
 #[tokio::test]
 async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     let mut world = TestWorld::new().await;
+    // Four mails contain the code 481516. Two are recorded before notices become `sensitive` (hidden from operators),
+    // one afterwards, and one has the code in a secret link.
     let mut ids = Vec::new();
     for key in ["otp-481516", "old"] {
         ids.push(record(&world, key, "ada@example.com", "Code 481516").await);
@@ -169,6 +173,7 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             "a https://example.com/48\u{200b}1516",
         ] {
             let mut responses = Vec::new();
+            // Compare the response and the number of database requests for the right guess and a wrong one.
             for q in [guess.to_owned(), guess.replace("48", "49")] {
                 // Restore search texts that still contain the code, because a search removes it from them.
                 store_text(&world, &ids[0], "\u{1f}ada@example.com code 481516").await;
@@ -188,6 +193,7 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             .await
             .is_empty()
     );
+    // Once notices are not sensitive any more, all three are found by the code.
     world.config.policy = open;
     assert_eq!(found(&world, "code 481516").await.len(), 3);
 }
@@ -196,8 +202,10 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
 async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_the_first_page() {
     let world = TestWorld::new().await;
     let mut ids = Vec::new();
+    // "nada@" contains "ada@", so it is a partial match.
     for (at, to) in ["ada", "nada", "ada", "ada", "nada", "ada"].iter().enumerate() {
         if at == 4 {
+            // Leave a gap in the sequence numbers that is wider than one page searches.
             world.lose_mails(250_000).await;
         }
         ids.push(record(&world, &format!("k{at}"), &format!("{to}@example.com"), "About k0").await);
@@ -207,7 +215,7 @@ async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_
     let page = browser.submit("Search", &[("q", "#k0")]).await;
     assert!(
         page.contains(&ids[0]) && page.contains(&ids[5]),
-        "a key hides no subject"
+        "an exact match of a key must not hide matches in subjects"
     );
     ids.sort();
     for limit in 1..=7 {
@@ -236,12 +244,14 @@ async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_
 async fn both_searches_and_their_pages_filter_by_app() {
     let world = TestWorld::with(config_with(&[("PRODUCER_TOKENS", &tokens_of(&["shop", "blog"]))])).await;
     for token in ["Bearer shop", "Bearer blog"] {
+        // The app's name, without "Bearer ", serves as the key.
         let intents = json!({ "intents": [notice_to(&token[7..], "ada@example.com")] });
         assert_eq!(world.post("/v1/intents", token, &intents).await.status, 202);
     }
     for (verb, q) in [("search", ""), ("search", "ada@example.com"), ("find", "ada")] {
         let path = format!("/v1/mails/{verb}");
         let page = ok(operator_post(&world, &path, &json!({ "q": q, "app": "shop" })).await);
+        // Only the first mail, the shop's, is listed.
         assert_eq!(json!([page["items"][0]["seq"], page["items"][1]]), json!([1, null]));
         let mistyped = operator_post(&world, &path, &json!({ "q": q, "app": "shpo" })).await;
         assert_eq!(refusal(&mistyped), (422, "query_invalid"));

@@ -1,5 +1,9 @@
 //! Tests of the family setting `pause_on_bounces`. The relay pauses a family whose mails cause too many bounces or
 //! complaints, and the pause lasts until an operator lifts it.
+//!
+//! A family is a kind of mail, and the relay is the cron job (one run is a tick). The limits are 3% bounces and 0.06%
+//! complaints among at least 50 mails. At least 5 people must have bounced in a week, 10 in two days or 20 in an hour;
+//! for complaints, the week's minimum is 3.
 
 use std::time::Duration;
 
@@ -100,6 +104,8 @@ async fn one_person_cannot_pause_a_family() {
 #[tokio::test]
 async fn a_good_day_does_not_hide_a_bad_hour_around_midnight() {
     let world = TestWorld::with(guarded()).await;
+    // Send 700 good mails at 22:00, and 25 each at 23:45 and 00:15. Only the last hour's rate is too high, and it
+    // counts from the 20th bounce.
     let to_midnight = (-world.clock.now().get()).rem_euclid(86_400_000).unsigned_abs();
     world.clock.advance(Duration::from_millis(to_midnight) + 22 * HOUR);
     send(&world, 700).await;
@@ -116,6 +122,7 @@ async fn a_good_day_does_not_hide_a_bad_hour_around_midnight() {
 #[tokio::test]
 async fn only_the_own_mails_of_a_family_with_the_setting_count() {
     let (mut world, _) = bouncing().await;
+    // Notices bounce but lack the setting. Reports have it, but five mails are too few.
     world.config.policy = policy_with(|family| family.pause_on_bounces = family.name != "notice");
     for number in 0..5 {
         let mut mail = report(&format!("w{number}"), json!(null));
@@ -125,6 +132,7 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
     }
     report_bounces(&world, &message_ids(&world)[50..55], "Permanent").await;
     assert_eq!(pauses(&world).await, "");
+    // Without the setting, a tick does not even run the statements that pause a family.
     world.config = config_with(&[]);
     world.transport.take_requests();
     world.tick().await;
@@ -134,6 +142,7 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
 #[tokio::test]
 async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifted() {
     let (mut world, _) = bouncing().await;
+    // Lose the response to the transaction that creates the pause, whose SQL contains this word.
     world.transport.next_with("suspects", DatabaseFault::LoseResponse);
     assert_eq!(pauses(&world).await, "notice bounces_high");
     let mut code = notice_with_key("code");
@@ -156,12 +165,14 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
             "{text}"
         );
     }
+    // The pause outlasts a lift for all mail (`*`), a shorter pause, and the removal of the setting.
     let lifted = operator_post(&world, "/v1/pauses/*/lift", &json!({})).await;
     assert_eq!(refusal(&lifted), (404, "no_such_pause"));
     world.pause("notice", HOUR).await;
     world.config = config_with(&[]);
     world.run_for(200 * DAY, 50 * DAY).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "expired", "sent"]);
+    // The lift wakes one mail, and leaves none waiting.
     assert_eq!(world.lift("notice").await, (1, 0));
     world.run_for(10 * SECOND, SECOND).await;
     assert_eq!(world.state(&ids[0]).await, state("sent", "accepted"));
@@ -199,6 +210,7 @@ async fn an_operators_pause_remains_after_the_bounce_pause_is_lifted() {
 async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_alarm() {
     let world = TestWorld::with(guarded()).await;
     let sent = send(&world, 50).await;
+    // Insert an older pause for which a test mail (a probe) is in flight.
     let probed = "INSERT INTO pauses (scope, reason, until, probe_token, created_at)
       VALUES ('notice', 'domain_not_verified', ?1, 'clm', 1)";
     world.sql(probed, vec![world.clock.now().plus(HOUR).get().into()]).await;

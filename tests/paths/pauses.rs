@@ -1,6 +1,9 @@
 //! Tests of pauses, which stop a family or all mail on an operator's request or after a provider error.
 //!
 //! When a pause runs out or an operator lifts it, one mail (the probe) is sent first. The others wait for its result.
+//!
+//! A family is a kind of mail, and the scope `*` means all mail. A listed pause is `in_force`, `probing`, or `behind`
+//! another pause of the same scope, which it replaces when that one is lifted.
 
 use std::time::Duration;
 
@@ -52,6 +55,7 @@ async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift()
     );
     assert_eq!(lift(&world).await["woken"], 5);
     world.tick().await;
+    // Hold back the response to the probe, the sixth call, while another consumer receives all five notices.
     world.mailer.hold_next.set(true);
     let another_worker = async {
         while world.mailer.calls() < 6 {
@@ -60,11 +64,7 @@ async fn a_pause_holds_only_its_family_and_one_probe_goes_first_after_the_lift()
         let batch: Vec<&str> = ids.iter().map(String::as_str).collect();
         world.deliver_ids(&batch).await;
         assert_eq!(pauses(&world).await, ["wrong_content probing"]);
-        assert_eq!(
-            world.mailer.calls(),
-            6,
-            "the others wait for the answer to the first one"
-        );
+        assert_eq!(world.mailer.calls(), 6, "the others wait for the probe's response");
         world.mailer.release_held.set(true);
     };
     tokio::join!(world.deliver_due(), another_worker);
@@ -190,6 +190,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
         requests.extend(world.transport.bodies());
     }
     assert_eq!(pauses(&world).await, Vec::<String>::new());
+    // Run the requests that created the pause and started its probe once more.
     for late in ["INSERT INTO pauses ", "UPDATE pauses SET probe_token = :token"] {
         let request = requests.iter().find(|request| request.contains(late)).expect(late);
         world.transport.arrives_late(request);
@@ -281,7 +282,7 @@ async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_
     assert_eq!(pauses(&world).await, Vec::<String>::new());
     assert!(
         world.count("sent").await >= 25,
-        "all but those that wait for their own next try"
+        "all but the five failed probes, which wait for their own retry"
     );
 }
 
@@ -324,10 +325,11 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
         );
         assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
         if lifts {
+            // The lift wakes the three other mails, and leaves none waiting.
             assert_eq!(world.lift("*").await, (3, 0));
         } else {
             world.run_without_ticks(10 * SECOND).await;
-            assert_eq!(world.mailer.calls(), before + 1, "its answer may still come");
+            assert_eq!(world.mailer.calls(), before + 1, "the probe's response may still come");
         }
         let left = if lifts { 2 } else { 6 };
         world.run_without_ticks(left * SECOND).await;
@@ -342,6 +344,7 @@ async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
     let before = world.mailer.calls();
     world.mailer.fault("invalid_key", 1);
     world.lift("*").await;
+    // The operator lifts again while the failing probe's response is held back.
     world.mailer.hold_next.set(true);
     let operator = async {
         while world.mailer.calls() == before {
@@ -393,6 +396,8 @@ async fn a_lift_through_the_dashboard_or_mcp_also_queues_the_mails() {
         format!("{name}={}", rest.split('"').next().expect("its value"))
     };
     let path = "/dashboard/lift_pause";
+    // `formWord` is the CSRF token. The first post shows a preview, and the second confirms it. MCP does the same
+    // below.
     let form = format!(
         "scope=*&{}",
         field(&dashboard(&world, &cookie, path, None).await, "formWord")

@@ -4,6 +4,9 @@
 //! may scan a table that grows, and each JSON member that SQL reads must really have been sent or stored. If you add a
 //! statement, extend the tour to run it. A second test checks that the rows read do not grow with the number of stored
 //! mails.
+//!
+//! Most steps of the tour assert nothing: they only cause statements to be sent. A tick is one run of the cron job, a
+//! family is a kind of mail, and the letterbox is a table into which apps write mail requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -58,7 +61,7 @@ struct Tour {
     world: TestWorld,
     /// Each statement that was sent, with its number of parameters.
     seen: BTreeMap<String, usize>,
-    /// By statement: the texts of its parameters.
+    /// For each statement, the text values that each of its named parameters has had.
     sent: BTreeMap<String, Texts>,
     /// The texts that the columns of [`STORED`] have held.
     stored: Texts,
@@ -110,6 +113,7 @@ impl Tour {
         for row in self.world.sql(schema, vec![]).await {
             names.insert(text(&row[0]), text(&row[1]));
         }
+        // The deploy command has one statement with a JSON read too, in a template literal.
         let mut of_deploy = include_str!("../../npm/deploy/database.ts").split('`');
         names.insert(
             of_deploy.find(|sql| sql.contains("->>")).unwrap().into(),
@@ -120,6 +124,7 @@ impl Tour {
         for (sql, name) in &names {
             let paths = reads(&sql.replace(COMPRESSED, "''"));
             for path in paths.unwrap_or_else(|read| panic!("{name}: json_reads.rs cannot trace `{read}`")) {
+                // The first step is a stored column or one of this statement's parameters.
                 let steps = Vec::from_iter(path.split('/'));
                 let texts = self.stored.get(steps[0]).or_else(|| self.sent.get(sql)?.get(steps[0]));
                 let mut values = texts.into_iter().flatten().filter_map(|text| text.parse().ok());
@@ -172,6 +177,7 @@ impl Tour {
 
     /// Covers Resend's API, several recipients, an isolated app, and a file store with more than one page.
     async fn whole_messages(&mut self) {
+        // A limit of nine mails for each recipient stops nothing, but makes the statements that count them run.
         self.world.config.policy = crate::recipient_limit::limited(9).policy;
         let mut mail = crate::emails::email("ada");
         mail["cc"] = json!("eve@example.com");
@@ -203,6 +209,7 @@ impl Tour {
             .await;
         self.post_as_app("/v1/flows/invitations", crate::deployments::invitation(0), 202)
             .await;
+        // Repeat the invitation without isolation, and then reuse a batch's key for other mails.
         self.world.config = config_with(&[]);
         self.post_as_app("/v1/flows/invitations", crate::deployments::invitation(0), 202)
             .await;
@@ -332,6 +339,7 @@ impl Tour {
         self.world.mailer.fault("invalid_key", 1);
         self.world.deliver().await;
         self.collect_statements().await;
+        // After the pause, the first round sends one mail as a test, and the second sends the rest.
         self.world.clock.advance(Duration::from_secs(3_600));
         for _ in 0..2 {
             self.tick_and_deliver().await;
@@ -345,6 +353,7 @@ impl Tour {
         self.world.deliver_bodies(&strange).await;
         self.collect_statements().await;
         self.world.get(&format!("/v1/intents/{}", ids[0]), APP).await;
+        // The recipient unsubscribes, and is subscribed again.
         click(&self.world, &ids[0]).await;
         self.post_as_app(
             "/v1/resubscribe",
@@ -366,6 +375,7 @@ impl Tour {
         self.world.deliver().await;
         self.advance_to(12);
         self.tick_and_deliver().await;
+        // Make a campaign mail due at night, so that the consumer has to defer it.
         self.advance_to(22);
         let asleep = bulk(&self.world, "campaign", "night", 1).await.remove(0);
         let due = "UPDATE outbox SET not_before = NULL WHERE id = ?1";
@@ -379,6 +389,7 @@ impl Tour {
             .await;
     }
 
+    /// Covers the letterbox, and the ready-made endpoints for forms, applications, renewal notices and invitations.
     async fn flows(&mut self) {
         for id in ["letter-a", "letter-b"] {
             self.world.put_in_letterbox(id, &notice_with_key(id).to_string()).await;
@@ -436,6 +447,7 @@ impl Tour {
         self.operator_post("/v1/parking/box-letter-bad/replay", json!({})).await;
     }
 
+    /// Covers a replay (a resubmission of many mails), its dry run, and recording mails that another system has sent.
     async fn replays(&mut self) {
         let mut named = notice_with_key("r1");
         named["id"] = json!("r");
@@ -493,6 +505,7 @@ impl Tour {
         self.world.sql(later, vec![]).await;
     }
 
+    /// Covers the operators' lists and operations.
     async fn operators(&mut self) {
         let who = json!({ "address": "ada@example.com" });
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
@@ -515,6 +528,7 @@ impl Tour {
         let dead = self.world.record(&[notice_with_key("dead")]).await.remove(0);
         self.world.corrupt_content(&dead, None).await;
         self.world.deliver_ids(&[&dead]).await;
+        // This mail is given up for crashing its consumer too often, and an operator sends a copy of it.
         let replaced = self.world.record(&[notice_with_key("replaced")]).await.remove(0);
         let dies = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1";
         self.world.sql(dies, vec![replaced.as_str().into()]).await;
@@ -690,6 +704,7 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     tour.world.logs.refuses.set(false);
     tour.operators().await;
     tour.whole_messages().await;
+    // Between the remaining steps, turn on pausing on bounces, a daily limit and deletion, which have their own SQL.
     tour.world.config = crate::pause_on_bounces::guarded();
     tour.tick_and_deliver().await;
     tour.events().await;
@@ -704,6 +719,7 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
         let growing_table_scans = growing_table_scans(&tour.world, sql, *variables).await;
         assert!(growing_table_scans.is_empty(), "{growing_table_scans:?}\nin {sql}");
     }
+    // The tour must have run every statement file.
     let seen: Vec<&str> = tour.seen.keys().map(|sql| sql.trim_end()).collect();
     let unseen = statements()
         .into_iter()
@@ -736,6 +752,7 @@ async fn cost(others: i64) -> [u64; 4] {
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "13")])).await;
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
+    // Odd rows are the sent mails. 9e12 is a time far in the future.
     let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
       INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash,
         idempotency_key, status, cause, provider, provider_scope, provider_message_id, letter_bytes, next_attempt_at,
@@ -766,6 +783,7 @@ async fn cost(others: i64) -> [u64; 4] {
     world.record(&[notice_with_key("two")]).await;
     world.broker.refuse(false);
     world.clock.advance(Duration::from_secs(31));
+    // Discard the cost of this set-up.
     visited();
     assert_eq!(world.tick().await.published, 1);
     let tick = visited();
@@ -777,6 +795,7 @@ async fn cost(others: i64) -> [u64; 4] {
 async fn the_rows_read_do_not_grow_with_the_number_of_stored_mails() {
     let (few, many) = (cost(2_000).await, cost(20_000).await);
     for ((few, many), what) in few.into_iter().zip(many).zip(["intake", "batch", "tick", "click"]) {
+        // Ten times the mails may cost at most 10% more.
         assert!(few > 0 && many * 10 <= few * 11, "{what}: {few} became {many}");
     }
 }

@@ -2,6 +2,9 @@
 //!
 //! The tests put a marker word into every personal field and then search for it. They also check that the retention and
 //! `forget` remove the data, while duplicates are still recognised.
+//!
+//! `forget` is the operation that erases one person's data. The table `letters` holds mails' content, `parking` holds
+//! quarantined (unreadable) input, `receipts` holds provider events, and apps write mail requests into `letterbox`.
 
 use serde_json::{Value as Json, json};
 
@@ -114,6 +117,7 @@ async fn the_marker_is_detected_in_a_column_where_it_does_not_belong() {
 #[tokio::test]
 async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     let world = TestWorld::new().await;
+    // Collects every response, queue message and log line, to be searched at the end.
     let mut shown = Vec::new();
     // The provider: each mail meets another fault.
     let mut intents = vec![with_link(), personal("good")];
@@ -144,6 +148,7 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     .into_iter()
     .enumerate()
     {
+        // Steps 0 to 2 fail one of the consumer's three round trips, and step 3 fails the app's request.
         for step in 0..4 {
             let intents = json!({ "intents": [personal(&format!("d{number}-{step}"))] });
             if step == 3 {
@@ -283,15 +288,17 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
         }
         operator_post(&world, "/v1/recipients/forget", &asked).await.body
     };
+    // The four mails to Ada are still waiting (`open`), so their content cannot be removed yet.
     let early = forget(json!({ "dryRun": true })).await;
     assert_eq!(
         (&early["removed"]["letters"], early["open"].as_i64()),
         (&json!(0), Some(4)),
         "{early}"
     );
-    assert_eq!(early["mentions"], 2, "the team's mail, and the letter");
+    assert_eq!(early["mentions"], 2, "the team's mail, and the letterbox row");
     world.run_for(10 * MINUTE, MINUTE).await;
 
+    // Once everything is sent, five contents go: Ada's four, and the team's mail about her.
     let kept = forget(json!({ "keepPledges": true })).await;
     let expected = json!({ "letters": 5, "attachments": 1, "parked": 1, "letterbox": 1, "leads": 1, "applications": 1,
         "invitations": 1, "pledges": 0, "formSubmissions": 2 });
@@ -303,6 +310,7 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
     );
     assert_eq!(places(&world).await, Vec::<String>::new());
 
+    // The repeated request still finds the first mail.
     let calls = world.mailer.calls();
     assert_eq!(world.record(&[mail]).await, sent);
     world.deliver_ids(&[&sent[0]]).await;
@@ -317,6 +325,7 @@ async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prev
     world.deliver_ids(&[&ids[0]]).await;
     world.broker.take();
     let message_id = message_ids(&world).remove(0);
+    // An event of an unknown type is quarantined. The retention, seven days, removes its body too.
     let strange = event(&world, &message_id, "email.delivered", &json!({})).replace("delivered", "teleported");
     assert_eq!(post_event(&world, "evt_1", &strange).await.body["result"], "parked");
     world.clock.advance(8 * DAY);
@@ -371,7 +380,11 @@ async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
     world.sql("UPDATE outbox SET letter_bytes = 1000000", vec![]).await;
     world.config.timing.subrequest_budget = 10;
     world.tick().await;
-    assert_eq!(contents(&world).await, 750, "two requests were left for it");
+    assert_eq!(
+        contents(&world).await,
+        750,
+        "the budget allows three batches of 100 of the 1,050 contents"
+    );
     world.config.timing.subrequest_budget = 50;
     world.tick().await;
     assert_eq!(contents(&world).await, 0);
@@ -399,6 +412,7 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
         assert_eq!(world.post("/v1/flows/demo-requests", APP, &form).await.status, 202);
     }
     world.run_for(3 * MINUTE, MINUTE).await;
+    // The team's mail about Ann must be found although the team's address has changed.
     world.config.forms.team = "new-team@example.com".to_owned();
 
     let said = operator_post(&world, "/v1/recipients/forget", &json!({ "address": own[0] }))
@@ -411,5 +425,6 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
       UNION ALL SELECT body FROM letters";
     let left = world.sql(left, vec![]).await;
     let with = |address: &str| left.iter().filter(|row| text(&row[0]).contains(address)).count();
+    // Each similar address keeps its letterbox row and quarantine entry, and the first also its form's two mails.
     assert_eq!((others.map(with), left.len()), ([4, 2], 6));
 }

@@ -1,5 +1,9 @@
 //! Tests of provider events (delivered, bounced, complained and so on). An event proves that its mail was sent, sets
 //! the delivery status and may suppress the recipient, however late and in whatever order it arrives.
+//!
+//! A mail is `unknown` if its response was lost and it cannot be retried; an operator then gives a verdict. In codes,
+//! "receipt" means a provider event. The endpoint's result is `heard` if the event matched a mail, and `waits` if not
+//! yet.
 
 use serde_json::{Value as Json, json};
 
@@ -90,6 +94,7 @@ async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_response_was_
             world.deliver().await;
             world.clock.advance(MINUTE);
         }
+        // The consumer crashes during its call. Either its claim (lease) then expires, or the call was a retry.
         let calls = world.mailer.calls();
         world.mailer.hold_next.set(true);
         crash_when(|| world.mailer.calls() > calls, world.deliver_ids(&[&id])).await;
@@ -106,7 +111,8 @@ async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_response_was_
 #[tokio::test]
 async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_order() {
     // Each row has three events in the order in which they happened, and the final delivery status. A capitalised name
-    // is a kind of bounce.
+    // is a kind of bounce. A plain `Transient` one may be an auto-reply, and yields to a delivery. `Undetermined`,
+    // `MailboxFull` and `Smtp` yield only to an open or a click.
     for (kinds, wanted) in [
         (["delivered", "Transient", "opened"], "delivered"),
         (["sent", "delivered", "Transient"], "delivered"),
@@ -234,6 +240,7 @@ async fn the_latest_event_wins_but_a_bounce_or_complaint_stays_in_any_arrival_or
 
 #[tokio::test]
 async fn a_complaint_that_arrives_late_overrides_an_earlier_lift_or_temporary_suppression() {
+    // The operator's request falls between the time of the complaint and its arrival.
     for (path, body) in [
         (
             "/v1/suppressions",
@@ -243,6 +250,7 @@ async fn a_complaint_that_arrives_late_overrides_an_earlier_lift_or_temporary_su
     ] {
         let (world, _, message_id) = world_with_sent_mail().await;
         post_provider_event(&world, "evt_1", &message_id, "email.bounced", json!({})).await;
+        // Lift the bounce's permanent suppression first, so that only the temporary one applies.
         if path == "/v1/suppressions" {
             assert_eq!(
                 operator_post(&world, "/v1/suppressions/lift", &json!({ "address": "n0@example.com" }))
@@ -344,6 +352,6 @@ async fn an_event_with_another_message_id_reports_a_duplicate_and_leaves_the_mai
     assert_eq!(
         world.intent(&id).await["delivery"],
         Json::Null,
-        "that was the other mail"
+        "the event is about the duplicate"
     );
 }

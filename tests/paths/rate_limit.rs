@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{ONE_BY_ONE, SECOND, TestWorld, calls_by_domain, config_with, notice_to};
 
+/// Returns a world with these limits, whose provider calls are made one at a time and take no time.
 async fn rate_limited(settings: &[(&'static str, &'static str)]) -> TestWorld {
     let world = TestWorld::with(config_with(&[settings, ONE_BY_ONE].concat())).await;
     world.mailer.latency.set(Duration::ZERO);
@@ -29,6 +30,7 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
     intents.extend((0..10).map(|n| to(&format!("f{n}"), &format!("fast{n}.example"))));
     world.record(&intents).await;
     world.deliver_due().await;
+    // Times are in ms. The slow domain gets a call every 2 s, for as long as a consumer may wait (10.1 s).
     let mut calls = calls_by_domain(&world);
     assert_eq!(
         calls.remove("slow.example").expect("calls"),
@@ -63,6 +65,7 @@ async fn a_mail_behind_a_backlog_for_its_domain_leaves_before_its_deadline() {
 async fn a_mail_leaves_although_a_round_trip_takes_longer_than_a_call_may_wait() {
     let world = rate_limited(&[("PACE_PER_SECOND", "5"), ("PACE_WAIT_MS", "10")]).await;
     world.record(&[to("a", "a.example")]).await;
+    // Advance the clock by 50 ms for each database request.
     let slow_database = async {
         let mut executed = world.transport.executed();
         loop {

@@ -1,5 +1,8 @@
 //! Tests of the delivery statistics in `GET /v1/rates` and `/metrics`. Each mail counts once, even if events repeat or
 //! correct each other, and the counts outlast the mail's personal data.
+//!
+//! Arrays of four numbers are the sent, delivered, bounced and complained mails. The relay (the cron job, whose runs
+//! are ticks) adds them up by day and by family, the kind of mail.
 
 use std::time::Duration;
 
@@ -40,6 +43,7 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
     world.record(&[report("w1", json!(null))]).await;
     world.deliver().await;
     let ids = message_ids(&world);
+    // Post every event twice.
     for _ in 0..2 {
         post_provider_event(&world, "e0", &ids[0], "email.delivered", json!({})).await;
         post_provider_event(&world, "e1", &ids[0], "email.opened", json!({})).await;
@@ -50,10 +54,12 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
     }
     let all = rates(&world, "").await;
     let days: Vec<_> = all["total"]["days"].as_array().unwrap().iter().map(counts).collect();
+    // The default period is a week: five empty days, the notices' day, and the report's day.
     assert_eq!(days, [[[0; 4]; 5].as_slice(), &[[4, 2, 1, 1], [1, 0, 0, 0]]].concat());
     assert_eq!(all["total"]["days"][6]["day"], all["until"]);
     assert_eq!(counts(&rates(&world, "days=1").await["total"]), [1, 0, 0, 0]);
 
+    // After the retention the content (`letters`) is gone, but a late event still counts.
     world.clock.advance(9 * DAY);
     world.tick().await;
     assert_eq!(world.sql("SELECT 1 FROM letters", vec![]).await.len(), 0);
@@ -85,6 +91,7 @@ async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_re
 async fn a_later_event_takes_a_count_back_and_a_repeated_tick_adds_nothing() {
     let (world, _, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "e1", &message_id, "email.bounced", bounce("Transient")).await;
+    // Lose the response to the transaction that adds up the counts, so that it runs twice.
     world
         .transport
         .next_with("outbox_rates_position", DatabaseFault::LoseResponse);
@@ -101,6 +108,8 @@ async fn a_verdict_that_is_disproved_is_taken_back_from_its_own_day() {
     let world = TestWorld::new().await;
     let ids = unknown_mails(&world, 2).await;
     assert_eq!(total(&world).await, [0; 4]);
+    // An operator marks the first mail as sent, but with the second mail's message id. The next day's event corrects
+    // that.
     let of_the_other = message_ids(&world).remove(1);
     let verdict = json!({ "verdict": "sent", "messageId": of_the_other, "note": "found" });
     let resolved = operator_post(&world, &format!("/v1/unknown/{}/resolve", ids[0]), &verdict).await;
@@ -181,6 +190,7 @@ async fn rate_alarms_are_raised_below_the_providers_limits_and_end_after_a_week(
     }
     post_provider_event(&world, &ids[2], &ids[2], "email.complained", json!({})).await;
     assert_eq!(alarms().await, [""; 0], "2% bounced, and one complaint may be chance");
+    // The alarms start at 3% bounces, and at the second complaint.
     post_provider_event(&world, &ids[3], &ids[3], "email.bounced", bounce("Permanent")).await;
     assert_eq!(alarms().await, ["bounces_high"]);
     post_provider_event(&world, &ids[4], &ids[4], "email.complained", json!({})).await;

@@ -1,6 +1,8 @@
 //! Tests of `max_per_recipient`, which limits how many mails of a family one person gets in a period, for example when
 //! an app is stuck in a loop. Excess mails are recorded as `suppressed`. The simulation also tests the limit under
 //! crashes and other faults.
+//!
+//! A family is a kind of mail, and an intent is an app's request for one mail.
 
 use futures_util::future::join_all;
 use sealpost::config::Config;
@@ -34,6 +36,7 @@ fn limited_with(mails: u32, change: impl Fn(&mut sealpost::mail::family::Family)
     }
 }
 
+/// Returns one intent to Ada for each number, which makes its key unique.
 fn to_ada(keys: std::ops::Range<u32>) -> Vec<Json> {
     keys.map(|key| notice_to(&format!("k{key}"), ADA)).collect()
 }
@@ -47,12 +50,14 @@ async fn passes(world: &TestWorld, intents: &[Json]) -> Vec<bool> {
 #[tokio::test]
 async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it() {
     let world = TestWorld::with(limited_with(2, |family| family.sensitive = true)).await;
+    // The first read starts the app's event feed.
     ok(world.get("/v1/events", APP).await);
     let mut intents = to_ada(0..2);
     intents.extend([
         notice_to("loud", "Ada <ADA@Example.com>"),
         notice_to("other", "bo@example.com"),
     ]);
+    // The transaction is retried after a lost response, and must not count the mails twice.
     world.transport.next(DatabaseFault::LoseResponse);
     let stopped = world.submit(APP, &intents).await.body["intents"][2].clone();
     assert_eq!(
@@ -79,6 +84,7 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
 #[tokio::test]
 async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_block() {
     let world = TestWorld::with(limited(10)).await.with_groups();
+    // Twenty concurrent requests, of which ten are within the limit.
     join_all(to_ada(0..20).chunks(1).map(|one| world.record(one))).await;
     world.deliver().await;
     let mut rows_read = Vec::new();
@@ -89,6 +95,7 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
         rows_read.push(world.transport.rows_read() - before);
         world.tick().await;
     }
+    // The last round may read at most 1% more rows than the first.
     assert!(rows_read[4] * 100 <= rows_read[0] * 101, "{rows_read:?}");
     assert_eq!(world.mailer.accepted(), 10);
     assert_eq!(
@@ -104,6 +111,7 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
             .any(|alarm| alarm["alarm"] == "recipient_limit")
     };
     assert!(is_raised().await);
+    // An hour after the ten sent mails, ten more pass, because stopped mails do not count.
     world.clock.advance(11 * MINUTE);
     assert_eq!(passes(&world, &to_ada(900..910)).await, [true; 10]);
     world.run_for(2 * HOUR, 30 * MINUTE).await;
@@ -127,11 +135,14 @@ async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
         }
         assert_eq!(passes(&world, &intents).await, wanted);
     }
+    // Make sure that the random times have produced plenty of both outcomes.
     assert!((30..80).contains(&passed.len()));
 }
 
 #[tokio::test]
 async fn a_backlog_in_the_letterbox_or_behind_quiet_hours_is_no_flood() {
+    // The app writes a row into the letterbox table every 30 minutes. All leave together at 20:00, but count by when
+    // they were written, so every second one is within the limit.
     let world = TestWorld::with(limited_with(1, |family| family.quiet_hours = Some((0, 20 * 60)))).await;
     for (number, intent) in to_ada(0..5).iter().enumerate() {
         let put = "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3)";
@@ -147,11 +158,13 @@ async fn a_backlog_in_the_letterbox_or_behind_quiet_hours_is_no_flood() {
 
 #[tokio::test]
 async fn only_mails_that_may_go_out_count_and_a_new_limit_holds_at_once() {
+    // Mails in shadow mode are never sent, so they do not count. Mails on hold are sent later, so they do.
     let mut world = TestWorld::with(limited_with(1, |family| family.mode = Mode::Shadow)).await;
     assert_eq!(passes(&world, &to_ada(0..2)).await, [true; 2]);
     world.config = limited_with(1, |family| family.mode = Mode::Hold);
     let ids = world.record(&to_ada(2..4)).await;
     assert_eq!(world.statuses(&ids).await, ["pending", "suppressed"]);
+    // Neither a canceled mail nor an operator's copy counts.
     world.cancel(&ids[0]).await;
     world.config = limited(1);
     sent_again(&world, &ids[1], json!({})).await;
@@ -189,6 +202,7 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     let message = crate::message::message(&world, &ids[1]).await.to_string();
     assert!(message.contains("Recipient 2: It was not sent to them, because they had reached the limit"));
 
+    // One recipient is over the limit and the other is suppressed, which leaves nobody.
     world.suppress("gone@example.com").await;
     let ids = world
         .record(&[notice_to("a", ADA), notice_to("b", json!([ADA, "gone@example.com"]))])
@@ -223,6 +237,7 @@ async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
 #[tokio::test]
 async fn a_rescheduled_mail_counts_at_its_new_time_unless_the_limit_refuses_the_move() {
     let world = TestWorld::with(limited(1)).await;
+    // Two mails move by ten minutes, and then to the same earlier time. Only the first may.
     for refusal in [None, Some("recipient_limit")] {
         let mut mail = email("ada");
         mail["scheduled_at"] = "in 9 hours".into();
@@ -245,6 +260,7 @@ async fn a_rescheduled_mail_counts_at_its_new_time_unless_the_limit_refuses_the_
 #[tokio::test]
 async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit() {
     let world = TestWorld::with(limited(1)).await;
+    // The arguments are a renewal notice's revision and its day. Revision 2 would fall on the other subscription's day.
     let mut other = notice(0, 10);
     other["subscriptionId"] = "another".into();
     submit_notices(&world, &[notice(0, 6), other]).await;

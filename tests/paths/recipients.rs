@@ -66,6 +66,7 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         world.deliver().await;
         assert_eq!(
             (world.transport.take_requests(), went_to(&world)),
+            // A delivery takes three database round trips, however many recipients it has.
             (3, vec!["ab/c/d".to_owned()]),
             "{provider}"
         );
@@ -76,6 +77,7 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         );
         assert_eq!(mail["headers"]["List-Unsubscribe"], "<https://example.com/u>");
         assert_eq!(mail["attachments"][0]["contentId"], "logo");
+        // Apart from `bcc` itself, no field may contain that recipient's domain.
         mail["bcc"].take();
         assert!(!mail.to_string().contains("three"));
         let details = world.intent(&id).await;
@@ -129,6 +131,8 @@ async fn a_templated_mail_can_override_its_familys_sender_reply_to_and_subject()
 #[tokio::test]
 async fn an_unsendable_mail_is_refused_with_the_path_of_the_field() {
     let world = with_provider("cloudflare").await;
+    // Columns: the family (kind of mail), a field and its value, and the error's path and code. `not_carried` and
+    // `header_not_taken` mean that the provider does not support the value.
     for (family, field, value, path, code) in [
         ("announcement", "cc", json!("c@example.com"), "/cc", "address_several"),
         (
@@ -207,6 +211,8 @@ async fn suppressed_recipients_are_left_out_and_without_a_to_the_mail_is_suppres
 
 #[tokio::test]
 async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
+    // The first attempt stores ("freezes") the provider request. After a rate limit it can be rebuilt without `c`.
+    // After a 502 it may have been accepted, so it can be neither changed nor repeated.
     for (fault, status, mails) in [
         ("rate_limit", "sent", vec!["ab//d"]),
         ("bad_gateway_html", "unknown", vec![]),
@@ -238,6 +244,7 @@ async fn a_resend_bounce_with_an_unclear_recipient_suppresses_nobody_and_is_flag
     );
     assert_eq!(suppressed(&world).await, "");
     assert_eq!(unclear_events(&world).await, ["email.bounced"]);
+    // The flag outlasts the stored provider event (table `receipts`).
     world.sql("DELETE FROM receipts", vec![]).await;
     assert_eq!(unclear_events(&world).await, ["email.bounced"]);
 }
@@ -257,6 +264,7 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_res
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     assert_eq!(world.status(&id).await, "unknown");
+    // Build a bounce for the `cc` recipient, and deliver it in Cloudflare's format.
     let (now, message) = (world.clock.now(), message_ids(&world).remove(0));
     let event = world.mailer.model.borrow_mut().event_about(
         now,
@@ -287,6 +295,7 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
     let world = TestWorld::new().await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     let person = json!({ "address": "D@three.example.com" });
+    // The mail is still waiting (`open`). Its content (`letters`) can be erased only after it is sent.
     assert_eq!(
         operator_post(&world, "/v1/recipients/forget", &person).await.body["open"],
         1
@@ -321,5 +330,6 @@ async fn the_rate_limit_of_a_domain_counts_cc_and_bcc() {
     intent["cc"] = json!("other@three.example.com");
     let id = world.record(&[intent]).await.remove(0);
     world.deliver().await;
+    // The first mail's `bcc` has used this minute's call for that domain. `paced` means delayed by the rate limit.
     assert_eq!(world.state(&id).await, state("retry", "paced"));
 }

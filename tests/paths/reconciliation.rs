@@ -10,18 +10,22 @@ use sealpost_testkit::{TestWorld, event, message_ids, notice_with_key, operator_
 #[tokio::test]
 async fn the_reconciliation_lists_each_discrepancy() {
     let world = TestWorld::new().await;
+    // Creating a mail with an unknown outcome takes 25 hours, so everything else happens on 2 January.
     let unknown = unknown_mail(&world).await;
     let silent = world.record(&[notice_with_key("silent")]).await.remove(0);
     world.deliver_ids(&[&silent]).await;
+    // Build an event in which neither the provider's id nor Sealpost's belongs to any mail.
     let known = message_ids(&world).remove(1);
     let unmatched_event = event(&world, &known, "email.delivered", &json!({}))
         .replace(&known, "somebody-else")
         .replace(&silent, "ntc_00000000000000000000000000");
     assert_eq!(post_event(&world, "evt_1", &unmatched_event).await.status, 200);
+    // The third and fourth rows vanish.
     for id in world.record(&["gone", "gone-too"].map(notice_with_key)).await {
         world.lose_row(&id).await;
     }
     let waits = world.record(&[notice_with_key("waits")]).await.remove(0);
+    // The cron job writes a day's report two hours after that day ends.
     world.clock.advance(Duration::from_secs(27 * 3_600));
     world.tick().await;
     let found = operator_get(&world, "/v1/reconciliation/2026-01-02").await.body;

@@ -25,6 +25,7 @@ async fn refused(world: &TestWorld, key: &str) -> String {
 
 #[tokio::test]
 async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
+    // Columns: the fallback provider, the alarm, the last mail's state, and the status of `/health`.
     for (fallback, code, status, health) in [
         ("", "sending_paused", "retry", 503),
         ("resend", "provider_down", "sent", 200),
@@ -32,10 +33,12 @@ async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
         let settings = [
             ("FALLBACK_PROVIDER", fallback),
             ("ALARM_URL", "https://pager.example/hook"),
+            // These two select SMTP and its server.
             SETTINGS[0],
             SETTINGS[1],
         ];
         let mut world = TestWorld::with(config_with(&settings)).await;
+        // Refusals for three different recipients pause the provider. Its alarm is raised within 40 s.
         let [_, _, id] = [
             refused(&world, "a").await,
             refused(&world, "b").await,
@@ -72,6 +75,7 @@ async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
             assert!(!browser.click("See the response").await.contains(SERVER_REPLY));
             assert!(browser.submit("Show the mail", &[]).await.contains(SERVER_REPLY));
         }
+        // Without a public URL, the alarm has a relative link and names a command.
         world.config.public_url = None;
         let alarm = items(&world, "/v1/alarms").await.remove(0);
         assert_eq!(alarm["link"], path);
@@ -103,6 +107,7 @@ async fn health_shows_an_outage_that_has_held_all_mail_for_ten_minutes() {
     let id = world.notices(1).await.remove(0);
     for troubles in [json!([]), json!(["sending_paused"])] {
         world.tick().await;
+        // The server sends no greeting (0 means no reply).
         script_dialogue(&world, "Greeting", 0, &[]);
         world.deliver_ids(&[&id]).await;
         assert_eq!(operator_get(&world, "/health").await.body["troubles"], troubles);
@@ -119,6 +124,7 @@ async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
     ]))
     .await;
     world.notices(1).await;
+    // A missing greeting pauses the provider for a few seconds. No mail has tested it since.
     script_dialogue(&world, "Greeting", 0, &[]);
     world.deliver().await;
     world.clock.advance(MINUTE);
@@ -131,12 +137,14 @@ async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
 async fn a_mail_that_uses_up_its_attempts_on_refusals_raises_an_alarm() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
+    // The provider declines every attempt (`-1`), until the mail is given up as a dead letter.
     world.mailer.fault("security_error", -1);
     world.run_for(2 * DAY, HOUR).await;
     assert_eq!(world.intent(&id).await["deadLetterClass"], "recipient");
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "dead_letters");
 }
 
+/// An SMTP server accepts a mail only after the dot that ends its content, so this mail cannot have gone out.
 #[tokio::test]
 async fn an_smtp_attempt_that_crashed_before_the_final_dot_is_not_in_doubt() {
     let world = TestWorld::with(config_with(SETTINGS)).await;

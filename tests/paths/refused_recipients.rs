@@ -41,6 +41,7 @@ pub async fn feed_events(world: &TestWorld) -> Json {
         .collect()
 }
 
+/// Returns the states of Ada and of the archive. `suppressed` means that the mail was not sent to that recipient.
 async fn states(world: &TestWorld, id: &str) -> Json {
     let timeline = ok(operator_get(world, &format!("/v1/intents/{id}/timeline")).await);
     timeline["recipients"]
@@ -54,6 +55,8 @@ async fn states(world: &TestWorld, id: &str) -> Json {
 #[tokio::test]
 async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
     let (ada, archive) = ("ada@example.com", "archive@example.com");
+    // Columns: the refused and the accepted address, the server's reply, the bounce's type, and the suppressions it
+    // causes.
     for (refused, taken, words, kind, suppressions) in [
         (ada, archive, UNKNOWN, "Permanent", 1),
         (ada, archive, FULL, "Transient", 0),
@@ -82,6 +85,7 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
 #[tokio::test]
 async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
     let (world, _) = refusing(("ada@example.com", UNKNOWN), 250).await;
+    // Capture the database request that stored the bounce, to run it again with a later time.
     let settle = world
         .transport
         .bodies()
@@ -117,6 +121,8 @@ async fn after_the_retention_the_bounce_is_not_attributed_to_another_recipient()
 
 #[tokio::test]
 async fn a_bounce_before_a_lost_reply_proves_nothing_and_outlasts_the_verdict() {
+    // The final reply is lost, so an operator must decide whether the mail was sent. Each row has that verdict, and the
+    // recipients' states afterwards.
     for (verdict, wanted) in [
         (
             json!({ "verdict": "sent", "messageId": "q1", "note": "the log" }),

@@ -1,5 +1,7 @@
 //! Tests that a request refused by `/v1/intents` or `/emails` leaves a note, although no mail is recorded. Operators
 //! find the note in the dashboard's overview and by searching for a recipient.
+//!
+//! An intent is an app's request for one mail, and its family is the kind of mail. `forget` erases a person's data.
 
 use sealpost_testkit::{APP, DAY, HOUR, TestWorld, items, notice_to, operator_post};
 use serde_json::{Value as Json, json};
@@ -57,6 +59,7 @@ async fn support_finds_refused_receipts_until_forget_or_the_retention() {
         found(&world, "bo").await,
         json!([["pledge_receipt", "template_data_incomplete", 10]])
     );
+    // The retention is seven days.
     world.clock.advance(8 * DAY);
     world.tick().await;
     assert_eq!(found(&world, "bo").await, json!([]));
@@ -67,6 +70,7 @@ async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text
     let world = TestWorld::new().await;
     let mut wrong = email("bo");
     wrong["cc"] = json!(["nobody", "Cy <cy@example.com>; BO@example.com"]);
+    // A permissive batch accepts Ada's valid mail, and refuses only the other.
     let permissive = [("x-batch-validation", "permissive")];
     world
         .call("POST", "/emails/batch", APP, &permissive, &json!([email("ada"), wrong]))
@@ -106,6 +110,7 @@ async fn only_the_newest_10000_notes_are_kept() {
 #[tokio::test]
 async fn wrong_addresses_are_listed_and_are_a_trouble_only_while_they_are_many() {
     let world = TestWorld::new().await;
+    // Successive steps: further refused mails, hours that pass, and whether the overview then looks healthy.
     for (mails, hours, is_calm) in [(1, 0, true), (5, 0, false), (0, 2, true)] {
         for _ in 0..mails {
             refuse(&world, &[notice_to("k", "ada@example")]).await;

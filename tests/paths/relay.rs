@@ -22,6 +22,7 @@ async fn unpublished(world: &TestWorld, prefix: &str, count: usize) {
 
 #[tokio::test]
 async fn mails_that_cannot_go_out_keep_no_other_waiting() {
+    // A good mail waits behind 101 that cannot go out. Each row has the reason, and the state in which those end.
     for (case, end) in [
         ("suppressed", "suppressed"),
         ("too late", "expired"),
@@ -54,6 +55,7 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
             "too late" => {}
             _ => world.config = config_without_family("notice", &world.config),
         }
+        // The relay picks up mails that have not been queued after 30 s.
         world.clock.advance(Duration::from_secs(31));
         world.tick().await;
         world.deliver_all_due().await;
@@ -81,6 +83,7 @@ async fn a_tick_keeps_to_its_budget_and_the_next_ones_go_on() {
         assert!(requests <= 15 && tick.published > 0, "{requests} requests for {tick:?}");
         ticks += 1;
     }
+    // This budget is enough for 200 mails a tick.
     assert_eq!(ticks, 4);
     let messages: BTreeSet<String> = world.broker.take().into_iter().map(|message| message.body).collect();
     assert_eq!(messages.len(), 700, "each mail once");
@@ -101,7 +104,7 @@ async fn a_mail_gets_its_turn_however_many_others_come() {
         unpublished(&world, &format!("t{tick}n"), 300).await;
         world.clock.advance(MINUTE);
         let carried = world.tick().await.published;
-        assert!(carried < 300, "a tick carries less than comes");
+        assert!(carried < 300, "a tick must queue fewer mails than arrive");
         for message in world.broker.take() {
             missing.retain(|id| !message.body.contains(id));
         }
@@ -123,15 +126,16 @@ async fn a_queue_outage_of_hours_uses_no_attempt_and_loses_no_mail() {
         world.clock.advance(5 * MINUTE);
         world.tick().await;
     }
+    // The relay keeps trying, with a backoff, and at most once a tick.
     let batches = world.broker.batches.get();
-    assert!((8..=24).contains(&batches), "{batches} tries in two hours");
+    assert!((8..=24).contains(&batches), "{batches} attempts in two hours");
     let mail = world.intent(&id).await;
     let counts = ["attemptCount", "claimCount"].map(|name| mail[name].as_i64());
     assert_eq!((mail["status"].as_str(), counts), (Some("pending"), [Some(0); 2]));
     assert_eq!(
         world.notices(1).await,
         std::slice::from_ref(&id),
-        "a producer who grows impatient finds the same mail"
+        "a repeated request finds the same mail"
     );
     world.broker.refuse(false);
     world.run_for(20 * MINUTE, 10 * MINUTE).await;

@@ -1,6 +1,8 @@
 //! Tests of suppressions, and their import, for `requested` families: mail that a person asks for, such as a password
 //! reset. A complaint about another family does not stop such mail. Only a permanent bounce, an operator, or a
 //! complaint about the family itself does.
+//!
+//! A family is a kind of mail. A suppression blocks mail to an address until an operator lifts it.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -37,7 +39,7 @@ impl Person {
         person
     }
 
-    /// Whether a new mail of each family goes out. A dry run of a replay must foresee the same.
+    /// Sends a new mail of each family, and returns which went out. A dry run of `/v1/replays` must predict as many.
     async fn gets(&self) -> Vec<bool> {
         let intents = FAMILIES.map(|family| {
             let mut intent = notice_with_key(&self.keys.replace(self.keys.get() + 1).to_string());
@@ -198,9 +200,11 @@ async fn an_import_leaves_a_lift_alone_and_logs_one_line_if_it_changes_something
     let list = json!({ "addresses": addresses, "reason": "bounced" });
     assert_eq!(
         operator_post(world, "/v1/suppressions/import", &list).await.body,
+        // `lifted` and `invalid` are positions in the list.
         json!({ "families": ["*"], "suppressed": 2, "unchanged": 0, "lifted": [2], "invalid": [1] })
     );
     assert_eq!(person.gets().await, [true; 3]);
+    // Of the three imports, the repeated one changed nothing.
     let lines = "SELECT 1 FROM operator_log WHERE action = 'suppressions_imported'";
     assert_eq!(world.sql(lines, vec![]).await.len(), 2);
     person.operator(None).await;
@@ -227,8 +231,12 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
     const ALL: [bool; 3] = [true; 3];
     const NONE: [bool; 3] = [false; 3];
     const REQUESTED: [bool; 3] = [false, true, true];
-    // Each row has steps, and the families that the person gets afterwards. `a+manual` imports list `a` with the reason
-    // `manual`, and `a-` undoes that import. `many` imports eight more lists and undoes them.
+    // Each row has steps, and the families that the person gets afterwards:
+    // - `a+manual` imports list `a` with the reason `manual`, and `a-` undoes that import.
+    // - `unnamed` is an import without an id, which cannot be undone.
+    // - `operator` and `for-an-hour` are an operator's suppressions, `lift` ends one, and `wait` lets an hour pass.
+    // - `email.…` is a provider event about the newsletter.
+    // - `many` imports eight more lists and undoes them, which is more than a suppression can track separately.
     for (steps, gets) in [
         ("a+manual a-", ALL),
         ("a+complained a+bounced a-", ALL),

@@ -57,6 +57,7 @@ async fn a_mail_keeps_its_id_and_webhook_format_when_resend_ids_changes() {
     let feed = world.get("/v1/events", APP).await.body["items"].take();
     assert_eq!(posted.len(), 3);
     for (post, mut event) in posted.iter().zip(feed.as_array().unwrap().clone()) {
+        // The first header is `svix-id`. For a mail with a UUID, the body omits the event's id, as Resend's does.
         assert_eq!(post.headers[0].1, event["id"]);
         if event["data"]["email_id"] == later {
             event.as_object_mut().unwrap().remove("id");
@@ -100,6 +101,7 @@ async fn a_uuid_works_wherever_an_id_does() {
     assert!(is_uuid(&id_of(&copy)) && id_of(&copy) != id, "{}", copy.body);
     world.run_for(2 * MINUTE, MINUTE).await;
 
+    // Lose the provider's response until the mail is `unknown`, and have an operator send it again.
     world.mailer.fault("accept_then_drop", -1);
     let undecided = send(&world, "2", &email("bob")).await;
     world.deliver().await;
@@ -113,6 +115,7 @@ async fn a_uuid_works_wherever_an_id_does() {
     )
     .await;
     assert_eq!(verdict.status, 202, "{}", verdict.body);
+    // Both mails and both of their copies have UUIDs.
     let ids = world.sql("SELECT id FROM outbox", vec![]).await;
     assert_eq!(
         ids.iter()
@@ -167,6 +170,7 @@ async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
     assert_eq!(types(&world.run_webhook().await), ["email.delivered"]);
     assert!(world.sql("SELECT 1 FROM outbox_deliveries", vec![]).await.is_empty());
     let feed = world.get("/v1/events?limit=100", APP).await.body;
+    // The feed (`/v1/events`) has one cancellation, 69 sent mails and one delivery.
     assert_eq!(feed["items"].as_array().unwrap().len(), 71);
     let timeline = ok(operator_get(&world, &format!("/v1/intents/{}/timeline", ids[0])).await).to_string();
     assert!(
@@ -197,6 +201,7 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
         (503, "event_not_forwarded")
     );
     world.app.responds(|_| Ok(204));
+    // The last three are not forwarded: an unwanted type, another environment's mail, and a deleted mail of Sealpost's.
     for (id, body) in [
         ("a", &broadcast),
         ("b", &contact),
@@ -214,8 +219,10 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
     }
     let posted = world.app.take_posted();
     let got = Vec::from_iter(posted.iter().map(|post| (post.headers[0].1.as_str(), &post.body)));
+    // The first event appears twice, because its first post failed.
     assert_eq!(got, [("a", &broadcast), ("a", &broadcast), ("b", &contact)]);
     let now_s = world.clock.now().get() / 1_000;
+    // The third header is the signature, made with the app's secret.
     assert_eq!(posted[2].headers[2].1, sign(SECRET, "b", now_s, &contact).unwrap());
     assert!(!format!("{:?}", world.dump_database().await).contains("zoe@"));
 }
@@ -233,6 +240,7 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
         refusal(&post_event(&world, "e", &body).await),
         (503, "event_not_forwarded")
     );
+    // An event about a mail from three days earlier is forwarded, unless its `Message-ID` has Sealpost's format.
     let mut earlier: Json = serde_json::from_str(&body).unwrap();
     (earlier["data"]["email_id"], earlier["data"]["created_at"]) = (json!("other"), json!("2025-12-29T00:00:00Z"));
     earlier["data"]["headers"] = json!([{ "name": "Message-ID", "value": "<order_20251229.1@smtp.example>" }]);
@@ -242,8 +250,9 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
     assert_eq!(
         world.app.take_posted().len(),
         1,
-        "only the mail from before the move is another's"
+        "only the mail that Sealpost did not send is forwarded"
     );
+    // The retry stores the message id, so Resend's next post matches the mail.
     world.run_for(2 * MINUTE, MINUTE).await;
     ok(post_event(&world, "e", &body).await);
     let posted = world.run_webhook().await;

@@ -43,6 +43,7 @@ async fn causes(world: &TestWorld) -> Json {
 #[tokio::test]
 async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() {
     let world = TestWorld::with(config(&[])).await;
+    // Script Resend's response. Its cookie, its HTML content type and the key in its body must not reach the app.
     let headers = [
         ("content-type", "text/html"),
         ("retry-after", "2"),
@@ -68,6 +69,7 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() 
         (response.content_type, &*response.headers),
         ("text/plain; charset=utf-8", &passed_back[..])
     );
+    // From here on, Resend does not respond.
     world.account.response.take();
     assert_eq!(
         refusal(&world.get("/contacts?limit=2", SHOP).await),
@@ -85,12 +87,17 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() 
         ("authorization", "Bearer re_account"),
     ];
     assert_eq!(calls[0].headers, headers.map(|(name, value)| (name, value.to_owned())));
-    assert_eq!(world.transport.take_requests(), 0, "without a pace, nothing is stored");
+    assert_eq!(
+        world.transport.take_requests(),
+        0,
+        "without a rate limit, the database is not used"
+    );
 }
 
 #[tokio::test]
 async fn a_refused_request_gets_a_reason_and_is_listed_in_the_causes() {
     let mut world = TestWorld::with(config(&[("ALLOWED_RECIPIENTS", "@example.com")])).await;
+    // `resend_closed` is a path that no rule can allow. `resend_would_send` could bypass `ALLOWED_RECIPIENTS`.
     for (token, line, wanted) in [
         ("Bearer blog", "GET /contacts", (401, "resend_rule_missing")),
         (SHOP, "GET /domains", (401, "resend_rule_missing")),
@@ -134,6 +141,7 @@ async fn proxied_requests_share_the_rate_limit_with_mails_and_cannot_starve_them
     let began = world.clock.now();
     let notices = Vec::from_iter((0..40).map(|number| notice_with_key(&number.to_string())));
     world.submit(SHOP, &notices).await;
+    // Thirty proxied requests compete with forty mails. Six of the requests would wait too long, and get a 429.
     let flood = join_all((0..30).map(|_| call(&world, SHOP, "GET /contacts")));
     let (responses, _) = join(flood, world.deliver()).await;
     let passed = responses.iter().filter(|response| response.status == 200).count();
@@ -146,6 +154,7 @@ async fn proxied_requests_share_the_rate_limit_with_mails_and_cannot_starve_them
     let mut times = Vec::from_iter(world.account.calls.take().iter().map(|call| call.at.get()));
     times.extend(world.mailer.sends().iter().map(|call| call.at.get()));
     assert_eq!(most_within(&mut times, 1_000), 4, "{times:?}");
+    // The 64 calls need about 16 s at four a second.
     assert!(world.clock.now().since(began) < 18 * SECOND);
     assert_eq!(causes(&world).await, json!([["shop", "resend_pace_full", 0, 6]]));
     for _ in 0..60 {
@@ -179,6 +188,7 @@ async fn refused_mails_are_counted_by_app_and_code_for_three_days() {
             .await;
     }
     world.post("/emails", "Bearer stranger", &wrong).await;
+    // The shop's four are the whole first batch, and the one invalid mail of the permissive batch.
     let wanted = json!([
         ["blog", "address_at_missing", 1, null],
         ["shop", "address_at_missing", 4, null],
@@ -190,6 +200,7 @@ async fn refused_mails_are_counted_by_app_and_code_for_three_days() {
 
     world.clock.advance(3 * DAY);
     assert_eq!(causes(&world).await, json!([]));
+    // The count starts again. An error for Resend's PHP SDK has no `code`.
     let php = [("user-agent", "resend-php/1.0")];
     let error_body = world.call("POST", "/emails", SHOP, &php, &wrong).await.body;
     assert_eq!((&error_body["statusCode"], error_body.get("code")), (&json!(422), None));

@@ -36,6 +36,7 @@ const NO_PROOF: &[(&str, Option<bool>, &str, i64)] = &[
 async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail() {
     let world = TestWorld::new().await;
     let ids = world.notices(NO_PROOF.len()).await;
+    // The mails go to `n0@…`, `n1@…` and so on, so each fault hits the first call of one mail.
     for (number, (kind, accepts, ..)) in NO_PROOF.iter().enumerate() {
         let to = format!("n{number}@");
         let rule = json!({ "kind": kind, "accepts": accepts, "match": { "to": to } });
@@ -61,6 +62,7 @@ async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail
 async fn a_refusal_ends_its_own_mail_and_no_other() {
     let world = TestWorld::new().await;
     let ids = world.notices(5).await;
+    // `conflict` means that the provider knows the key with another body, so that mail may have gone out.
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
         world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
     }
@@ -71,7 +73,7 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
         ["failed", "failed", "unknown", "sent", "sent"]
     );
     assert_eq!(world.state(&ids[2]).await.1, "payload_conflict");
-    assert_eq!(world.mailer.calls(), 5, "nobody tries another key");
+    assert_eq!(world.mailer.calls(), 5, "no mail is retried under a new key");
     assert_eq!(world.logs.count("payload_conflict"), 1);
     assert_eq!(operator_get(&world, "/v1/pauses").await.body["items"], json!([]));
     let refused = world.intent(&ids[0]).await;
@@ -84,6 +86,8 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
 
 #[tokio::test]
 async fn an_account_error_uses_no_attempt_and_all_mails_go_out_afterwards() {
+    // Columns: the fault of every call, the alarm's log code, and the most calls allowed in half an hour. A short rate
+    // limit starts no pause, so all mails keep retrying.
     for (kind, alarm, calls_max) in [
         ("rate_limit", "alarm_raised", 1_000),
         ("daily_quota", "sending_paused", 10),
@@ -117,6 +121,7 @@ async fn an_account_error_uses_no_attempt_and_all_mails_go_out_afterwards() {
 async fn a_rate_limit_in_a_batch_holds_back_its_other_calls() {
     let world = TestWorld::with(config_with(&[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "28")])).await;
     let ids = world.notices(20).await;
+    // The fourth call gets a 429.
     let rule = json!({ "kind": "rate_limit", "skip": 3, "retryAfter": 30 });
     world.mailer.rule(&rule);
     world.deliver_due().await;

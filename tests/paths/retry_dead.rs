@@ -1,6 +1,9 @@
 //! Tests of dead letters and the operation `retry-dead`. A mail becomes a dead letter if the deployed version cannot
 //! read or render it, or if the provider keeps declining it. It delays no other mail, and can be retried once the cause
 //! is fixed.
+//!
+//! The first kind has the class `pipeline`, and the second the class `recipient`. The tests cause the first by
+//! deploying settings without the mail's family (its kind), which gives the cause `outbox_id_unclaimed`.
 
 use serde_json::{Value as Json, json};
 
@@ -49,7 +52,12 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
     let replayed = operator_post(&world, &entry, &json!({})).await;
     assert_eq!(refusal(&replayed), (409, "still_not_understood"));
     world.run_for(HOUR, 10 * MINUTE).await;
-    assert_eq!(world.state(&ids[1]).await, stopped, "nobody here can read it");
+    assert_eq!(
+        world.state(&ids[1]).await,
+        stopped,
+        "this deployment still lacks the family"
+    );
+    // Once the family is back, the mail is retried automatically.
     world.config = newer;
     world.run_for(12 * MINUTE, 6 * MINUTE).await;
     assert_eq!(
@@ -73,6 +81,7 @@ async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() 
     let without_data = r#"{"v":1,"data":{},"to":{"email":"p@example.com"}}"#;
     world.corrupt_content(&ids[2], Some(without_data)).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 4]);
+    // In these codes, "letter" means the mail's content.
     for (id, cause) in ids
         .iter()
         .zip(["letter_missing", "letter_unreadable", "template_data_incomplete"])
@@ -103,6 +112,7 @@ async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() 
 async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
     let world = TestWorld::new().await;
     let ids = world.notices(3).await;
+    // The provider declines the second mail for two full rounds of attempts, and then accepts it.
     let declined = json!({ "kind": "security_error", "count": 2 * ATTEMPTS_MAX, "match": { "to": "n1@" } });
     world.mailer.rule(&declined);
     world.deliver_due().await;
@@ -129,13 +139,14 @@ async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
 async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_end() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
+    // The first call is accepted but its response is lost. All later calls (`-1`) are declined.
     world.mailer.fault("accept_then_drop", 1);
     world.mailer.fault("security_error", -1);
     world.run_queue_for(22 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "retry");
     assert!(
         world.mailer.calls() > ATTEMPTS_MAX,
-        "its tries do not run out while the provider knows its key"
+        "its attempts are unlimited while the provider remembers its key"
     );
     world.run_queue_for(2 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
@@ -161,6 +172,7 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
     ids.extend(world.record(&[notice_with_key("waits")]).await);
     ids.push("ntc_nobody1234".to_owned());
     let results = retry(&world, &json!({ "ids": ids })).await;
+    // In the order of `ids`: good, gone, late, the report, the waiting mail, and the invented id.
     let wanted = [
         "retried",
         "suppressed",
@@ -170,7 +182,11 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
         "not_found",
     ];
     assert_eq!(results, wanted);
-    assert_eq!(world.mailer.calls(), 0, "a retry calls nobody by itself");
+    assert_eq!(
+        world.mailer.calls(),
+        0,
+        "the operation itself does not call the provider"
+    );
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(
         (world.count("sent").await, world.mailer.calls()),
@@ -190,6 +206,7 @@ async fn unreadable_dead_letters_do_not_block_the_retry_of_others() {
     let ids = world.notices(3).await;
     world.config = config_without_family("notice", &newer);
     world.deliver().await;
+    // The three older reports stay unreadable. Two retries of two mails each must still reach all three notices.
     world.config = config_without_family("report", &newer);
     for _ in 0..2 {
         retry(&world, &json!({ "class": "pipeline", "limit": 2 })).await;

@@ -27,6 +27,7 @@ fn may(role: &str, operation: &str) -> bool {
     has(OF_VIEWER) || (has(OF_SUPPORT) && role != "viewer") || matches!(role, "admin" | "operator")
 }
 
+/// Configures one token for each of `ROLES`.
 pub fn give_roles(world: &mut TestWorld) {
     let rules = "viewer: role=viewer; support: role=support\nadmin: role=admin";
     world.config.operators =
@@ -79,6 +80,7 @@ async fn each_role_may_run_exactly_its_operations_on_every_interface() {
                 assert_eq!(browser.status == 403, !may, "{role} {name} in the dashboard");
             }
 
+            // Operations that reveal personal data are never MCP tools.
             let is_tool = operation.effect != sealpost::operate::catalogue::Effect::Reveals;
             let is_listed = tools["tools"]
                 .as_array()
@@ -114,6 +116,7 @@ async fn no_link_leads_to_a_refusal_and_a_viewer_sees_no_address() {
     world.config.operators.see_personal_data = true;
     for role in ["viewer", "support"] {
         let mut browser = Browser::with_token(&world, role).await;
+        // Crawl every page that this role can reach by links.
         let (mut seen, mut waiting, mut has_seen_somebody) = (BTreeSet::new(), vec!["/dashboard".to_owned()], false);
         while let Some(url) = waiting.pop() {
             if !url.starts_with("/dashboard") || url.ends_with(".css") || !seen.insert(url.clone()) {
@@ -170,6 +173,7 @@ async fn lowering_a_role_affects_open_sessions_at_once() {
 
 #[tokio::test]
 async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_nothing() {
+    // Such a secret holds `name:hash` and then the rules. If `OPERATOR_RULES` names the token too, the lower role wins.
     let secret = |name: &str, rules: &str| format!("{} {rules}", tokens_of(&[name]).trim_end_matches(','));
     let world = TestWorld::with(config_with(&[
         ("OPERATOR_TOKEN_A", &secret("helpdesk", "role=support")),
@@ -207,6 +211,7 @@ async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_
 
 #[tokio::test]
 async fn a_misspelt_name_leaves_no_token_an_admin_and_stops_no_mail() {
+    // The rule misspells "helpdesk". Without a rule that token would be an admin, so it is refused instead.
     let settings = [
         ("OPERATOR_TOKENS", &*tokens_of(&["helpdesk"])),
         ("OPERATOR_RULES", "helpdsk: role=support"),
@@ -268,6 +273,7 @@ fn a_rule_that_could_leave_somebody_an_admin_is_a_wrong_setting() {
 fn a_person_has_the_role_of_their_address_or_else_of_their_own_domain() {
     let rules = "@Acme.example: role=support; Ada@acme.example: role=admin; intern@acme.example: role=viewer";
     let operators = config_with(&[("OPERATOR_RULES", rules)]).operators;
+    // An alias with a plus or a dot keeps an address's lower role, but does not inherit a higher one.
     for (email, role) in [
         ("ADA@acme.example", Some("admin")),
         ("intern@acme.example", Some("viewer")),

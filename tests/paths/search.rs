@@ -24,6 +24,7 @@ fn ids_of(page: &Json) -> Vec<&str> {
 #[tokio::test]
 async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
     let (world, sent, message_id) = world_with_sent_mail().await;
+    // A key can be an object of fields, and each revision of it is a separate mail. The report below has three fields.
     let numbered = |revision: u32| {
         json!({ "family": "notice", "key": { "reference": 4711 }, "revision": revision, "to": "eve@example.com",
             "cc": "ada@example.com", "content": { "subject": "Invoice", "text": "Pay." } })
@@ -37,6 +38,7 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
         .await;
     let email = email.body["id"].as_str().unwrap().to_owned();
     let hash = search(&world, json!({ "q": "ada@example.com" })).await["recipientHash"].clone();
+    // Each query, with the mails that it finds, newest first. `n0` is the sent mail's key. Part of a key finds nothing.
     for (q, wanted) in [
         (sent.as_str(), vec![&sent]),
         (&message_id, vec![&sent]),
@@ -55,6 +57,7 @@ async fn a_mail_is_found_by_an_address_an_id_or_a_key() {
     }
 }
 
+/// An isolated app (`mails=own`) has keys of its own, so the same key makes two mails.
 #[tokio::test]
 async fn the_key_of_an_isolated_app_is_found_too() {
     let tokens = tokens_of(&["shop", "blog"]);
@@ -145,6 +148,7 @@ async fn a_search_among_many_mails_costs_no_more_than_among_few() {
         }
         costs.push(world.transport.rows_read() - before);
     }
+    // Fifty times the mails may read at most 10% more rows.
     assert!(costs[1] * 10 <= costs[0] * 11, "{costs:?}");
 }
 
@@ -152,6 +156,7 @@ async fn a_search_among_many_mails_costs_no_more_than_among_few() {
 async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_the_log() {
     let world = TestWorld::new().await;
     let ids = world.notices(3).await;
+    // Delete the second mail's content.
     world.corrupt_content(&ids[1], None).await;
     let asked = json!({ "ids": [ids[2], "ntc_nobody123", ids[1], ids[0]], "note": "ticket 7" });
     world.transport.take_requests();
@@ -165,6 +170,7 @@ async fn recipients_and_subjects_of_a_page_cost_one_round_trip_and_one_line_of_t
     assert_eq!(shown["items"], wanted);
     let log = operator_get(&world, "/v1/audit").await.body["items"].clone();
     let line = ["action", "selection", "note"].map(|name| log[0][name].as_str().unwrap());
+    // The log has the sequence numbers of the two mails whose data was shown.
     assert_eq!(line, ["mails_revealed", r#"{"seqs":[3,1]}"#, "ticket 7"]);
     assert_eq!(log.as_array().unwrap().len(), 1);
     for wrong in [json!([]), json!(["ada@example.com"]), json!(vec![&ids[0]; 101])] {

@@ -2,6 +2,9 @@
 //!
 //! The copy is a new mail that obeys the original's rules. A request with an `orderId` (its idempotency key) makes only
 //! one copy. The copy of a dead letter replaces the original, so that only one of them goes out.
+//!
+//! A dead letter is a mail that could not go out and waits for an operator. Most here lacked their family (kind of
+//! mail) for a while, so the relay (the cron job) would retry them. The test mail goes to `n0@example.com`.
 
 use std::time::Duration;
 
@@ -39,6 +42,7 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
     let path = format!("/v1/intents/{id}/send-again");
     assert_eq!(world.post(&path, APP, &json!({})).await.status, 401);
     let once = json!({ "orderId": "ticket-0001" });
+    // The operation reads and then writes. Lose the response to the write.
     world.transport.next(DatabaseFault::Pass);
     world.transport.next(DatabaseFault::LoseResponse);
     assert_eq!(
@@ -52,6 +56,7 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
     let repeated = again(&world, &id, once).await;
     assert_eq!((repeated.status, &repeated.body["duplicate"]), (200, &json!(true)));
     let second = repeated.body["id"].as_str().unwrap();
+    // The same id cannot be reused for another address or another mail.
     let elsewhere = json!({ "orderId": "ticket-0001", "to": "eve@example.com" });
     assert_eq!(refusal(&again(&world, &id, elsewhere).await), (409, "order_known"));
     let third = sent_again(&world, &id, json!({ "orderId": "ticket-0002" })).await;
@@ -78,6 +83,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     let mut intent = report("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
     intent["cc"] = json!("eve@example.com");
     let id = send(&world, intent).await;
+    // A pause holds the copy while the original's data is erased and the seven-day retention passes.
     world.pause("report", 9 * DAY).await;
     let new = sent_again(&world, &id, json!({ "to": "ada@example.org" })).await;
     let forget =
@@ -293,6 +299,7 @@ async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() 
     for id in &ids {
         sent_again(&world, id, json!({})).await;
     }
+    // Release 0.3.0 left the original a dead letter after copying it.
     let as_before = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL WHERE copy_of IS NULL";
     world.sql(as_before, vec![]).await;
@@ -344,6 +351,8 @@ async fn the_app_sees_the_copy_of_its_dead_letter_under_the_original_id() {
 #[tokio::test]
 async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() {
     let mut world = TestWorld::new().await;
+    // An operator resends a mail whose outcome is unknown. The resend becomes a dead letter and is copied. Then a
+    // provider event shows that the first mail did arrive.
     let first = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "it matters" });
     let resend = operator_post(&world, &format!("/v1/unknown/{first}/resolve"), &verdict)
@@ -390,6 +399,7 @@ async fn resends_api_names_only_those_who_got_the_copy_of_a_dead_letter() {
         let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
         let mut email = crate::emails::email("ada");
         email["to"] = json!(["ada@example.com", "bo@example.com"]);
+        // Cloudflare refuses the mail without saying which recipient is suppressed.
         world.mailer.throws("E_RECIPIENT_SUPPRESSED");
         let email = world.post("/emails", APP, &email).await.body;
         let id = email["id"].as_str().unwrap();

@@ -1,6 +1,8 @@
 //! Tests that secrets in mails, such as one-time codes, are hidden from operators, events and the API. A `sensitive`
 //! family hides its mails' whole content, and a mail's `secret` is masked wherever it occurs. Several tests use the
 //! word "otter" as the secret.
+//!
+//! A family is a kind of mail. The quarantine (`/v1/parking`) keeps input that Sealpost could not read.
 
 use sealpost::config::policy::Policy;
 use sealpost_testkit::{
@@ -75,6 +77,7 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
     )
     .await;
     bounce(&world, "554 5.7.1 <ada@example.com>: otterly looks suspicious").await;
+    // Put two entries into the quarantine: an event of an unknown type, and an invalid mail request from the app.
     post_event(
         &world,
         "t",
@@ -89,8 +92,10 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
         .await;
     world.tick().await;
     let open = everything(&world, &id).await;
+    // So far, all six endpoints and both quarantine entries show the word.
     assert_eq!(open.iter().filter(|one| one.contains("otter")).count(), 8, "{open:?}");
 
+    // Make the mail's family, `emails`, sensitive, and then remove it from the settings.
     let mut others = Policy::built_in_kinds();
     others.retain(|kind| kind.family.name != "emails");
     for policy in [
@@ -125,6 +130,7 @@ async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
 async fn quarantined_input_of_unknown_origin_is_hidden_if_any_family_is_sensitive() {
     let mut world = TestWorld::new().await;
     let id = send(&world, notice_with_key("ada")).await;
+    // Neither this truncated mail request nor the event can be traced to a family.
     world
         .put_in_letterbox("letter-cut", r#"{"content":{"text":"otter"#)
         .await;
@@ -154,6 +160,7 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
     for id in ids {
         assert_no_redirect(&world, &id).await;
         let shown = message(&world, &id).await;
+        // In the HTML, tags split the code, so all of it is hidden.
         assert_eq!(
             [&shown["subject"], &shown["text"], &shown["html"]],
             ["Use ******", "It is ******.", "******"]
@@ -164,6 +171,7 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
 #[tokio::test]
 async fn a_secret_inside_the_template_data_is_hidden_too() {
     let world = TestWorld::new().await;
+    // This mail's secret is a link that contains "s3cr3t".
     let mut intent = with_link();
     intent["data"]["secret"] = intent["secret"].take();
     intent["subject"] = json!("Use s3cr3t");

@@ -2,6 +2,9 @@
 //!
 //! Canceling, refusing or erasing one mail must not harm the others. A call that is in doubt (the provider may have
 //! accepted it) can only be repeated unchanged.
+//!
+//! A family is a kind of mail. The fault `accept_then_drop` puts a call in doubt by losing its response. The test mails
+//! go to `n0@example.com`, `n1@example.com` and so on.
 
 use std::time::Duration;
 
@@ -12,6 +15,7 @@ use sealpost_testkit::{
 };
 use serde_json::json;
 
+/// Returns a world whose notices can share calls and have attachments.
 async fn world() -> TestWorld {
     let policy = policy_with(|family| {
         family.batch |= family.name == "notice";
@@ -65,6 +69,7 @@ async fn a_call_that_may_have_been_accepted_is_repeated_whatever_happens_to_one_
     world.deliver().await;
     assert_eq!(refusal(&world.cancel(&ids[0]).await), (409, "too_late"));
     world.suppress("n1@example.com").await;
+    // The third recipient unsubscribes.
     click(&world, &ids[2]).await;
     run_to_the_end(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 4]);
@@ -103,6 +108,7 @@ fn respond_next(world: &TestWorld, name: &str, message: &str) {
 
 #[tokio::test]
 async fn a_refusal_for_a_bad_address_proves_that_earlier_identical_calls_were_refused_too() {
+    // Columns: how the first call ends without a clear result, and the number of mails. The first has the bad address.
     for (first, mails) in [("internal_error", 3), ("stall", 3), ("death", 3), ("internal_error", 1)] {
         let world = world().await;
         let keys = &["n1", "n0", "n2"][..mails];
@@ -143,6 +149,8 @@ async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_ma
 #[tokio::test]
 async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
     const BAD_ADDRESS: (&str, &str) = ("validation_error", "Invalid `to` field.");
+    // Columns: the first call's fault, and the retry's refusal. A file error may not have hit the first call, and the
+    // other two faults suggest that it was accepted.
     for (first, (name, message)) in [
         (
             "accept_then_drop",
@@ -196,6 +204,7 @@ async fn retention_removes_a_mail_from_a_stored_batch_though_another_is_still_un
     let ids = world.notices(2).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
+    // After a day the batch cannot be retried, so both mails are `unknown`. An event then proves the first one sent.
     world.clock.advance(Duration::from_secs(25 * 3_600));
     world.deliver_ids(&[&ids[0]]).await;
     post_provider_event(&world, "evt_0", &message_ids(&world)[0], "email.delivered", json!({})).await;
@@ -219,6 +228,7 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
             .body
     };
 
+    // The first mail is proved sent, so its content (`letters`) can be erased. Its part of the batch stays (`open`).
     post_provider_event(&world, "evt_0", &messages[0], "email.delivered", json!({})).await;
     let before = stored_requests(&world).await;
     let result = forget("n0@example.com").await;
@@ -226,6 +236,7 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
     assert!(result["warning"].as_str().unwrap().contains("shared call"));
     assert_eq!(stored_requests(&world).await, before, "the others need these bytes");
 
+    // After a day the batch cannot be retried, and the erased person's part is removed.
     world.clock.advance(Duration::from_secs(25 * 3_600));
     world.deliver_ids(&[&ids[1]]).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "unknown"]);
@@ -249,6 +260,7 @@ async fn forget_removes_a_mail_from_a_stored_batch_once_the_batch_cannot_be_retr
     );
 }
 
+/// A claim is the set of mails that a consumer leases at once. Each `&` grows fivefold in HTML.
 #[tokio::test]
 async fn a_claim_whose_templates_render_to_many_megabytes_leaves_the_rest_to_the_next() {
     let world = world().await;

@@ -16,7 +16,8 @@ pub const SETTINGS: &[(&str, &str)] = &[
 
 const ONE_AT_A_TIME: &[(&str, &str)] = &[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "50")];
 
-/// Scripts the next SMTP dialogue to end at `step` with the reply `code`, or without a reply if that is 0.
+/// Scripts the next SMTP dialogue to end at `step` with the reply `code`, or without a reply if that is 0. `End` is the
+/// reply after the content, so `("End", 250)` accepts the mail.
 ///
 /// `refused` lists the recipients that the server refused on the way, each with the reply's text.
 pub fn script_dialogue(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) {
@@ -95,7 +96,11 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
     assert_eq!(world.mailer.calls(), 8, "each gets its first attempt");
     assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "sending_paused");
     world.run_queue_for(HOUR / 3, 30 * SECOND).await;
-    assert!(world.mailer.calls() <= 8 + 20, "one probe a minute at most");
+    assert!(
+        world.mailer.calls() <= 8 + 20,
+        "during the pause, at most one test mail a minute"
+    );
+    // Drop the remaining refusals: the server accepts again.
     world.mailer.responses.take();
     ids.iter().for_each(|_| script_dialogue(&world, "End", 250, &[]));
     // A refused mail waits five minutes at most, and then for the next tick.
@@ -108,6 +113,7 @@ async fn repeated_unexplained_refusals_pause_sending_with_an_alarm_and_lose_no_m
 async fn an_unexplained_refusal_uses_an_attempt_only_after_another_mail_was_accepted() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.notices(1).await.remove(0);
+    // Four refusals of one mail. Until the server accepts another mail, the fault may be the server's own.
     for (is_overtaken, attempts_used) in [(false, 0), (false, 0), (true, 1), (false, 1)] {
         if is_overtaken {
             script_dialogue(&world, "End", 250, &[]);
@@ -171,6 +177,7 @@ async fn a_mail_that_ends_every_connection_keeps_no_other_back() {
 
 #[tokio::test]
 async fn a_connection_lost_during_the_content_uses_no_attempt_and_moves_to_the_fallback() {
+    // An empty setting means no fallback provider.
     for (fallback, wanted) in [
         ("", state("retry", "unreachable")),
         ("resend", state("sent", "accepted")),
@@ -209,6 +216,7 @@ async fn a_mail_that_cannot_move_on_does_not_keep_the_fallback_paused() {
     let settings = [("PROVIDER", "resend"), ("FALLBACK_PROVIDER", "smtp"), SETTINGS[1]];
     let world = TestWorld::with(config_with(&settings)).await;
     let id = world.notices(1).await.remove(0);
+    // Resend refuses the API key, so the mail moves to SMTP, where the connection breaks. Only Resend stays paused.
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {
         status: 401,
         headers: Vec::new(),
@@ -252,6 +260,7 @@ async fn missing_events_are_not_reported_for_a_provider_that_has_none() {
     world.tick().await;
     assert_eq!(operator_get(&world, "/health").await.body["troubles"], json!([]));
     assert_eq!(items(&world, "/v1/undelivered").await, [] as [Json; 0]);
+    // `notHeardOf` counts sent mails that lack an expected event.
     assert_eq!(items(&world, "/v1/reconciliation").await[0]["notHeardOf"], 0);
     assert_eq!(
         operator_get(&world, &format!("/v1/explain/{id}")).await.body["why"],

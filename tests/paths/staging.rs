@@ -9,6 +9,7 @@ use serde_json::{Value as Json, json};
 
 use crate::recipients::{to_four, went_to};
 
+/// Allows `b` and `c` of the test mail's four recipients: `a` and `b` in `to`, `c` in `cc`, and `d` in `bcc`.
 fn staging(redirect_to: &str) -> Config {
     config_with(&[
         ("ALLOWED_RECIPIENTS", "B@one.example.com, @two.example.com"),
@@ -16,7 +17,7 @@ fn staging(redirect_to: &str) -> Config {
     ])
 }
 
-/// One mail as an intent, one through Resend's API, and one through the letterbox.
+/// Sends the test mail through the API and through the letterbox table, and a mail to `x` through Resend's API.
 async fn by_every_way(world: &TestWorld) {
     world.record(&[to_four("1")]).await;
     let email = json!({ "to": "x@example.com", "subject": "s", "text": "t" });
@@ -62,6 +63,7 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
         ],
     ]);
     assert_eq!(Json::from_iter(world.mailer.messages().iter().map(meant)), wanted);
+    // The redirected mail bounces, which says nothing about the original recipient.
     post_provider_event(
         &world,
         "e1",
@@ -75,6 +77,8 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
 
 #[tokio::test]
 async fn a_request_frozen_before_the_setting_is_not_sent_to_disallowed_recipients() {
+    // The first attempt stores ("freezes") the provider request. After a rate limit it can be rebuilt. After a 502 it
+    // may have been accepted, so it can be neither changed nor repeated.
     for (fault, status, mails) in [
         ("rate_limit", "sent", vec!["b/c/"]),
         ("bad_gateway_html", "unknown", vec![]),

@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 use crate::browser::Browser;
 use crate::roles::give_roles;
 
-/// Returns the provider's stored texts about a mail, each as a pair of its occasion and the text.
+/// Returns the provider's stored texts about a mail, each as a pair of its source (such as `attempt`) and the text.
 async fn reports(world: &TestWorld, id: &str) -> Json {
     let message = ok(operator_post(world, &format!("/v1/intents/{id}/message"), &json!({})).await);
     let reports = message["reports"].as_array().unwrap().iter();
@@ -53,7 +53,7 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
     );
     assert!(
         !first.contains("lovel") && browser.open(&first).await.contains("Ada Lovelace"),
-        "back to the first search"
+        "the first search's URL still works, and does not contain its words"
     );
     let page = browser.open(&format!("/dashboard/mail/{id}")).await;
     assert!(
@@ -98,6 +98,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
         .await
     };
     assert_eq!(ok(ask(&id, 1).await)["content"], file("", 100_000)["content"]);
+    // The third file is too large to download, and there is no fourth.
     assert_eq!(ok(ask(&id, 2).await)["content"], Json::Null);
     assert_eq!(refusal(&ask(&id, 3).await), (404, "no_such_letter"));
 
@@ -126,6 +127,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
     );
     assert!(download.headers.contains(&disposition), "{:?}", download.headers);
 
+    // Give the stored content (table `letters`) a secret.
     world
         .sql(
             "UPDATE letters SET body = json_set(body, '$.secret', json_object('code', '493817'))",
@@ -155,6 +157,7 @@ async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
             .is_empty()
     );
 
+    // Second case: an SMTP server refuses two of three recipients, and the retention removes its replies.
     let world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
     let id = crate::smtp::partly_refused(&world).await;
     let lines = "nobody@example.com: 550 5.1.1 User unknown\nfull@example.com: 550 5.2.2 Mailbox full";
@@ -164,7 +167,7 @@ async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
     let page = browser.submit("Show the mail", &[]).await;
     assert!(
         page.contains("Mailbox full") && !page.contains("does not exist"),
-        "no one meaning fits both"
+        "the two refusals differ, so the page must not give one reason"
     );
     world.clock.advance(400 * DAY);
     world.tick().await;
@@ -184,6 +187,7 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
         .record(&[notice_to("doubtful", "ada@example.com")])
         .await
         .remove(0);
+    // The provider accepts the mail but its response is lost, which leaves it "in doubt".
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     let mails = [
@@ -193,6 +197,7 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
     ];
     let ids = world.record(&mails).await;
     let forget = async |arguments: Json| ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
+    // By default nothing is canceled, and Ada's three unfinished (`open`) mails keep their content.
     let plain = forget(json!({ "address": "ada@example.com" })).await;
     assert_eq!((&plain["canceled"], &plain["open"]), (&json!(0), &json!(3)));
     let done = forget(json!({ "recipientHash": plain["recipientHash"], "cancelWaiting": true })).await;
@@ -214,6 +219,7 @@ async fn erasing_by_hash_can_be_repeated_after_a_lost_response() {
         .body["recipientHash"];
     let arguments = json!({ "recipientHash": hash, "orderId": "ticket-4711" });
     ok(operator_post(&world, "/v1/recipients/forget", &arguments).await);
+    // The repetition is recognised by its `orderId`, the operation's idempotency key.
     assert_eq!(
         refusal(&operator_post(&world, "/v1/recipients/forget", &arguments).await),
         (409, "order_known")
@@ -234,6 +240,7 @@ async fn erasing_is_one_step_from_the_persons_page() {
     assert!(!world.dump_database().await.iter().any(|text| text.contains("ada@")));
 }
 
+/// A pledge is the stored record of a promised donation, which an operator may choose to keep.
 #[tokio::test]
 async fn erasing_asks_about_pledges_where_there_are_some() {
     let world = TestWorld::new().await;
@@ -312,6 +319,7 @@ async fn a_mails_page_shows_its_inline_images() {
     let mut browser = Browser::sign_in(&world).await;
     let page = browser.submit("Search", &[("q", id.as_str().unwrap())]).await;
     assert!(page.contains(PIXEL) && page.contains("hidden or not stored"));
+    // A sensitive kind of mail hides all its content from operators.
     world.config.policy = sealpost_testkit::policy_with(|family| family.sensitive = true);
     let mut browser = Browser::sign_in(&world).await;
     assert!(
@@ -341,6 +349,7 @@ async fn an_operation_id_for_one_recipient_cannot_be_reused_for_all_or_the_rever
     let id = crate::message::send(&world, crate::recipients::to_four("k")).await;
     let alone = Some("a@one.example.com");
     for (order_id, first, other) in [("ticket-0001", alone, None), ("ticket-0002", None, alone)] {
+        // The first request makes a copy, its repetition is a duplicate, and other recipients are a conflict.
         for (to, wanted) in [
             (first, (202, None)),
             (first, (200, None)),

@@ -1,5 +1,8 @@
 //! Tests of the suppression list: addresses that get no mail because an operator added them, or because their owner
 //! complained or unsubscribed.
+//!
+//! A suppression applies to all mail or to one family (kind of mail). Announcements have an unsubscribe link, and
+//! notices do not.
 
 use serde_json::{Value as Json, json};
 
@@ -29,6 +32,7 @@ fn link(world: &TestWorld) -> String {
         .to_owned()
 }
 
+/// Confirms the unsubscribe link at `path`.
 async fn click(world: &TestWorld, path: &str) {
     let request = Request {
         method: "POST",
@@ -79,7 +83,7 @@ async fn a_suppression_also_stops_scheduled_and_retried_mails() {
     for id in &ids {
         assert_eq!(world.state(id).await, suppressed_with("recipient_suppressed"));
     }
-    assert_eq!(world.mailer.calls(), 2, "nobody was called again");
+    assert_eq!(world.mailer.calls(), 2, "no further provider call");
 }
 
 #[tokio::test]
@@ -93,6 +97,7 @@ async fn a_suppression_holds_for_its_family_until_its_end_or_until_it_is_lifted(
     world.clock.advance(10 * MINUTE);
     let lift = json!({ "address": "N2@example.com" });
     assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
+    // Send notices to `n0` to `n3`. The first three suppressions are for another family, expired, and lifted.
     let ids = world.notices(4).await;
     world.deliver().await;
     for (id, status) in ids.iter().zip(["sent", "sent", "sent", "suppressed"]) {
@@ -119,6 +124,7 @@ async fn unsubscribing_stops_only_that_persons_waiting_mails_of_that_family() {
     ];
     let ids = world.record(&others).await;
     let calls = world.mailer.calls();
+    // Neither a retried transaction nor a second click changes the result.
     world.transport.next(DatabaseFault::LoseResponse);
     for _ in 0..2 {
         click(&world, &path).await;
@@ -213,7 +219,10 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
         ("MESSAGE_ID_HEADER", "off"),
     ]);
     world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
-    assert!(link(&world).starts_with("/v1/unsubscribe/"), "the first address");
+    assert!(
+        link(&world).starts_with("/v1/unsubscribe/"),
+        "the link keeps the original PUBLIC_URL"
+    );
     let seen: Vec<Vec<String>> = world.mailer.hashes_by_key().into_values().collect();
     assert!(
         seen.len() == 1 && seen[0].len() == 2 && seen[0][0] == seen[0][1],
@@ -257,8 +266,10 @@ async fn the_list_is_newest_first_but_an_older_releases_cursor_still_pages_by_ha
     let world = TestWorld::new().await;
     for number in 0..6 {
         world.suppress(&format!("n{number}@example.com")).await;
+        // Pairs of entries share a time, so the cursor must break ties.
         world.clock.advance(number % 2 * MINUTE);
     }
+    // Pages through the list from this cursor, and returns one member of each entry.
     let all = async |mut after: Json, member: &str| {
         let mut values = Vec::new();
         while let Some(cursor) = after.as_str() {
@@ -272,5 +283,6 @@ async fn the_list_is_newest_first_but_an_older_releases_cursor_still_pages_by_ha
         values
     };
     assert!(all(json!(""), "createdAt").await.iter().rev().is_sorted());
+    // An older cursor is a hash and a family. This one sorts before every entry.
     assert!(all(json!("0".repeat(64) + ".*"), "recipientHash").await.is_sorted());
 }

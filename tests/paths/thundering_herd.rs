@@ -24,14 +24,16 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     for part in mails.chunks(100) {
         world.record(part).await;
     }
+    // Every call (`-1`) gets a 503.
     world.mailer.fault("service_unavailable", -1);
     world.deliver_all_due().await;
     world.run_queue_for(OUTAGE, STEP).await;
     let waiting = all_pages(&world, "/v1/mails", 100).await;
-    assert_eq!(waiting.len(), MAILS, "nobody gives up");
+    assert_eq!(waiting.len(), MAILS, "no mail is given up");
     let due = waiting
         .iter()
         .filter_map(|mail| Millis::parse_rfc3339(mail["waitsUntil"].as_str()?).ok());
+    // Fewer than 5% of the retries may fall into any one second.
     let crowd = most_within(&mut due.map(|at| at.get()).collect::<Vec<_>>(), 1_000);
     assert!((1..MAILS / 20).contains(&crowd), "{crowd} are due within a second");
 
@@ -39,7 +41,10 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     let fixed = world.clock.now();
     while world.mailer.accepted() < MAILS {
         world.run_queue_for(STEP, STEP).await;
-        assert!(world.clock.now().since(fixed) < 3 * OUTAGE, "it never ends");
+        assert!(
+            world.clock.now().since(fixed) < 3 * OUTAGE,
+            "the backlog did not clear in time"
+        );
     }
     assert_eq!(
         (world.count("sent").await, world.mailer.accepted()),
@@ -57,7 +62,7 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     assert!(second <= PER_SECOND, "{second} calls within a second");
     // The backoff is 10 s, 20 s, 40 s and so on. Jitter shortens each wait by at most half.
     for times in by_key.values() {
-        assert!(times.len() >= 2, "everybody met the outage");
+        assert!(times.len() >= 2, "every mail was retried");
         for (number, pair) in times.windows(2).enumerate() {
             assert!(pair[1] - pair[0] >= 5_000 << number, "retry {number}: {times:?}");
         }

@@ -1,5 +1,8 @@
 //! Tests of when a mail may go out: its window (`notBefore` to `notAfter`), delays, default deadlines, and quiet hours
 //! in the recipient's time zone. The test clock starts at 2026-01-01T00:00Z.
+//!
+//! A family is a kind of mail with its own rules. The relay is the cron job that queues due mails, and a tick is one
+//! run. A mail is "in doubt" if the provider may have accepted it.
 
 use std::time::Duration;
 
@@ -48,6 +51,7 @@ fn with(mut intent: Json, members: &Json) -> Json {
     intent
 }
 
+/// Records a notice with these extra members, and returns its id.
 async fn record(world: &TestWorld, key: &str, members: Json) -> String {
     world.record(&[with(notice_with_key(key), &members)]).await.remove(0)
 }
@@ -80,6 +84,7 @@ async fn attempt_and_claim_counts(world: &TestWorld, id: &str) -> [u64; 3] {
 #[tokio::test]
 async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_familys() {
     let world = TestWorld::new().await;
+    // `businessAt` is the time that the mail is about. ISO 8601 durations count from it.
     let members = json!({ "businessAt": "2026-03-01T09:00:00+01:00", "notBefore": "-P1DT12H", "notAfter": "PT90M" });
     let id = record(&world, "n1", members).await;
     let [opens, closes] = [json!("2026-02-27T20:00:00.000Z"), json!("2026-03-01T09:30:00.000Z")];
@@ -169,6 +174,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
 async fn a_mail_whose_window_closes_before_it_could_leave_expires_at_intake() {
     let world = quiet_world("2026-01-05T22:00:00Z", &[]).await;
     let mut ids = Vec::new();
+    // It is 22:00, so nothing can leave before 07:00. The delay of ten hours ends exactly at its mail's deadline.
     for (members, status) in [
         (json!({ "notAfter": "2026-01-05T21:59:59Z" }), "expired"),
         (json!({ "notAfter": "2026-01-06T07:00:00Z" }), "expired"),
@@ -253,6 +259,7 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         record(&world, "n2", json!({ "notAfter": "2026-01-06T01:00:00Z" })).await,
         record(&world, "n3", awake).await,
     ];
+    // The provider declines the first two mails just before the quiet hours begin.
     world.mailer.fault("security_error", 2);
     world.deliver().await;
     assert_eq!(attempt_and_claim_counts(&world, &ids[0]).await, [1, 1, 1]);
@@ -265,13 +272,13 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
     assert_eq!(
         world.transport.take_requests(),
         2,
-        "there is nothing to write afterwards"
+        "without a call, the third round trip for results is not needed"
     );
     assert_eq!(world.state(&ids[0]).await, state("retry", "outside_hours"));
     assert_eq!(
         attempt_and_claim_counts(&world, &ids[0]).await,
         [1, 1, 2],
-        "no attempt, no try"
+        "claimed again, but no new attempt"
     );
     // It is morning in Tokyo, so the third mail goes out. The second expires at its deadline during the night.
     world.run_for(2 * HOUR, 10 * MINUTE).await;
@@ -280,7 +287,7 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
     assert_eq!(
         attempt_and_claim_counts(&world, &ids[0]).await,
         [1, 1, 2],
-        "nobody asks all night"
+        "it is not claimed again during the night"
     );
     go_to(&world, "2026-01-06T06:59:30Z");
     assert_eq!(
@@ -303,7 +310,11 @@ async fn quiet_hours_are_checked_again_just_before_the_call() {
     for id in &ids[2..] {
         assert_eq!(world.state(id).await, state("retry", "outside_hours"));
         assert_eq!(world.attempts(id).await, [("not_sent".to_owned(), 0)]);
-        assert_eq!(attempt_and_claim_counts(&world, id).await[1], 0, "no try was used up");
+        assert_eq!(
+            attempt_and_claim_counts(&world, id).await[1],
+            0,
+            "no attempt was counted"
+        );
     }
     world.run_for(11 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 4]);
@@ -401,6 +412,8 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
     let mut world = quiet_world("2026-01-05T20:50:00Z", &[]).await;
     let known = world.config.clone();
     let ids = world.notices(2).await;
+    // The first mail is declined, and a 503 leaves the second in doubt. Without the family, its quiet hours are
+    // unknown.
     world
         .mailer
         .rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
@@ -412,7 +425,11 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
     world.config = config_without_family("notice", &known);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
     assert_eq!(world.state(&ids[0]).await, state("retry", "held"));
-    assert_eq!(world.status(&ids[1]).await, "sent", "its time runs");
+    assert_eq!(
+        world.status(&ids[1]).await,
+        "sent",
+        "it must be retried before the provider forgets its key"
+    );
     world.config = known;
     world.run_for(9 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
@@ -468,6 +485,7 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
     world
         .put_in_letterbox("letter-1", &notice_with_key("letter").to_string())
         .await;
+    // The five mails expire during the pause. Repeating their requests under other default deadlines creates no more.
     let mut responses = Vec::new();
     for lifetime in [Some(600), Some(86_400), None] {
         world.config.policy = policy_with(|family| family.expires_after_s = lifetime);
@@ -484,6 +502,7 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
     assert_eq!(refusal(&again).1, "window_closed");
 }
 
+/// The letterbox is a table into which apps write mail requests directly.
 #[tokio::test]
 async fn the_default_deadline_of_a_letterbox_row_counts_from_when_the_app_wrote_it() {
     // The last two rows have an implausible `created_at` (in the future, or in seconds), so the current time counts.

@@ -1,6 +1,9 @@
 //! Tests of the family setting `at_least_once`. If the provider's response is lost, such a mail is sent again through
 //! the fallback provider, so two copies may arrive. The tests cover how that is shown, and provider events about either
 //! copy.
+//!
+//! A family is a kind of mail. An event "proves" a mail by showing that the provider accepted it. Without a response or
+//! such proof, the mail is `unknown`.
 
 use sealpost_testkit::{
     Config, HOUR, MINUTE, SECOND, TestWorld, config_with, items, message_ids, notice_with_key, ok, operator_get,
@@ -35,6 +38,7 @@ async fn first_copy([own, fallback]: [&str; 2]) -> (TestWorld, String) {
     (world, id)
 }
 
+/// Waits out the short retry delay, and runs the consumer for the mail.
 async fn second_copy(world: &TestWorld, id: &str) {
     world.clock.advance(3 * SECOND);
     world.deliver_ids(&[id]).await;
@@ -105,6 +109,7 @@ async fn proved_during_the_second_call() -> (TestWorld, String) {
     let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
     world.mailer.hold_next.set(true);
     tokio::join!(second_copy(&world, &id), async {
+        // Let the consumer run until it waits for the response that is held back.
         for _ in 0..1_000 {
             tokio::task::yield_now().await;
         }
@@ -120,6 +125,7 @@ async fn proved_during_the_second_call() -> (TestWorld, String) {
 
 #[tokio::test]
 async fn a_dropped_second_copy_counts_unless_the_first_is_delivered() {
+    // Columns: the event about the first copy, the mail's delivery status, and the number of alarms.
     for (first, delivery, alarms) in [("email.failed", "failed", 1), ("email.delivered", "delivered", 0)] {
         let (world, id) = proved_during_the_second_call().await;
         send_event(&world, "cloudflare", 1, "email.failed").await;
@@ -183,6 +189,7 @@ async fn an_identified_first_copy_does_not_keep_an_event_from_proving_a_similar_
     send_event(&world, "cloudflare", 0, "email.bounced").await;
     assert_eq!(world.intent(&id).await["delivery"], "bounced");
     assert_eq!(world.status(&other).await, "unknown");
+    // The third accepted message is the similar mail.
     send_event(&world, "cloudflare", 2, "email.delivered").await;
     assert_eq!(world.status(&other).await, "sent");
 }
@@ -202,6 +209,7 @@ async fn a_look_up_finds_the_first_copy_of_an_unknown_mail() {
     world.mailer.fault("accept_then_drop", 1);
     second_copy(&world, &id).await;
     assert_eq!(world.status(&id).await, "unknown");
+    // The cron job searches Resend's list of sent mails for unknown ones.
     world.run_for(HOUR, 20 * MINUTE).await;
     assert_eq!(
         proof(&world, &id).await,

@@ -1,5 +1,7 @@
 //! Tests of `retry-dead` with the scopes `purged` and `failed`, which undoes a purge or retries failed mails. Each mail
 //! is sent once, and not at all if it was canceled or replaced meanwhile.
+//!
+//! A purge is an operator's bulk cancellation of waiting mails.
 
 use std::time::Duration;
 
@@ -13,6 +15,7 @@ use sealpost_testkit::{
 
 const RETRY: &str = "/v1/queues/main/retry-dead";
 
+/// Purges up to `limit` mails. The clock advances first, because an undo selects a purge by its time.
 async fn purge(world: &TestWorld, limit: usize) -> Json {
     world.clock.advance(Duration::from_secs(1));
     ok(operator_post(
@@ -51,7 +54,7 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     assert_eq!(last["scheduled"], 1);
     world.record(&[notice_with_key("later")]).await;
     purge(&world, 2).await;
-    // `undo` is a command line. Pick the values of its three flags.
+    // `undo` is `npx sealpost retry-dead --scope S --ended-from T --ended-until T`. Pick the three values.
     let words = Vec::from_iter(last["undo"].as_str().unwrap().split(' '));
     let selection = json!({ "scope": words[4], "endedFrom": words[6], "endedUntil": words[8] });
 
@@ -59,6 +62,7 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     dry_run["dryRun"] = json!(true);
     assert_eq!(undo(&world, dry_run).await, ["retried_by_operator"; 3]);
     assert_eq!(world.count("canceled").await, 5);
+    // Lose the response to the undo's third database request, its write.
     for wire in [DatabaseFault::Pass, DatabaseFault::Pass, DatabaseFault::LoseResponse] {
         world.transport.next(wire);
     }
@@ -76,6 +80,8 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     let world = TestWorld::new().await;
     let ids = world.notices(6).await;
     purge(&world, 6).await;
+    // After the purge, five mails are canceled by the app, suppressed, erased, copied, and reported as sent by another
+    // system. The first and the fifth get `called_off`. Only the sixth is restored.
     assert_eq!(world.cancel(&ids[0]).await.body["canceled"], true);
     world.suppress("n1@example.com").await;
     operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n2@example.com" })).await;
@@ -94,6 +100,7 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
         ]
     );
     run_to_the_end(&world).await;
+    // The copy and the sixth mail went out.
     assert_eq!((world.mailer.accepted(), world.count("canceled").await), (2, 5));
 }
 
@@ -130,6 +137,7 @@ async fn a_bulk_batch_that_met_the_quota_is_purged_whole_or_in_part_and_comes_ba
         world.mailer.fault("daily_quota", 1);
         world.tick().await;
         world.run_without_ticks(Duration::from_secs(30)).await;
+        // The four mails share one stored provider request.
         assert_eq!(
             world
                 .sql("SELECT 1 FROM provider_requests WHERE mails = 4", vec![])
@@ -155,6 +163,7 @@ async fn a_mail_that_the_app_has_submitted_anew_stays_purged() {
     mails[1]["id"] = json!("digest");
     world.record(&mails).await;
     purge(&world, 2).await;
+    // The app replaces one mail by a higher revision of its key, and the other by a new key with the same `id`.
     mails[0]["revision"] = json!(1);
     mails[1]["idempotencyKey"] = json!("another");
     world.record(&mails).await;

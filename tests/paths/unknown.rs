@@ -34,6 +34,7 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
     for (verdict, status, mails) in &verdicts {
         let world = TestWorld::new().await;
         let id = unknown_mail(&world).await;
+        // The verdict is stored, but the database's response is lost.
         world.transport.next(DatabaseFault::LoseResponse);
         let lost = resolve(&world, &id, verdict).await;
         assert_eq!(refusal(&lost), (503, "database_ambiguous"), "{verdict}");
@@ -54,7 +55,7 @@ async fn a_verdict_is_carried_out_once_however_often_it_is_given() {
         assert_eq!(world.notices(1).await, [id], "a repeated request finds the first mail");
         let seen = world.mailer.mails();
         assert_eq!(seen.len(), *mails, "{verdict}");
-        assert!(seen.iter().all(|mail| *mail == seen[0]), "the same letter");
+        assert!(seen.iter().all(|mail| *mail == seen[0]), "the same content");
         assert_eq!(
             world.mailer.hashes_by_key().len(),
             *mails,
@@ -68,6 +69,7 @@ async fn a_response_that_comes_after_a_verdict_is_still_proof() {
     for verdict in [not_sent(), send_again()] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
+        // Hold back the provider's response until the mail has become unknown and has a verdict.
         world.mailer.hold_next.set(true);
         let meanwhile = async {
             while world.mailer.calls() == 0 {
@@ -100,6 +102,7 @@ async fn a_resend_obeys_suppressions_and_deadlines() {
         // The deadline is after 26 hours, one hour after the mail becomes unknown.
         intent["notAfter"] = json!("2026-01-02T02:00:00Z");
         let id = world.record(&[intent]).await.remove(0);
+        // The response is lost, and after a day the provider has forgotten the idempotency key.
         world.mailer.fault("accept_then_drop", 1);
         world.deliver().await;
         world.clock.advance(25 * HOUR);
@@ -122,6 +125,7 @@ async fn a_resend_obeys_suppressions_and_deadlines() {
 async fn a_mail_can_be_sent_again_many_times_each_under_another_key() {
     let world = TestWorld::new().await;
     let mut id = unknown_mail(&world).await;
+    // Each resend becomes unknown in turn.
     for times in 1..=11 {
         id = sent_again(&world, &id).await;
         world.mailer.fault("accept_then_drop", 1);

@@ -10,6 +10,7 @@ use crate::emails::email;
 
 const RATE_LIMITED: &[(&str, &str)] = &[("PACE_PER_SECOND", "8"), ("PACE_PER_DOMAIN_PER_MINUTE", "300")];
 
+/// Returns a world in which notices are urgent, and part of the rate limit is reserved for them.
 async fn world() -> TestWorld {
     let (config, policy) = (
         config_with(RATE_LIMITED),
@@ -54,6 +55,7 @@ async fn an_urgent_mail_is_sent_without_waiting_for_the_queue_unless_it_is_sched
     later["notBefore"] = json!(world.clock.now().plus(Duration::from_secs(10)).to_string());
     let ids = world.record(&[notice_with_key("code"), later]).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "enqueued"]);
+    // The sent mail's queue message causes no second call.
     assert_eq!(world.deliver().await[0], AckOrRetry::Acknowledge);
     assert_eq!(calls(&world, 0).len(), 1);
 }
@@ -68,6 +70,7 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
     for number in 0..7 {
         world.record(&[notice_with_key(&format!("code{number}"))]).await;
     }
+    // Skip the call of the first mail, which only served to store the recipients' domain.
     let times = calls(&world, start).split_off(1);
     assert_eq!((times.len(), times[0]), (7, 0));
     assert!(
@@ -90,10 +93,12 @@ async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
         .into_iter()
         .map(|message| message.due_at.since(world.clock.now()));
     let delays: Vec<u128> = waits.map(|wait| wait.as_millis().div_ceil(1_000)).collect();
+    // The queue has the mail's original message, and a delayed one for the retry.
     assert!(matches!(delays[..], [0, 1..=60]), "{delays:?}");
 
     world.clock.advance(Duration::from_secs(60));
     world.deliver_ids(&[&id]).await;
+    // The first mail took two calls. Crash during the third, the next mail's inline send.
     let intents = [notice_with_key("cut")];
     assert!(
         crash_when(|| calls(&world, 0).len() == 3, world.record(&intents))
@@ -101,6 +106,7 @@ async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
             .is_none()
     );
     assert_eq!((world.count("processing").await, world.broker.len()), (1, 1));
+    // Wait until the crashed invocation's lease on the mail has expired.
     world.clock.advance(Duration::from_secs(28));
     world.deliver().await;
     assert_eq!(world.count("sent").await, 2);
@@ -119,5 +125,6 @@ async fn single_mails_of_resends_api_leave_at_once_or_else_share_a_call() {
     }
     world.clock.advance(Duration::from_secs(30));
     world.deliver().await;
+    // One call for the first mail, and one for the other five.
     assert_eq!((world.count("sent").await, calls(&world, 0).len()), (6, 2));
 }

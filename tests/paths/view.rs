@@ -1,5 +1,8 @@
 //! Tests of how events, `GET /emails` and the operators' API present a mail. Its secrets must be masked everywhere, and
 //! each of several recipients must have their own delivery state.
+//!
+//! Two test mails recur. One has a secret link that contains "s3cr3t". The other has four recipients: `a` and `b` in
+//! `to`, `c` in `cc`, and `d` in `bcc`. A revision is a corrected mail under the same key.
 
 use sealpost::mail::message::unsubscribe;
 use sealpost_testkit::{
@@ -14,6 +17,7 @@ use crate::recipients::to_four;
 /// The placeholder for a secret link.
 const HIDDEN: &str = "https://hidden.invalid/";
 
+/// Returns the `data` of each event in the app's feed.
 async fn feed(world: &TestWorld) -> Vec<Json> {
     let page = world.get("/v1/events?limit=100", APP).await.body;
     let events = page["items"].as_array().unwrap().iter();
@@ -65,6 +69,7 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     intent["tags"] = json!({ "link": link, "order": "7" });
     intent["attachments"] = json!([file("s3cr3t.pdf", 4)]);
     let id = send(&world, intent).await;
+    // A click tracker may wrap and percent-encode the link.
     let wrapped = "https://t.example/?u=https%3A%2F%2Fexample.com%2Fcancel%3Fa%3D1%26token%3D%73%33cr3t";
     let token = unsubscribe::token(&world.config.recipient_secret, &id);
     for secret in [&link, wrapped, &format!("https://mail.example/v1/unsubscribe/{token}")] {
@@ -88,8 +93,10 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     let events = feed(&world).await;
     assert_eq!(events[0]["subject"], "Your code is ***");
     assert_eq!(events[0]["tags"], json!({ "link": HIDDEN, "order": "7" }));
+    // The bounce follows `email.sent` and the four clicks.
     assert_eq!(events[5]["bounce"]["message"], format!("Blocked: {HIDDEN}"));
 
+    // An event of an unknown type goes to the quarantine (`/v1/parking`), where operators can read it.
     let strange = event(&world, &mail, "email.opened", &Json::Null).replace("opened", "teleported");
     post_event(&world, "t", &strange).await;
     let entry = operator_get(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
@@ -126,6 +133,7 @@ async fn an_unreadable_event_shows_no_unsubscribe_link_of_a_mail_without_a_templ
     );
 }
 
+/// Returns a revision of the mail whose subject and secret link contain `code`.
 fn with_code(revision: u32, code: &str) -> Json {
     let mut intent = with_link();
     intent["revision"] = json!(revision);
@@ -169,6 +177,7 @@ async fn a_revision_keeps_the_names_of_its_tags() {
     let mut intent = with_code(1, "other22");
     intent["tags"] = json!({ "order": "1042330", "order11": "a", "order22": "b", "other22": "c" });
     send(&world, intent).await;
+    // A value that looks like a code is masked, but a name only if it is the secret itself.
     let shown = json!({ "order": "******", "order11": "a", "order22": "b", "******": "c" });
     assert_eq!(feed(&world).await[0]["tags"], shown);
 }
@@ -182,10 +191,12 @@ async fn text_that_may_be_a_secret_is_hidden_when_the_secret_is_not_known() {
     assert_eq!(feed(&world).await[1]["subject"], "Use *** by 2027");
     assert_eq!(clicked(&world, "https://example.com/c/first11").await, HIDDEN);
 
+    // An older template may have transformed the secret, so only links from the mail's ordinary data are shown.
     world.sql("UPDATE outbox SET template_version = 'older'", vec![]).await;
     assert_eq!(clicked(&world, "https://example.com/old/11tsrif").await, HIDDEN);
     let harmless = "https://example.com/manage?a=1&b=2";
     assert_eq!(clicked(&world, harmless).await, harmless);
+    // If the content is unreadable, no link is shown.
     world.corrupt_content(&id, Some(r#"{"v":2}"#)).await;
     assert_eq!(clicked(&world, "https://example.com/c/first11").await, "");
     assert!(!json!(feed(&world).await).to_string().contains("first11"));
@@ -205,6 +216,7 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     world.deliver().await;
     let id = response.body["id"].as_str().unwrap();
     post_event_for(&world, "b@one", "email.delivered", json!({})).await;
+    // Suppressions that change after sending must not change the report.
     let lift = json!({ "address": "a@one.example.com", "note": "asked" });
     assert_eq!(operator_post(&world, "/v1/suppressions/lift", &lift).await.status, 200);
     world.suppress("b@one.example.com").await;
@@ -270,6 +282,7 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
         "{timeline}"
     );
 
+    // After the seven-day retention, a recipient's bounce is still known, but a delivery is not.
     world.clock.advance(8 * DAY);
     world.tick().await;
     assert_eq!(states(&world).await, "sent bounced sent sent");

@@ -33,6 +33,7 @@ fn mails(posted: &[Posted]) -> Vec<&str> {
 
 #[tokio::test]
 async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secret() {
+    // Seventy events are more than the webhook loads at once. The feed is the list of events that an app can poll.
     let (world, ids) = sent(70).await;
     let posted = world.run_webhook().await;
     assert_eq!(posted.len(), ids.len());
@@ -76,6 +77,7 @@ async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for
         assert!(mails(&posted).iter().all(|id| *id == ids[0]));
         tried_at.extend(posted.first().map(|_| world.clock.now().since(began).as_secs() / 3_600));
     }
+    // The retries back off to roughly one an hour, and go on for at least 26 hours.
     assert!(
         (26..=60).contains(&tried_at.len()) && tried_at.last() >= Some(&26),
         "{tried_at:?}"
@@ -96,6 +98,7 @@ async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for
 
     world.app.responds(|_| Ok(200));
     let retry = async |event: &Json| operator_post(&world, "/v1/webhook/retry", &json!({ "event": event })).await;
+    // A retry needs the event's id, not the mail's.
     assert_eq!(refusal(&retry(&json!(ids[0])).await), (422, "selection_invalid"));
     assert_eq!(retry(&listed[0]["event"]).await.body["retried"], 1);
     assert_eq!(world.run_webhook().await[0].event["id"], listed[0]["event"]);
@@ -108,6 +111,8 @@ async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for
 
 #[tokio::test]
 async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
+    // The shop and the blog have their own endpoints, and the wiki uses the common one. The CRM has none, and is
+    // isolated (`mails=own`), so its events are not posted.
     let apps = ["shop", "blog", "crm", "wiki"];
     let world = TestWorld::with(config_with(&[
         ("PRODUCER_TOKENS", &tokens_of(&apps)),
@@ -160,6 +165,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
 #[tokio::test]
 async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones() {
     let (mut world, ids) = sent(1).await;
+    // A webhook's first run reaches back only five minutes.
     world.clock.advance(6 * MINUTE);
     assert!(world.run_webhook().await.is_empty());
     let later = world.notices(2).await.remove(1);

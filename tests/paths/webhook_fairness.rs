@@ -46,6 +46,7 @@ async fn world(apps: &[(&str, usize)]) -> TestWorld {
     world
 }
 
+/// Sends this many mails as `app`, each of which creates one event.
 async fn send(world: &TestWorld, app: &str, mails: usize) {
     let batch = json!(vec![crate::emails::email(app); mails]);
     world
@@ -66,7 +67,7 @@ async fn run(world: &TestWorld) -> (usize, Duration) {
     (healthy.len(), healthy.last().unwrap().at.since(began))
 }
 
-/// The deliveries that are left, and how many of them are still leased.
+/// Returns how many events are still undelivered, and how many of them a run has leased and not released.
 async fn left(world: &TestWorld) -> (i64, i64) {
     let rows = world
         .sql("SELECT count(*), count(lease_token) FROM outbox_deliveries", vec![])
@@ -92,6 +93,7 @@ async fn a_healthy_endpoint_is_served_although_more_hang_than_there_are_connecti
     let world = world(&apps).await;
     let (posts, took) = run(&world).await;
     assert!(posts == 50 && took < 4 * SECOND, "{posts} in {took:?}");
+    // Each of the eight hanging endpoints keeps its three events.
     assert_eq!(left(&world).await, (24, 0));
     // The hanging endpoints have failed before, so the healthy one goes first.
     world.clock.advance(3_600 * SECOND);
@@ -145,12 +147,14 @@ async fn a_run_keeps_to_its_subrequests_and_to_the_time_that_the_platform_gives_
         world.config.timing.subrequest_budget = budget;
         world.transport.take_requests();
         let (began, mut started) = (world.clock.now(), 0);
+        // Make a single run. The callback would start a follow-up run, which costs a subrequest too.
         deliver_events(&world, &world.config, RunState::default(), async |_| started += 1).await;
         let (requests, posts) = (world.transport.take_requests(), world.app.take_posted().len());
         assert!(
             posts >= 2 && requests + posts + started <= budget as usize,
             "{budget}: {requests}, {posts}"
         );
+        // A run starts posts for 15 s, and each may take 10 s.
         assert!(world.clock.now().since(began) <= 25 * SECOND);
         assert_eq!(left(&world).await.1, 0);
     }

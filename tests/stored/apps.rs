@@ -19,6 +19,7 @@ pub const LOSSES: &[(&str, &str)] = &[
     ("DELETE FROM outbox_rates", "/v1/rates"),
 ];
 
+/// Whether the record has `views`: the responses that each app got with its own token.
 pub fn has_apps(record: &Json) -> bool {
     !record["views"].is_null()
 }
@@ -74,6 +75,7 @@ pub fn faults_at_provider(at_provider: &[Mail], record: &Json) -> Vec<String> {
             "waiting-for-several@example.com",
             "waiting-for-several-cc@example.com,waiting-for-several-bcc@example.com",
         ],
+        // These are the contents of the mail's two attachments.
         "large_file": [sha256(text(large)), sha256("no picture")],
     });
     let found = json!({
@@ -89,6 +91,7 @@ pub fn faults_at_provider(at_provider: &[Mail], record: &Json) -> Vec<String> {
 /// link, and the revision of the waiting notice must cancel it.
 async fn correct_renewals(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
+    // `bare` is the app whose token has no name.
     for app in ["bare", "shop", "blog"] {
         for (name, secret, status) in [("renewal", "reused", "sent"), ("renewal_waiting", "stored", "canceled")] {
             let stage = format!("{app}_{name}");
@@ -124,6 +127,7 @@ async fn a_repeated_send_again_returns_the_same_copy() {
         let (program, mails) = (open_unchanged(&record).await, &record["mails"]);
         let to_another = json!({ "to": "copy@example.com", "orderId": "copy-of-a-sent-mail" });
         let to_the_same = json!({ "orderId": "copy-of-a-dead-letter" });
+        // Columns: the original's stage, the request that the release received, and the stage of the copy that it made.
         for (first, operation, copy) in [
             ("shop_intent", to_another, "copy"),
             ("dead_recipient_copied", to_the_same, "copy_of_dead"),
@@ -149,6 +153,8 @@ async fn every_event_that_no_endpoint_has_accepted_is_posted() {
         let undelivered: Vec<&String> = events
             .filter(|id| !list(&record["posted"]).contains(&json!(id)))
             .collect();
+        // Make sure that there is something to check: at least one event, and as many as the release listed as
+        // undelivered.
         assert!(
             undelivered.len()
                 >= list(&record["lists"]["/v1/webhook/undelivered?limit=100"]["items"])
@@ -183,7 +189,8 @@ async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
     for record in records_with_apps() {
         let program = open_with_other_settings(&record).await;
         let mut faults = repeat_all(&program, &record).await;
-        // The first mail of this batch is allowed now, and may go out. The others must not go out again.
+        // The release refused the first mail of this batch for its sender. The new settings allow it, so one new mail
+        // is no fault. Check instead that the batch's other two mails still exist only once.
         for stage in ["after_refused", "last_after_refused"] {
             faults.retain(|fault| !fault.starts_with(stage));
             let (mail, address) = (

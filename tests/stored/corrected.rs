@@ -27,10 +27,12 @@ pub fn correct(record: &mut Json) {
             record["mails"][first]["id"].clone(),
             record["mails"][later]["answer"].clone(),
         );
+        // This release's recording lacks the stage.
         if id.is_null() {
             continue;
         }
         let mail = &mut record["mails"][first];
+        // Note the original's own outcome before it is overwritten. The test of final states needs it.
         mail["wasReplaced"] = (mail["answer"]["cause"] == "replaced_by_copy").into();
         for name in STATE.split(' ').filter(|name| reported.get(name).is_some()) {
             mail["answer"][name] = reported[name].clone();
@@ -44,6 +46,7 @@ pub fn correct(record: &mut Json) {
                 mail[name] = reported[name].clone();
             }
         }
+        // `producer` is the default app. Its events about the replacement get the original's id.
         let feed = record
             .pointer_mut("/feeds/producer")
             .and_then(Json::as_object_mut)

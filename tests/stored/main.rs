@@ -37,8 +37,10 @@ const RELEASES: [(&str, &str); 5] = [
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
 
-/// The expected state two days after the upgrade, with the stages that must reach it. The provider must have accepted
-/// each `sent` or `unknown` mail exactly once, and no other mail.
+/// The expected state two days after the upgrade, with the space-separated stages that must reach it.
+///
+/// The provider must have accepted each `sent` or `unknown` mail exactly once, and no other mail. A state has several
+/// rows because later releases added stages. Prefixes such as `bare_`, `shop_` and `blog_` name the app.
 const FINAL_STATES: &[(&str, &str)] = &[
     (
         "sent",
@@ -150,7 +152,7 @@ async fn open_unchanged(record: &Json) -> Program {
     open(record, "", &[]).await
 }
 
-/// Adds a fault for each value of `was` that is missing or different in `is`. New members and list entries are allowed.
+/// Adds a fault for each expected value that is missing or different. New members and list entries are allowed.
 fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
     match (was, is) {
         (Json::Object(was), Json::Object(is)) => {
@@ -168,6 +170,7 @@ fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
                 compare(&format!("{path}/{at}"), was, is, faults);
             }
         }
+        // If the lengths differ, the recorded entries must still appear in the same order.
         (Json::Array(was), Json::Array(is)) => {
             let mut rest = is.iter();
             let stays = |was: &Json, is: &Json| {
@@ -230,6 +233,7 @@ async fn faults(program: &Program, record: &Json) -> Vec<String> {
         }
         compare(path, &was, &is, &mut faults);
     }
+    // Business tables, such as `leads`, are compared directly, in the columns that the release had.
     for (table, was) in members(&record["business"]) {
         let columns: Vec<String> = members(&was[0])
             .keys()
@@ -335,6 +339,7 @@ async fn check_final_state(
         now = program.app(own).await.remove(0);
     }
     let matching: Vec<&Mail> = at_provider.iter().filter(|sent| sent.message_id.contains(id)).collect();
+    // Combine the acceptances from before the upgrade with those since.
     let before = list(&mail["accepted"]).iter().map(|taken| text(&taken["id"]));
     let ids: BTreeSet<&str> = before.chain(matching.iter().map(|sent| sent.id.as_str())).collect();
     let mut faults = Vec::new();
@@ -370,6 +375,8 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
     for record in records() {
         let mails = members(&record["mails"]);
         let program = open_unchanged(&record).await;
+        // Give the fake provider the stored ("frozen") requests that it had accepted, so that it deduplicates their
+        // retries.
         for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
             list(&mail["accepted"])
                 .iter()
@@ -395,7 +402,8 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
                 ended += 1;
             }
         }
-        assert_eq!(ended, mails.len(), "each stage has its end in the table");
+        assert_eq!(ended, mails.len(), "every stage must be listed in FINAL_STATES");
+        // No mail may have gone out during a pause that the release had stored.
         let recorded_at = unix_ms(&record["recordedAt"]);
         for pause in list(&record["lists"]["/v1/pauses"]["items"]) {
             let time = recorded_at..unix_ms(&pause["until"]);
@@ -426,6 +434,7 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
                 faults.push(format!("{stage}: its attachment is not in the mail"));
             }
         }
+        // The waiting correction of this mail must reuse the first mail's one-time link.
         if mail_to("one-time-code")
             .is_none_or(|sent| !sent.text.contains("/cancel/first") || sent.text.contains("/cancel/second"))
         {
@@ -455,6 +464,7 @@ async fn stored_quarantine_entries_and_dead_letters_can_be_retried() {
     for record in records() {
         let program = open_unchanged(&record).await;
         program.run_for(12 * HOUR, 4 * HOUR).await;
+        // The letterbox is the table into which apps write mail requests. This row was quarantined for its address.
         let fix = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
         program.app(fix.to_owned()).await;
         // Replay the quarantine. Only two entries can succeed: the letterbox row that was just fixed, and an event
@@ -488,7 +498,7 @@ async fn stored_quarantine_entries_and_dead_letters_can_be_retried() {
         let lines = list(&record["lists"]["/v1/audit?first=oldest&limit=100"]["items"]).len();
         assert!(
             program.verify_log().await.is_ok_and(|found| found > lines),
-            "the log of orders goes on"
+            "the audit log's hash chain continues"
         );
     }
 }
@@ -499,6 +509,7 @@ async fn operation_ids_suppression_history_and_counters_survive() {
         let program = open_unchanged(&record).await;
         let mut pauses = list(&record["lists"]["/v1/pauses"]["items"]).iter();
         let until = &pauses.find(|pause| pause["scope"] == "invitation").expect("its pause")["until"];
+        // Repeat an operation that the release has run. Its `orderId` (idempotency key) must still be known.
         let operation = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
         let (_, response) = program.operation("/v1/pauses", &operation).await;
         assert_eq!(response["code"], "order_known", "{response}");

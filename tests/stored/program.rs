@@ -18,9 +18,12 @@ use sealpost_testkit::{APP, OPERATOR, TestWorld, config_with, operator_get, poli
 /// A mail that the provider accepted.
 #[derive(Debug)]
 pub struct Mail {
+    /// The provider's id.
     pub id: String,
+    /// The idempotency key of the call.
     pub key: String,
     pub body_sha256: String,
+    /// When the provider accepted it, in Unix milliseconds.
     pub at: i64,
     /// The header that has our id: `Message-ID` with Resend, `X-Sealpost-Id` with Cloudflare.
     pub message_id: String,
@@ -32,6 +35,7 @@ pub struct Mail {
     pub file_hashes: Vec<String>,
 }
 
+/// The current Worker with a database, and fakes of the queue and the provider.
 pub struct Program {
     world: TestWorld,
 }
@@ -154,7 +158,7 @@ impl Program {
         model.finish(at, ticket, &text(mail, "id"));
     }
 
-    /// Advances the clock by `time`. After each `step`, runs the relay and delivers the due queue messages.
+    /// Advances the clock by `time`. After each `step`, runs the cron job and delivers the due queue messages.
     pub async fn run_for(&self, time: Duration, step: Duration) {
         self.world.run_queue_for(time, step).await;
     }

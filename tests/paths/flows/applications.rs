@@ -37,6 +37,7 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
     for while_it_is_sent in [false, true] {
         let world = applied().await;
         let (first, _) = mail(&decide(&world, "accepted", &Json::Null).await);
+        // The first call is rate-limited. The decision is reversed either during that call or afterwards.
         world.mailer.fault("rate_limit", 1);
         world.mailer.hold_next.set(while_it_is_sent);
         let take_back = async {
@@ -70,6 +71,7 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
         .next_with("UPDATE applications", DatabaseFault::LoseResponse);
     let lost = decide(&world, "accepted", &Json::Null).await;
     assert_eq!(refusal(&lost), (503, "database_ambiguous"));
+    // The decision was stored, so its repetition is a duplicate.
     assert!(mail(&decide(&world, "accepted", &Json::Null).await).1);
 
     let world = applied().await;
@@ -103,12 +105,16 @@ async fn a_late_repetition_of_a_decision_does_not_reverse_a_newer_one() {
 async fn a_decision_whose_mail_reached_nobody_is_mailed_again_only_on_purpose() {
     let world = applied().await;
     let (first, _) = mail(&decide(&world, "accepted", &Json::Null).await);
-    assert!(mail(&decide(&world, "accepted", &first).await).1, "it may still go out");
+    assert!(
+        mail(&decide(&world, "accepted", &first).await).1,
+        "a duplicate, because the first mail may still go out"
+    );
     assert_eq!(world.cancel(first.as_str().expect("an id")).await.status, 200);
     assert!(
         mail(&decide(&world, "accepted", &Json::Null).await).1,
-        "nobody says that they saw it"
+        "a duplicate, because it does not name the canceled mail"
     );
+    // Naming the canceled mail in `replaces` creates a new one.
     assert!(!mail(&decide(&world, "accepted", &first).await).1);
     assert!(mail(&decide(&world, "accepted", &first).await).1, "a double click");
     world.run_for(5 * MINUTE, 5 * MINUTE).await;

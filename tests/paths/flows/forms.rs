@@ -16,6 +16,7 @@ async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
         "programmeId": "mentoring-2027", "programme": "Mentoring", "inviterName": "Grace",
         "acceptUrl": "https://www.example.com/i/{invitation}", "colleagues": ["ada@example.com", "alan@example.com"],
     });
+    // Columns: the endpoint, its request, and the mails that it makes. A demo request mails the visitor and the team.
     for (path, body, mails) in [
         (
             "demo-requests",
@@ -46,6 +47,7 @@ async fn a_repeated_submission_is_mailed_once_even_after_a_lost_response() {
 #[tokio::test]
 async fn a_renewal_notice_leaves_in_its_window_and_shows_the_date_in_the_readers_zone() {
     let world = super::world().await;
+    // Columns: the time of the charge, the reader's time zone, and the date in the mail. The clock starts on 1 January.
     let cases = [
         ("2026-01-11T00:00:00+02:00", None, "11 January 2026"),
         ("2026-01-10T23:00:00Z", Some("Europe/Berlin"), "11 January 2026"),

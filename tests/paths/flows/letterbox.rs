@@ -1,5 +1,7 @@
 //! Tests of the letterbox, a table into which an app writes mail requests within its own transaction. The relay turns
 //! each valid row into one mail, and quarantines invalid rows.
+//!
+//! The relay is the cron job, and `tick` runs it once. Operators see the quarantine under `/v1/parking`.
 
 use std::cell::Cell;
 
@@ -14,9 +16,13 @@ async fn unreadable_rows_are_quarantined_and_delay_no_other() {
     let world = TestWorld::new().await;
     let noise = "\u{1}".repeat(1_500_000);
     world.put_in_letterbox("letter-noise", &noise).await;
+    // Measure the largest database request and response of the next tick.
     world.transport.take_largest();
     world.tick().await;
-    assert!(world.transport.take_largest() < 100_000, "it does not travel");
+    assert!(
+        world.transport.take_largest() < 100_000,
+        "the invalid row's text is not transferred"
+    );
     world.put_in_letterbox("letter-text", "no json").await;
     for raw in [
         "SELECT 'not-utf-8', CAST(x'7b2261223a22ff227d' AS TEXT), 0",
@@ -69,6 +75,7 @@ async fn a_row_with_a_wrong_address_can_be_fixed_as_the_runbook_describes() {
     assert_eq!(world.mailer.accepted(), 1);
 }
 
+/// A family is a kind of mail. The relay retries such a row after ten minutes.
 #[tokio::test]
 async fn a_row_of_an_unknown_family_is_adopted_once_that_family_is_deployed() {
     let mut world = TestWorld::new().await;
@@ -95,6 +102,7 @@ async fn a_row_of_an_unknown_family_is_adopted_once_that_family_is_deployed() {
 
 #[tokio::test]
 async fn a_row_that_the_app_changes_while_it_is_read_makes_one_mail() {
+    // Change the row after each of the tick's first four database requests in turn.
     for requests in 1..=4 {
         let world = TestWorld::new().await;
         world

@@ -52,6 +52,7 @@ async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
         let world = super::world().await;
         for request in requests {
             let notices: Vec<Json> = request.iter().map(|(revision, day)| notice(*revision, *day)).collect();
+            // The lost response makes each transaction run twice.
             world.transport.next(DatabaseFault::LoseResponse);
             submit_notices(&world, &notices).await;
         }
@@ -63,12 +64,14 @@ async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
 #[tokio::test]
 async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
     let world = super::world().await;
+    // Each of these differs in one part of the key, so none is a revision of the notice below.
     let mut others = [notice(0, 7), notice(0, 7), notice(0, 7)];
     for (other, field) in others.iter_mut().zip(["subscriptionId", "periodStart", "kind"]) {
         other[field] = json!("another");
     }
     submit_notices(&world, &others).await;
     let first = submit_notices(&world, &[notice(0, 6)]).await;
+    // The first notice was never sent, so the correction stores its own secret link instead of reusing that one's.
     assert_eq!(submit_notices(&world, &[notice(1, 10)]).await["secret"], "stored");
     let state = world.state(first["id"].as_str().unwrap()).await;
     assert_eq!(state, ("canceled".to_owned(), "canceled_by_producer".to_owned()));
@@ -85,6 +88,7 @@ async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
 async fn a_refused_correction_cancels_nothing() {
     let world = super::world().await;
     submit_notices(&world, &[notice(0, 6)]).await;
+    // The second entry changes revision 0, a conflict that refuses the whole request.
     let body = json!({ "notices": [notice(1, 10), notice(0, 7)] });
     assert_eq!(world.post("/v1/flows/renewal-notices", APP, &body).await.status, 409);
     assert_eq!(subjects(&world).await, ["Box renews on 6 January 2026"]);
@@ -93,7 +97,8 @@ async fn a_refused_correction_cancels_nothing() {
 #[tokio::test]
 async fn a_notice_without_a_fact_key_is_found_under_an_older_secret() {
     let mut world = TestWorld::with(config_with(&[("KEY_SECRETS", "a:AAAAAAAAAAAAAAAAAAAAAAAA")])).await;
-    // The fact key links all revisions of a notice. A plain intent has none, like a notice from an earlier version.
+    // The "fact key" links all revisions of a notice. A mail submitted directly has none, like a notice from an earlier
+    // version, so it must be found by the keys of lower revisions, hashed with each secret.
     let intent = json!({
         "family": "renewal_notice", "revision": 3, "to": "ada@example.com", "businessAt": "2026-01-06T12:00:00Z",
         "key": { "subscriptionId": "sub_8812", "periodStart": "2026-01-01", "kind": "renewal" },
@@ -112,6 +117,7 @@ async fn a_notice_claimed_by_a_crashed_consumer_is_not_sent_after_its_correction
     let first = submit_notices(&world, &[notice(0, 3)]).await;
     let id = first["id"].as_str().unwrap();
     world.tick().await;
+    // Lease the mail as a consumer does, and never finish.
     assert_eq!(world.claim(&[id], "clm_dead").await, [id]);
     submit_notices(&world, &[notice(1, 10)]).await;
     assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
@@ -122,6 +128,8 @@ async fn a_notice_claimed_by_a_crashed_consumer_is_not_sent_after_its_correction
 async fn a_correction_replaces_the_copy_that_an_earlier_version_made_of_a_dead_letter() {
     let world = super::world().await;
     let first = submit_notices(&world, &[notice(0, 6)]).await;
+    // Make the notice a dead letter (a mail that could not go out), and copy it. Then reset the original, which release
+    // 0.3.0 left as a dead letter.
     crate::copies::reopen_as_dead_letter(&world).await;
     let copy = crate::send_again::again(&world, first["id"].as_str().unwrap(), json!({})).await;
     assert_eq!(copy.status, 202, "{}", copy.body);

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 use super::{PAGE, world};
 use sealpost_testkit::{Request, TestWorld};
 
-const RENEW: &str = "If the new answers are right, write the answers anew with `SEALPOST_RENEW=1 cargo test --test paths vectors::`, then run the client's tests.";
+const RENEW: &str = "If the new responses are right, record them with `SEALPOST_RENEW=1 cargo test --test paths vectors::`, then run the client's tests.";
 
 #[tokio::test]
 async fn the_routes_respond_to_the_client_as_recorded() {
@@ -37,6 +37,7 @@ async fn play(steps: &mut [Json], file: &str) {
     let mut letterbox_rows = 0;
     for step in steps {
         let request = step["request"].clone();
+        // This step is no HTTP request: the client writes mail requests directly into the `letterbox` table.
         if let Some(texts) = request["letters"].as_array() {
             for text in texts {
                 letterbox_rows += 1;
@@ -49,6 +50,7 @@ async fn play(steps: &mut [Json], file: &str) {
         let responded = ask(&world, &request, &ids).await.to_string();
         let recorded = step["answer"].to_string();
         let (old, new) = (random_ids(&recorded), random_ids(&responded));
+        // Put the recorded ids into the actual response, so that the two can be compared.
         let mut text = responded.clone();
         if old.len() == new.len() {
             for (old, new) in old.into_iter().zip(new) {
@@ -83,6 +85,7 @@ async fn ask(world: &TestWorld, request: &Json, ids: &[(String, String)]) -> Jso
         query,
         authorization,
         content_type: headers["content-type"].as_str(),
+        // A request without a token is a browser's form.
         origin: authorization.is_none().then_some(PAGE),
         body: Some(body.as_bytes()),
         ..Request::default()
