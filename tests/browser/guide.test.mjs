@@ -38,7 +38,9 @@ const env = {
   BETTER_AUTH_TELEMETRY: '0',
   npm_config_prefer_offline: 'true',
 };
+// A `Reader` plays the user in one app's folder: it runs commands, and writes and edits files.
 const [reader, oldGuideReader] = ['my-app', 'former-app'].map((name) => new Reader(join(folder, name), env));
+// A step is a shell command (`text`), or a code block to write to `file`. The tests remove each step that they perform.
 const [steps, authSteps] = ['first-app', 'better-auth'].map((name) =>
   stepsOf(new URL(`../../docs/${name}.md`, import.meta.url)),
 );
@@ -109,6 +111,7 @@ const asOperator = async (path, body) =>
       headers: { authorization: `Bearer ${stack.operatorToken}` },
     })
   ).body;
+/** Lists Ada's mails of one family, which is a kind of mail defined in families.toml. */
 const recordedMails = async (family) => (await asOperator('/v1/mails/search', { family, q: ADA })).items;
 
 /** Waits until the inbox shows `count` mails with this subject, and returns the text part of the newest. */
@@ -147,11 +150,13 @@ test('the app sends its first mail, and submitting again sends no second one', a
 });
 
 test('a bounce reaches the event handler, and the next order reports the suppressed recipient', async () => {
+  // Write the guide's files up to its section on testing. The new home page sends to an address that bounces.
   while (steps[0].file !== 'vitest.config.ts') reader.write(steps.shift());
   await until(async () => (await (await fetch(appUrl)).text()).includes('<button>Order<'), { timeoutMs: SHOWN_MS_MAX });
-  // Sealpost refuses the order until it has loaded the changed family.
+  // Sealpost refuses the order's mail until it has loaded the changed families.toml.
   await until(submit, { timeoutMs: SHOWN_MS_MAX });
   await waitForOutput(/Bounced: \w+/);
+  // A new order number makes a new mail. The bounce has blocked (suppressed) its address.
   reader.edit('app/routes/home.tsx', 'A-1', 'A-2');
   await until(async () => (await submit()) === 'will_not_send recipient_suppressed');
 });
@@ -199,6 +204,7 @@ test('a code is resent, is hidden from operators, and still signs in once the re
 test('the sign-in page shows an error for a suppressed or invalid address', async () => {
   await requestCode('bounced@resend.dev', 'That did not work.');
   await page.reload();
+  // The part before the @ may have at most 64 characters.
   await requestCode(`${'a'.repeat(65)}@guide.example`, 'That did not work.');
   await waitForOutput(/SealpostError/);
 });
@@ -256,14 +262,17 @@ test('the deployed app and Sealpost sign a user in, send a receipt and handle a 
     for (const status of [200, 200, 200, 429])
       assert.equal((await auth('email-otp/send-verification-otp', { type: 'sign-in' })).status, status);
     const signedIn = await auth('sign-in/email-otp', { otp: await arrived(/\b\d{6}\b/) });
+    // Without a session cookie, the order is redirected.
     assert.equal((await order('')).status, 302);
     assert.equal((await order(signedIn.headers.get('set-cookie').split(';')[0])).status, 200);
     await arrived(/for order A-1/);
   }
+  // Deploys to a mock of Cloudflare, calls `send`, bounces the first mail, and expects `heard` in the app's log.
   await deployBoth(context, { folder: reader.app, env, command, send, heard: /Bounced: \w+/ });
 });
 
 test('an app that followed the guide of 0.4.0 works unchanged', async () => {
+  // Reuse the first app's packages, to save an installation.
   mkdirSync(oldGuideReader.app);
   renameSync(join(reader.app, 'node_modules'), join(oldGuideReader.app, 'node_modules'));
   await oldGuideReader.create();
@@ -271,6 +280,7 @@ test('an app that followed the guide of 0.4.0 works unchanged', async () => {
   cpSync(join(root, 'tests/package/released-12fdd94'), join(oldGuideReader.app, 'mail'), { recursive: true });
   const recordedSteps = stepsOf(new URL('guide/released-12fdd94.txt', import.meta.url));
   for (const step of recordedSteps.filter(({ file }) => file)) oldGuideReader.write(step);
+  // That guide's last three commands start Sealpost, connect the app to it, and start the app.
   const [dev, connect, appDev] = recordedSteps.flatMap(({ file, text }) => (file ? [] : [text])).slice(-3);
   await oldGuideReader.start(dev, 'mail')(/sealpost ready/);
   await oldGuideReader.run(connect);

@@ -1,5 +1,5 @@
-// Browser tests of two pages of the local stack: the inbox, which shows the mails sent during development, and the
-// template preview. Both are served by the provider model, our local imitation of Resend.
+// Browser tests of two development pages: the inbox, which shows the mails sent locally, and the template preview. Both
+// are served by the provider model, our local imitation of Resend. `look` checks accessibility and overflow.
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -73,6 +73,7 @@ test('a mail shows its inline logo, remote pictures on request, and its files', 
   ]);
   assert.equal(download.suggestedFilename(), filename);
 
+  // The permission to load remote pictures must not carry over to another mail.
   await follow('Another');
   assert.deepEqual([await widthOf(image('Far')), requested], [0, ['/far.png']]);
   await follow('Your invoice');
@@ -103,6 +104,7 @@ test('the preview has languages, widths and dark mode, and is redrawn on save an
   await desktop.getByRole('heading', { name: 'Ihr Anmeldecode' }).waitFor();
   const widthAndBackground = () =>
     phone.locator('body').evaluate((body) => [innerWidth, getComputedStyle(body).backgroundColor]);
+  // The phone frame is 375 px wide, and has the starter template's dark background.
   assert.deepEqual(await widthAndBackground(), [375, 'rgb(17, 19, 24)']);
   await until(() => phone.locator('html').evaluate((all) => all.scrollHeight === innerHeight), {
     what: 'the frame is as high as its mail',

@@ -1,5 +1,6 @@
-// Tests the two ways in which the client receives events: `verifyEvent`, which validates a webhook request, and
-// `events()`, which iterates over the event feed. The requests are signed by Svix's own library.
+// Tests the two ways in which an app receives events about its mails: `verifyEvent` validates a webhook request, and
+// `events()` pages through the feed at `GET /v1/events`. The requests are signed by the library of Svix, whose
+// signature format Sealpost uses.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
@@ -20,6 +21,7 @@ function signedRequest({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVE
 
 test('an event is accepted if any signature matches any secret and its timestamp is within five minutes', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
+  // Columns: the options of `signedRequest`, and the secret or secrets that the app passes.
   for (const [options, secret] of [
     [{}, SECRET],
     [{ secrets: [OTHER, SECRET] }, SECRET],
@@ -80,6 +82,7 @@ test('a malformed secret or an already read body throws a TypeError that does no
   for (const secret of [undefined, '', [], 'whsec_', `shop:${SECRET}`, `${SECRET}!`]) {
     await assert.rejects(client.verifyEvent(signedRequest(), secret), {
       name: 'TypeError',
+      // The base64 secret ends in "=", so a message without "=" does not quote it.
       message: /^verifyEvent needs the secret [^=]*$/,
     });
   }
@@ -92,6 +95,7 @@ const page = (ids, next, hasMore) => answer(200, { items: ids.map((id) => ({ id 
 
 test('the feed continues past an empty page, never skips an unhandled event, and reports an expired cursor', async () => {
   const first = page(['a', 'b'], '2', true);
+  // `against` creates a client that gets these responses in order. `seen` collects its requests.
   const { sealpost, seen } = against([
     first,
     first,
@@ -100,6 +104,7 @@ test('the feed continues past an empty page, never skips an unhandled event, and
     problem(410, 'cursor_expired'),
   ]);
   const feed = sealpost.events({ after: '0', limit: 2 });
+  // Stopping within a page must not advance the cursor, so the next loop fetches the first page again.
   for await (const { id } of feed) if (id === 'b') break;
   assert.equal(feed.cursor, '0');
 

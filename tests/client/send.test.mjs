@@ -15,6 +15,8 @@ const mail = {
 };
 
 test('send makes one request, and derives the outcome from the returned status', async () => {
+  // Columns: the Worker's report on the mail, and the fields that `send` must add. `dead_letter` waits for an operator,
+  // `external` was sent outside Sealpost, and `of_a_later_worker` stands for a value of a future release.
   for (const [receipt, expected] of [
     [{ status: 'processing' }, { outcome: 'on_its_way' }],
     [{ status: 'dead_letter' }, { outcome: 'waiting', reason: 'dead_letter' }],
@@ -65,6 +67,7 @@ test('a mail to a suppressed recipient is reported as waiting until its final st
 test('slow status requests count towards the time limit for waiting on a final state', async () => {
   const { withStoredEnd } = await import(new URL('outcome.js', pathToFileURL(clientModule)));
   let now = 0;
+  // A fake clock whose timers fire at once. `withStoredEnd` is the part of `send` that polls for the final state.
   const world = { now: () => now, after: (_, then) => then() };
   const slowStatusRequest = async () => {
     now += 1_800;

@@ -25,6 +25,7 @@ after(async () => {
   rmSync(home, { recursive: true });
 });
 
+/** Sends one request in Hrana, libSQL's HTTP protocol. `version` is the schema version that the caller needs. */
 const post = async ({ url }, first, version = 0) =>
   (
     await request(`${url}/v3/pipeline`, {
@@ -36,7 +37,10 @@ const post = async ({ url }, first, version = 0) =>
 const script = (engine, sql) =>
   post(engine, { type: 'sequence', sql: `BEGIN IMMEDIATE;\n${sql}\n;\nSELECT 1;\nCOMMIT;\n` });
 
-/** Runs a transaction in the form that src/db/hrana/request.rs writes. Each statement is `[sql, arguments by name]`. */
+/**
+ * Runs a transaction in the form that src/db/hrana/request.rs writes. Each statement is `[sql, arguments by name]`.
+ * Returns a result for each statement, or else the error with the index of the `failed` statement.
+ */
 async function run(engine, list, { end = 'COMMIT', version } = {}) {
   const named = ([sql, args = {}]) => ({
     sql,
@@ -51,6 +55,7 @@ async function run(engine, list, { end = 'COMMIT', version } = {}) {
     await post(engine, { type: 'batch', batch: { steps } }, version)
   ).response.result;
   const failed = errors.findIndex(Boolean);
+  // Leave out the steps added above: BEGIN at the start, and `end` and ROLLBACK at the end.
   if (failed >= 0) return { failed: failed - 1, ...errors[failed] };
   return results.slice(1, -2).map(({ cols, rows, affected_row_count: affected }) => ({
     columns: cols.map(({ name }) => name),
@@ -71,7 +76,8 @@ for (const engine of [libsql, object]) {
 }
 
 for (const [name, engine] of Object.entries({ libsql, object })) {
-  describe(`the port on ${name}`, () => {
+  describe(`the database interface on ${name}`, () => {
+    // `pace`, the table of rate limits, serves as a scratch table. Inserting 'x' into `guards` always fails a CHECK.
     const insert = (bucket) => ['INSERT INTO pace (name, next_free_at) VALUES (:bucket, 1) RETURNING name', { bucket }];
     const has = async (bucket) =>
       (await rows(engine, 'SELECT 1 FROM pace WHERE name = :bucket', { bucket })).length > 0;
@@ -98,8 +104,9 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
       assert.equal(await has('script'), false);
     });
 
-    test('CHECKs hold after a column was added, and each time that this has failed', async () => {
+    test('CHECK constraints still apply after a successful or failed ADD COLUMN', async () => {
       await script(engine, 'CREATE TABLE widened (a)');
+      // The column exists after the first round, so the later rounds fail.
       for (const type of ['ok', 'error', 'error', 'error']) {
         assert.equal((await script(engine, 'ALTER TABLE widened ADD COLUMN b TEXT;\nSELECT 1')).type, type);
         assert.equal((await run(engine, [["INSERT INTO guards VALUES ('x')"]])).code, 'SQLITE_CONSTRAINT');
@@ -117,7 +124,7 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
       assert.deepEqual([made.affected, next.rows, next.affected, none.affected], [1, [[1]], 0, 0]);
     });
 
-    test('values come back as they went in, and an integer is one', async () => {
+    test('values are returned unchanged, and integers are bound as integers', async () => {
       for (const value of [
         null,
         0,
@@ -133,6 +140,7 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
       ]) {
         assert.deepEqual(await rows(engine, 'SELECT :value', { value }), [[value]]);
       }
+      // Integers bound as floats would change these results. The quoted `:a` and the commented `:c` are not parameters.
       const sql =
         "SELECT typeof(:a), :a / :b, 'key.' || :a, :big - 9223372036854775806, CAST(7 AS TEXT) = :a, ':a' -- :c\nLIMIT :a / :b";
       assert.deepEqual(await rows(engine, sql, { a: 7, b: 2, big: 2n ** 63n - 1n }), [
@@ -143,7 +151,7 @@ for (const [name, engine] of Object.entries({ libsql, object })) {
   });
 }
 
-test('the object takes every statement, and uses the indexes that libSQL uses, which are all of `outbox`', async () => {
+test('the object runs every statement with the same indexes as libSQL, and no index of `outbox` is unused', async () => {
   const differing = [];
   const unused = new Set(
     (
@@ -152,12 +160,14 @@ test('the object takes every statement, and uses the indexes that libSQL uses, w
   );
   for (const { file, sql, names } of statements()) {
     const args = Object.fromEntries(names.map((name) => [name.slice(1), 1]));
+    // Keeps only the plan's table scans and index uses, without the wording that differs between the engines.
     const plan = async (engine) => {
       const lines = (await rows(engine, `EXPLAIN QUERY PLAN ${sql}`, args)).map((row) =>
         row[3].replace(/COVERING |EXISTS | LEFT-JOIN|-\d+/g, ''),
       );
       return new Set(lines.filter((line) => /USING|^SCAN/.test(line) && !/VIRTUAL|CONSTANT|B-TREE/.test(line)));
     };
+    // Every argument is 1, so even a valid statement may violate a constraint.
     const { code, message } = await run(object, [[sql, args]], { end: 'ROLLBACK' });
     if (code && code !== 'SQLITE_CONSTRAINT') differing.push(`${file}: ${message}`);
     const [own, other] = [await plan(object), await plan(libsql)];
@@ -178,6 +188,7 @@ describe('a body over 2 MB in the object', () => {
   ];
   const change = (sql, args, more) => run(object, [[sql, args]], { version: 1, ...more });
   const read = async (id) => (await rows(object, 'SELECT body FROM provider_requests WHERE id = :id', { id }))[0][0];
+  /** Counts the parts (long values moved out of a body), and the pieces of 500,000 characters that store them. */
   const stored = async () =>
     (await rows(object, 'SELECT (SELECT count(*) FROM object_parts), count(*) FROM object_pieces'))[0];
 
@@ -185,6 +196,7 @@ describe('a body over 2 MB in the object', () => {
     const pieces = ['"', '\\', '\\"', '😀', 'é', '{}', '[', '":', '$&', '\0', 'a'];
     for (let seed = 1; seed <= 6; seed += 1) {
       let state = seed;
+      // A seeded Lehmer generator, which returns a random number below `count`.
       const next = (count) => {
         state = (state * 48_271) % 2_147_483_647;
         return state % count;
@@ -203,7 +215,7 @@ describe('a body over 2 MB in the object', () => {
     assert.deepEqual(await stored(), [0, 0]);
   });
 
-  test('keeps its parts exactly as long as a row names them', async () => {
+  test('keeps its parts exactly as long as a row refers to them', async () => {
     const [one, other] = ['a', 'b'].map((character) => ({ html: character.repeat(1_200_000) }));
     await change(...write('first', JSON.stringify([one, other])), { end: 'ROLLBACK' });
     assert.deepEqual(await stored(), [0, 0]);
@@ -211,6 +223,7 @@ describe('a body over 2 MB in the object', () => {
     await change(
       "INSERT INTO provider_requests SELECT 'copy', 1, json_replace(body, '$[0]', json_object()), 1 FROM provider_requests",
     );
+    // Both rows share the same two parts, of three pieces each. The next two changes drop all references to `one`.
     assert.deepEqual(await stored(), [2, 6]);
     await change("UPDATE provider_requests SET body = json_replace(body, '$[0]', json_object())");
     await change("DELETE FROM provider_requests WHERE id = 'first'");
@@ -235,6 +248,7 @@ describe('a compressed content in the object', () => {
     'operate/reveal_mails',
   ].map(sqlOf);
   const idOf = (at) => `content-${at}`;
+  /** Inserts the mails to which the contents belong. */
   const mails = (count) => [
     `INSERT INTO outbox (id, family, fingerprint, fingerprint_version, fingerprint_secret_id, recipient_hash, idempotency_key, status, cause,
       letter_bytes, created_at, updated_at, relay_at) SELECT value, 'f', 'f', 1, 'k', 'team', value, 'pending', 'recorded', 1, 1, 1, 1 FROM json_each(:ids)`,
@@ -258,6 +272,7 @@ describe('a compressed content in the object', () => {
     ];
     const on = async (engine) =>
       (await run(engine, steps, { end: 'ROLLBACK', version: 1 })).slice(2).map((result) => result.rows);
+    // Each engine's first result is one cell with the stored size. `own` and `other` are the remaining results.
     const [[[[stored]], ...own], [[[whole]], ...other]] = [await on(object), await on(libsql)];
     assert.ok(isDeepStrictEqual(own, other) && isDeepStrictEqual(own[0].flat(), contents), what);
     return { share: stored / whole, results: own.slice(1) };
@@ -303,6 +318,7 @@ describe('a compressed content in the object', () => {
       };
       const items = Array(300).fill({ [word()]: word(), secret: maybe(1) });
       const data = { big: 0, content, items, secret: maybe({ code: word() }) };
+      // `JSON.parse` would round the large integer, move the key "9" and rewrite 1.0. Compression must preserve them.
       const contents = [{ content }, { data }].map((body) =>
         JSON.stringify({ ...body, secret: maybe({ code: word() }), v: 1 }).replace(
           '"big":0',
@@ -361,6 +377,7 @@ describe('a compressed content in the object', () => {
       contents.map((json) => JSON.stringify(json)),
       [page(1_000_000), page(70_000), team],
     );
+    // Eight contents have the address. Each has about 30 kB uncompressed, so three fill 70 kB and two fill 40 kB.
     assert.deepEqual(
       results.map(({ length }) => length),
       [8, 3, 2],
@@ -381,6 +398,7 @@ describe('a compressed content in the object', () => {
         full,
         contents.map((body, at) => ['INSERT INTO letters VALUES (:id, :body)', { id: idOf(at), body }]),
       );
+      // 0.4.0 cannot read compressed content, and starts only if `object_mark` has one row. Compression adds a second.
       const marks = async () => (await rows(full, 'SELECT mark FROM object_mark')).length;
       assert.equal(await marks(), 1);
       const { before, after: left } = (await request(`${full.url}/compress-when-full`)).body;
@@ -391,7 +409,8 @@ describe('a compressed content in the object', () => {
   }
 });
 
-test('the object runs nothing for a program whose schema it lacks', async () => {
+test('the object runs nothing for a caller that needs a newer schema', async () => {
+  // The setup recorded schema version 1, and this request needs version 2.
   assert.equal(await post(object, { type: 'sequence', sql: 'CREATE TABLE early (a)' }, 2), undefined);
   assert.deepEqual(await rows(object, "SELECT 1 FROM sqlite_schema WHERE name = 'early'"), []);
 });

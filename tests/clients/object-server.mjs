@@ -1,5 +1,9 @@
-// Starts the Durable Object's SQL engine alone in workerd, as an HTTP server for Turso's protocol. The path
-// `/compress-when-full` forbids the database to grow, compresses its old contents, and returns the sizes.
+// Starts the Durable Object's SQL engine alone in workerd, as an HTTP server for Turso's protocol, so that
+// engines.test.mjs can compare it with libSQL. The header `version` gives the schema version that a request needs; the
+// response is `null` if the database is older.
+//
+// The path `/compress-when-full` forbids the database to grow, compresses all mail contents that are still
+// uncompressed, and returns the database's size before and after.
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { root } from '../../npm/lib/paths.mjs';

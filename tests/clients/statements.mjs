@@ -15,6 +15,7 @@ export function statements() {
   const files = readdirSync(QUERIES, { recursive: true }).filter((name) => name.endsWith('.sql'));
   return files.map((file) => {
     const sql = textOf(join(QUERIES, file));
+    // Comments and string literals are removed first, because a colon in them does not start a parameter.
     return { file, sql, names: [...new Set(sql.replace(/--.*|'[^']*'/g, '').match(/:[a-z_]\w*/g))] };
   });
 }

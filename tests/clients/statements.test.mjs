@@ -7,7 +7,7 @@ import { request } from '../e2e/control.mjs';
 import { startSqld, Unavailable } from './sqld-server.mjs';
 import { statements } from './statements.mjs';
 
-test('a real sqld takes every statement', async (context) => {
+test('a real sqld accepts every statement', async (context) => {
   const server = await startSqld().catch((error) =>
     error instanceof Unavailable ? context.skip(error.message) : Promise.reject(error),
   );
@@ -17,6 +17,7 @@ test('a real sqld takes every statement', async (context) => {
   const refused = [];
   for (const { file, sql, names } of statements()) {
     const stmt = { sql, named_args: names.map((name) => ({ name, value: { type: 'null' } })) };
+    // Closing without a COMMIT rolls the statement back. Its result is the second of the three.
     const requests = [{ type: 'execute', stmt: { sql: 'BEGIN' } }, { type: 'execute', stmt }, { type: 'close' }];
     const { error } = (await request(`${server.url}/v2/pipeline`, { method: 'POST', body: { requests } })).body
       .results[1];

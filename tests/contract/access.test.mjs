@@ -138,6 +138,7 @@ describe('Cloudflare Access', () => {
     const address = somebody('access');
     const entries = async () =>
       (await operator('/v1/suppressions/look-up', { address })).body.entries.filter(({ inForce }) => inForce).length;
+    /** Posts a form once to get its confirmation page, and returns the fields that carry out the operation. */
     const confirmed = async (path, jwt) => {
       const fields = { address, formWord: fieldOf(await open(PAGES.viewer, jwt), 'formWord') };
       return { ...fields, confirm: fieldOf(await post(path, jwt, fields), 'confirm') };
@@ -222,6 +223,7 @@ describe('Cloudflare Access', () => {
         for (let seed = 0; seed < 15; seed += 1) {
           const random = createHash('sha256').update(`${name} ${seed}`).digest();
           const parts = good.split('.');
+          // Mutate the header, the payload and the signature in turn.
           const part = parts[seed % 3];
           const jwt = parts
             .with(
@@ -237,6 +239,7 @@ describe('Cloudflare Access', () => {
 
   test('the keys are fetched again only for a new key, which works at once', async () => {
     const [old, fresh] = [await token({}, current), await token({}, next)];
+    // The unpublished key causes one fetch and is refused. The published key then comes from the cache.
     assert.deepEqual(
       [await statusWith(fresh), await statusWith(old), await statusWith(old), requested.length],
       [401, 200, 200, 1],
@@ -300,6 +303,7 @@ describe('Cloudflare Access', () => {
         .status,
       401,
     );
+    // `/health` shows more fields to an operator. The Access token must not reveal them.
     const members = async (headers) => Object.keys((await stack.fetch('/health', { headers })).body);
     assert.deepEqual(await members({ [HEADER]: jwt }), await members({}));
     assert.deepEqual(requested, []);
@@ -307,6 +311,7 @@ describe('Cloudflare Access', () => {
 
   test("apps, the provider's events and unsubscribe links need no sign-in", async () => {
     const to = somebody('access');
+    // `mailed` submits a mail and waits for its final state. An announcement has an unsubscribe link.
     const [{ id, status, providerMessageId }] = await mailed(notice(to, { family: 'announcement' }));
     assert.equal(status, 'sent');
     const event = JSON.stringify({
@@ -314,6 +319,7 @@ describe('Cloudflare Access', () => {
       created_at: new Date().toISOString(),
       data: { email_id: providerMessageId },
     });
+    // `stack.receipt` posts to the webhook for Resend's events.
     assert.equal((await stack.receipt(event, signed(event))).status, 200);
     assert.equal((await stack.intent(id)).delivery, 'delivered');
     const [{ headers }] = await received(to);

@@ -7,6 +7,7 @@ import { notices } from './calls.mjs';
 import { drained, stack } from './stack.mjs';
 
 test('a flood sends as many mails as the limit allows, more when that is raised, and the rest can be purged', async (context) => {
+  // The app's name and its token are both "flood".
   const setLimit = (mails) =>
     stack.configure({ PRODUCER_TOKENS: `flood:${hash('sha256', 'flood')}`, PRODUCER_RULES: `flood: per_day=${mails}` });
   context.after(async () => {
@@ -17,7 +18,10 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
     const body = { from: 'shop@example.com', to: `daily-flood-${number}@example.org`, subject: 'Hello', text: 'Hello' };
     return stack.fetch('/emails', { method: 'POST', token: 'flood', body });
   };
-  /** Runs the scheduled job that queues due mails, and returns how many of this test's mails were sent so far. */
+  /**
+   * Runs the scheduled job that queues due mails, and returns how many of this test's mails were sent so far. `drained`
+   * waits until the queue has processed them.
+   */
   const sentAfterTick = async () => {
     await drained();
     await stack.tick();
@@ -27,6 +31,7 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
   await setLimit(7);
   await Promise.all(Array.from({ length: 40 }, (_, number) => send(number)));
   assert.equal(await sentAfterTick(), 7);
+  // A mail over the limit is accepted, but held back.
   const response = await send(40);
   assert.deepEqual([response.status, response.body.cause], [200, 'app_limit']);
   const held = await stack.fetch(`/emails/${response.body.id}`, { token: 'flood' });
@@ -36,8 +41,9 @@ test('a flood sends as many mails as the limit allows, more when that is raised,
   await setLimit(12);
   assert.equal(await sentAfterTick(), 12);
   const purge = { method: 'POST', token: stack.secrets.operatorToken, body: { app: 'flood', note: 'a test' } };
-  // Of the 41 mails submitted, 12 were sent and 29 are still waiting.
+  // A purge cancels the waiting mails. Of the 41 submitted, 12 were sent and 29 are waiting.
   assert.equal((await stack.fetch('/v1/queues/main/purge', purge)).body.purged, 29);
+  // The limit also applies to Sealpost's own API. Only this one mail is left to send when the limit is raised.
   const intents = { method: 'POST', token: 'flood', body: { intents: notices('daily-flood-intent', 1) } };
   const [{ status, cause }] = (await stack.fetch('/v1/intents', intents)).body.intents;
   assert.deepEqual([status, cause], ['retry', 'app_limit']);

@@ -37,6 +37,7 @@ const open = (schema) => ({ ...schema, components });
 function closedInside(schema) {
   const copy = {
     ...schema,
+    // Point references at the strict copies of the components, which are registered below as "closed".
     ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'closed#/$defs/') }),
   };
   if (schema.properties) copy.properties = mapValues(schema.properties, closed);
@@ -77,6 +78,7 @@ export function misfits(request, body, answer) {
   const type = answer.headers.get('content-type')?.split(';')[0];
   const response = responses[answer.status] ?? (answer.status >= 400 ? responses.default : undefined);
   const schema = response?.content?.[type]?.schema;
+  // A missing schema is acceptable only for a response that is documented as having no body.
   const found = schema
     ? errorsOf(schema, answer.body, closed)
     : response && !response.content

@@ -1,5 +1,9 @@
-// Checks that the SQL behind `max_per_recipient` and `pause_on_bounces` works in the built Worker, on either database.
-// The test family `guarded` has both settings. tests/paths/ and the simulation test the detailed rules.
+// Checks that two sending limits work in the built Worker, on either database. The test's family (kind of mail),
+// `guarded`, allows one mail per recipient and hour, and is paused after too many bounces. tests/paths/ and the
+// simulation test the detailed rules.
+//
+// `record` and `recorded` submit mails, and return their ids or their whole entries. `settled` waits for their final
+// statuses, `arrived` returns what the mock provider accepted for each, and `stack.tick` runs the scheduled job.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { arrived, call, record, recorded, settled } from './calls.mjs';
@@ -24,9 +28,10 @@ describe('limits', () => {
     assert.ok((await alarms()).includes('recipient_limit'));
   });
 
-  test('bounces pause their family, and the same bounces do not pause it again after a lift', async () => {
+  test('bounces pause their family, and the same bounces do not pause it again once it is resumed', async () => {
     const ids = await record(Array.from({ length: 50 }, () => guarded(somebody('bouncing'))));
     await settled(ids);
+    // Five bounces in 50 mails exceed the threshold of 3%.
     for (const [{ id, to }] of await arrived(ids.slice(0, 5))) {
       const body = JSON.stringify({
         type: 'email.bounced',
@@ -43,6 +48,7 @@ describe('limits', () => {
       { reason: 'bounces_high' },
     ]);
     const waiting = await record([guarded(somebody('later'))]);
+    // Wait until the queue has processed the new mail.
     await drained();
     assert.equal((await stack.intent(waiting[0])).cause, 'paused');
     assert.equal((await call('POST /v1/pauses/guarded/lift', {})).status, 200);

@@ -41,6 +41,7 @@ function* violations(schema, value, name) {
     maxProperties,
     enum: allowedValues,
   } = lastAlternative(schema);
+  /** Builds a list with one item more than the limit `count`. */
   const many = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
   // 0.5 is an invalid value for every field, so an error about it proves that the parser reads the field. `/emails` has
   // exceptions: it converts a numeric subject or file name to text, and drops an invalid `content_type`.
@@ -97,6 +98,7 @@ if (!isObject)
 
     test('the Worker accepts its examples, reads every field, and refuses each violated constraint', async () => {
       const callAsApp = (request, body) => call(request, body, { as: 'producer' });
+      // Create an application and a scheduled mail, whose ids fill the `{id}` in routes.
       const application = await callAsApp('POST /v1/flows/applications', {
         id: randomUUID(),
         name: 'Ada',
@@ -143,6 +145,7 @@ if (!isObject)
       const response = await call('GET /v1/queues/main/stats');
       const { dead, ...without } = response.body;
       const bodies = [without, { ...without, dead: { ...dead, colour: 1 } }, { ...response.body, ready: '1' }];
+      // `misfits` lists how a response violates the document. Each change must cause exactly one violation.
       for (const change of [{ status: 201 }, { status: 404 }, ...bodies.map((body) => ({ body }))]) {
         assert.equal(
           misfits('GET /v1/queues/main/stats', undefined, { ...response, ...change }).length,

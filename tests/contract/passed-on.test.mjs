@@ -21,6 +21,7 @@ test('contact requests are forwarded to Resend, and its responses are returned t
     response.writeHead(status, { 'content-type': 'application/json', 'ratelimit-remaining': '9' }).end(body);
   });
   context.after(() => account.close());
+  // The app "shop", whose token is also "shop", may use Resend's contacts.
   const tokens = `shop:${createHash('sha256').update('shop').digest('hex')}`;
   await stack.configure({
     PROVIDER_URL: account.url,
@@ -43,6 +44,7 @@ test('contact requests are forwarded to Resend, and its responses are returned t
     headers: { authorization: 'Bearer shop' },
   });
   assert.equal(removed.status, 204);
+  // Resend must see the account's key and Sealpost's user agent, and not the app's token.
   assert.deepEqual(calls, [
     [
       'POST',

@@ -8,6 +8,7 @@ import { buildUsual } from './builds.mjs';
 import { DOCUMENT } from './document.mjs';
 
 const [python, ...more] = process.argv.slice(2);
+// `STEADY` turns off rate limits, and `buildUsual` builds the Worker with the repository's mail templates.
 const stack = await startStack({ vars: STEADY, build: buildUsual() });
 try {
   // /health responds with 503 until the Worker's scheduled job has run once.

@@ -54,6 +54,7 @@ test('a Vite configuration that is not understood stays as it is', () => {
 test('the path of the wrangler file is detected only if it is a literal or the default', () => {
   const pathOf = (options, more = '') =>
     configPathIn(`${IMPORT} export default { ${more} plugins: [cloudflare(${options})] }`);
+  // An empty path means the default file.
   assert.deepEqual(
     [pathOf(''), pathOf("{ auxiliaryWorkers: [{ configPath: 'b' }] }"), pathOf("{ 'configPath': 'a' }")],
     ['', '', 'a'],
@@ -95,6 +96,7 @@ test('the tests in workerd get a binding, unless their options are computed', ()
 
 test("the mail folder is added to ESLint's ignores if the config's list of entries can be found", () => {
   const add = (text) => withIgnored(text, 'mail/');
+  // @ marks where the new entry must be inserted.
   for (const marked of [
     'export default [@...a] satisfies B',
     'export default ts.config(@a)',

@@ -70,6 +70,7 @@ function bindingTest(title, bind, run, { listsSent = true } = {}) {
   });
 }
 
+/** Returns a `bind` function that adds the mail binding `EMAIL`, with `more` as its restrictions. */
 const sendEmail = (more) => () => ({ email: { send_email: [{ name: 'EMAIL', ...more }] } });
 const report = (content, more) => ({
   family: 'report',
@@ -160,6 +161,8 @@ suite("Miniflare's own binding", () => {
       bind,
       async () => {
         const { status, cause, attempts } = await attemptMail(report({ subject: 'Hello', text: 'Hi' }));
+        // An excluded recipient affects only this mail. The other mistakes would affect every mail, so they pause
+        // sending.
         assert.deepEqual(
           [status, cause, attempts[0].code],
           ['retry', code === 'testing_recipient' ? code : 'paused', code],

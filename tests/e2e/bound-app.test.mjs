@@ -40,8 +40,10 @@ const bindings = Object.entries(PROPS).map(([binding, props]) => [
 // `public` lacks the entrypoint, so it reaches Sealpost's public HTTP handler.
 const serviceBindings = { ...Object.fromEntries(bindings), public: { name: 'sealpost', props: PROPS.shop } };
 const stack = await startStack({
+  // Use the Durable Object as the database, without the proxy that injects faults.
   isObject: true,
   isGated: false,
+  // `APP_EVENTS_<APP>` names an app's handler. That of `text` is a plain variable, and that of `empty` lacks `onEvent`.
   vars: { ...STEADY, BINDING_APPS: 'shop, empty, text', APP_EVENTS_TEXT: 'no binding', RESEND_IDS: 'uuid' },
   services: {
     APP_EVENTS: { name: 'app', entrypoint: 'MailEvents' },
@@ -96,6 +98,7 @@ test('the binding cannot reach event delivery or backups, which bypass the route
   const statusOf = async (through, url) =>
     (await binding(through).fetch(url, { method: 'HEAD', headers: admin })).status;
   const both = (url) => Promise.all(['public', 'shop'].map((through) => statusOf(through, url)));
+  // The Worker calls this internal URL itself to deliver events. Only the public handler may accept it.
   assert.deepEqual(await both('https://sealpost.internal/deliver-events/0'), [202, 404]);
   assert.equal(await statusOf('shop', 'https://sealpost/v1/backup/file'), 401);
 });

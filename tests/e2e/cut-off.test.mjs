@@ -14,6 +14,7 @@ const ENTRYPOINT =
   'export class DurableObject {} export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
 const PLATFORM = { 'cloudflare:workers': ENTRYPOINT, 'cloudflare:sockets': 'export function connect() {}' };
 
+// Let Node import what workerd would provide: the `cloudflare:` modules, and a .wasm file as a compiled module.
 registerHooks({
   resolve: (specifier, context, next) =>
     specifier in PLATFORM ? { url: specifier, shortCircuit: true } : next(specifier, context),
@@ -83,7 +84,9 @@ async function cutOff(event, env, queue) {
   globalThis.queueMicrotask = real;
 }
 
+/** The ways to interrupt an invocation. `event` is one of `HANDLERS`. */
 const INTERRUPTIONS = {
+  // The `env` is a proxy that terminates the invocation as soon as Rust reads a setting.
   'while Rust runs': (event) =>
     cutOff(event, new Proxy({}, { get: terminate }), (task, real, done) => real(() => isTerminated(task) && done())),
   'while its next step waits among the microtasks, which are dropped': (event) =>
@@ -129,6 +132,7 @@ for (const [way, cut] of Object.entries(INTERRUPTIONS)) {
     test(`${name} works after an invocation was ended ${way}`, async () => {
       const before = replacements();
       await cut(event);
+      // Concurrent and later invocations must all share one replacement.
       await Promise.all([event({}), event({})]);
       await event({});
       assert.equal(replacements(), before + 1);
@@ -139,7 +143,8 @@ for (const [way, cut] of Object.entries(INTERRUPTIONS)) {
 test('a replacement instance does not repeat the warm-up', async () => {
   const before = replacements();
   await Object.values(INTERRUPTIONS)[0](HANDLERS.fetch);
-  // The warm-up calls `Date.now`, whereas a request without settings does not.
+  // The warm-up is sample work that the Worker runs at start-up. It calls `Date.now`, whereas a request without
+  // settings does not.
   const now = mock.method(Date, 'now');
   await HANDLERS.fetch({});
   assert.deepEqual([replacements(), now.mock.callCount()], [before + 1, 0]);

@@ -41,6 +41,7 @@ async function fileCommand(id, position, ...more) {
     SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken,
   };
   const output = [];
+  // `Machine` is the command's access to its environment. Override it to run the command in this process.
   const machine = Object.assign(new Machine(), {
     variable: (name) => variables[name],
     write: (_, text) => output.push(text) > 0,
@@ -58,6 +59,7 @@ test('attachments download byte for byte from R2 and the database, with headers 
   const mail = { from: 'shop@acme.test', to: 'ada@example.org', subject: 'Invoice', text: 'Attached.', attachments };
   const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail }))
     .body;
+  // Wait until the mail is sent. The two larger files must be in R2; the small one stays in the database.
   await settled(stack, [id]);
   assert.deepEqual(
     (await stack.files()).map(({ size }) => size).sort((a, b) => b - a),
@@ -87,6 +89,7 @@ test('attachments download byte for byte from R2 and the database, with headers 
     for (const [header, value] of Object.entries(wanted)) assert.equal(download.headers.get(header), value, name);
 
     const path = join(stack.home, name);
+    // The second run must fail, because the output file already exists.
     for (const code of [0, 1])
       assert.equal((await fileCommand(id, position, '--output', path))[0], code, 'it replaces no file');
     assert.ok(readFileSync(path).equals(bytes), name);
@@ -94,6 +97,7 @@ test('attachments download byte for byte from R2 and the database, with headers 
   for (const more of [[], ['--json']])
     assert.ok((await fileCommand(id, 0, ...more))[1].includes(attachments[0].content));
 
+  // Simulate that R2 has lost its two files.
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
   assert.equal((await fileCommand(id, 0))[0], 1);
@@ -108,7 +112,9 @@ test('attachments download byte for byte from R2 and the database, with headers 
 });
 
 test('a search that also asks for personal data sets both cookies', async () => {
+  // Submit a mail to lovelace-0@example.org, for the search to find.
   await record(stack, notices('lovelace', 1, { notBefore: '2099-01-01T00:00:00Z' }));
+  // Columns: the form's checkbox, the expected cookies, and whether the result shows the address.
   for (const [ticked, cookies, isShown] of [
     [{}, ['sealpost_words'], false],
     [{ reveal: 'on' }, ['sealpost_reveal', 'sealpost_words'], true],

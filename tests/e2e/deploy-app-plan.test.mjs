@@ -6,9 +6,12 @@ import { Api } from '../../npm/deploy/api.ts';
 import { API_TOKEN, startAccount } from '../package/cloudflare-api.mjs';
 import { newMachine, planOf, World } from './deploy-world.mjs';
 
+/** Sealpost's binding to the app's event handler. */
 const EVENTS = { binding: 'APP_EVENTS', service: 'shop', entrypoint: 'MailEvents' };
+/** The app's binding to Sealpost. */
 const SENDS = { binding: 'SEALPOST', service: 'sealpost', entrypoint: 'SealpostBinding', props: { app: 'shop' } };
 const SCRIPTS = { build: 'react-router build', deploy: 'npm run build && wrangler deploy' };
+/** The app at Cloudflare, once it is fully deployed. */
 const LIVE = { bindings: [SENDS], entrypoints: ['MailEvents'] };
 
 /** The app's production environment, which a deployment of staging must leave alone. */
@@ -16,8 +19,13 @@ const PRODUCTION = { env: '', name: 'live-shop', services: [{ ...SENDS, service:
 const STAGING = { env: 'staging', others: [PRODUCTION] };
 
 /**
- * Plans a first deployment, with these overrides. `shop` is the app as Cloudflare has it. With `deployed`, Sealpost is
- * running already, with that as its binding `APP_EVENTS` and with the variables `former`.
+ * Plans a first deployment in `World`, an in-memory Cloudflare. The plan's `due` describes the app's own pending
+ * deployment. The options are:
+ * - `shop`: the app at Cloudflare, or null if it is not deployed.
+ * - `config`, `others` and `scripts`: the app's wrangler configuration, its other environments, and its npm scripts.
+ * - `local`: undefined if there is no app folder, or the error if it is unreadable.
+ * - `events` and `vars`: Sealpost's service bindings and variables.
+ * - `deployed` and `former`: the `APP_EVENTS` binding and the variables of a Sealpost that is already running.
  */
 function plan({
   env = '',
@@ -59,6 +67,7 @@ function plan({
   return planOf({ ...facts, app: { ...facts.app, local, workers: { shop }, ...app } });
 }
 
+// The two forms of a deployed `APP_EVENTS`: a placeholder while the app does not exist, and the real binding.
 const [WAITS, BOUND] = [
   { type: 'plain_text', text: 'waits for shop' },
   { type: 'service', service: 'shop' },
@@ -85,7 +94,7 @@ test('a first deployment goes on from wherever it was stopped, and a later one k
   assert.equal(plan(STAGING).due.env, 'staging');
 });
 
-test('nothing that may be live is replaced unasked', () => {
+test('an app that may be live is never replaced without asking', () => {
   assert.equal(order({ shop: { ...LIVE, entrypoints: [] } }), 'bound ask');
   assert.equal(order({ shop: { ...LIVE, bindings: [{ ...SENDS, props: { app: 'former' } }] } }), 'bound ask');
   assert.equal(
@@ -142,7 +151,10 @@ test('bindings that do not agree are refused', () => {
     assert.throws(() => plan(given), refusal);
 });
 
-/** A token may hold `mails=own` too, so the refusal names both remedies, each with its condition. */
+/**
+ * The fix depends on whether the app is restricted to its own mails (`mails=own`). That rule may be stored with a
+ * token, so the refusal must describe both fixes.
+ */
 const LOSES_HANDLER =
   /APP_EVENTS would no longer be the handler of shop.*rename that binding to APP_EVENTS_SHOP if shop has mails=own.*Otherwise keep it, and add a copy of it named APP_EVENTS_SHOP/s;
 
@@ -160,7 +172,7 @@ test('an isolated app gets the same refusal, and is accepted with the binding re
   assert.throws(() => plan({ ...apart, vars: {} }), /remove that binding too/);
 });
 
-test('what ends or cannot be read is named, and an app with a token is left alone', () => {
+test('lost bindings and an unreadable app cause warnings, unless the app uses a token', () => {
   const withToken = { vars: {}, events: [], config: { services: [{ binding: 'SEALPOST', service: 'sealpost' }] } };
   assert.match(
     plan({ ...withToken, deployed: BOUND }).warnings.join(),
@@ -170,7 +182,7 @@ test('what ends or cannot be read is named, and an app with a token is left alon
   assert.deepEqual([order(withToken), plan({ ...withToken, local: 'no JSON' }).warnings], ['bound', []]);
 });
 
-test('an app of which Cloudflare says nothing is not taken for missing', async (context) => {
+test('an API error is not mistaken for a missing app', async (context) => {
   const account = await startAccount({
     workers: { shop: { metadata: { bindings: [] }, secrets: {} } },
     hidesSettings: true,

@@ -1,6 +1,10 @@
-// Tests the planner of `sealpost deploy` against an in-memory model of Cloudflare. A seeded simulation mixes
+// Tests the planner of `sealpost deploy` against `World`, an in-memory model of Cloudflare. A seeded simulation mixes
 // deployments, crashes, rollbacks, backups and changes of database; single cases follow it. A database is open while it
 // accepts and sends mail, so two open ones could send a mail twice.
+//
+// The planner's input is `facts`, in which `running` is the deployed Worker and `kept` the machine's deployed.json. A
+// plan has `steps`, and `terms` for the database: `loss` says why it counts as lost, `retire` closes the old one for a
+// move, `awaited` names the backup to restore, and `epoch` rises with each change of database.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isFinal } from '../../npm/deploy/advice.ts';
@@ -20,6 +24,7 @@ const DATABASES = [
   { DATABASE_URL: 'libsql://two.turso.io' },
 ];
 const ENDPOINTS = ['https://app.example/', 'app:https://app.example/own', 'shop:https://shop.example/'];
+/** The secrets that the user passes to a first deployment. */
 const BROUGHT = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
 /** Simulates two laptops and CI acting in random order. `seen` collects the outcomes, to prove that each is reached. */
@@ -39,6 +44,7 @@ function play(seed, seen, trace) {
   const openOnes = () => [
     ...new Set(world.versions.filter((each) => !world.state(each).isClosed).map((each) => world.databaseOf(each))),
   ];
+  /** Picks the version that handles a request. At Cloudflare, an earlier one may still respond after a deployment. */
   const responding = () => one([world.deployed, world.deployed, one(world.versions)]);
 
   function deploy(machine) {
@@ -51,6 +57,7 @@ function play(seed, seen, trace) {
     // The flag is used only if the Worker responds. Otherwise the old database stays open, as the plan warns.
     if (running?.state && one([0, 0, 0, 0, 0, 0, 0, 1])) options.flag = 'leave-mails';
     const before = world.versions.at(-1)?.secrets;
+    // `branch` is a version that was uploaded but not deployed. `hasMoved` means a rollback to before a move.
     const [last, { branch }] = [world.versions.at(-1), world];
     const hasMoved = running && world.state(world.deployed).move;
     try {
@@ -70,8 +77,10 @@ function play(seed, seen, trace) {
       note(running?.state?.move ? 'refused after a rollback' : 'refused');
       if (error.message.includes('versions upload')) followAdvice(machine, last);
     }
+    // CI keeps no files between runs.
     if (machine.shell.CI) machine.kept = {};
     const after = world.versions.at(-1)?.secrets;
+    // A secret may change only if the user passed the new value, or if a webhook secret was appended to the list.
     for (const name of before ? Object.keys({ ...before, ...after }) : []) {
       if (after[name] === before[name] || (name in BROUGHT && after[name] === machine.shell[name])) continue;
       const keepsAll = (before[name]?.split(',') ?? []).every((entry) => after[name].split(',').includes(entry));
@@ -88,6 +97,7 @@ function play(seed, seen, trace) {
     assert.equal(versionWithMails(world.facts(machine, { isDown: true })).database, last.running.database);
   }
 
+  // The possible events. Repeating one makes it more likely.
   const always = [
     ...Array(5).fill(deploy),
     function editProject(machine) {
@@ -104,12 +114,14 @@ function play(seed, seen, trace) {
     const version = responding();
     const result = world.open(version, one([undefined, files.at(-1), files.at(-1), one(files)]));
     note(`restore ${result ?? (world.state(version).move ? 'into a moved database' : 'refused')}`);
+    // 'paused' means that the backup was outdated, so the user has accepted the loss of later mails.
     if (result === 'paused') accepted = [];
   }
   const onceDeployed = [
     restore,
     restore,
     function mail() {
+      // The count of random draws serves as a unique mail id.
       for (const { mails } of openOnes()) accepted.push(mails[mails.push(draws) - 1]);
     },
     function backup() {
@@ -121,6 +133,7 @@ function play(seed, seen, trace) {
     function uploadBranch() {
       if (one([0, 1])) world.uploadBranch(one(DATABASES));
     },
+    // A clone with new Worker and queue names, but the same URL, must not pass for a first deployment.
     function renameAllInClone() {
       const isDown = one([0, 1]);
       const { health } = world.facts(newMachine(), { isDown });
@@ -167,7 +180,7 @@ function play(seed, seen, trace) {
   }
 }
 
-test('no secret changes unasked, no mail is left behind unasked, and never are two databases open', () => {
+test('no secret changes and no mail is dropped without consent, and at most one database is open', () => {
   const seen = new Set();
   for (let seed = 0; seed < SEEDS; seed += 1) {
     const trace = [];
@@ -204,6 +217,7 @@ function deployedWith(vars, next = vars) {
 
 test('a database that may be a copy is verified first, refused if that is impossible, and never closed', () => {
   const facts = deployedWith(DATABASES[2], DATABASES[3]);
+  // An equal creation time means the same database under another URL, or a copy of it.
   facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.state.createdAt };
   const { steps, terms } = planOf(facts);
   assert.deepEqual([steps[0][0], terms], ['verify', { epoch: 0, verifiesAddress: true }]);
@@ -241,6 +255,7 @@ test('a rollback to the empty Worker of a first deployment does not hide the lat
 
 test('a Worker of an earlier release is upgraded before it moves', () => {
   const facts = deployedWith({}, DATABASES[2]);
+  // A state without the field `move` comes from a release before 0.5.0.
   facts.running.state = { holdsData: true, isClosed: true, expects: 'bkp_1' };
   assert.throws(() => planOf(facts), /must be upgraded before a move/);
 });
@@ -248,6 +263,7 @@ test('a Worker of an earlier release is upgraded before it moves', () => {
 test('versions of 0.4.0 with two databases stop a deployment, unless the deployed one is seen to be open', () => {
   const facts = deployedWith({});
   const { DEPLOYMENT_ID: _, ...vars } = facts.running.vars;
+  // The newest version uses Turso, and the deployed one the Durable Object. `body` is the response of `/health`.
   const planWith = (body, AWAITED_BACKUP) => () => {
     const newest = { vars: { ...vars, AWAITED_BACKUP }, database: 'one.turso.io' };
     return planOf({ ...facts, running: { ...facts.running, vars, state: undefined }, newest, health: { body } });
@@ -265,7 +281,7 @@ test('versions of 0.4.0 with two databases stop a deployment, unless the deploye
   assert.doesNotThrow(planWith({ troubles: ['rows_late'] }));
 });
 
-test('mails at Turso need every key secret of their last Worker, and what cannot be compared is named', () => {
+test('mails at Turso need all key secrets of their last Worker, and unverifiable secrets cause a warning', () => {
   const turso = { hasMails: true, isOpen: true, createdAt: '1', keyIds: ['k1', 'k2'] };
   const planWith = (KEY_SECRETS, more) =>
     planOf({
@@ -285,6 +301,7 @@ test('mails at Turso need every key secret of their last Worker, and what cannot
 
 test('a database that has lost its tables gets new ones only once the Worker waits for a backup', () => {
   const { steps, terms } = planOf({ ...deployedWith(DATABASES[2]), turso: { hasMails: false, isOpen: false } });
+  // The prefix `any_` means that any backup may be restored.
   assert.deepEqual(
     [steps.map(([step]) => step), terms.awaited.slice(0, 4)],
     [['secrets', 'upload', 'migrate', 'events'], 'any_'],
@@ -314,7 +331,7 @@ test('--await-backup closes no database that is in use', () => {
     assert.throws(() => planOf({ ...deployedWith(vars), flag: 'await-backup' }), /may be in use/);
 });
 
-test('a Worker that is no Sealpost, or another one, is not replaced', () => {
+test('an unrelated Worker or a different Sealpost is not replaced', () => {
   const first = new World().facts(newMachine(BROUGHT));
   for (const bindings of [[], [{ type: 'assets', name: 'ASSETS' }]])
     assert.throws(() => planOf({ ...first, bindings }), /It is no Sealpost/);
@@ -325,7 +342,7 @@ test('a Worker that is no Sealpost, or another one, is not replaced', () => {
   );
 });
 
-test('Workers Builds takes its empty Worker, and generates no token', () => {
+test('a deployment in Workers Builds replaces its empty Worker, and generates no token', () => {
   const shell = { RESEND_API_KEY: 're_key', KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' };
   const facts = new World().facts(newMachine({ ...shell, WRANGLER_CI_OVERRIDE_NAME: 'sealpost' }));
   assert.deepEqual(planOf({ ...facts, bindings: [] }).secrets.upload, shell);
@@ -337,6 +354,7 @@ test('the check after a deployment waits for a probe, and stops at a pause that 
     JSON.stringify(state ? { pausedFor: '*', items: [{ scope: '*', state }] } : { pausedFor: null, items: [] });
   const { url, close } = await serve('127.0.0.1:0', async (_call, response) => response.end(responseOf()));
   context.after(close);
+  // `isFinal` says whether the check stops waiting. A pause is `probing` while a trial send may end it.
   for (state of ['in_force', 'probing', undefined])
     assert.equal(await isFinal({ url }, { id: 'a', status: 'retry', cause: 'paused' }), state === 'in_force', state);
 });

@@ -1,6 +1,10 @@
 // An in-memory model for testing the planner of `sealpost deploy`: a Cloudflare account with the versions of one
-// Worker, its databases, and the machines that deploy it. A database is closed, and accepts no mail, while its mails
-// move to another. The rules for that imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
+// Worker, its databases, and the machines that deploy it.
+//
+// To move mails from database A to B, the user closes A with a backup, say `bkp_1`, so that A accepts no more mail.
+// `deploy` marks A as moved, and uploads a version with a higher `DATABASE_EPOCH` and `AWAITED_BACKUP=bkp_1`. That
+// version refuses mail until `bkp_1` is restored into B. The value `any_…` awaits any backup, and `none_…` awaits none.
+// These rules imitate src/api/backup/; tests/package/team.test.mjs runs the real ones.
 import { RESERVATION } from '../../npm/deploy/api.ts';
 import { Environment } from '../../npm/deploy/environment.ts';
 import { runningOf } from '../../npm/deploy/facts.ts';
@@ -43,6 +47,7 @@ export class World {
     return this.database(running.database);
   }
 
+  /** Returns a database, creating it if needed. `restored` lists the backup ids and `AWAITED_BACKUP` values used up. */
   database(name) {
     this.databases[name] ??= { mails: [], restored: [], createdAt: name };
     return this.databases[name];
@@ -60,14 +65,16 @@ export class World {
       awaits,
       holdsData: database.mails.length > 0,
       isClosed: Boolean(database.isClosed || awaits),
+      // The backup whose restore would lose nothing. `closedBy` is the backup that closed this database.
       expects: (pending ? awaits : database.closedBy) ?? null,
+      // Only versions from before a move see the database as moved.
       move: database.move?.epoch > Number(epoch) ? database.move : null,
       createdAt: database.createdAt,
       appWebhookSha256: sha256(version.secrets.APP_WEBHOOK_SECRETS ?? ''),
     };
   }
 
-  /** `backup --close`. Returns the file, unless it is refused. */
+  /** Imitates `backup --close`. Returns the backup file, or undefined if the command is refused. */
   close(version) {
     const [database, state] = [this.databaseOf(version), this.state(version)];
     if (state.awaits || state.move) return undefined;
@@ -76,10 +83,15 @@ export class World {
     return { id: database.closedBy, mails: [...database.mails] };
   }
 
-  /** `restore` with a file, or `--reopen`. Returns 'paused' or 'open', unless it is refused. */
+  /**
+   * Imitates `restore` with a file, or `restore --reopen` without one. Returns 'open', 'paused' if the backup may be
+   * outdated, or undefined if the command is refused.
+   */
   open(version, file) {
     const [database, { awaits, expects, move, holdsData }] = [this.databaseOf(version), this.state(version)];
+    // A restore must not overwrite a database in use, and during a move it needs exactly the awaited backup.
     const mayLoad = (database.isClosed || !holdsData) && (!awaits?.startsWith('bkp_') || awaits === file?.id);
+    // Reopening is safe if no other database was used since the closing, or if there is nothing to send or await.
     const mayReopen = database.isClosed && (expects === database.closedBy || (!holdsData && !awaits));
     if (move || !(file ? mayLoad : mayReopen)) return undefined;
     const isComplete = !file || (expects === file.id && !database.restored.includes(file.id));
@@ -95,6 +107,7 @@ export class World {
 
   /** Deploys a version. Its secrets are those of the newest, with these changes. */
   publish(bindings, changes) {
+    // The round trip through JSON drops the secrets that were set to undefined.
     const secrets = JSON.parse(JSON.stringify({ ...this.versions.at(-1)?.secrets, ...changes }));
     this.deployed = { bindings, secrets, running: runningOf('sealpost', bindings) };
     this.versions.push(this.deployed);
@@ -117,6 +130,7 @@ export class World {
 
   deleteWorker() {
     Object.assign(this, { versions: [], deployed: undefined, branch: undefined });
+    // Durable Objects are deleted with their Worker, while databases at Turso remain.
     for (const name of Object.keys(this.databases)) if (!name.endsWith('.turso.io')) delete this.databases[name];
   }
 
@@ -129,6 +143,7 @@ export class World {
       durable_objects: { bindings: [{ name: 'DATABASE' }] },
     };
     const project = { name: 'sealpost', vars: { ...VARS, ...vars }, ...bound, ...config };
+    // Skip the constructor, which would read a real wrangler.toml.
     const environment = Object.assign(Object.create(Environment.prototype), {
       name: '',
       config: project,
@@ -143,6 +158,7 @@ export class World {
     const running = deployed && {
       ...deployed.running,
       isNewest: !this.branch && deployed === this.versions.at(-1),
+      // The database's state is available only with an admin token, and only if the deployed version responds.
       ...(isAdmin && late === deployed && !isDown && { state: this.state(deployed) }),
     };
     const found = this.databases[environment.database];

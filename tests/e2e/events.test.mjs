@@ -43,6 +43,7 @@ async function startApp({ home, secrets, parts }) {
   const port = await freePort();
   const modules = { config: join(TOKEN_APP, 'wrangler.toml'), main: clientModule, front: join(TOKEN_APP, 'index.mjs') };
   const variables = { SEALPOST_TOKEN: secrets.producerToken, SEALPOST_WEBHOOK_SECRET: secrets.appWebhookSecret };
+  // The stack stops everything in `parts`, in order.
   parts.unshift(await startRuntime({ home, name: 'app', ...modules, port, variables }));
   return async (path, body, headers) =>
     (await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body, headers })).json();
@@ -96,12 +97,14 @@ suite('an app receives events about its mails', { concurrency: 2 }, () => {
         [mail.id, [notice.to], 'Grüße', notice.tags],
       );
 
+      // Connect the mock provider's webhook to the Worker, and have it report a bounce.
       await stack.webhooks();
       const bounce = { type: 'Transient', subType: 'MailboxFull', message: 'Full.' };
       await stack.deliver((await stack.accepted())[0].id, 'email.bounced', { bounce });
       const bounced = await waitForEvent('email.bounced');
       assert.deepEqual([bounced.data.email_id, bounced.data.bounce], [mail.id, bounce]);
 
+      // The feed is `GET /v1/events`. A page size of 1 makes the client follow its cursor.
       const feed = sealpost.events({ limit: 1 });
       assert.deepEqual(await Array.fromAsync(feed), [sent, bounced]);
       await sealpost.cancel(later.id);

@@ -76,6 +76,7 @@ test('money uses the minor unit of ISO 4217, and by default does not round it aw
 });
 
 test('date and time options adjust the default format, or replace it if they list the parts to show', () => {
+  // Also test the examples in the manual's table, whose rows hold a filter and its output.
   const manual = readFileSync(join(root, 'docs/templates.md'), 'utf8').matchAll(/^\| `(date[^`]*)` \| `(.*)` \|$/gm);
   assertPrints({
     ...Object.fromEntries([...manual].map(([, filter, text]) => [`at|${filter}`, text])),
@@ -105,12 +106,14 @@ test('date and time options adjust the default format, or replace it if they lis
 
 test('the build formats dates and whole amounts as workerd does, and warns of locales that workerd lacks', async () => {
   const letters = [...'abcdefghijklmnopqrstuvwxyz'];
+  // Every two-letter language code that Node supports.
   const pairs = Intl.DateTimeFormat.supportedLocalesOf(
     letters.flatMap((first) => letters.map((second) => first + second)),
   );
   const scripts = 'az-Cyrl bs-Cyrl kk-Arab kok-Latn pa-Arab pa-PK sd-Deva sr-Latn uz-Arab uz-Cyrl uz-Latn zh-TW';
   const tags = [...new Set([...pairs, ...`${scripts} ceb ckb kok yue iw kk-KZ nn-NO`.split(' ')])];
   const currencies = Intl.supportedValuesOf('currency');
+  // Runs in workerd. Returns `[tag, formatted date, whether the locale is missing]` for each tag, and the amounts.
   const measure = (tags, currencies, at) => {
     const date = (tag) =>
       new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(at));
@@ -149,6 +152,7 @@ test('a Chinese or Serbian locale selects the template in the script that Intl c
     .split(' ')
     .map((region) => `zh-${region}`);
   const tags = [...regions, 'sr-BA', 'sr-ME', 'sr-RO', 'sr-RS', 'sr-TR', 'sr-XK'];
+  // Each body contains only its script's name, such as "Hant". Each subject file adds a preview for its locale.
   const bodies = ['zh-Hans', 'zh-Hant', 'sr-Latn', 'sr-Cyrl'].map((tag) => [`body.${tag}.txt`, tag.slice(3)]);
   const { previews } = build(
     Object.fromEntries([['body.txt', 'None'], ...bodies, ...tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])]),

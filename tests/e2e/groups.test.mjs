@@ -14,12 +14,14 @@ for (const isObject of [false, true]) {
   test(`concurrent requests share transactions ${isObject ? 'in the object' : 'at Turso'}, and each goes on in its own context`, async (t) => {
     const stack = await startStack({ vars: STEADY, isObject });
     t.after(() => stack.stop());
+    // `notices` builds test mails, and `record` submits them and returns their ids. Their contents go into `letters`.
     const [first, ...others] = notices('together', 1 + CALLERS);
     const hold = { kind: 'hold_after', match: 'INSERT INTO letters' };
-    // The first fault rule holds back the database's response to the first insert. The second rule delays nothing, and
-    // only counts the later transactions.
+    // The first fault rule holds back the database's response to the first insert. The second rule delays nothing and
+    // never expires (`count: -1`); it only counts the later transactions.
     await stack.faults.database([hold, { ...hold, ms: 0, count: -1 }]);
-    // Freeze the Worker's timers until all other requests are waiting, so that they form one group.
+    // Freeze the Worker's timers until all other requests are waiting, so that they form one group. `knock` calls a
+    // test hook in the Worker; `timers` returns the durations of the timers set while frozen.
     await stack.knock('stop-time');
     const held = record(stack, [first]);
     await until(async () => (await stack.database.faultsNow()).held === 1, { what: 'the first answer is held' });
@@ -47,9 +49,11 @@ for (const isObject of [false, true]) {
     ids.push(...(await held));
     await settled(stack, ids);
     await assertSentOnce(stack, ids);
+    // Concurrent delivery events from the provider must all be stored too.
     await stack.webhooks();
     await Promise.all((await stack.accepted()).map(({ id }) => stack.deliver(id, 'email.delivered')));
     assert.deepEqual(await stack.sql('SELECT DISTINCT delivery FROM outbox'), [{ delivery: 'delivered' }]);
+    // The first two patterns are workerd's errors for misuse of another request's context.
     assert.doesNotMatch(stack.workerLog(), /different request|had hung|Uncaught|publish_refused|mark_published_failed/);
   });
 }

@@ -143,6 +143,7 @@ inboxTest('nothing is deleted by a wrong query, or by a page of another origin',
     get(`${provider.url}/_/mails`, { headers: { host: 'other.test' } }, resolve),
   );
   assert.equal(underAnotherName.resume().statusCode, 403);
+  // A GET must not delete either.
   await request(`/inbox/${id}/delete`);
   assert.deepEqual(await subjects(), ['Hello']);
 });
@@ -185,6 +186,7 @@ inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", as
   );
   assert.ok((await frame.text()).endsWith(html.replace('cid:logo', `/inbox/${id}/files/0`)));
 
+  /** Returns an attachment's content type, its disposition, and whether it is sandboxed. */
   const file = async (rest) => {
     const { headers } = await request(`/inbox/${id}/files/${rest}`);
     return [
@@ -199,6 +201,7 @@ inboxTest("the pages escape a mail's fields, and sandbox its HTML and files", as
     ['application/pdf', 'inline', false],
     ['application/pdf', 'attachment', false],
   ]);
+  // File 2 is only a remote path, file 4 does not exist, and this server has no project to preview.
   for (const path of [`/inbox/${id}/files/2`, `/inbox/${id}/files/4`, '/inbox/nobody', '/_/mails/nobody', '/preview'])
     assert.equal((await request(path)).status, 404, path);
 });
@@ -222,6 +225,7 @@ inboxTest('the list shows automatic events, and reports when their delivery was 
   await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD', auto: true });
   await send({ to: 'bounced@resend.dev' });
   assert.doesNotMatch(await pageAt('/'), /gave up/);
+  // Advance the clock until the retries of both events, sent and bounced, are used up.
   const anHourLater = () => post('/_/clock', { advanceMs: 3_600_000 }).then(() => pageAt('/'));
   await until(async () => (await anHourLater()).includes('gave up on 2 events'), { what: 'the page says so' });
   assert.match(await pageAt('/'), />bounced<\/span>/);
@@ -229,6 +233,7 @@ inboxTest('the list shows automatic events, and reports when their delivery was 
 
 inboxTest('over its count or size limit the inbox deletes the oldest mails, but never the newest', () => {
   const store = new Store(':memory:', { mails: 3, bytes: 1_000 });
+  /** Adds a mail of `bytes` for each id, and returns the ids that remain, newest first. */
   const add = (bytes, ...ids) => {
     const head = { from: '', to: [], cc: [], bcc: [], replyTo: [], subject: '', headers: {}, tags: [] };
     const changes = ids.map((id) => ({

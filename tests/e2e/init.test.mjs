@@ -34,6 +34,7 @@ for (const database of ['turso', 'cloudflare']) {
   for (const provider of ['resend', 'cloudflare', 'smtp', 'ses']) {
     test(`with the database ${database} and the provider ${provider}, each environment has what it uses and no more`, (context) => {
       const warn = context.mock.method(console, 'warn');
+      // The database "cloudflare" is a Durable Object, which needs one migration entry and no URL.
       const hasObject = database === 'cloudflare';
       for (const jurisdiction of [undefined, 'eu']) {
         const queues = environments({ database, provider, jurisdiction }).flatMap((config) => {
@@ -67,7 +68,9 @@ for (const database of ['turso', 'cloudflare']) {
 }
 
 test('the sender is escaped correctly in TOML, whatever characters it contains', () => {
+  // The first 0x2100 code points include all control characters and Unicode's line separators.
   const from = `${String.fromCodePoint(...Array(0x2100).keys())} 📬 $& """\n[vars] \\u0041 <mail@acme.example>\\`;
   for (const { vars } of environments({ from })) assert.equal(vars.MAIL_FROM, from);
+  // The sender must not add lines to the file.
   assert.equal(wranglerToml({ from }).match(/^/gm).length, wranglerToml({}).match(/^/gm).length);
 });

@@ -30,6 +30,7 @@ stack.worker = await startRuntime({
   name: 'sealpost',
   config: join(root, 'wrangler.toml'),
   main: join(buildDir, 'index.js'),
+  // This wrapper around the Worker adds `/__test/memory`.
   front: join(import.meta.dirname, 'memory-front.mjs'),
   port: stack.settings.workerPort,
   variables: { ...workerVariables(stack.settings, stack.secrets), ...STEADY },
@@ -84,6 +85,7 @@ test('an aborted upload frees its memory and does not block the next upload', as
     'error',
     () => {},
   );
+  // Withhold the last MiB, so that the upload never finishes.
   upload.write(body.subarray(0, -MIB));
   await until(async () => (await wasmBytes()) > FILE_BYTES_MAX - 2 * MIB, {
     what: 'the Worker holds most of the file',
@@ -103,6 +105,7 @@ test('a stalled upload gets a 503 when another upload needs its memory', async (
   const refused = once(upload, 'response');
   upload.write(mailWith(file).slice(0, MIB));
   const memory = async () => (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.memory;
+  // The upload has no Content-Length, so the Worker reserves memory for the largest possible one.
   await until(async () => (await memory()).reservedBytes === FILE_BYTES_MAX, { what: 'the upload has its share' });
   await deliver([file]);
   const [response] = await refused;
@@ -128,6 +131,7 @@ test('a file one byte too large gets an error that names the limit, and the R2 b
   };
   assert.match(await refusal(FILE_BYTES_MAX + 1), /^422 invalid_attachment .*20 MiB/);
   await assertWasmIsSmall();
+  // Restart without R2. Files must then fit into the database, which allows 2 MiB.
   await stack.killWorker();
   await stack.startWorker(STEADY, { files: false });
   assert.match(await refusal(2 * MIB + 1), /^422 invalid_attachment .*2 MiB.*binding FILES/);

@@ -17,6 +17,7 @@ export async function reachAndResetLimit(
   output: () => string,
   { ticks = false } = {},
 ) {
+  /** Submits a code for each address. Returns for each the reason why it was stopped, or undefined if it was not. */
   const requestCodes = async (...addresses: string[]) => {
     // Delayed mails count towards the limit without being sent during the test.
     const code = { family: 'sign_in_code', data: { validMinutes: 10 }, secret: { code: '482913' }, delay: 3_600_000 };
@@ -51,6 +52,7 @@ export async function reachAndResetLimit(
   );
   assert.deepEqual(await requestCodes(ADA, BO), [STOPPED, undefined]);
 
+  // Both the page's "Delete all" button and the API must reset the count, so that ten more codes are allowed.
   for (const [path, method] of Object.entries({ 'inbox/delete': 'POST', '_/mails': 'DELETE' })) {
     assert.equal(output().split(line).length, 2, 'it is said once');
     await inbox(path, method);

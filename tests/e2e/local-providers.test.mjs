@@ -54,6 +54,7 @@ async function attemptMail(intent) {
 
 /** Waits until the model has no event left to post, and fails if one was refused. */
 async function untilEventsAreOut() {
+  // `news` counts the events that the model posts to the Worker's webhook.
   const eventCounts = async () => (await request(`${provider.url}/_/state`)).body.news;
   await until(async () => (await eventCounts()).sent > 0 && (await eventCounts()).waiting === 0, {
     what: 'the events are out',
@@ -76,6 +77,7 @@ suite('SMTP and SES on the local stack', () => {
       JSON.stringify({ ...vars, ...projectVariables(stack.settings, stack.secrets, vars, {}) }),
       /real\.example/,
     );
+    // `notice: smtp` routes the kind of mail `notice` through SMTP. Before a colon, "smtp" is only such a kind's name.
     for (const vars of [{ PROVIDER: 'smtp' }, { PROVIDER: 'ses, notice: smtp' }, { FALLBACK_PROVIDER: 'smtp' }])
       assert.ok(usesSmtp(vars));
     for (const vars of [{}, { PROVIDER: 'ses, smtp:resend, smtp_news:resend' }]) assert.ok(!usesSmtp(vars));
@@ -132,6 +134,7 @@ suite('SMTP and SES on the local stack', () => {
         await resetProject({ PROVIDER });
         // Turn off automatic events, because an event would mark the mail whose response was lost as sent.
         await connectWebhook(provider.url, { url: stack.settings.receiptsUrl, secret: stack.secrets.webhookSecret });
+        // `count: -1` makes the fault permanent.
         await model.faults({ kind, count: -1 });
         assert.deepEqual([kind, (await attemptMail(report())).status, (await inbox()).length], [kind, status, mails]);
       }
@@ -181,6 +184,8 @@ suite('SMTP and SES on the local stack', () => {
       await model.faults({ kind, count: -1, match: { key } });
       const [id] = await record(stack, [report()]);
       await until(async () => (await stack.intent(id)).status === 'sent', { what: 'the mail is sent' });
+      // Makes the provider's pause expire, so that the scheduled job runs a health check. Returns how many pauses
+      // remain.
       const pausesAfterCheck = async () => {
         await stack.sql('UPDATE pauses SET until = 1');
         await stack.tick();
@@ -207,10 +212,11 @@ test('in memory, urgent and other mails arrive in one form whichever providers a
       const headers = ['authorization', `Bearer ${host.secrets.producerToken}`, 'content-type', 'application/json'];
       return core.respond('POST', path, undefined, headers, Buffer.from(JSON.stringify(body)));
     };
-    // The only mail of a request to Resend's API leaves at once, as an urgent one does.
+    // A single mail to `/emails` is sent without the queue, like an urgent one. The second mail needs `core.deliver`.
     await post('/emails', { from: 'mail@sealpost.example', to: 'ada@example.org', subject: 'At once', text: 'Hi' });
     await post('/v1/intents', { intents: [report()] });
     await core.deliver();
+    // Only a mail that arrived in Resend's format has `tags`.
     const subjects = host.accepted.filter(({ tags }) => tags).map(({ subject }) => subject);
     assert.deepEqual(subjects, ['At once', 'Hello']);
   }

@@ -8,7 +8,10 @@ const BUSY = { code: 'SQLITE_BUSY', message: '' };
 
 /** Starts the proxy for the Durable Object of the Worker at `workerUrl`. */
 export async function startGate(workerUrl) {
-  /** Handles one request in Hrana, libSQL's HTTP protocol. `isBusy` injects an `SQLITE_BUSY` error. */
+  /**
+   * Handles one request in Hrana, libSQL's HTTP protocol. Later entries of `requests` only close the connection, and
+   * are ignored. `version` is the schema version that the caller needs, and `isBusy` injects an `SQLITE_BUSY` error.
+   */
   async function pipeline({ requests: [first], version = 0 }, isBusy) {
     // The object accepts only whole transactions, so wrap a test's single statement in one.
     const steps =
@@ -24,6 +27,7 @@ export async function startGate(workerUrl) {
       method: 'POST',
       body: { requests, version },
     }).catch(() => ({}));
+    // The test object turns `isLost` into a connection error.
     if (status !== 200) return { isLost: true };
     if (first.type !== 'execute') return body;
     // Unwrap the result of the single statement, which is step 1, after BEGIN.

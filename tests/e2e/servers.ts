@@ -5,6 +5,7 @@ import { startDatabase } from '../../npm/local/database.ts';
 import { startProvider } from '../../npm/local/provider.ts';
 import type { Running } from '../../npm/local/serve.ts';
 
+/** Port 0 selects any free port. */
 const ANYWHERE = { listen: '127.0.0.1:0', latencyMs: 0 };
 
 const running = new Map<string, Running>();
@@ -17,6 +18,7 @@ function keep(server: Running): string {
 export const database = async (file: string): Promise<string> => keep(await startDatabase({ ...ANYWHERE, file }));
 
 export async function provider(): Promise<string> {
+  // The model has no rate limit, and accepts recipients at domains such as example.org.
   const { url, close } = await startProvider({ ...ANYWHERE, ratePerSecond: 0, exampleDomains: true });
   // Reset the model before closing its port. Otherwise it would keep its mails in memory and go on posting events.
   return keep({ url, close: () => fetch(`${url}/_/reset`, { method: 'POST' }).then(close, close) });

@@ -1,5 +1,8 @@
 // Tests how `sealpost dev` and `sealpost deploy` interpret a project's webhook, token and rule settings. They use the
 // Worker's own parser, so these tests need the Wasm build, but no running stack.
+//
+// A prefix such as `shop:` assigns a URL, secret or rule to one app; `app` is the default local app. In
+// `PRODUCER_RULES`, `mails=own` restricts an app to its own mails, and `families=` to certain kinds of mail.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tokenFindings } from '../../npm/deploy/tokens/findings.ts';
@@ -9,7 +12,8 @@ import { localRules } from '../../npm/lib/settings.mjs';
 import { endpointsOf, handlersOf, localEndpoints, webhookVariables, withSecrets } from '../../npm/lib/webhook.mjs';
 
 test('the local stack redirects webhook URLs to this machine, and never uses a real host', () => {
-  // Returns the local webhook URLs and secrets, for an app on port 3000 and the secret "S".
+  // Returns the local webhook URLs and secrets, for an app on port 3000 and the secret "S". `given` is a URL that the
+  // developer has chosen instead.
   const local = (APP_WEBHOOK_URL, { given, services } = {}) =>
     Object.values(webhookVariables(localEndpoints({ vars: { APP_WEBHOOK_URL }, services }, 3000, given), 'S'));
   assert.deepEqual(local(undefined), ['', '']);
@@ -31,12 +35,14 @@ test('the local stack redirects webhook URLs to this machine, and never uses a r
   for (const given of ['https://real.example/', 'http://localhost/,app:https://real.example/'])
     assert.throws(() => local('', { given }), /one address on this machine/);
   assert.throws(() => local('real.example/hook'), /APP_WEBHOOK_URL must be a whole address/);
+  // Only `shop` exists locally, so the webhook of `blog` is dropped.
   assert.deepEqual(
     localEndpoints({ vars: { APP_WEBHOOK_URL: 'shop:https://real.example/a,blog:https://real.example/b' } }, 3000, '', [
       'shop',
     ]),
     [{ name: 'shop', url: 'http://localhost:3000/a' }],
   );
+  // An event type without a prefix belongs to the app named last before it.
   const types = 'email.*, shop:email.sent, email.failed, app:email.opened, email.clicked';
   assert.equal(
     webhookVariables([{ name: '' }, { name: 'app' }], 'S', types).APP_WEBHOOK_EVENTS,
@@ -55,6 +61,7 @@ test('missing webhook secrets are appended, and existing ones are kept', () => {
 test('the local stack drops the rules of apps without a local token, but does not hide invalid rules', () => {
   const local = (PRODUCER_RULES) => localRules({ PRODUCER_RULES }, { app: ['app'], operator: [] }, ['notice']);
   assert.deepEqual(local('far: families=notice\napp: mails=own'), { PRODUCER_RULES: 'app: mails=own' });
+  // An unknown family or a misspelled rule yields no override, so that the Worker reports the mistake.
   assert.deepEqual([local('far: families=none'), local('far: mail=own')], [{}, {}]);
 });
 
@@ -80,6 +87,7 @@ function findings(how, setting, before, after) {
   const runningVars = how === 'first' ? undefined : { [setting]: before };
   const listing = ['admin', '0.4.0'].includes(how) ? listingFrom(runningVars, SECRETS) : undefined;
   if (how === '0.4.0') listing.items = listing.items.map(({ ownRules, dropped, ...item }) => item);
+  // A first deployment has only the two token lists.
   const secretNames = Object.keys(SECRETS).slice(0, runningVars ? undefined : 2);
   const { refusals, warnings } = tokenFindings(
     { title: 'production', config: { vars: { [setting]: after } } },
@@ -166,6 +174,8 @@ test('deploy reports each restriction that the new settings would remove', () =>
 
 test('in this repository the stack binds the example app, optionally with events, unless other apps are bound', () => {
   const hooked = { vars: { APP_WEBHOOK_URL: 'app:https://real.example/' }, services: [{ binding: 'APP_WEBHOOK' }] };
+  // Returns the bound apps, the numbers of webhooks and of event handlers, and whether a service binding was added. The
+  // second argument of `withExample` says whether the example app gets the events.
   const summary = (config) => [
     config.added.vars.BINDING_APPS,
     endpointsOf(config).length,

@@ -18,6 +18,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { watchProject } from '../../npm/lib/project.mjs';
 
+/** Returns a families.toml with one family (kind of mail), which uses the folder templates/`template`. */
 const family = (template, prefix = 'tea') =>
   `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
 
@@ -129,6 +130,7 @@ test('a file in an unsupported encoding is reported, and UTF-16 files are read',
   await shows('subject.txt":"Grüße');
   remove('families.toml');
   await shows('families.toml cannot be read');
+  // `swap16` turns the text into big-endian UTF-16.
   write('families.toml', Buffer.from(`\ufeff${family('tea', 'chai')}`, 'utf16le').swap16());
   await shows('"prefix":"chai"');
   assert.doesNotMatch(readFileSync(at('build/project.js'), 'utf8'), /\ufffd/);

@@ -38,6 +38,7 @@ export class ApiError extends Error {
 }
 
 export class Account {
+  /** The account's subdomain of workers.dev. */
   subdomain = '';
   readonly #shell: Shell;
   #id = '';
@@ -58,6 +59,7 @@ export class Account {
     return account;
   }
 
+  /** Gets a current API token from wrangler. `hide` redacts it in the test's output. */
   async logIn(): Promise<void> {
     const printed = await this.#shell.run('wrangler', ['auth', 'token', '--json'], this.#shell.folder).catch(() => '');
     const token = /"token": *"(.+?)"/.exec(printed)?.[1];
@@ -72,7 +74,7 @@ export class Account {
     return only.id;
   }
 
-  /** A path without a leading slash is below the account. */
+  /** Calls the API. A path without a leading slash is relative to `/accounts/{id}/`. */
   async request<Result>(method: 'GET' | 'DELETE', path: string): Promise<Result> {
     const url = path.startsWith('/') ? API + path : `${API}/accounts/${this.#id}/${path}`;
     const { status, body, error } = await requestJson<Envelope<Result>>(url, this.#token, undefined, method);
@@ -81,7 +83,7 @@ export class Account {
     throw new ApiError(status, body.errors?.[0]?.message ?? error, body.errors?.[0]?.code);
   }
 
-  /** Only the code `absent` means that there is no such thing. Any other failure throws. */
+  /** Returns whether a resource exists. `absent` is Cloudflare's error code for a missing one; other errors throw. */
   async has(path: string, absent: number): Promise<boolean> {
     try {
       await this.request('GET', path);
@@ -105,8 +107,9 @@ export class Account {
     return listed.filter(({ destination }) => destination.queue_id === id).map((each) => each.id);
   }
 
-  /** Undefined unless the domain is onboarded for Cloudflare Email Service. */
+  /** Returns the domain's settings in Cloudflare Email Service, or undefined if sending is not enabled for it. */
   async sendingDomain(domain: string): Promise<SendingDomain | undefined> {
+    // Find the DNS zone by dropping labels: mail.example.com, then example.com.
     for (let name = domain; name.includes('.'); name = name.slice(name.indexOf('.') + 1)) {
       const [zone] = await this.request<{ id: string }[]>('GET', `/zones?name=${name}&account.id=${this.#id}`);
       if (!zone) continue;
@@ -116,6 +119,7 @@ export class Account {
     return undefined;
   }
 
+  /** Returns the reason why Cloudflare Email Service cannot be tested with this domain, if any. */
   whyNotSending(domain: string): Promise<string | undefined> {
     return this.sendingDomain(domain).then(
       (found) => (found ? undefined : "the sender's domain is not onboarded, and that would add DNS records"),

@@ -1,5 +1,6 @@
-// The app that the live test deploys to a real Cloudflare account. It is public, so it needs a token, and a request can
-// only choose among fixed mails to one fixed address. Each has a fixed key, and so goes out at most once.
+// The app that the live test deploys to a real Cloudflare account. For example, `/plain/40` submits the mail `plain` 40
+// times. The app is public, so it needs a token, and a request can only choose among fixed mails to one fixed address.
+// Each mail has a fixed idempotency key, and so is sent at most once.
 import { WorkerEntrypoint } from 'cloudflare:workers';
 import { createClient } from 'sealpost';
 
@@ -52,7 +53,10 @@ async function send(env: Env, name: string, calls: number): Promise<object> {
   }
 }
 
-/** Sends the same request as `health_check` in src/provider/mod.rs. */
+/**
+ * Sends a mail without recipients, as Sealpost does to test a provider (`health_check` in src/provider/mod.rs), and
+ * returns the binding's error code.
+ */
 async function healthCheck(env: Env): Promise<object> {
   try {
     await env.EMAIL.send({ from: env.FROM, to: [], subject: 'Health check', text: 'Health check' });

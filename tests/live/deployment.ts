@@ -15,6 +15,7 @@ const WAIT_S = 180;
 const POLL_MS = 500;
 const TOKEN_BYTES = 32;
 
+/** The two kinds of mail that the app sends, in the format of families.toml. */
 const FAMILIES = `
 [family.ordinary]
 key = ["name"]
@@ -58,8 +59,10 @@ export class Deployment {
   readonly sent: Record<string, string> = {};
   /** The secrets and notes that `deploy` has written into deployed.json. */
   kept: Record<string, string | undefined> = {};
+  // resources.ts sets these two: whether the credentials allow R2, and Resend's webhook API.
   hasR2 = false;
   mayUseWebhooks = false;
+  // What the trials have set up so far: the app, its event handler's binding, and the provider's delivery events.
   hasApp = false;
   hasHandler = false;
   hasProviderEvents = false;
@@ -82,6 +85,7 @@ export class Deployment {
     hide(this.#appToken);
   }
 
+  /** Runs a `sealpost` command. Even if it fails, the secrets that it has saved are redacted in later output. */
   async sealpost(...words: string[]): Promise<string> {
     stopped.throwIfAborted();
     try {
@@ -93,7 +97,7 @@ export class Deployment {
     }
   }
 
-  /** Changes wrangler.toml. A pattern that is not there fails, since the default names may be those of production. */
+  /** Edits wrangler.toml. Throws if the pattern is missing, because an unchanged default could name production. */
   edit(pattern: RegExp, replacement: string): void {
     const path = join(this.#home, 'wrangler.toml');
     const text = readFileSync(path, 'utf8');
@@ -104,11 +108,12 @@ export class Deployment {
 
   async init(): Promise<void> {
     await this.sealpost('init', '--database=cloudflare', `--provider=${this.provider}`, `--from=${this.plan.from}`);
+    // Rename the Worker, queues and bucket, whose default names all start with "sealpost".
     this.edit(/(?<= = ")sealpost(?=["-])/g, this.name);
     const vars = `ALLOWED_RECIPIENTS = "${this.plan.to}"\nBINDING_APPS = "app"`;
     this.edit(/^\[vars\]$/m, `[vars]\n${vars}\nAPP_WEBHOOK_URL = "${this.appUrl}/webhook"`);
     if (this.provider === 'ses') this.edit(/(?<=^SES_REGION = ).*/m, JSON.stringify(process.env.SES_REGION?.trim()));
-    // A bucket that the test cannot see could not be removed.
+    // Without access to R2 the test could not delete a bucket, so configure none.
     if (!this.hasR2) this.edit(/^\[\[r2_buckets\]\](\n.+)+/m, '');
     appendFileSync(join(this.#home, 'families.toml'), FAMILIES);
   }
@@ -152,7 +157,7 @@ export class Deployment {
 
 async function bodyOf<Body>(url: string, token: string | undefined): Promise<Body> {
   const { status, body, error } = await requestJson(url, token);
-  // `/health` has its whole body with a 503 too.
+  // An unhealthy Worker's `/health` responds with 503, but still returns its full report, including `troubles`.
   if (status === 200 || 'troubles' in body) return body as Body;
   throw new Error(`${url} responds with status ${status} ${body.code ?? error ?? ''}`);
 }

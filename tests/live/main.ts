@@ -1,4 +1,5 @@
-// `npm run test:live`: tries the packed package on a real Cloudflare account, with one deployment for each provider.
+// `npm run test:live`: checks on a real Cloudflare account the assumptions that our mocks rest on. For each mail
+// provider it deploys the packed package, runs the trials (one for each assumption), and removes what it created.
 import { main } from '../../npm/lib/say.mjs';
 import { INTERRUPTED } from '../../npm/lib/stop.mjs';
 import { Account } from './account.ts';
@@ -18,7 +19,9 @@ await main(async () => {
     print('\nNothing was started.');
     return 1;
   }
+  // Redact both addresses in all later output.
   hide(plan.to, plan.from);
+  // From here on, Ctrl-C only aborts the signal `stopped`, so that the clean-up still runs.
   listenForStop();
   try {
     const shell = await install();
@@ -28,6 +31,7 @@ await main(async () => {
     report('The test can run to its end', verdictOf(error));
   }
   print('\nBeyond this test');
+  // List the assumptions that no trial can check.
   for (const [assumption, why] of UNSETTLED) report(assumption, ['not tried', why]);
   if (left.length === 0) print('\nNothing that the test made is left.');
   else print(`\nThese may be left. Remove them in the dashboard, in this order:\n  ${left.join('\n  ')}`);
@@ -37,20 +41,23 @@ await main(async () => {
 async function tryProvider(plan: Plan, provider: Provider, shell: Shell, account: Account): Promise<void> {
   stopped.throwIfAborted();
   print(`\nWith ${provider.name}`);
+  // The reason why this provider cannot be tested, if any.
   const lack = provider.lack ?? (provider.name === 'cloudflare' ? await account.whyNotSending(plan.domain) : undefined);
   if (lack) return report(`Sealpost works with ${provider.name}`, ['not tried', lack]);
 
   const deployment = new Deployment(plan, provider.name, shell, account);
+  // List the resources before creating them. This throws if a name is in use, so that nothing else gets deleted.
   const resources = await resourcesOf(deployment);
   try {
     await runTrials(deployment);
   } finally {
-    // The token of `wrangler login` may have expired by now. If this fails, the former token is still worth a try.
+    // Refresh the token of `wrangler login`, which may have expired. If that fails, try the clean-up with the old one.
     await account.logIn().catch(() => {});
     left.push(...(await removeAll(resources)));
   }
 }
 
+/** Runs the trials in order. `only` limits one to a provider. If one with `isNeeded` fails, the rest are skipped. */
 async function runTrials(deployment: Deployment): Promise<void> {
   let isBlocked = false;
   for (const { assumption, only, isNeeded, run } of TRIALS) {

@@ -40,14 +40,20 @@ async function forward(origin: string, call: IncomingMessage): Promise<Reply> {
   return exchange(origin + url, { method, headers, body: await buffer(call), timeoutMs: TIMEOUT_MS });
 }
 
+/**
+ * Starts the mocks. `account` imitates Cloudflare's API, `edge` runs the Workers uploaded to it, and `hosts` maps
+ * public host names to local servers.
+ */
 export async function startMocks(context: TestContext, provider: string, resendUrl?: string) {
   const [name, home] = [`sealpost-live-fixed-${provider}`, mkdtempSync(join(folder, 'live-'))];
   const sendingDomains = provider === 'cloudflare' ? ['mail.acme.example'] : [];
   const account = await startAccount({ zones: ['acme.example'], sendingDomains });
   const hosts: Record<string, string> = {};
+  // SMTP needs real sockets, so the Worker's outgoing traffic cannot be intercepted.
   const isDirect = provider === 'smtp';
   const edge = await startEdge({ account, name, app: `${name}-app`, home, resendUrl, hosts, isDirect });
   context.after(() => Promise.all([edge.stop(), account.stop()]));
+  // The buckets whose file has been deleted.
   const emptied = new Set<string>();
   const mocks = {
     name,
@@ -87,7 +93,9 @@ export async function startMocks(context: TestContext, provider: string, resendU
     return json(201, { id: 'new', signing_secret: secret });
   });
 
+  /** Runs main.ts, with `answer` as the reply to its prompt. Returns its exit code and output (`said`). */
   async function run(variables: object, { answer = 'y\n', to = TO, isRandom = false } = {}) {
+    // Point the commands at the mocks, and run them in preloaded processes (`pooled`) for speed.
     const led = accountEnv({ url: `${api}/client/v4` }, home, hosts);
     const env = overlay(pooled({ ...led, SEALPOST_TARBALL: process.env.SEALPOST_TARBALL, ...variables }));
     const words = [...(isRandom ? [] : [FIXED_NAME]), join(import.meta.dirname, 'main.ts'), '--from', FROM, '--to', to];
@@ -106,7 +114,7 @@ export async function startMocks(context: TestContext, provider: string, resendU
  */
 function removal(account: Account, emptied: Set<string>, { method, url = '' }: IncomingMessage): Reply | undefined {
   const [, kind, id = '', rest] = /\/(scripts|queues|buckets|subscriptions)\/(?:id-)?([\w-]+)(.*)/.exec(url) ?? [];
-  // Each bucket is taken to hold one file.
+  // Pretend that each bucket holds one file.
   if (rest === '/objects') return done(emptied.has(id) ? [] : [{ key: 'a/file' }]);
   if (method !== 'DELETE') return undefined;
   const bindings = Object.values(account.workers).flatMap(({ metadata }) => metadata.bindings);

@@ -24,7 +24,7 @@ const NOTES: Record<string, string> = {
     none, an event subscription. Cloudflare may refuse that domain another one afterwards, so use a spare subdomain.`,
 };
 
-/** One bare address. In `ALLOWED_RECIPIENTS`, a list or an `@domain` would allow more. */
+/** Matches one address without a name. It becomes `ALLOWED_RECIPIENTS`, where a list or `@domain` would allow more. */
 const ADDRESS = /^[\w.+'=-]+@[a-z\d-]+(\.[a-z\d-]+)+$/i;
 
 const USAGE = `Give one sender that your providers accept, and one mailbox of your own, both without a name:
@@ -32,7 +32,7 @@ const USAGE = `Give one sender that your providers accept, and one mailbox of yo
 
 export interface Provider {
   name: string;
-  /** Why it cannot be tried. */
+  /** Why the provider cannot be tested, or undefined if it can. */
   lack: string | undefined;
 }
 

@@ -2,10 +2,10 @@
 // paste it into bug reports, so secrets and addresses are redacted.
 import { unescape as percentDecode } from 'node:querystring';
 
-/** How much of a reason is shown, from its end, where a command says why it stopped. */
+/** A long reason is cut to this many characters. Its end is kept, because a command prints its error last. */
 const REASON_CHARS_MAX = 700;
 
-/** A shorter value, such as the `1` of a switch, would be found in every line. */
+/** Shorter values are not redacted, because one such as "1" would match all over the report. */
 const SECRET_CHARS_MIN = 4;
 
 export type Verdict = [result: 'held' | 'did not hold' | 'not tried', why: string];
@@ -40,7 +40,7 @@ export function hide(...values: (string | undefined)[]): void {
   for (const value of values) if (value && value.trim().length >= SECRET_CHARS_MIN) hidden.add(value.trim());
 }
 
-/** Hides those of these variables whose names say that they are secret, and the password in an SMTP URL. */
+/** Redacts the values of variables whose names suggest a secret, and the password in an SMTP URL. */
 export function hideSecrets(variables: Record<string, string | undefined>): void {
   for (const [name, value] of Object.entries(variables)) if (/token|secret|_key|smtp_url/i.test(name)) hide(value);
   const { password = '' } = URL.parse(variables.SMTP_URL ?? '') ?? {};
@@ -48,8 +48,9 @@ export function hideSecrets(variables: Record<string, string | undefined>): void
 }
 
 function redact(text: string): string {
+  // Replace longer values first, because one secret may contain another.
   const longestFirst = [...hidden].sort((one, other) => other.length - one.length);
-  // wrangler's errors can name the owner of the account.
+  // Also redact every email address, because wrangler's errors can name the account's owner.
   return longestFirst.reduce((rest, value) => rest.replaceAll(value, '***'), text).replace(/[\w.+-]+@[\w.-]+/g, '***');
 }
 

@@ -26,8 +26,10 @@ export interface Resource {
 }
 
 /**
- * Call this before anything is created: it fails if a name is taken. The order is that of the removal, since Cloudflare
- * deletes neither a Worker that consumes a queue nor a queue that a Worker binds.
+ * Lists a deployment's resources. Call it before creating any, because it throws if one already exists.
+ *
+ * The list is in deletion order: Cloudflare refuses to delete a Worker that consumes a queue, or a queue that a Worker
+ * binds.
  */
 export async function resourcesOf(deployment: Deployment): Promise<Resource[]> {
   const { account, provider, name, appName, eventsQueue, bucket } = deployment;
@@ -38,6 +40,7 @@ export async function resourcesOf(deployment: Deployment): Promise<Resource[]> {
       title: `${kind} ${own}`,
       find: async () => (await pathsOf(account, own)).map((path) => () => account.request('DELETE', path)),
     }));
+  // This look-up only tests access to R2, so it does not matter whether the bucket exists.
   deployment.hasR2 = await account.has(`r2/buckets/${bucket}`, NO_BUCKET).then(
     () => true,
     (error) => !NO_R2.includes(error.code),
@@ -57,7 +60,7 @@ export async function resourcesOf(deployment: Deployment): Promise<Resource[]> {
   return resources;
 }
 
-/** Returns those that could not be removed, each with the reason. */
+/** Deletes the resources, with retries. Returns a line for each one that remains, with the reason. */
 export async function removeAll(resources: Resource[], round = 1): Promise<string[]> {
   const failed = new Map<Resource, ApiError>();
   for (const resource of resources) {
@@ -69,6 +72,7 @@ export async function removeAll(resources: Resource[], round = 1): Promise<strin
       failed.set(resource, error as ApiError);
     }
   }
+  // Retrying is pointless if every failure is a missing permission.
   const mayPass = [...failed.values()].some(({ status }) => status !== 401 && status !== 403);
   if (!mayPass || round === ROUNDS_MAX) return [...failed].map(([{ title }, { message }]) => `${title} (${message})`);
   await sleep(RETRY_MS);
@@ -89,6 +93,7 @@ const consumerPaths: Finder = async (account, name) => {
 
 const workerPaths: Finder = async (account, name) => {
   const exists = await account.has(`workers/scripts/${name}/settings`, NO_WORKER).catch((error) => {
+    // The Worker exists, although no code was uploaded to it.
     if (error.code === NO_VERSION) return true;
     throw error;
   });
@@ -105,6 +110,7 @@ const bucketPaths: Finder = async (account, name) => {
   const path = `r2/buckets/${name}`;
   if (!(await account.has(path, NO_BUCKET))) return [];
   const objects = await account.request<{ key: string }[]>('GET', `${path}/objects`);
+  // A bucket must be empty to be deleted, so its objects come first.
   return [...objects.map(({ key }) => `${path}/objects/${key.split('/').map(encodeURIComponent).join('/')}`), path];
 };
 
@@ -117,6 +123,7 @@ function resendWebhook(deployment: Deployment): Resource {
   return {
     title: `Resend's webhook to ${endpoint}`,
     async find() {
+      // Prefer the id that `deploy` has saved in deployed.json.
       if (deployment.kept.webhookId) return [deletion(deployment.kept.webhookId)];
       type Listed = { data: { id: string; endpoint: string }[] };
       const { status, body, error } = await requestJson<Listed>(`${WEBHOOKS}?limit=100`, key);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { untilAskedToStop } from '../../npm/lib/stop.mjs';
 import { hideSecrets, NotTried, print } from './report.ts';
 
-/** After this time a command is taken to hang. */
+/** A command is killed after this time. */
 const COMMAND_MS_MAX = 600_000;
 
 /** These variables would lead a command to another project or Worker, or give it another deployment's secrets. */
@@ -20,11 +20,11 @@ const QUIET = { WRANGLER_WRITE_LOGS: 'false', WRANGLER_SEND_METRICS: 'false', NO
 
 const stop = new AbortController();
 
-/** Aborts at Ctrl-C, at SIGTERM, and when the terminal closes. */
+/** Aborts on Ctrl-C, on SIGTERM, and when the terminal closes. Its reason marks the running trial as "not tried". */
 export const stopped: AbortSignal = stop.signal;
 
 export function listenForStop(): void {
-  // The removal must go on when the terminal is gone.
+  // Ignore write errors, so that the clean-up continues after the terminal has closed.
   process.stdout.removeAllListeners('error').on('error', () => {});
   (untilAskedToStop() as unknown as { promise: Promise<void> }).promise.then(() => {
     stop.abort(new NotTried('interrupted'));
@@ -33,7 +33,7 @@ export function listenForStop(): void {
 }
 
 export interface Shell {
-  /** Has the package, and is deleted when this process ends. */
+  /** The folder with the installed package. It is deleted when this process ends. */
   folder: string;
   /** Returns the standard output. If the command fails, the error has its message. */
   run(program: 'sealpost' | 'wrangler', words: string[], cwd: string): Promise<string>;
@@ -42,6 +42,7 @@ export interface Shell {
 export async function install(): Promise<Shell> {
   hideSecrets(process.env);
   print('\nPacking and installing Sealpost. A first build takes some minutes.');
+  // Importing this module performs the installation.
   const { command, env, folder } = await import('../package/installed.mjs');
   for (const name of Object.keys(process.env)) if (FOREIGN.some((names) => names.test(name))) delete process.env[name];
   Object.assign(process.env, env, QUIET);
@@ -64,6 +65,7 @@ async function runNode(words: string[], cwd: string): Promise<string> {
       printed[stream] += text;
     });
   }
+  // The negative id kills the whole process group.
   const limit = setTimeout(() => child.pid && process.kill(-child.pid, 'SIGKILL'), COMMAND_MS_MAX);
   const [code, signal] = await once(child, 'close').finally(() => clearTimeout(limit));
   if (code !== 0) throw new Error(`${printed.stderr || printed.stdout} (\`${words[1]}\` ended with ${code ?? signal})`);

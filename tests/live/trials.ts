@@ -1,5 +1,6 @@
 // The trials of the live test. Each checks on a real Cloudflare account an assumption that the mocks rest on. They run
-// in this order, once for each provider.
+// in this order, once for each provider. `live` is a deployed Sealpost with a small app, and `live.askApp(name)` makes
+// that app submit one of its fixed mails.
 import assert from 'node:assert/strict';
 import { type Deployment, until } from './deployment.ts';
 import { NotTried, print } from './report.ts';
@@ -17,7 +18,7 @@ const NO_EVENTS: Record<string, string> = {
 
 interface Trial {
   assumption: string;
-  /** The one provider that it concerns. */
+  /** Restricts the trial to this provider. */
   only?: string;
   /** Whether the later trials depend on it. */
   isNeeded?: true;
@@ -88,6 +89,7 @@ export const TRIALS: Trial[] = [
     assumption: 'An app sends over the binding, without a token',
     isNeeded: true,
     async run(live) {
+      // The previous trial has deployed the app, unless it failed.
       if (!live.hasApp) await live.deployApp();
       return send(live, 'plain');
     },
@@ -130,6 +132,7 @@ export const TRIALS: Trial[] = [
   {
     assumption: 'A second deployment keeps the mails and their keys',
     async run(live) {
+      // Also switch the app's events from the webhook to a service binding, for a later trial.
       live.edit(/^APP_WEBHOOK_URL.*/m, '');
       const handler = `binding = "APP_EVENTS"\nservice = "${live.appName}"\nentrypoint = "MailEvents"`;
       live.edit(/$/, `\n[[services]]\n${handler}\n`);
@@ -166,7 +169,9 @@ export const TRIALS: Trial[] = [
     assumption: 'A restore brings back the state of its backup',
     async run(live) {
       await live.sealpost('backup', '--file=mail.db', '--env=production');
+      // Submit a mail that the backup lacks. After the restore, submitting it again must not count as a duplicate.
       await live.askApp('marker');
+      // A restore requires that the database was first closed to new mail.
       await live.sealpost('backup', '--close', '--file=present.db', '--env=production');
       await live.sealpost('restore', '--file=mail.db', '--env=production');
       assert(!(await live.askApp('marker')).receipts[0]?.duplicate, 'a mail from after the backup is still there');
@@ -201,13 +206,14 @@ async function repeat(live: Deployment, mail: string, calls: number): Promise<nu
 
 async function repeatAll(live: Deployment): Promise<string> {
   for (const [mail, id] of Object.entries(live.sent)) {
-    // Repeating a mail that was lost would send more mails than the person has agreed to.
+    // First check that the mail still exists. Repeating a lost one would send more mails than the user agreed to.
     await untilSent(live, id);
     await repeat(live, mail, 1);
   }
   return `${Object.keys(live.sent).length} repeated requests returned their first mails`;
 }
 
+/** Waits until the app has accepted an event about this mail. */
 function eventOf(live: Deployment, mail: string): Promise<string> {
   type Timeline = { timeline: { step: string; outcome?: string; text: string }[] };
   return until(async () => {

@@ -1,6 +1,9 @@
 // Tests `sealpost backup` and `sealpost restore` as an operator runs them from a fresh clone: the files that they
 // leave, their messages, and whether the commands that they recommend work. The tests share one stack, and run in
 // order.
+//
+// `backup --close` also closes the database to new mail, which a restore requires. Exit code 3 means a refusal.
+// `record(stack, notices(name, n))` submits n mails, to name-0@example.org and so on.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -23,6 +26,7 @@ after(() => stack.stop());
 
 const repository = mkdtempSync(join(tmpdir(), 'sealpost-clone-'));
 after(() => rmSync(repository, { recursive: true }));
+// The brackets would be a pattern in .gitignore unless they are escaped.
 const clone = join(repository, 'mail [1]');
 const git = (...words) => execFileSync('git', words, { cwd: repository, encoding: 'utf8' });
 const { operatorToken, keySecret, recipientSecret } = stack.secrets;
@@ -42,6 +46,7 @@ const advised = (text, word) =>
     .map(([, line]) => line.replaceAll("'", ''))
     .find((line) => line.includes(word));
 const wordsOf = (line) => (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
+// Runs commands in one reused child process, which is faster than starting one for each.
 const command = apart(import.meta.resolve('./command.ts'));
 
 /** Runs a command line, asserts its exit code, and returns its output. */
@@ -83,6 +88,7 @@ async function killingAt(context, step, signal) {
 test('a killed backup or restore leaves no file, and warns of a closed database except on SIGKILL', async (context) => {
   const folder = join(clone, 'killed');
   mkdirSync(folder);
+  // The partial file of an earlier, killed backup must be removed too.
   writeFileSync(join(folder, `mail.db.bkp_${'0'.repeat(24)}.part`), 'of an earlier run');
   for (const signal of ['SIGINT', 'SIGHUP', 'SIGKILL']) {
     const output = await asProcess(
@@ -93,6 +99,7 @@ test('a killed backup or restore leaves no file, and warns of a closed database 
       assert.match(output, /The database is closed, and takes no mail.*restore --reopen --url http/);
     assert.deepEqual(readdirSync(folder), []);
   }
+  // A file with an old schema is migrated in a temporary copy, which must not be left in TMPDIR.
   const old = join(stack.home, 'old.db');
   new Database(old).exec(readFileSync(join(root, 'tests', 'stored', 'schema-11.sql'), 'utf8'));
   await asProcess('SIGKILL', `restore --file ${old} --url ${await killingAt(context, 'begin-restore', 'SIGKILL')}`, {
@@ -144,7 +151,9 @@ test('an outdated deployed.json overrides neither URL nor token, and a missing s
   await asProcess(0, 'stats', { SEALPOST_OPERATOR_TOKEN: 'of-staging' });
 });
 
-test('a dry run counts what the restore then does, and its unknown mails are decided together', async () => {
+test('a dry run predicts the restore, and the mails that become unknown can be resolved in bulk', async () => {
+  // Pause sending, so that the backup has 103 due mails and a scheduled one. A restore marks due mails as `unknown`,
+  // because they may have been sent since the backup.
   await operator('/v1/pauses', {
     scope: '*',
     until: new Date(Date.now() + 86_400_000).toISOString(),
@@ -158,6 +167,7 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   );
   await sealpost(0, 'forget --address earlier@example.org --yes');
   await sealpost(0, 'backup --file mail.db');
+  // Make changes that the backup lacks. `forget` erases a person's data, and `purge` cancels mails in bulk.
   await sealpost(0, `cancel ${ids[0]} --yes`);
   await sealpost(0, 'forget --address scheduled-0@example.org --cancel-waiting --yes');
   await sealpost(0, 'purge --family report --note wrong --yes');
@@ -181,6 +191,7 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   );
   const output = await sealpost(0, 'restore --file mail.db');
   assert.match(await sealpost(0, advised(output, 'resolve')), /mails\s+103/i);
+  // Without --yes, the command must change nothing.
   await sealpost(4, 'resolve --restored --verdict send_again --note asked');
   const resolved = async (words) =>
     /"resolved": ?(\d+)/.exec(
@@ -190,6 +201,7 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
     [await resolved('not_sent --family report'), await resolved('send_again'), await resolved('send_again')],
     ['100', '3', '0'],
   );
+  // The restore lists what it has undone, on indented lines: the canceled mails' ids, then the erased address's hash.
   const [hash, ...canceled] = output.match(/(?<=^ {2})\w+$/gm).toReversed();
   assert.deepEqual(canceled.toSorted(), [ids[0], scheduled].toSorted());
   // Canceling an unknown mail exits with 6 and leaves it unknown, but cancels the mail that was to be sent in its
@@ -203,6 +215,7 @@ test('a dry run counts what the restore then does, and its unknown mails are dec
   assert.deepEqual(await stack.sql('SELECT 1 FROM letters WHERE outbox_id = ?', [scheduled]), []);
   assert.equal((await stack.sql('SELECT 1 FROM suppressions')).length, 1);
   await sealpost(0, `${advised(output, 'lift-pause')} --yes`);
+  // Of the three mails to send again, one was canceled.
   await until(async () => (await stack.accepted()).length === ids.length - 1);
 });
 
@@ -216,6 +229,7 @@ test('a refused restore never advises other secrets for a database with mails, a
 
 test('after a rollback past a move, backup and restore recommend deploying again', async () => {
   await stack.configure({});
+  // Mark the database as replaced by a later deployment. The running Worker then looks like a rolled-back one.
   await operator('/v1/backup/retire', { move: { epoch: 1, to: 'the newer one' }, force: true });
   for (const line of [
     'restore --reopen',
@@ -229,6 +243,7 @@ test('after a rollback past a move, backup and restore recommend deploying again
 });
 
 test('after a database is lost, any backup with matching secrets can be restored, and sending is then paused', async () => {
+  // Another jurisdiction selects a new, empty Durable Object. With `any_…`, the Worker waits for any backup.
   const settings = { DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: 'any_0a' };
   await stack.configure({ ...settings, RECIPIENT_SECRET: randomBytes(32).toString('base64') });
   assert.match(
@@ -250,5 +265,6 @@ test('pages shrink while a step keeps failing, and grow again', async (context) 
   context.after(failing.close);
   const worker = new Worker({ url: failing.url });
   while (limits.length < 8) await worker.step('page');
+  // The first three requests fail. The second and third failure halve the page, and two successes double it.
   assert.deepEqual(limits, [1000, 1000, 500, 250, 250, 500, 500, 1000]);
 });

@@ -1,5 +1,7 @@
-// Tests `sealpost backup` and `sealpost restore` between the Durable Object and sqld, the libSQL server. `backup
-// --close` also closes the database to writes, so that the file is known to be complete. The tests share one stack, and
+// Tests `sealpost backup` and `sealpost restore` between the Durable Object and sqld, the libSQL server. The option
+// `--close` also closes the database to writes, so that the file is known to be complete. Exit code 3 means a refusal.
+//
+// `record(stack, notices(name, n))` submits n mails, to name-0@example.org and so on. The tests share one stack, and
 // run in order. SEALPOST_MOVED_MAILS sets the number of mails.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
@@ -37,6 +39,7 @@ const pause = (scope = '*') =>
   operator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
 const lift = (scope = '*') => operator(`/v1/pauses/${scope}/lift`, {});
 
+// Runs commands in one reused child process, which is faster than starting one for each.
 const command = apart(import.meta.resolve('./command.ts'));
 
 /** Runs a command line, asserts its exit code, and returns its output. */
@@ -46,6 +49,7 @@ async function sealpost(code, line, { token = stack.secrets.operatorToken, url =
   return result.output;
 }
 
+/** Queries a backup file, and returns the rows as arrays. */
 function inFile(name, sql) {
   const file = new Database(join(stack.home, name));
   const rows = file.prepare(sql).raw().all([]);
@@ -83,7 +87,8 @@ const deploy = (url, file) =>
 const old = notices('old', MAILS);
 const ids = [];
 
-test('a closing backup waits for the call that is under way, and its database takes no mail until it is reopened', async () => {
+test('a closing backup waits for a running provider call, and new mail is refused until reopening', async () => {
+  // The mock provider withholds its response until `release`.
   await stack.provider.faults({ kind: 'hold' });
   const [inFlight] = await record(stack, notices('flight', 1));
   await until(async () => (await stack.provider.faultsNow()).held === 1);
@@ -110,6 +115,7 @@ test('if the Worker is too old for backups, the command recommends upgrading it 
 
 test('a backup that is taken while mails flow is a consistent snapshot, and is logged', async (context) => {
   for (let at = 0; at < MAILS; at += 100) ids.push(...(await record(stack, old.slice(at, at + 100))));
+  // Wait until all are sent. Only a mail that still needs work has a `relay_at`.
   await until(
     async () =>
       (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0,
@@ -126,7 +132,8 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
     for (let round = 0; !isOver; round += 1)
       await reaches((await record(stack, notices(`flow-${round}`, 3)))[0], 'sent');
   })();
-  // Once every table has been copied, a copied row changes and a new mail goes out.
+  // The backup requests `/changes` after copying every table. At that moment, mark a copied row with the arbitrary
+  // value 77 and send a new mail. The file must contain both changes.
   let late;
   const proxy = await serve('127.0.0.1:0', async (call, response) => {
     if (call.url.endsWith('/changes') && !late) {
@@ -156,6 +163,8 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
     [[77, 'sent']],
   );
 
+  // No mail may be missing, and each needs its key and its content (`letters`). `stale` counts the mails whose status
+  // differs from the last step of their history.
   const [[mails, recorded, keys, letters, stale]] = inFile(
     'flowing.db',
     `SELECT count(*), (SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), (SELECT count(DISTINCT outbox_id) FROM intent_keys), (SELECT count(*) FROM letters),
@@ -170,6 +179,7 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
   );
   assert.equal(statSync(join(stack.home, 'flowing.db')).mode & 0o777, 0o600);
   assert.equal((await operator('/v1/audit')).body.items[0].action, 'backed_up');
+  // The triggers that tracked changes during the backup must be gone.
   assert.deepEqual(await stack.sql("SELECT name FROM sqlite_schema WHERE sql LIKE '%INTO outbox_changes%'"), []);
   assert.match(await sealpost(2, 'backup --file flowing.db'), /is there already/);
   assert.match(await sealpost(3, 'restore --file flowing.db'), /holds mails.*backup --close/);
@@ -177,6 +187,7 @@ test('a backup that is taken while mails flow is a consistent snapshot, and is l
 
 test('a deployment moves to sqld and back with its keys, suppressions, waiting mails and files', async (context) => {
   await operator('/v1/suppressions', { address: 'gone@example.org' });
+  // Add data that is hard to copy: a text with a NUL byte, a file in R2, and HTML over the object's 2 MB per row.
   await stack.sql(
     "INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES ('nul', 'queue', 'json', ?, 5, ?2, ?2)",
     ['ab\0cd', Date.now()],
@@ -201,6 +212,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   await sealpost(0, 'backup --close --file there.db');
   context.diagnostic(`backup of the object: ${Date.now() - began} ms`);
 
+  // Empty R2, so that the file can only come from the backup.
   const bucket = await stack.worker.bucket();
   for (const { key } of await stack.files()) await bucket.delete(key);
   await deploy(sqld.url, 'there.db');
@@ -232,6 +244,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   await areDuplicates();
 
   await sealpost(0, 'backup --close --file back.db');
+  // An empty URL selects the Durable Object.
   await deploy('', 'back.db');
   began = Date.now();
   assert.match(await sealpost(0, 'restore --file back.db'), /waiting mails go on/);
@@ -296,7 +309,7 @@ test('a closed database is not simply reopened if another may have sent its mail
   await sealpost(0, 'restore --reopen');
 });
 
-test('a file that does not fit is refused before anything is changed, and one of an older schema is migrated', async () => {
+test('an unusable file is refused before any change, and one with an older schema is migrated', async () => {
   await sealpost(0, 'backup --close --file last.db');
   writeFileSync(join(stack.home, 'cut.db'), readFileSync(join(stack.home, 'last.db')).subarray(0, 200_000));
   assert.match(await sealpost(3, 'restore --file cut.db'), /is damaged/);
@@ -309,6 +322,7 @@ test('a file that does not fit is refused before anything is changed, and one of
   for (const version of [5, 7, 11]) {
     const file = new Database(join(stack.home, `${version}.db`));
     file.exec(readFileSync(join(root, 'tests', 'stored', `schema-${version}.sql`), 'utf8'));
+    // Leave one file open with a change that is only in its write-ahead log. The restore must include that change.
     if (version === 7) file.exec('PRAGMA journal_mode = WAL; UPDATE outbox SET claim_count = 77');
     else file.close();
     assert.match(

@@ -1,5 +1,8 @@
 // Tests a Durable Object of 3 MB as it fills up: which new mails it refuses, that accepted mails are not lost, and that
 // it can still be backed up. Also tests the Worker's retries when the object is reset or overloaded.
+//
+// `TEST_PAGES` imposes that size on SQLite, and `takeLastPages` fills the free space with a table named `weight`.
+// `notices` builds mails, `record` submits them, and `settled` waits for their final states.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, describe, test } from 'node:test';
@@ -15,6 +18,7 @@ import { sealpost, start, TEST_PAGES, takeLastPages } from './small-object.mjs';
 
 const FULL = [503, 'database_full'];
 const refusal = ({ status, body }) => [status, body.code];
+/** Makes a mail a bulk mail, which waits until the scheduled job (`stack.tick`) queues it. */
 const BULK = { family: 'announcement' };
 
 /** Makes all waiting mails due now. */
@@ -34,6 +38,7 @@ async function fill(stack, name, more) {
   return ids;
 }
 
+// Columns: the title, the Worker's settings, the mails' extra fields, and the fewest mails that must fit.
 for (const [name, vars, more, least] of [
   ['tiny mails', { DATABASE_LIMIT_MB: 3 }, {}, 250],
   [
@@ -50,6 +55,7 @@ for (const [name, vars, more, least] of [
     const ids = await fill(stack, 'mailing', { ...BULK, ...more });
     assert.ok(ids.length >= least, `${ids.length} mails`);
 
+    // The object must still count as full after a restart.
     await stack.stopWorker();
     await stack.startWorker();
     assert.equal(await isFull(), true);
@@ -57,6 +63,7 @@ for (const [name, vars, more, least] of [
 
     await settled(stack, ids, { ticks: true });
     await assertSentOnce(stack, ids);
+    // Every delivery event must be stored without deleting (pruning) any mail's content.
     await until(
       async () =>
         (await stack.sql("SELECT 1 FROM outbox WHERE delivery = 'delivered' AND pruned_at IS NULL")).length ===
@@ -65,6 +72,7 @@ for (const [name, vars, more, least] of [
     await until(async () => !(await isFull()));
     await record(stack, notices('next', 2, { ...BULK, ...more }));
     const { database } = (await operator('/health')).body;
+    // The reported limit is 3.0 MB, whether it was configured or measured.
     assert.deepEqual([Math.round(database.limitBytes / 1e5), database.daysLeft], [30, 0]);
     assert.doesNotMatch(stack.workerLog(), /_failed"/);
   });
@@ -79,6 +87,8 @@ describe('a full object', async () => {
   let waiting;
 
   test('refuses bulk mails first and urgent ones last', async () => {
+    // Bulk mails may fill 80% of the limit, ordinary ones 90% and urgent ones 95%, so each later kind still finds
+    // space.
     waiting = await fill(stack, 'bulk', { ...BULK, ...later });
     assert.deepEqual(refusal(await stack.intents([...notices('mixed', 1), ...notices('mixed', 1, BULK)])), FULL);
     assert.ok((await fill(stack, 'ordinary', later)).length > 30);
@@ -105,7 +115,8 @@ describe('a full object', async () => {
     );
   });
 
-  test('responds to repeated requests, also beside new ones', async () => {
+  test('accepts repeated requests, even while it refuses concurrent new ones', async () => {
+    // "bulk-0" repeats the first 20 mails that `fill` submitted above.
     const pairs = notices('bulk-0', 20, { ...BULK, ...later }).flatMap((known, at) => [
       [known],
       notices(`beside-${at}`, 1),
@@ -133,6 +144,7 @@ describe('a full object', async () => {
   test('is backed up, and moves even to an object that has no space for new mails', async () => {
     await sealpost(stack, 'backup --close --file full.db');
     const { id } = new BackupFile(join(stack.home, 'full.db')).info();
+    // Another jurisdiction selects a new, empty object.
     const there = { DATABASE_JURISDICTION: 'eu', DATABASE_LIMIT_MB: 2 };
     await stack.configure({ ...there, AWAITED_BACKUP: id });
     assert.match((await sealpost(stack, 'restore --file full.db')).stdout, /waiting mails go on/);
@@ -159,7 +171,7 @@ test('an object that is full to the last page, with nothing to compress, is back
     )),
   );
   await takeLastPages(stack);
-  // The relay prunes the finished mails early, which frees the space.
+  // The scheduled job deletes the finished mails' contents early, which frees space.
   await stack.tick();
   await sealpost(stack, 'backup --file last.db');
   await stack.sql('DROP TABLE weight');
@@ -183,6 +195,7 @@ test('an object that 0.4.0 has filled with tiny mails is backed up with all thei
   assert.deepEqual(new BackupFile(join(stack.home, 'tiny.db')).column('SELECT count(*) FROM letters'), [ids.length]);
 });
 
+// Columns: the free bytes, and the step that fails: reserving (claiming) the mails, or then storing their requests.
 for (const [left, failure] of [
   [200_000, 'claim_failed'],
   [550_000, 'open_failed'],
@@ -190,13 +203,13 @@ for (const [left, failure] of [
   test(`with ${left} bytes free, the object sends nothing, and its mails go out after a move`, async (context) => {
     const { stack, operator } = await start({ TEST_PAGES });
     context.after(() => stack.stop());
-    // Each frozen request needs 200 kB, although the compressed content is small.
+    // Each stored provider request needs 200 kB, although the compressed content is small.
     const content = { subject: 'News', text: 'Good news.'.repeat(20_000) };
     const ids = await record(stack, notices('waiting', 3, { ...BULK, content }));
     await takeLastPages(stack, left);
     await stack.tick();
     await until(() => new RegExp(`${failure}.*database_full`).test(stack.workerLog()));
-    // A claim that is left to expire counts as a crash, and several crashes make a dead letter.
+    // The mails must be released. A claim that is left to expire counts as a crash, and several crashes stop a mail.
     await until(async () => !(await states(stack, ids)).processing);
     assert.deepEqual(await stack.requests(), []);
     const released = await stack.sql("SELECT id FROM outbox WHERE cause = 'database_full'");
@@ -217,6 +230,7 @@ for (const [left, failure] of [
 
 test('the days that are left follow the fastest growth of the last week', () => {
   const sizes = (...all) => all.reduce((list, bytes, day) => withSize(list, { at: day * DAY_MS, bytes }), []);
+  // The limit is 100 bytes. The first two cases grow by 10 a day; in the third, all growth is over a week old.
   assert.equal(daysLeft(sizes(0), { at: 12 * HOUR_MS, bytes: 5 }, 100), 9);
   assert.equal(daysLeft(sizes(90, 10, 20), { at: 2 * DAY_MS, bytes: 20 }, 100), 8);
   assert.equal(daysLeft(sizes(0, ...Array(8).fill(50)), { at: 8 * DAY_MS, bytes: 50 }, 100), Number.POSITIVE_INFINITY);
@@ -225,6 +239,7 @@ test('the days that are left follow the fastest growth of the last week', () => 
 describe('a call of the object', async () => {
   const { stack } = await start();
   after(() => stack.stop());
+  // Fails the next call whose SQL contains `text`. The hook `object-calls` returns the times of all matching calls.
   const failsOnce = (text, error) => stack.knock('object-fault', { text, error, count: 1 });
   const isLogged = (code) => until(() => stack.workerLog().includes(`"${code}"`));
 
@@ -257,7 +272,8 @@ test("Cloudflare's own limit is recognised by its message, even if only the Work
     throw new Error('Exceeded the maximum database size.');
   };
   assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
-  // This fake storage accepts every write. Its call fails until the Worker passes `wasRefused`, the fifth argument.
+  // This fake storage of 1 GB accepts every write. The first call fails, and the next passes `wasRefused`, the fifth
+  // argument, which makes the object treat its current size as the limit.
   const sql = { exec() {}, databaseSize: 1e9 };
   const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
   const run = async (...given) => {
@@ -265,12 +281,14 @@ test("Cloudflare's own limit is recognised by its message, even if only the Work
     capacity.hitPlanLimit();
     return capacity.report();
   };
+  // The arguments are an empty request, the schema version, the timeout, and a configured limit of 10 GB.
   const call = () => callObject({ DATABASE: { idFromName() {}, get: () => ({ run }) } }, '', 1, 60_000, 1e10);
   await assert.rejects(call, (fault) => fault === 'full');
   assert.partialDeepStrictEqual(await call(), { limitBytes: 1e9, isFull: true, isShort: true });
   sql.databaseSize = 9e8;
   capacity.hitPlanLimit();
   assert.equal(capacity.report().limitBytes, 1e9, 'a late report changes nothing');
+  // Setting a higher DATABASE_LIMIT_MB, as after a plan upgrade, discards the learned limit.
   capacity.settingBytes = 9e9;
   capacity.prepare(0);
   assert.equal(capacity.report().limitBytes, 9e9);

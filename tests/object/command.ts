@@ -5,6 +5,8 @@ import { backup, restore } from '../../npm/backup/index.ts';
 import { Machine, sealpost } from '../../npm/lib/machine.mjs';
 import { main } from '../../npm/lib/say.mjs';
 
+// The command line is parsed in Wasm, which reaches Node through a `Machine` and hands these two commands back to this
+// callback. `main` prints any error and sets the exit code.
 const machine = new Machine(async (verb, options) => {
   await main(() => (verb === 'backup' ? backup : restore)(options));
   return Number(process.exitCode);
@@ -25,6 +27,7 @@ export async function run(
     return { code: await sealpost(machine, words), output: texts.join('') };
   } finally {
     mock.reset();
+    // Remove the command's signal handlers, which would otherwise pile up in this process.
     for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.removeAllListeners(signal);
   }
 }

@@ -17,15 +17,18 @@ const step = async (name, body = {}) =>
 /** Asserts the error code of a step, or 'ok'. */
 const gives = async (code, name, body) => assert.equal((await step(name, body)).code ?? 'ok', code, name);
 const moveOf = (epoch) => ({ epoch, to: 'another', awaited: null });
+/** Requests `retire` for a move to this epoch, and asserts the result. */
 const retires = (code, epoch, more) => gives(code, 'retire', { deployment: null, move: moveOf(epoch), ...more });
 const isClosed = async () => (await step('state')).isClosed;
 
+/** Closes the database to new mail, with the steps of `backup --close`. `backup` is the backup's id. */
 async function close(backup) {
   for (const name of ['begin', 'close', 'end']) await gives('ok', name, { backup });
 }
 
 test('retiring needs the id of the running deployment, and a higher epoch', async () => {
   await stack.configure({ DEPLOYMENT_ID: 'one', DATABASE_EPOCH: '5' });
+  // Here `backup_replaced` means a wrong deployment id, and `order_invalid` an epoch that is not higher.
   for (const deployment of [null, 'two']) await retires('backup_replaced', 6, { deployment, force: true });
   await gives('backup_replaced', 'reopen', { deployment: 'two' });
   await retires('order_invalid', 5, { deployment: 'one' });
@@ -38,6 +41,7 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
   assert.equal((await stack.intents(notices('closed', 1))).status, 503);
   await gives('database_moved', 'reopen');
 
+  // A later deployment may reopen the empty database, which clears the move.
   await stack.configure({ DATABASE_EPOCH: '7', AWAITED_BACKUP: 'none_empty' });
   await gives('ok', 'reopen');
   await stack.configure({});
@@ -47,15 +51,18 @@ test('retiring needs the id of the running deployment, and a higher epoch', asyn
 test('a database with mails is retired only with its closing backup or by force, and unretire undoes that', async () => {
   await record(stack, notices('first', 1));
   await retires('database_in_use', 10);
+  // Reopening makes this backup outdated, so it cannot justify a move.
   await close('bkp_outdated');
   await gives('ok', 'reopen');
   await retires('database_in_use', 10, { backup: 'bkp_outdated' });
 
   await stack.configure({ AWAITED_BACKUP: 'none_earlier' });
   await retires('ok', 10, { force: true });
+  // `unretire` with another epoch succeeds, but changes nothing.
   await gives('ok', 'unretire', { epoch: 9 });
   await gives('database_moved', 'reopen');
   await gives('ok', 'unretire', { epoch: 10 });
+  // The database stays closed, but expects no backup, so it can be reopened.
   assert.deepEqual([await isClosed(), (await step('state')).expects], [true, null]);
   await gives('ok', 'reopen');
   assert.equal(await isClosed(), false);
@@ -68,8 +75,10 @@ test('a moved database can be read, and opens again only for a later version tha
   for (const name of ['close', 'reopen', 'begin-restore'])
     await gives('database_moved', name, { backup: 'bkp_reading' });
 
+  // A higher epoch alone is not enough, because the other database may have sent these mails.
   await stack.configure({ DATABASE_EPOCH: '21' });
   await gives('restore_incomplete', 'reopen');
+  // Undoing a second move must leave the first in force.
   await retires('ok', 22, { force: true });
   await gives('ok', 'unretire', { epoch: 22 });
   await stack.configure({});
@@ -80,11 +89,13 @@ test('a moved database can be read, and opens again only for a later version tha
 
 test('a move ends a restore that is under way', async () => {
   const backup = 'bkp_loading';
+  // Another jurisdiction selects a new, empty Durable Object.
   await stack.configure({ DATABASE_JURISDICTION: 'eu', AWAITED_BACKUP: backup });
   assert.equal((await step('state')).holdsData, false);
   await retires('database_in_use', 30);
   await gives('ok', 'begin-restore', { backup });
   await retires('ok', 30, { backup });
+  // These are the remaining steps of a restore. The table is an arbitrary one.
   for (const name of ['clear', 'insert', 'finish']) await gives('database_moved', name, { backup, table: 'pace' });
   await gives('ok', 'unretire', { epoch: 30 });
   await stack.configure({ DATABASE_JURISDICTION: 'eu' });

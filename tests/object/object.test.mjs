@@ -1,5 +1,6 @@
-// Tests the behaviour that is specific to the Durable Object: automatic migration, compression, bodies over 2 MB, and
-// sending a single mail from inside the object when the Worker offers it.
+// Tests the behaviour that is specific to the Durable Object as the database: automatic migration, compression, bodies
+// over 2 MB, and inline sends. For an inline send, the Worker offers a single new mail to the object, which may then
+// call the provider itself instead of waiting for the queue.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -46,6 +47,7 @@ describe('the object', async () => {
   const wasTaken = (id) => wasTakenIn(stack, id);
 
   test('sends an offered mail itself, exactly once', async () => {
+    // Make the queue reject messages, so that the mail cannot be sent through it.
     await stack.knock('queue', { refuse: true });
     const id = await email('inside@example.org');
     await sent(id);
@@ -54,6 +56,7 @@ describe('the object', async () => {
   });
 
   test('declines the offer while its settings differ from those of the Worker', async () => {
+    // `configure` changes only the Worker's settings, as happens briefly after a deployment.
     await stack.configure({ MAIL_FROM: 'new@example.org' });
     const id = await email('outside@example.org');
     await sent(id);
@@ -66,7 +69,7 @@ describe('the object', async () => {
     await stack.configure({});
   });
 
-  test('takes a batch whose text would be too long for RPC as a string', async () => {
+  test('accepts a batch that would exceed the RPC size limit as a string', async () => {
     const body = Array.from({ length: 100 }, (_, at) => ({
       to: `quoted-${at}@example.org`,
       subject: 'Total',
@@ -90,7 +93,7 @@ describe('the object', async () => {
     await stack.provider.release();
   });
 
-  test('takes the largest mails, shows them, and forgets all of them', async () => {
+  test('sends, shows and erases mails of the maximum size', async () => {
     const [html, file] = [`<p>${'é"'.repeat(699_000)}</p>`, randomBytes(2 * 2 ** 20)];
     const files = (contents) =>
       contents.map((content, at) => ({ filename: `${at}.pdf`, content: content.toString('base64') }));
@@ -127,6 +130,7 @@ describe('the object', async () => {
     const again = await operator(`/v1/intents/${ids[1]}/send-again`, {});
     await sent(again.body.id);
     assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
+    // Long bodies are split into `object_parts` and `object_pieces`, so that every row stays below 2 MB.
     const [{ longest, parts }] =
       await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
       FROM (SELECT body FROM letters UNION ALL SELECT body FROM attachments UNION ALL SELECT text FROM object_pieces)`);
@@ -152,6 +156,7 @@ describe('the object', async () => {
       'SELECT length(body) AS bytes, (SELECT count(*) FROM object_mark) AS marks FROM letters WHERE outbox_id = ?',
       [id],
     );
+    // The content had about 30 kB. A second row in `object_mark` records that compression is in use.
     assert.ok(bytes < 8_500 && marks === 2);
     assert.equal(
       (await operator('/v1/recipients/forget', { address: 'named@example.org', eraseElsewhere: true })).body.removed
@@ -161,6 +166,7 @@ describe('the object', async () => {
   });
 
   test('says that it has no letterbox', async () => {
+    // The letterbox is a table into which apps write mails by SQL. They cannot do that in a Durable Object.
     const { status, body } = await stack.fetch('/v1/wake', {
       method: 'POST',
       token: stack.secrets.producerToken,
@@ -201,6 +207,7 @@ test('the object starts no consumer for a mail over max_per_recipient', async (c
 
 test('a Worker migrates an object that has an older schema, keeps its rows, and sends new mails', async (context) => {
   const stack = await startStack({
+    // The unreachable URL keeps the Worker away from the object while the test applies all but the last two migrations.
     vars: { ...STEADY, DATABASE_URL: 'http://127.0.0.1:1' },
     isObject: true,
     isGated: false,
@@ -215,6 +222,7 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
     const row = `INSERT INTO schema_migrations VALUES (${at + 1}, '', '${createHash('sha256').update(text).digest('hex')}', 1, 1)`;
     await stack.knock('transact', { requests: [{ type: 'sequence', sql: `${text};${row}` }], version: 0 });
   }
+  // An arbitrary row that must survive the migration.
   await stack.sql("INSERT INTO pace VALUES ('earlier', 9000000000000)");
   await stack.configure({ DATABASE_URL: '' });
   const responses = await Promise.all(notices('first', 5).map((intent) => stack.intents([intent])));
@@ -231,13 +239,15 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
 test('of 1,000 mails none is lost, doubled or misreported while the runtime is killed and the object loses responses', async (context) => {
   const stack = await startStack({ vars: SHORT, isObject: true, consumer: { maxBatchSize: 20, retryDelay: 0 } });
   context.after(() => stack.stop());
+  // Inject 80 faults, spaced out by `skip` requests. Three in four lose the response to a committed transaction.
   await stack.faults.database(
     [7, 11, 17, 23].flatMap((skip) =>
       Array.from({ length: 20 }, (_, at) => ({ kind: at % 4 ? 'drop_after_commit' : 'refuse', skip })),
     ),
   );
   const intents = notices('killed', 1_000);
-  // Single mails through Resend's API are sent within the object.
+  // 80 batches of ten, and 200 single mails, which the object can send inline. Sorting by the last digit of the
+  // recipient's number, just before "@example.org", spreads out the single mails.
   const requests = [
     ...Array.from({ length: 80 }, (_, at) => intents.slice(at * 10, at * 10 + 10)),
     ...intents.slice(800),
@@ -280,5 +290,6 @@ test('of 1,000 mails none is lost, doubled or misreported while the runtime is k
   assert.deepEqual(rows.map(({ id }) => id).sort(), ids.sort());
   assert.deepEqual(accepted.map(({ to }) => to[0]).sort(), intents.map(({ to }) => to).sort());
   assert.deepEqual(rows.map((row) => row.provider_message_id).sort(), accepted.map(({ id }) => id).sort());
+  // Guard against a vacuous pass: the kills, half of the faults and an inline send must have happened.
   assert.ok(kills === 4 && hits >= 40 && /"hasTaken":true/.test(stack.workerLog()), `${kills} kills, ${hits} faults`);
 });

@@ -1,5 +1,6 @@
-// Leads a real Worker's database through every phase of a move or restore. Workers up to release 0.5.0 report no phase,
-// so the command derives it from the rest of their response; both ways must give the same result.
+// Leads a real Worker's database through every phase of a restore, or of a move to another database. Workers up to
+// release 0.5.0 report no phase, so the command derives it from the rest of their response (`phaseOf`). Both ways must
+// give the same result. `stack.configure` imitates a deployment with other settings.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { phaseOf } from '../../npm/backup/state.ts';
@@ -19,17 +20,21 @@ test('the Worker reports each phase, and the command derives the same one withou
   }
 
   await assertPhase('empty');
+  // Submit one mail.
   await record(stack, notices('first', 1));
   await assertPhase('in_use');
+  // The Worker is told that its database was lost and needs a backup, although the database has a mail.
   await stack.configure({ AWAITED_BACKUP: 'any_lost' });
   await assertPhase('conflict');
   await stack.configure({});
+  // These are the steps of `backup --close`, after which the database accepts no mail.
   for (const name of ['begin', 'close', 'end']) await step(name);
   await assertPhase('closed');
+  // `deploy` marks the database as replaced. The epoch rises with each change of database.
   await step('retire', { move: { epoch: 1, to: 'another', awaited: 'bkp_closing' } });
   await assertPhase('moved');
 
-  // A later version returns to this database, after the other one has been in use.
+  // A later version returns to this database. The other one has been in use, so this one is outdated.
   await stack.configure({ DATABASE_EPOCH: '2' });
   await assertPhase('needs_backup');
   await stack.configure({ DATABASE_EPOCH: '2', AWAITED_BACKUP: 'bkp_returning' });

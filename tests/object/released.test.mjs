@@ -21,10 +21,12 @@ const stored = (name) => readFileSync(join(root, 'tests', 'stored', name));
 for (const schema of [15, 21]) test(`the backup of schema ${schema}`, (context) => restores(schema, context));
 
 async function restores(schema, context) {
+  // `frozen` has a mail for SMTP and one for SES, each with the bytes of its failed attempt. A retry must repeat them.
   const { settings, frozen } = JSON.parse(stored(`backup-${schema}.json`));
 
   const stack = await startStack({ isObject: true, isGated: false, hasWorker: false });
   context.after(() => stack.stop());
+  // Mocks of SMTP and SES. With `true` they accept every mail, and list its bytes in `offered`.
   const servers = await startMimeServers(true);
   context.after(servers.close);
 
@@ -44,11 +46,13 @@ async function restores(schema, context) {
 
   /** Reads all rows with `read`, limited to the tables and columns that the backup has. */
   async function tablesOf(read) {
+    // These tables describe the backup or the schema, and are not copied as they are.
     const own = "'backup_info', 'backup_files', 'schema_migrations', 'sqlite_sequence', 'outbox_backup'";
     const tables = {};
     for (const table of released.column(
       `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN (${own})`,
     )) {
+      // `quote` turns each value into an SQL literal, so that both databases return comparable strings.
       const cells = released.column(`SELECT 'quote(' || name || ')' FROM pragma_table_info('${table}')`);
       tables[table] = await read(`SELECT ${cells} FROM ${table} ORDER BY ${cells}`);
     }

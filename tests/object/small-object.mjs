@@ -4,12 +4,13 @@ import { mustRun } from '../../npm/lib/run.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { startStack } from '../e2e/harness.mjs';
 
-/** As a setting of the test stack, this limits SQLite to just over 3 MB. It stands in for the limit of a plan. */
+/** The most pages that SQLite may use, just over 3 MB. Pass it to `start` to imitate a Cloudflare plan's size limit. */
 export const TEST_PAGES = 733;
 const PAGE_BYTES = 4_096;
 
 /** Starts a stack. `operator` and `app` send a request with their token: a POST if it has a body, otherwise a GET. */
 export async function start(vars) {
+  // `STEADY` turns off rate limits, and `isGated: false` omits the proxy that injects database faults.
   const stack = await startStack({ vars: { ...STEADY, ...vars }, isObject: true, isGated: false });
   const as = (token) => (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token, body });
   const [operator, app] = [as(stack.secrets.operatorToken), as(stack.secrets.producerToken)];

@@ -1,5 +1,8 @@
 // During a deployment or a rollback, the Worker and the Durable Object can run different releases for some minutes.
 // These tests pair today's Worker with the recorded object of 0.5.0, and call today's object as 0.5.0's Worker does.
+//
+// A claim is the transaction that reserves mails for sending. `TEST_PAGES` limits the object to 3 MB, and
+// `takeLastPages(stack, n)` fills it with a table named `weight` until n bytes are free.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
@@ -49,13 +52,14 @@ for (const [name, source] of [
     const { stack } = await start();
     context.after(() => stack.stop());
     await deploy(stack, source);
-    // The second travels outside the list of contents, and its frozen request is too long for one row.
+    // The second HTML has over 2 MB. It is passed as a separate SQL parameter, and its stored request must be split.
     for (const html of [mailHtml(1), 'long '.repeat(410_000)]) {
       const ids = await record(stack, notices(`size-${html.length}`, 1, { content: { subject: 'News', html } }));
       await settled(stack, ids);
       await assertSentOnce(stack, ids);
       assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
     }
+    // `letters` holds the contents. Uncompressed, both are longer than 20,000 characters.
     const compressed = async () => (await stack.sql('SELECT 1 FROM letters WHERE length(body) < 20000')).length;
     assert.equal(await compressed(), 2);
     await sealpost(stack, 'backup --close --file mixed.db');
@@ -67,6 +71,7 @@ for (const [name, source] of [
 test("today's object refuses the claims of 0.5.0 when it is full", async (context) => {
   const { stack } = await start({ TEST_PAGES });
   context.after(() => stack.stop());
+  // Announcements are bulk mails, which wait until the scheduled job (`stack.tick`) runs.
   await record(stack, notices('waiting', 5, { family: 'announcement' }));
   await takeLastPages(stack, 100_000);
   await deploy(stack, RELEASED_CALLS);
@@ -83,7 +88,7 @@ test("the object of 0.5.0 still recognises today's claims, and shrinks them when
   await deploy(stack, RELEASED_OBJECT);
   await settled(stack, ids, { ticks: true });
   await assertSentOnce(stack, ids);
-  // That release allows one mail for each 8 kB beyond the last 100 kB.
+  // That release claims one mail for each 8 kB beyond the last 100 kB, which is about 25 with 300 kB free.
   assert.deepEqual(await stack.sql('SELECT count(*) FROM attempts GROUP BY claim_token HAVING count(*) > 26'), []);
 });
 
@@ -102,6 +107,7 @@ for (const [name, source] of [
     await until(async () => (await stack.sql('SELECT 1 FROM paused_mails')).length === ids.length);
     await deploy(stack, source);
     await takeLastPages(stack);
+    // A full object compresses attachments to gain space, and stores them as blobs.
     assert.notDeepEqual(await stack.sql("SELECT id FROM object_pieces WHERE typeof(text) = 'blob'"), []);
 
     await deploy(stack, CURRENT_OBJECT);

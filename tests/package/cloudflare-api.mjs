@@ -6,13 +6,14 @@ import { join } from 'node:path';
 import { isReservation } from '../../npm/deploy/api.ts';
 import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 
+/** The longest that a queue may keep messages on the free plan. */
 const FREE_RETENTION_S = 86_400;
 const VERSION = '11111111-1111-1111-1111-111111111111';
 const ZONE = '2'.repeat(32);
 
 export const API_TOKEN = 'cloudflare-token';
 
-/** Nothing of the real account or deployment of whoever runs the tests may be used. */
+/** Unsets the developer's own credentials and settings, so that no test can reach a real account. */
 const UNSET = Object.fromEntries(
   Object.keys(process.env)
     .filter((name) =>
@@ -73,6 +74,7 @@ export async function startAccount(given = {}) {
   );
   const server = createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(request.url, 'http://127.0.0.1');
+    // Strip the prefixes `/client/v4` and `/accounts/{id}`.
     const path = pathname.replace(/^\/client\/v4(\/accounts\/[^/]+(?=\/))?/, '');
     const body = new Response(Buffer.concat(await request.toArray()), {
       headers: { 'content-type': request.headers['content-type'] ?? '' },
@@ -205,6 +207,7 @@ async function aboutBucket(account, method, asked, body) {
   return { name };
 }
 
+/** Handles `/workers/{kind}/{name}{rest}`, except for uploads. */
 async function aboutWorker(account, method, { kind, name, rest }, body) {
   const worker = account.workers[name];
   if (!worker && name + rest === account.withoutVersion) throw new Refusal(404, 10222, 'This Worker has no versions.');
@@ -217,6 +220,7 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
     if (method === 'DELETE') delete account.workers[name].secrets[secret];
     return { name: secret, type: 'secret_text' };
   }
+  // Unless the request says otherwise, preview URLs are enabled together with the workers.dev address.
   if (rest === '/subdomain' && method === 'POST')
     ({ enabled: worker.isPublic, previews_enabled: worker.hasPreviews = worker.isPublic } = await body.json());
   if (rest === '/schedules' && method === 'PUT') worker.schedules = await body.json();
@@ -240,7 +244,9 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
   const bindingsOf = (version) => ({
     bindings: [...version.metadata.bindings.filter(({ type }) => type !== 'secret_text'), ...secretsOf(version)],
   });
+  // A test sets `hidesSettings` to make the Worker's bindings unreadable.
   if (rest === '/settings' && account.hidesSettings) throw new Refusal(500, 10013, 'An unknown error has occurred');
+  // `VERSION` is always the deployed version. After a rollback, the newest one has another id.
   if (rest === '/versions') return { items: [{ id: worker.rolledBackTo ? 'newer' : VERSION }] };
   const deployed = worker.rolledBackTo ?? worker;
   const script = { named_handlers: deployed.entrypoints?.map((each) => ({ name: each })) };
@@ -280,6 +286,7 @@ async function upload(account, name, form) {
   // A bundler names all exports in one list at the end.
   const exported = [...(await form.get(metadata.main_module).text()).matchAll(/\bexport ?\{([^}]*)\}/g)].at(-1)?.[1];
   const before = account.workers[name];
+  // An upload keeps earlier bindings singly (type `inherit`) or by type (`keep_bindings`).
   const inherited = (binding) =>
     before?.metadata.bindings.find((old) => old.name === binding.name && old.type !== 'secret_text') ?? binding;
   metadata.bindings = metadata.bindings.map((binding) => (binding.type === 'inherit' ? inherited(binding) : binding));

@@ -1,6 +1,10 @@
 // Tests deployments on the free plan, with mistakes in the project, through SES and SMTP, and after an interruption.
-// The real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. `says(line, code,
-// ...patterns)` runs a shell line and asserts its exit code and output.
+// The real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker.
+//
+// - `says(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
+// - `printed(output, text)` extracts the suggested command that contains `text`.
+// - `project.set` and `project.edit` change wrangler.toml, and `project.kept` reads the secrets that `deploy` saved.
+// - `BROUGHT` sets the secrets of a first deployment, and `FOLLOWED` matches the output of a successful `check`.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -35,8 +39,10 @@ suite('a deployment', { concurrency: 2 }, () => {
     const project = await newProject(context, { init: '--env staging --provider cloudflare', isFree: true });
     const { account, says } = project;
     addReports(project);
-    // As an editor on Windows saves it.
+    // Add a BOM and CRLF line ends, as an editor on Windows does.
     writeFileSync(join(project.home, 'wrangler.toml'), `\ufeff${project.config().replaceAll('\n', '\r\n')}`);
+    // Columns: the environment, its table in wrangler.toml, its Worker, its secrets file, why R2 is unavailable, and
+    // the expected message about that.
     for (const [name, table, worker, file, r2, lack] of [
       [
         '',
@@ -69,6 +75,7 @@ suite('a deployment', { concurrency: 2 }, () => {
         /DMARC policy p=reject/,
         lack,
       );
+      // On the free plan, queues keep messages for one day and deliver batches of five.
       assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([5])]);
       assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
       assert.deepEqual(
@@ -109,6 +116,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       // Miniflare writes the file after it has responded.
       await until(() => readFileSync(sentFile()).equals(FILE), { what: 'the file has its own bytes' });
 
+      // `check` waits for a delivery event. Send one as soon as it prints the provider's message id.
       let told;
       const checked = await project.sh(printed(said, 'sealpost check'), (soFar) => {
         const [, messageId] = /took it as (.*)\n/.exec(soFar) ?? [];
@@ -118,6 +126,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       assert.match(checked.said, FOLLOWED);
       assert.equal(checked.code, 0);
     }
+    // Each environment has three queues: for mails, dead letters and provider events.
     assert.equal(Object.keys(account.queues).length, 6);
     assert.deepEqual(new Set(batchSizes(account)), new Set([5]), 'a later deployment still fits');
   });
@@ -141,7 +150,7 @@ suite('a deployment', { concurrency: 2 }, () => {
         stop: server.close,
       })),
     );
-    // Two environments may share a bucket, as long as their keys differ.
+    // Two environments may share a bucket if their ENVIRONMENT differs, because it prefixes their files' names.
     project.edit('sealpost-staging-files', 'sealpost-files');
     const right = {
       ENVIRONMENT: 'production',
@@ -164,6 +173,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost deploy', /no workers\.dev subdomain yet.*Otherwise set PUBLIC_URL/);
     account.subdomain = 'acme';
     const withTable = project.config();
+    // `deploy` cannot rewrite a multi-line TOML string.
     project.edit(/^PUBLIC_URL = .*$/m, 'PUBLIC_URL = """\nhttps://change-me.invalid"""');
     await refuses(
       `${BROUGHT} DATABASE_TOKEN=right npx sealpost deploy`,
@@ -181,7 +191,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost deploy', /delete that empty Worker.*code: 10222/s);
     account.withoutVersion = undefined;
     account.accounts = 2;
-    // wrangler has remembered the only account.
+    // Clear wrangler's cache, which still selects the first account.
     rmSync(join(project.home, 'wrangler-cache'), { recursive: true });
     await refuses('npx sealpost deploy', /several Cloudflare accounts.*account_id/);
     await refuses(`CF_ACCOUNT_ID=${'2'.repeat(32)} npx sealpost deploy`, /DATABASE_TOKEN is missing/);
@@ -242,6 +252,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     const keys = 'AWS_ACCESS_KEY_ID=AKIAEXAMPLE AWS_SECRET_ACCESS_KEY=hush-aws';
     const deploy = async (brought, code, ...patterns) => {
       const said = await says(`${brought} npx sealpost deploy`, code, ...patterns);
+      // Both secrets contain "hush", and must never be printed.
       assert.doesNotMatch(said, /hush/);
       return said;
     };
@@ -298,7 +309,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     assert.equal(printed(moved, 'lift-pause'), "npx sealpost lift-pause 'provider:ses' --env production");
   });
 
-  test('through SMTP asks for its address, and is not checked with the timeline of an earlier release', async (context) => {
+  test('through SMTP needs SMTP_URL, and `check` asks to upgrade a Worker of an earlier release', async (context) => {
     const project = await newProject(context, { init: `--database cloudflare --provider smtp --from '${MAIL_FROM}'` });
     // One response that fits every request of the check.
     const mail = {
@@ -324,10 +335,11 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
   });
 
-  test('goes on where it was stopped, and never takes from mails their files or the secrets that they were recorded with', async (context) => {
+  test('resumes after a failure, and never cuts stored mails off from their files or secrets', async (context) => {
     const project = await newProject(context, { released: 'released-1770e08', failsUploads: true });
     const { account, says } = project;
     const resend = await project.ending(startProvider({ home: project.home }));
+    // No Worker "nobody" is ever uploaded, so `nothing.url` responds with 404.
     const [edge, nothing] = [await project.edge('sealpost', resend.url), await project.edge('nobody')];
     addReports(project);
     project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: nothing.url, MAIL_FROM });

@@ -31,16 +31,19 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
     await project.edge('sealpost-staging', resend.url),
   ];
   const database = await project.database();
+  // Define a kind of mail that allows attachments, for `sendFile` below.
   addReports(project);
   project.set({ DATABASE_URL: database.url, PUBLIC_URL: production.url, MAIL_FROM });
   const config = project.config();
 
+  // `BROUGHT` sets the database token and Resend's key.
   const first = await says(
     `${BROUGHT} npx sealpost deploy`,
     0,
     /responds, and reaches its database/,
     /v1\/receipts\/resend/,
   );
+  // Both queues keep messages for 14 days and deliver batches of 100, and wrangler.toml is unchanged.
   assert.deepEqual(
     [retentions(account), batchSizes(account), project.config()],
     [[1_209_600, 1_209_600], [100, 100], config],
@@ -53,9 +56,11 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
     ),
     first,
   );
+  // Send with the token that `deploy` saved (`kept`), which belongs to the default app, "app".
   assert.equal((await sendFile(production.url, project.kept())).app, 'app');
   assert.deepEqual(Buffer.from(production.toResend[0].attachments[0].content, 'base64'), FILE);
 
+  // The check fails until Resend's webhook is set up. `FOLLOWED` matches the output of a successful check.
   const withoutEvent = await says(printed(first, 'sealpost check'), 1, /^sent /m, /stopped at "delivered"/);
   const secret = webhookSecret();
   await says(printed(withoutEvent, 'WEBHOOK_SECRETS').replace('whsec_…', secret), 0);
@@ -72,6 +77,7 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
     /deploy staging` again/,
   );
   assert.doesNotMatch(hints, /db (create|show) sealpost[ `]|\/sealpost\./);
+  // Staging must not share production's database, however its URL is spelled, nor production's address.
   project.set({ DATABASE_URL: `${database.url}/`, PUBLIC_URL: staging.url, MAIL_FROM }, STAGING);
   await says('npx sealpost deploy staging', 1, /DATABASE_URL is the database of production/);
   project.set({ DATABASE_URL: database.url.replace('127.0.0.1', 'localhost') }, STAGING);
@@ -86,6 +92,7 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   assert.equal(account.workers['sealpost-staging'].secrets.WEBHOOK_SECRETS, stagingSecret);
   await connectWebhook(resend.url, { url: printed(second, 'receipts'), secret: stagingSecret, auto: true });
 
+  // A rejected API key pauses sending. The check must print a working command that ends the pause.
   await providerControl(resend.url).faults({ kind: 'invalid_key' });
   const paused = await says(
     printed(second, 'sealpost check'),

@@ -9,17 +9,21 @@ import { until } from '../e2e/harness.mjs';
 /** The secrets that a user passes to a first deployment. */
 export const BROUGHT = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
 export const MAIL_FROM = 'Acme <mail@acme.example>';
+/** The table of wrangler.toml that holds staging's variables. */
 export const STAGING = 'env.staging.vars';
+/** An attachment that contains every byte value. */
 export const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
-/** The output of a check that has followed its mail through every stage. */
+/** Matches the output of a successful `sealpost check`, which prints a line for each stage. */
 export const FOLLOWED =
   /^worker .*\ndatabase .*\nbackup .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
 
+/** Adds `report` to a project: a family (kind of mail) that allows attachments, as `sendFile` needs. */
 export const addReports = ({ home }) =>
   appendFileSync(
     join(home, 'families.toml'),
     '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n',
   );
+// These two read a setting of each queue in the mock Cloudflare account.
 export const batchSizes = ({ queues }) =>
   Object.values(queues).map(({ consumers }) => consumers[0].settings.batch_size);
 export const retentions = ({ queues }) =>

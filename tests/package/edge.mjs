@@ -12,13 +12,16 @@ const MODULE_TYPES = { 'application/javascript+module': 'ESModule', 'application
 
 const TIMEOUT_MS = 60_000;
 
-/** workerd does not start with a binding to a missing entrypoint. At Cloudflare each call fails, as with this one. */
+/**
+ * The source of a helper Worker, "cloudflare", whose every call fails. Bindings to a missing entrypoint are pointed at
+ * it, because Cloudflare accepts such a binding and fails its calls, whereas workerd would refuse to start.
+ */
 const PLATFORM = `import { WorkerEntrypoint } from 'cloudflare:workers';
 export default class extends WorkerEntrypoint {
   constructor() { throw new TypeError('The entrypoint was not found in this worker.'); }
 }`;
 
-/** With a recent date, workerd would load Node's modules for it at each start. */
+/** The helper's compatibility date. A recent one would make workerd load Node's modules at each start. */
 const PLATFORM_DATE = '2025-01-01';
 
 /**
@@ -32,6 +35,7 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
   const edge = { toResend: [], logs: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
   let running;
 
+  /** Handles the Workers' outgoing requests: redirects known hosts to their mocks, and blocks all but local ones. */
   async function outbound(request) {
     const { host, origin } = new URL(request.url);
     const isInZone = host.endsWith(`.${account.subdomain}.workers.dev`);
@@ -68,7 +72,7 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
       ...(await workerOptions(account, name, worker)),
       outboundService: isDirect ? undefined : outbound,
     };
-    // Cloudflare's own services write into queues, too.
+    // The helper Worker may write to every queue, so that `tellDelivered` can publish events through it.
     const queueProducers = Object.keys(options.queueConsumers);
     const cloudflare = {
       name: 'cloudflare',
@@ -94,6 +98,7 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
     );
   }
 
+  /** Returns the runtime, after restarting it if the deployed version of either Worker has changed. */
   function runtime() {
     const worker = edge.lateVersion ?? account.workers[name]?.rolledBackTo ?? account.workers[name];
     const appWorker = account.workers[app];
@@ -153,12 +158,14 @@ export async function startEdge({ account, name, app, home, resendUrl, hosts, is
   });
 }
 
+/** Converts an uploaded Worker into Miniflare's options. */
 async function workerOptions(account, name, { metadata, modules, secrets }) {
   const bound = (type) => metadata.bindings.filter((binding) => binding.type === type);
   const byName = (type, value) => Object.fromEntries(bound(type).map((binding) => [binding.name, value(binding)]));
   const consumers = Object.values(account.queues).flatMap((queue) =>
     queue.consumers.filter(({ script }) => script === name).map((consumer) => [queue.queue_name, consumer]),
   );
+  // Miniflare treats the first module as the main one.
   const files = modules
     .filter(([, file]) => file.type in MODULE_TYPES)
     .sort(([one]) => (one === metadata.main_module ? -1 : 1));

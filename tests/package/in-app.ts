@@ -37,6 +37,7 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
     writeFileSync(join(folder, file), read(file).replace(pattern, text));
   edit('mail/wrangler.toml', /^MAIL_FROM = .*/m, `MAIL_FROM = "${MAIL_FROM}"`);
   edit('vite.config.ts', /$/, `\n${SEES_NO_SECRET}\n`);
+  // The names of Sealpost's Worker and of the app's Worker.
   const [name, app] = [/^name = "(.*)"/m, /^service = "(.*)"/m].map(
     (pattern) => pattern.exec(read('mail/wrangler.toml'))?.[1] ?? '',
   );
@@ -81,6 +82,7 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
   account.beforeUpload = async (worker: string) => {
     if (uploads.push(worker) === 3)
       earlyCheck = assertCommand('npx sealpost check', 1, /stopped at "app".*handler_missing.*has not bound it yet/);
+    // A failure must not break the upload. It is thrown below, where `earlyCheck` is awaited again.
     await earlyCheck.catch(() => {});
   };
   const output = await assertCommand(command, 0, /No token is needed for .*\nEvents go to MailEvents/);
@@ -97,14 +99,17 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
 
   const getAsOperator = async (path: string) =>
     (await request(edge.url + path, { headers: { authorization: `Bearer ${operatorToken}` } })).body;
+  // The failed check printed its mail's id and a command that retries the events.
   const [, id, retry] = /^recorded +(\w+).*`(npx sealpost retry-events.*?)`/ms.exec(await earlyCheck) ?? [];
   await assertCommand(`unset SEALPOST_OPERATOR_TOKEN; ${retry} --yes`, 0, /\d/);
   await assertCommand('npx sealpost check', 0, /^app +The app's endpoint accepted/m);
+  // The app must accept both events of that mail: sent and delivered.
   await until(async () => {
     const { timeline } = await getAsOperator(`/v1/intents/${id}/timeline`);
     return timeline.flatMap(({ outcome }: { outcome?: string }) => outcome ?? []).join() === 'accepted,accepted';
   });
 
+  // Reconnect without `auto`, so that the mock provider does not report the next mail as delivered.
   await connectWebhook(resend.url, { url: `${edge.url}/v1/receipts/resend`, secret });
   await send(await edge.appUrl(), edge.toResend);
   // The app's mail is the third, because each of the two runs of `check` sent one.
@@ -115,5 +120,6 @@ export async function deployBoth(context: TestContext, { folder, env, command, s
     type: 'email.bounced',
     data: { bounce: { type: 'Permanent', subType: 'General', message: 'No such mailbox.' } },
   });
+  // `until` retries while the assertion throws, and needs a truthy result to stop.
   await until(() => assert.match(edge.logs.join('\n'), heard) ?? true);
 }

@@ -20,6 +20,7 @@ import { readiness } from '../../npm/link/index.ts';
 import { newProject } from './project.mjs';
 
 const INIT = 'npx sealpost init --in-app';
+/** A binding without an entrypoint, through which an app needs a token. */
 const WITH_TOKEN = { services: [{ binding: 'SEALPOST', service: 'sealpost' }] };
 const viteConfig = (options) =>
   `import { cloudflare } from '@cloudflare/vite-plugin';\nexport default { plugins: [cloudflare(${options})] };\n`;
@@ -52,6 +53,7 @@ async function newApp(context, config = {}) {
 
 test('each environment of an app is bound to its own Sealpost, or to none', async (context) => {
   const { at, says, changesNothing } = await newApp(context, { env: { production: {}, staging: { name: 'trial' } } });
+  /** Returns the Worker that a wrangler file binds at its top level, in production and in staging. */
   const bound = (file) => {
     const top = readWrangler(at(file));
     return [top, top.env.production, top.env.staging].map((table) => table?.services?.[0].service);
@@ -141,6 +143,7 @@ test('after a checkout has moved, a command points to the secrets stored for its
   const { at, read, write, says } = await newApp(context);
   write('pnpm-workspace.yaml', '');
   await says(INIT, 0, /secrets +will be in/);
+  // In a workspace, secrets are stored outside the checkout, by project id and location. Fake an earlier location.
   write(
     `state/sealpost/${read('mail/.sealpost-id').trim().split('\n').at(-1)}/former/deployed.json`,
     '{ "keySecrets": "a" }',
@@ -164,6 +167,7 @@ test('a main module that tests may load in Node.js gets no handler', async (cont
 test('init keeps the configuration of an app that already uses Sealpost with a token', async (context) => {
   const { at, read, says, changesNothing } = await newApp(context, WITH_TOKEN);
   await changesNothing(INIT, 1, /SEALPOST leads to sealpost/);
+  // Add the project that release 0.4.0 generated.
   cpSync(join(import.meta.dirname, 'released-12fdd94'), at('mail'), { recursive: true });
   const kept = () => ['wrangler.json', 'mail/wrangler.toml', 'src/index.js'].map(read);
   const before = kept();
@@ -197,6 +201,7 @@ test('init leaves conflicting or unrecognised files unchanged, and prints what t
 test("in a new clone, wrangler's test harness and the command work from the app's folder", async (context) => {
   const { at, write, says } = await newApp(context);
   await says(`${INIT} --provider cloudflare --from mail@acme.example`, 0);
+  // A new clone lacks the files that Git ignores.
   for (const ignored of ['build', '.sealpost', '.dev.vars']) rmSync(at(`mail/${ignored}`), { recursive: true });
   write(
     'harness.mjs',
@@ -216,6 +221,7 @@ try {
   await harness.close();
 }`,
   );
+  // Clearing NODE_OPTIONS bypasses the tests' pool of preloaded commands.
   await says('NODE_OPTIONS= node harness.mjs', 0);
   assert.ok(existsSync(at('here.db')));
 });

@@ -25,6 +25,7 @@ const modules = join(folder, 'node_modules');
 export const command = join(modules, '.bin', 'sealpost');
 
 const path = [
+  // This folder has a faster stand-in for `npx`.
   join(import.meta.dirname, 'quick'),
   dirname(pinnedNode),
   dirname(command),
@@ -35,7 +36,7 @@ const path = [
 export const env = { PATH: path.join(delimiter), WRANGLER_LOG: 'log' };
 
 const tarball = await pack(folder);
-// Many apps declare that they have no side effects. Each Worker that the tests start or deploy must survive that.
+// Many apps set `sideEffects: false`, which lets a bundler drop imports. The Worker must still work in such an app.
 writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module", "sideEffects": false }\n');
 // Fill the cache with a real installation, and keep only the dependencies.
 if (!existsSync(join(cache, 'node_modules'))) {

@@ -22,6 +22,7 @@ function addStrangers({ account, name, webhooks }) {
   }
 }
 
+/** Takes a snapshot of all resources at the mocks of Cloudflare and Resend. */
 function holdings({ account: { workers, queues, buckets, subscriptions, sendingDomains }, webhooks }) {
   return structuredClone({ workers, queues, buckets, subscriptions, sendingDomains, webhooks });
 }
@@ -33,11 +34,12 @@ async function start(context, provider, resendUrl) {
 }
 
 suite('the live test', { concurrency: 2 }, () => {
-  test('sends no request without a yes and one address, and takes a new name each time', async (context) => {
+  test('sends no request without consent and a single address, and uses a new name each time', async (context) => {
     const { mocks } = await start(context, 'cloudflare');
     const requests = [];
     mocks.intercept = async (line) => void requests.push(line);
     const names = new Set();
+    // `answer` is typed at the confirmation prompt, and `said` is the script's output.
     for (const answer of ['', 'yes, but\n']) {
       const { code, said } = await mocks.run({ RESEND_API_KEY: 're_key' }, { answer, isRandom: true });
       assert.match(said, /creates two Workers.*at most 10 mails.*Nothing was started/s);
@@ -53,11 +55,13 @@ suite('the live test', { concurrency: 2 }, () => {
     context.after(() => resend.stop());
     const { mocks, before } = await start(context, 'resend', resend.url);
     let secrets, withoutToken;
+    // In the middle of the run, while both Workers exist, collect their secrets and call the app without a token.
     mocks.intercept = async (line) => {
       if (line !== 'GET /urgent') return;
       secrets = Object.values(mocks.account.workers).flatMap((worker) => Object.values(worker.secrets));
       withoutToken = await request(`${await mocks.edge.appUrl()}/plain`);
     };
+    // The script must ignore these variables, which a user's shell may have for a real deployment.
     const ofProduction = {
       WRANGLER_CI_OVERRIDE_NAME: 'sealpost',
       CLOUDFLARE_ENV: 'staging',
@@ -65,6 +69,7 @@ suite('the live test', { concurrency: 2 }, () => {
     };
     const { code, said } = await mocks.run({ RESEND_API_KEY: 're_key', ...ofProduction });
     assert.equal(code, 0, said);
+    // Fourteen trials apply to Resend. Each prints "held" on success, and together they send five mails.
     assert.equal(said.match(/^held /gm).length, 14, said);
     assert.match(said, /^not tried .* cloudflare: the sender's domain is not onboarded/m);
     const recipients = mocks.edge.toResend.flat().flatMap(({ to, cc = [], bcc = [] }) => [to, cc, bcc].flat());
@@ -74,7 +79,7 @@ suite('the live test', { concurrency: 2 }, () => {
     for (const secret of [API_TOKEN, 'operator_', 'producer_', ...secrets]) assert.ok(!said.includes(secret), secret);
   });
 
-  test('removes what a command still makes after Ctrl-C', async (context) => {
+  test('removes the resources that a running command creates after Ctrl-C', async (context) => {
     const { mocks, before } = await start(context, 'cloudflare');
     mocks.account.beforeUpload = () => mocks.child.kill('SIGINT');
     const { code, said } = await mocks.run({});
@@ -85,6 +90,7 @@ suite('the live test', { concurrency: 2 }, () => {
   test('cleans up after a failure, hides the secrets in its reason, and names what is left', async (context) => {
     const { mocks, before } = await start(context, 'cloudflare');
     const queue = `${mocks.name}-outbox`;
+    // Refuse to create the bucket, which fails the deployment, and to delete one queue, which fails the clean-up.
     mocks.intercept = async (line) => {
       const isRefused = /^POST .*\/buckets$/.test(line) || (line.startsWith('DELETE') && line.endsWith(queue));
       return isRefused ? refused(403, 1, `Not with ${API_TOKEN}`) : undefined;

@@ -23,6 +23,7 @@ export async function startNewEngine() {
 
   async function batch({ steps }) {
     const result = { step_results: [], step_errors: [] };
+    // Evaluates a step's condition. A step whose condition is false is skipped, and has neither a result nor an error.
     const holds = ({ type, step, cond, conds }) =>
       ({
         ok: () => Boolean(result.step_results[step]),
@@ -60,6 +61,7 @@ export async function startNewEngine() {
         ),
       );
     }
+    // A null `baton` tells the client that the server keeps no connection state.
     response.end(JSON.stringify({ baton: null, results }));
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');

@@ -1,6 +1,11 @@
 // Tests a project that stores its mails in the Durable Object and so needs only a Cloudflare account, from `init` to
 // production, and its move to Turso and back. The real wrangler uploads to a mock of Cloudflare (`account`), and `edge`
-// runs the uploaded Worker. `says(line, code, ...patterns)` runs a shell line and asserts its exit code and output.
+// runs the uploaded Worker.
+//
+// - `says(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
+// - `printed(output, text)` extracts the suggested command that contains `text`.
+// - `project.set` and `project.edit` change wrangler.toml, and `project.kept` reads the secrets that `deploy` saved.
+// - `project.isQuick = false` gives each command its own process, which it needs to read typed answers.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -19,7 +24,7 @@ import { addReports, FOLLOWED, MAIL_FROM, sendFile } from './deployed.mjs';
 import { env } from './installed.mjs';
 import { newProject, printed } from './project.mjs';
 
-/** Runs the command as if a person typed these answers on a terminal. */
+/** Returns a shell line that runs `line` as if a person typed these answers on a terminal. */
 function typing(project, answers, line) {
   writeFileSync(join(project.home, 'terminal.cjs'), 'process.stdin.isTTY = process.stdout.isTTY = true;');
   return `printf '${answers.join('\\n')}\\n' | NODE_OPTIONS="$NODE_OPTIONS --require ./terminal.cjs" ${line}`;
@@ -57,7 +62,7 @@ const post = (url, { producerToken }) =>
   request(`${url}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${producerToken}` }, body: NOTICE });
 
 suite('a project with the Durable Object', { concurrency: 2 }, () => {
-  test('is checked without an event only for a verified destination, and names a bot challenge', async (context) => {
+  test('passes `check` without an event only for a verified destination, and reports a bot challenge', async (context) => {
     const init = '--database cloudflare --provider cloudflare --from noreply@acme.example';
     const project = await newProject(context, { init, verifiedAddresses: ['Ada@example.org'] });
     const { account, says } = project;
@@ -72,6 +77,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const check = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
     await says(`${check} --to ada@example.org`, 1, /no event came.*subscription create/s);
 
+    // Subscribe to events. A missing event is then excused only for Ada: Cloudflare may send none for verified
+    // addresses.
     account.queues.events = { queue_id: 'id', queue_name: /^EVENTS_QUEUE_NAME = "(.*?)"/m.exec(project.config())[1] };
     account.subscriptions.push({ id: '0', source: { type: 'email.sending' }, destination: { queue_id: 'id' } });
     await says(`${check} --to bob@example.org`, 1, /no event came\. The events of acme\.example are subscribed/);
@@ -92,7 +99,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     assert.doesNotMatch(await says(check, 1, /a bot challenge.*webhooks.*Bot Fight Mode/), /PUBLIC_URL/);
   });
 
-  test('reaches a checked mail with init, a login, deploy and check', async (context) => {
+  test('delivers a test mail after only init, a login, deploy and check', async (context) => {
     const project = await newProject(context, {
       init: false,
       zones: ['acme.example'],
@@ -101,11 +108,13 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const { account, says } = project;
     project.isQuick = false;
     const edge = await project.edge('sealpost');
+    // Accept the default database, then give an invalid and a valid answer for both the provider and the sender.
     await says(
       typing(project, ['', 'post', 'cloud', 'Acme Ltd', 'Acme <mail@news.acme.example>'], 'npx sealpost init'),
       0,
       /be stored\?.*send the mails\?.*The sender must be/s,
     );
+    // `deploy` must preserve a quoted key and a comment when it fills in the address.
     project.edit(/^PUBLIC_URL( = .*)$/m, '"PUBLIC_URL"$1 # ours');
     const fresh = project.config();
     const said = await says(
@@ -124,6 +133,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       [account.sendingDomains, account.subscriptions.map(({ source }) => source.domain)],
       [['news.acme.example'], ['news.acme.example']],
     );
+    // `check` waits for a delivery event. Send one as soon as it prints the provider's message id.
     let told;
     const checked = await project.sh('npx sealpost check', (soFar) => {
       const [, messageId] = /took it as (.*)\n/.exec(soFar) ?? [];
@@ -143,6 +153,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       /^warning .*Turn off "Email preview"/m,
     );
     assert.doesNotMatch(await says('npx sealpost check', 0, /sending was not checked.*\n.*check --to /), /^recorded/m);
+    // Each of the next three deployments would damage the running Worker, and must be refused.
     const deployed = account.workers.sealpost;
     delete deployed.secrets.KEY_SECRETS;
     await says(
@@ -190,12 +201,13 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     }
   });
 
-  test("gets Resend's webhook made, tells an app of the same zone, and moves to Turso and back", async (context) => {
+  test('creates its webhook at Resend, notifies an app in the same zone, and moves to Turso and back', async (context) => {
     const project = await newProject(context, { init: `--database cloudflare --from '${MAIL_FROM}'`, isFree: true });
     const { account, says } = project;
     const resend = await project.ending(startProvider({ home: project.home, ratePerSecond: 0 }));
     const edge = await project.edge('sealpost', resend.url);
     const [webhooks, secret] = [[], `whsec_${randomBytes(32).toString('base64')}`];
+    // A mock of Resend's webhook API, which accepts only the key with full access.
     project.hosts['api.resend.com'] = await server(context, ({ method, url, headers }, body) => {
       if (headers.authorization !== 'Bearer re_full') return [401, { name: 'restricted_api_key' }];
       if (method === 'POST') webhooks.push({ id: 'a', signing_secret: secret, ...JSON.parse(body) });
@@ -205,10 +217,11 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     let appStatus = 401;
     project.hosts['app.acme.workers.dev'] = await server(context, () => [appStatus, {}]);
     addReports(project);
-    // As in a project of an earlier release.
+    // Projects of earlier releases lack the flag that lets a Worker call another in its zone, so `deploy` must add it.
     project.edit(/^compatibility_flags.*$/m, '');
     project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
     await says('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
+    // The free plan limits the Durable Object to 1 GB.
     assert.equal(
       account.workers.sealpost.metadata.bindings.find(({ name }) => name === 'DATABASE_LIMIT_MB').text,
       '1000',
@@ -242,7 +255,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const { id } = (await post(edge.url, project.kept())).body.intents[0];
     await sendFile(edge.url, project.kept(), randomBytes(100_000));
 
-    // Cloudflare then keeps each variable that an upload leaves out.
+    // With `keep_vars`, Cloudflare keeps each variable that an upload omits, so `deploy` must clear outdated ones
+    // itself.
     project.edit(/^/, 'keep_vars = true\n');
     const [onObject, deployed] = [project.config(), account.workers.sealpost];
     const restoreConfig = () => writeFileSync(join(project.home, 'wrangler.toml'), onObject);
@@ -253,6 +267,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       );
     const database = await project.database();
     const nameTurso = () => project.edit('\n[vars]', `\n[vars]\nDATABASE_URL = "${database.url}"`);
+    // Renaming the Worker, deleting the object or simply switching to Turso would lose the mails, and must be refused.
     project.edit(/^name = .*$/m, 'name = "mail"');
     project.set({ PUBLIC_URL: 'https://mail.acme.workers.dev' });
     await says('npx sealpost deploy', 1, /another name, and its mails are in the Durable Object of sealpost/);
@@ -283,6 +298,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       assert.doesNotMatch(said, /--reopen/);
       return said;
     };
+    // Abandon a move halfway: return to the object and reopen it.
     await beginMove('lost.db');
     restoreConfig();
     await says(

@@ -29,7 +29,7 @@ async function uploaded(context, text, environment) {
     account.stop();
     rmSync(home, { recursive: true, force: true });
   });
-  // Outside a checkout, the project is the current folder.
+  // Copy the deployment code out of the checkout. Only then does it treat the current folder as the project.
   for (const part of ['deploy', 'lib']) cpSync(join(root, 'npm', part), join(home, 'npm', part), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(home, 'node_modules'));
   cpSync(programDir, join(home, 'dist', 'wasm'), { recursive: true });
@@ -45,6 +45,7 @@ async function uploaded(context, text, environment) {
     CLOUDFLARE_API_TOKEN: API_TOKEN,
     CLOUDFLARE_ACCOUNT_ID: '1'.repeat(32),
   };
+  // `pooled` runs wrangler in a preloaded process, for speed.
   const env = pooled({ ...wranglerEnv(home), ...cloudflare, CLOUDFLARE_API_KEY: undefined, SEALPOST_HOME: undefined });
   await mustRun('the upload', pinnedNode, ['--input-type=module', '--eval', script], { cwd: home, env });
   assert.equal(readFileSync(join(home, 'wrangler.toml'), 'utf8'), text);
@@ -60,7 +61,7 @@ suite('the placement', { concurrency: 2 }, () => {
     });
   });
 
-  test('stays as wrangler.toml has it, even where that is inherited and off', async (context) => {
+  test('is not overridden if wrangler.toml sets it, even to an inherited "off"', async (context) => {
     assert.equal(await uploaded(context, config('[placement]\nmode = "off"'), 'staging'), undefined);
   });
 

@@ -42,6 +42,7 @@ export async function newProject(context, { init, released = 'released', ...acco
       const variables = { ...env, ...accountEnv(account, home, project.hosts) };
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
         cwd: home,
+        // `overlay` adds the variables to this process's environment.
         env: overlay(project.isQuick ? pooled(variables) : variables),
         stdio: ['ignore', 'pipe', 'inherit'],
       });

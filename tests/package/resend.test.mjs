@@ -34,6 +34,7 @@ suite("Resend's SDKs", () => {
   test('Node, the newest', (context) => makeCalls(context, newest));
   test('Node, 6.6', (context) => makeCalls(context, old));
   test('in a Worker, by URL', (context) => makeCalls(context, app.connect));
+  // An empty base URL selects the service binding.
   test('in a Worker, by a service binding', (context) => makeCalls(context, app.connect, ''));
 
   test("Resend's SDK for Python", async (context) => {
@@ -47,6 +48,7 @@ suite("Resend's SDKs", () => {
 
   for (const [title, follow] of Object.entries(RECIPES)) test(title, () => follow(project));
 
+  // This scenario is here only to reuse the running stack. `project.said` returns its terminal output.
   test('`dev` with Turso reports a code over the recipient limit, and its inbox resets the count', () =>
     reachAndResetLimit(project, project.said));
 });

@@ -12,13 +12,16 @@ const init = '--env staging --database cloudflare --provider cloudflare --from m
 test("deploy reads wrangler's variables from .env files, and warns of settings that have no effect", async (context) => {
   const project = await newProject(context, { init });
   const write = (file, text) => writeFileSync(join(project.home, file), text);
+  // The wrong token and URL must be overridden, by .env.staging and by the shell. No "private" value may be printed.
   write(
     '.env',
     'CLOUDFLARE_API_TOKEN=wrong\r\nCLOUDFLARE_API_BASE_URL=http://127.0.0.1:1\r\nRESEND_API_KEY=re_private\r\nOWN=1\r\n',
   );
   write('.env.staging', '\ufeffexport CLOUDFLARE_API_TOKEN="$OF_SHELL" # staging\nREDIRECT_TO=private@acme.example');
   write('wrangler.jsonc', '{}');
+  // Add a name with a zero-width space, a variable of the user's own, and a misspelled name.
   project.edit('\nALLOWED_RECIPIENTS =', '\n"ALARM_URL\u200b" = ""\nOWN = { a = 1 }\nALLOWED_RECIPIENT =');
+  // At the end of the file, this setting lands in a table other than `vars`.
   appendFileSync(join(project.home, 'wrangler.toml'), 'PERSONAL_DATA = "on_request"\n');
   const output = await project.says(
     `unset CLOUDFLARE_API_TOKEN; OF_SHELL=${API_TOKEN} npx sealpost deploy staging --dry-run`,

@@ -8,7 +8,7 @@ import { pinnedNode } from '../../npm/lib/paths.mjs';
 import { mustRun, run } from '../../npm/lib/run.mjs';
 import { command, env, folder } from './installed.mjs';
 
-/** Sends each family's sample in both languages, as an app would, and prints the mails. */
+/** A script that sends the sample of each family (kind of mail) in both languages, as an app would, and prints them. */
 const APP = `import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createTestClient } from 'sealpost/testing';
@@ -81,6 +81,7 @@ test("a new project's mails go out in English and German with its logo, and a sa
 
 test('init keeps backups and secrets out of git, and says what a jurisdiction does not cover', async () => {
   const cwd = mkdtempSync(join(folder, 'starter-'));
+  // An existing .gitignore with CRLF, no final line end, and a rule that covers only top-level backups.
   writeFileSync(join(cwd, '.gitignore'), 'node_modules/\r\n/*.db');
   const { stdout } = await mustRun('sealpost init', command, ['init', '--jurisdiction', 'eu'], { cwd, env });
   assert.match(stdout, /eu holds for the bucket.*does not cover.*Turso.*provider.*Worker.*queues/s);
@@ -95,6 +96,7 @@ test('init keeps backups and secrets out of git, and says what a jurisdiction do
     '.dev.vars',
     '.sealpost/deployed.json',
   ];
+  // The command prints only the ignored paths, which must not include wrangler.toml.
   const ignored = await mustRun('git check-ignore', 'git', ['check-ignore', 'wrangler.toml', ...hidden], { cwd });
   assert.deepEqual(ignored.stdout.trim().split('\n'), hidden);
 });

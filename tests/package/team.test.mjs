@@ -32,8 +32,10 @@ async function teamProject(context) {
   const edge = await project.edge('sealpost');
   project.set({ SES_REGION: 'eu-west-1', PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
   project.set({ SES_REGION: 'eu-west-1' }, STAGING);
+  /** Adds a variable to wrangler.toml. */
   const add = (line) => project.edit('\n[vars]', `\n[vars]\n${line}`);
   add(`SES_URL = "${ses.url}"`);
+  /** Submits the mail to `name`; a repetition is a duplicate. Returns the mail's state, or the HTTP error status. */
   async function post(name, token = project.kept().producerToken) {
     const intents = [
       {
@@ -60,6 +62,7 @@ suite('a team', { concurrency: 2 }, () => {
     const { project, account, says, edge, sent, add, post, sends } = await teamProject(context);
     const [app, admin, key] = [random(), random(), `k1:${random()}`];
     const brought = `${AWS} KEY_SECRETS=${key} RECIPIENT_SECRET=${random()} SEALPOST_PRODUCER_TOKEN=${app} SEALPOST_OPERATOR_TOKEN=${admin}`;
+    /** Runs a line as in Workers Builds, Cloudflare's CI, in a build that belongs to `worker`. */
     const build = (worker, line) => inClone(`CI=true WORKERS_CI=1 WRANGLER_CI_OVERRIDE_NAME=${worker} ${line}`);
     const asAdmin = (words) => inClone(`SEALPOST_OPERATOR_TOKEN=${admin} npx sealpost ${words} --env production`);
     await says('CLOUDFLARE_ENV=staging npx sealpost deploy', 1, /this would deploy production/);
@@ -83,11 +86,13 @@ suite('a team', { concurrency: 2 }, () => {
     account.failsUploads = true;
     await says(build('sealpost', `${brought} npx sealpost deploy`), 1, /^queue .* was made/m, /The upload failed/);
     account.failsUploads = false;
+    // The typo causes a warning from wrangler, which `deploy` must show.
     project.edit(/^/, 'workers_dve = true\n');
     await says(build('sealpost', `${brought} npx sealpost deploy`), 0, /^wrangler +warns: .*workers_dve/ms);
     assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, key);
     add('PRODUCER_RULES = "blog: mails=own"');
     await says(inClone('CI=true npx sealpost deploy'), 0, /^warning .*blog/m);
+    // A later deployment uploads no secrets.
     assert.deepEqual(account.workers.sealpost.uploaded, {});
     await sends('ada', app);
     project.edit(/^PRODUCER_RULES.*\n/m, '');
@@ -134,7 +139,7 @@ suite('a team', { concurrency: 2 }, () => {
     await sends('ada');
     const deployed = account.workers.sealpost;
 
-    // A copy is recognised by the time of its first migration.
+    // Fake a copy by giving a new database the same time of its first migration, by which `deploy` recognises copies.
     const copy = await project.database();
     await says(`npx sealpost migrate --url ${copy.url}`, 0);
     const sql = `UPDATE schema_migrations SET applied_at = ${project.kept().databaseCreatedAt}`;
@@ -146,6 +151,7 @@ suite('a team', { concurrency: 2 }, () => {
     await says('npx sealpost deploy', 1, /may be a copy.*backup_replaced/);
     assert.equal(account.workers.sealpost, deployed);
 
+    // The proxy is a second address for the original database.
     const proxy = await serve('127.0.0.1:0', async (call, response) => {
       const forwarded = await fetch(url + call.url, { method: call.method, body: await bodyOf(call) });
       response.writeHead(forwarded.status).end(await forwarded.text());
@@ -160,6 +166,7 @@ suite('a team', { concurrency: 2 }, () => {
     const { project, account, says, edge, sent, add, post, sends } = await teamProject(context);
     add('APP_WEBHOOK_URL = "https://app.example/hook"');
     await says(`${AWS} npx sealpost deploy`, 0);
+    // The colleague's copy of the secrets lacks that of the webhook added next.
     cpSync(join(project.home, '.sealpost'), join(project.home, 'colleague'), { recursive: true });
     project.set({ APP_WEBHOOK_URL: 'https://app.example/hook, app:https://app.example/own' });
     await says('npx sealpost deploy', 0);
@@ -167,6 +174,7 @@ suite('a team', { concurrency: 2 }, () => {
     const before = account.workers.sealpost;
     assert.deepEqual([before.uploaded, before.secrets.APP_WEBHOOK_SECRETS], [{}, project.kept().APP_WEBHOOK_SECRETS]);
 
+    // Keep a mail waiting, then move to another Durable Object by changing the jurisdiction.
     await says("npx sealpost pause --scope '*' --until 2h --reason wrong_content --env production --yes", 0);
     await post('ada');
     const former = project.config();
@@ -182,6 +190,7 @@ suite('a team', { concurrency: 2 }, () => {
       project.config(),
     ];
     await says(printed(steps, 'backup'), 0);
+    // The old version still responds after the deployment. It must refuse the restore (exit code 3).
     edge.lateVersion = before;
     await says('npx sealpost deploy --wait 0', 1, /another Sealpost responds .*the version before/);
     await says(restore, 3, /moved/);
@@ -190,6 +199,7 @@ suite('a team', { concurrency: 2 }, () => {
     await says("npx sealpost lift-pause '*' --env production --yes", 0);
     await sends('ada');
 
+    // After a rollback, the old database must stay closed, or it would send Ada's mail again.
     account.workers.sealpost.rolledBackTo = before;
     assert.doesNotMatch(await says('npx sealpost check', 1, /sealpost deploy/), /sealpost restore/);
     for (const line of [restore, reopen]) await says(line, 3, /moved/);
@@ -207,6 +217,7 @@ suite('a team', { concurrency: 2 }, () => {
       zones: ['acme.example'],
     });
     const { account, says } = project;
+    // Cloudflare allows one event subscription for a domain, so only one environment's queue can get its events.
     const queues = () => account.subscriptions.map(({ destination }) => destination.queue_id);
     for (const name of ['sealpost', 'sealpost-staging']) await project.edge(name);
     project.set({ MAIL_FROM }, STAGING);
@@ -222,6 +233,7 @@ suite('a team', { concurrency: 2 }, () => {
     const { hasPreviews, metadata } = account.workers.sealpost;
     assert.deepEqual([hasPreviews, metadata.bindings.find(({ name }) => name === 'FILES').jurisdiction], [true, 'eu']);
 
+    // Rename staging to `env.production`, which then takes precedence over the top level.
     project.edit(/env\.staging/g, 'env.production');
     project.edit(/^\[+env\.production/m, '[env.production]\nname = "sealpost-staging"\n$&');
     delete restricted[0].jurisdiction;

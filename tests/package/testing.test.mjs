@@ -65,6 +65,7 @@ const IN_WORKERD = `export default {
 
 const HOUR_MS = 3_600_000;
 const project = newProject('flows');
+// Add three families (kinds of mail): one is held back, one is recorded but never sent, and one has a recipient limit.
 for (const mode of ['hold', 'shadow'])
   appendFileSync(join(project, 'families.toml'), `\n[family.in_${mode}]\nkey = ["id"]\nmode = "${mode}"\n`);
 appendFileSync(join(project, 'families.toml'), '\n[family.limited]\nkey = ["id"]\nmax_per_recipient = "1/hour"\n');
@@ -118,6 +119,7 @@ suite('sealpost/testing', () => {
 
   test('send says whether a mail is on its way, waits or will not go out', async () => {
     const sealpost = await createTestClient({ project, vars: { ALLOWED_RECIPIENTS: '@example.com' } });
+    /** Sends a mail and asserts "OUTCOME REASON". Repeating a `key` returns the earlier mail's current outcome. */
     async function assertOutcome(expected, key, more, by = sealpost) {
       const result = await by.send(notice(key, more));
       assert.equal([result.outcome, result.reason].join(' ').trim(), expected, key);
@@ -125,6 +127,7 @@ suite('sealpost/testing', () => {
     }
     const first = await assertOutcome('on_its_way', 'first');
     await assertOutcome('sent', 'first');
+    // A second mail with the same `id` is merged into the one that is still waiting.
     const later = { delay: HOUR_MS, id: 'digest' };
     const { id } = await assertOutcome('waiting scheduled', 'later', later);
     await assertOutcome('merged', 'merged', later);
@@ -149,6 +152,7 @@ suite('sealpost/testing', () => {
 
   test('a test inside workerd reads its own mails, and not those of another runtime', async (context) => {
     const SEALPOST = testBinding({ project, vars: { BINDING_APPS: 'shop' } });
+    // Miniflare passes itself as a binding's second argument, by which the binding keeps runtimes apart.
     const otherRuntime = {};
     await createClient({ fetcher: { fetch: (url, init) => SEALPOST(new Request(url, init), otherRuntime) } }).send(
       notice('other'),
@@ -167,6 +171,7 @@ suite('sealpost/testing', () => {
       notice('own', { family: 'report', delay: HOUR_MS, attachments: [{ filename: 'a.txt', content: btoa('file') }] }),
     ];
     const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ intents }) };
+    // The results of `IN_WORKERD`: no mail before the delay, the attachment, the event, and the error after the reset.
     assert.deepEqual(await (await fetch(await runtime.ready, init)).json(), [[], 'file', 'email.bounced', 'No mail']);
   });
 
@@ -211,6 +216,7 @@ suite('sealpost/testing', () => {
 
   test('scheduled mails wait until the test advances the clock, and an unsubscribe link works', async () => {
     const sealpost = await createTestClient({ project, now: new Date('2027-01-04T12:00:00Z') });
+    // Campaigns wait from 21:00 to 07:00 local time. It is 13:00 in Berlin and 21:00 in Tokyo.
     const campaign = (key, more) => notice(key, { family: 'campaign', timeZone: 'Europe/Berlin', ...more });
     const night = campaign('night', { to: 'alan@example.com', timeZone: 'Asia/Tokyo' });
     await sealpost.recordIntents([campaign('day'), campaign('day too'), night, notice('later', { delay: HOUR_MS })]);
@@ -230,6 +236,7 @@ suite('sealpost/testing', () => {
   });
 
   test("simulated events update the mail, and Resend's SDK verifies their signatures", async () => {
+    // The signatures must be valid in real time, although the test clock is years behind.
     const sealpost = await createTestClient({ project, now: new Date('2020-01-01T00:00:00Z') });
     const [mail, waiting] = await sealpost.recordIntents([
       notice('first', { tags: { plan: 'a b' } }),
@@ -297,6 +304,7 @@ suite('sealpost/testing', () => {
       /wrangler\.toml: MAIL_FROM must be one mailbox/,
     );
     const other = newProject();
+    // One process can load only one project.
     await assert.rejects(createTestClient({ project: other }), /in a process of its own/);
     appendFileSync(join(other, 'families.toml'), 'unheard = 1\n');
     await assert.rejects(createTestClient({ project: other }), /families\.toml.*unheard/s);

@@ -1,7 +1,11 @@
 // Tests `sealpost token` on a deployment and on the local stack, and that a running stack reloads its settings. The
-// real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. `says(line, code,
-// ...patterns)` runs a shell line and asserts its exit code and output. `NAME.removed` is the placeholder that keeps a
-// removed token's rules in force.
+// real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker.
+//
+// - `says(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
+// - `printed(output, text)` extracts the suggested command that contains `text`.
+// - `project.set` and `project.edit` change wrangler.toml, and `project.kept` reads the secrets that `deploy` saved.
+// - The rule `mails=own` restricts an app to its own mails, and `families=` to certain kinds of mail.
+// - `NAME.removed` is the placeholder that keeps a removed token's rules in force.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { hash } from 'node:crypto';
@@ -29,6 +33,7 @@ const elsewhere = (line) => `export SEALPOST_HOME=elsewhere; ${line}`;
 /** Runs `token add`, and returns the token from its standard output. */
 async function add(project, line) {
   const said = await project.says(`${line} 2>said.txt`, 0, /^(producer|operator)_[\w-]{43}\n$/);
+  // That phrase would mean that the command gave up waiting for the Worker to accept the token.
   assert.doesNotMatch(readFileSync(join(project.home, 'said.txt'), 'utf8'), /should follow/);
   return said.trim();
 }
@@ -51,7 +56,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
     const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
     const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
-    // Once, wrangler reads the secret from a real pipe.
+    // Run this one command outside the process pool, so that wrangler reads the secret from a real pipe.
     project.isQuick = false;
     const admin = await add(project, elsewhere(printed(refused, '--role admin').replace('NAME', 'night-shift')));
     project.isQuick = true;
@@ -75,7 +80,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       1,
       /names nigt-shift, which has no token, and night-shift would have no entry.*token add nigt-shift/,
     );
-    // A colleague has deployed since, at another address.
+    // Make the saved URL outdated, as if a colleague had since deployed at another address.
     const keptFile = join(project.home, '.sealpost', 'deployed-staging.json');
     writeFileSync(
       keptFile,
@@ -106,6 +111,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const token = (words) => `npx sealpost token ${words} --env staging`;
     project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nOPERATOR_RULES = "vic: role=viewer"`);
     await says('npx sealpost deploy staging', 0);
+    // Add two tokens by hand, each equal to its name. Ada has no rule, which makes her an admin.
     account.workers['sealpost-staging'].secrets.OPERATOR_TOKENS +=
       `,vic:${hash('sha256', 'vic')},ada:${hash('sha256', 'ada')}`;
     const shop = await add(project, token('add shop --app --rules mails=own'));
@@ -144,12 +150,13 @@ suite('sealpost token', { concurrency: 2 }, () => {
     );
   });
 
-  test('tells of the mails that a leaked token leaves, keeps their limit, and prints the command that cancels them', async (context) => {
+  test('reports the waiting mails of a removed token, keeps their limit, and prints how to cancel them', async (context) => {
     const project = await newProject(context, { released: 'released-f319be2' });
     const { says } = project;
     const { url } = await project.edge('sealpost-staging');
     const token = (words) => `npx sealpost token ${words} --env staging`;
     await says('npx sealpost deploy staging', 0);
+    // A daily limit of 0 keeps all of this app's mails waiting.
     const shop = await add(project, token('add shop --app --rules per_day=0'));
     const headers = { authorization: `Bearer ${shop}`, 'content-type': 'application/json' };
     for (const time of [undefined, 'in 2 days']) {
@@ -216,10 +223,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
     isOld = false;
     for (const name of ['bob', 'app', 'OPERATOR_TOKEN_X'])
       await project.says(`npx sealpost token remove ${name} --env production`, 0);
+    // A lone comma represents an empty list.
     assert.deepEqual(secrets(), { PRODUCER_TOKENS: ',', OPERATOR_TOKENS: `ada:${b},${c}` });
   });
 
-  test('changes the tokens of the local stack, which also takes a changed wrangler.toml', async (context) => {
+  test('changes the tokens of the local stack, which also reloads a changed wrangler.toml', async (context) => {
     const project = await newProject(context, { init: INIT });
     const { home, says } = project;
     const devVariables = () => readFileSync(join(home, '.dev.vars'), 'utf8');
@@ -261,6 +269,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
         new RegExp(`^PRODUCER_TOKEN_SHOP_\\w{8}='shop:${hash('sha256', shop)} mails=own'$`, 'm'),
       );
 
+      // A name of 33 characters is one too long, so this change is reported as invalid.
       project.set({ OPERATOR_RULES: `${'a'.repeat(33)}: role=viewer` });
       await hears(/^settings +wrangler\.toml: OPERATOR_RULES /m);
       project.set({ OPERATOR_RULES: 'ada: role=viewer' });
@@ -280,7 +289,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
         [401, before],
       );
 
-      // A wrangler that hangs is replaced, and the command waits for that.
+      // Freeze wrangler, and trigger a reload. The stack must replace it, and `token add` must wait for the new one.
       const pidOfWorker = () => JSON.parse(readFileSync(join(home, '.sealpost', 'dev.json'), 'utf8')).pids.worker;
       const hanging = pidOfWorker();
       process.kill(-hanging, 'SIGSTOP');
@@ -289,6 +298,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       assert.equal(await status('/v1/events', await add(project, 'npx sealpost token add blog --app')), 200);
       await hears(/^templates +the Worker has them/m);
       assert.deepEqual([groupLives(hanging), groupLives(pidOfWorker())], [false, true]);
+      // The second word identifies the templates that the Worker has loaded, which must be the newest build.
       const stamps = await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/_/settings`)).text();
       assert.ok(readFileSync(join(home, 'build', 'project.js'), 'utf8').includes(`"stamp":"${stamps.split(' ')[1]}"`));
 

@@ -121,6 +121,7 @@ export async function assertReadsAs(raw: Buffer, { to, cc, content, attachments 
   const wire = raw.toString('latin1');
   const isBad = (line: string) => line.length > LINE_BYTES_MAX || /[^\t -~]/.test(line);
   assert.deepEqual(wire.split('\r\n').filter(isBad), [], 'every line is short, ASCII and ends with CRLF');
+  // The blind copy's recipient must not appear in the message.
   assert.doesNotMatch(wire, /^bcc:|hidden@/im);
   assert.match(wire, /^Date: \w{3}, \d+ \w{3} \d{4} /m);
   const expected = {
@@ -129,6 +130,7 @@ export async function assertReadsAs(raw: Buffer, { to, cc, content, attachments 
     bodies: [content.text, content.html].map(lines),
     header: content.headers['X-Long'],
     files: attachments.map((file) => summary({ ...file, content: Buffer.from(file.content, 'base64') })),
+    // The calendar attachment must keep the `method` of its content type.
     methods: attachments.length > 0 ? ['REQUEST'] : [],
   };
   assert.deepEqual(await byMailparser(raw), expected);

@@ -1,6 +1,11 @@
 // Tests the built Worker in workerd against a real Postfix, with TLS and a password. A proxy cuts the connection at
 // each step of the SMTP dialogue, to check that no mail is lost or sent twice. This file needs its own process, because
 // it must set `NODE_EXTRA_CA_CERTS` before Miniflare is loaded.
+//
+// - `tried` submits mails, and returns their states after the first attempt. `sent` waits until one is sent.
+// - `assertKept` asserts that a mail awaits a retry and that sending is paused. `resume` ends the pause.
+// - `assertUntold` asserts that secrets appear in no log or response.
+// - `HARD` is a mail full of encoding pitfalls, and `assertReadsAs` parses and compares a received one.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, test } from 'node:test';
@@ -29,6 +34,7 @@ const {
   tried,
 } = await import('./stack.ts');
 
+// The ports by URL scheme, with a certificate that the Worker trusts and with one that it does not.
 const { trusted, untrusted } = postfix.ports;
 
 function configureSmtp(scheme, port = trusted[scheme], password = undefined) {
@@ -76,6 +82,7 @@ for (const scheme of ['smtps', 'smtp']) {
     const [{ id, status, providerMessageId }] = await tried(mail(intent));
     const mails = await mailsTo(intent.to[0].email);
     assert.deepEqual([status, mails.length], ['sent', 1]);
+    // The stored id ends with Postfix's queue id, which is also in the Received header.
     assert.equal(providerMessageId, `${id}.${mails[0].toString().match(/with ESMTPSA id (\w+)/)[1]}`);
     await assertReadsAs(mails[0], intent);
   });
@@ -147,7 +154,7 @@ for (const [step, scheme, fault] of lossesOf('smtps', 'DATA')) {
 }
 
 test('after a cut in the middle of the message, the mail goes out once, and nothing pauses', async (context) => {
-  // More than the buffers of a connection hold, so that the Worker cannot have written the dot when the first bytes arrive.
+  // The file exceeds the socket buffers, so the Worker cannot have written the final dot when the proxy cuts.
   const intent = mail({
     attachments: [{ filename: 'large.pdf', content: randomBytes(18 * 2 ** 20).toString('base64') }],
   });
@@ -161,6 +168,7 @@ test('after a cut in the middle of the message, the mail goes out once, and noth
   await assertRecovers('smtps', id, intent.to);
 });
 
+// The Worker cannot tell these two cases apart, so a retry could duplicate the mail. `arrived` counts Postfix's copies.
 for (const [step, loses, arrived] of [
   ['the final dot', 'command', 0],
   ['the reply to the final dot', 'reply', 1],

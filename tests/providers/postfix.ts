@@ -98,6 +98,8 @@ export async function startPostfix() {
 
   let services = SERVICES;
   const ports: Record<string, { smtps: number; smtp: number }> = {};
+  // Each certificate gets a port with TLS from the start (`smtps`) and one with STARTTLS. Tests trust only the first
+  // CA.
   for (const name of ['trusted', 'untrusted']) {
     certify(home, `${name}-ca`);
     certify(home, name, `${name}-ca`);
@@ -118,6 +120,7 @@ export async function startPostfix() {
   // `postfix check` creates the queue's folders.
   execFileSync('/usr/sbin/postfix', ['-c', at('config'), 'check'], { stdio: 'pipe' });
 
+  // A `Part` is a child process with a log file. `ready` polls a condition, here for up to 30 s.
   const master = new Part({
     name: 'Postfix',
     program: MASTER,
@@ -132,6 +135,7 @@ export async function startPostfix() {
   return {
     ports,
     caFile: at('trusted-ca.pem'),
+    /** The TLS credentials with which a test's proxy can decrypt the dialogue. */
     secure: {
       key: readFileSync(at('trusted.key')),
       cert: readFileSync(at('trusted.pem')),

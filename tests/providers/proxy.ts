@@ -25,7 +25,7 @@ export interface Proxy {
 
 export const FINAL_DOT = /\r\n\.\r\n$/;
 
-/** With `secure`, both sides speak TLS from the start. */
+/** Starts a proxy for the server at `port`. With `secure`, both of its connections use TLS from the start. */
 export async function startProxy(port: number, secure?: { key: Buffer; cert: Buffer; ca: Buffer }): Promise<Proxy> {
   const sockets = new Set<net.Socket>();
   const target = { host: '127.0.0.1', port };
@@ -36,11 +36,13 @@ export async function startProxy(port: number, secure?: { key: Buffer; cert: Buf
     let written = '';
     let losesReply = false;
     const cut = () => client.destroy();
+    // Also counts each match in `strikes`.
     const triggersFault = () => Boolean(fault?.at.test(written)) && ++proxy.strikes > 0;
     for (const socket of [client, server]) sockets.add(socket.setNoDelay().on('error', () => {}));
     client.on('close', () => server.end());
     server.on('close', () => client.end());
     server.on('data', (bytes) => (losesReply ? cut() : client.write(bytes)));
+    // Nothing is written yet, so this triggers only a fault that targets the server's greeting.
     losesReply = triggersFault();
     client.on('data', (bytes) => {
       if (fault) written += bytes.toString('latin1');

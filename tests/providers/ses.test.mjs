@@ -1,6 +1,11 @@
 // Tests sending through Amazon SES, with the built Worker in workerd and the emulator `aws-ses-v2-local`. AWS's own
 // signer checks the Worker's request signatures. SES reports events through SNS, so the tests also post SNS messages,
 // signed with a test certificate.
+//
+// - `tried` submits mails, and returns their states after the first attempt. `sent` waits until one is sent.
+// - `assertKept` asserts that a mail awaits a retry and that sending is paused. `resume` ends the pause.
+// - `assertUntold` asserts that secrets appear in no log or response.
+// - `HARD` is a mail full of encoding pitfalls, and `assertReadsAs` parses and compares a received one.
 import assert from 'node:assert/strict';
 import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
 import { once } from 'node:events';
@@ -111,6 +116,7 @@ describe('Amazon SES', () => {
       sha256: Sha256,
       applyChecksum: false,
     });
+    // Convert 20270108T093000Z to 2027-01-08T09:30:00Z.
     const signingDate = new Date(headers['x-amz-date'].replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:'));
     const unsigned = {
       method,
@@ -134,6 +140,7 @@ describe('Amazon SES', () => {
       SigningCertURL: `${urlOf(front)}/SimpleNotificationService-test.pem`,
       ...fields,
     };
+    // SNS signs these fields, in this order.
     const names = ['Message', 'MessageId', 'Subject', 'SubscribeURL', 'Timestamp', 'Token', 'TopicArn', 'Type'].filter(
       (name) => name in message,
     );
@@ -232,6 +239,7 @@ describe('Amazon SES', () => {
     assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
     // Run two health checks. The first still gets the error, so the second one's success shows that the outage is over.
     for (fault of [fault, undefined]) {
+      // Make the pause expire, so that the scheduled job checks the provider.
       await stack.sql('UPDATE pauses SET until = 1');
       await stack.tick();
     }
@@ -281,6 +289,7 @@ describe('Amazon SES', () => {
       gets.filter((url) => url !== `${urlOf(front)}/SimpleNotificationService-test.pem`),
       [],
     );
+    // `receipts` lists the provider events stored for the mail.
     assert.deepEqual([(await stack.intent(id)).receipts, await suppressions(intent.to)], [[], []]);
   });
 
@@ -313,6 +322,7 @@ describe('Amazon SES', () => {
     fault = undefined;
     await assertNotRepeated(state);
     assert.equal((await post(event(calls[0], 'Send'))).status, 200);
+    // The second call is another mail, which `assertNotRepeated` sent to show that sending continues.
     assert.deepEqual([(await sent(state.id)).providerMessageId, calls.length], [calls[0].messageId, 2]);
   });
 });

@@ -1,5 +1,11 @@
 // Tests sending over SMTP, with the built Worker in workerd and the npm package `smtp-server`. It covers connection
 // reuse, and whether each kind of failure pauses all sending, retries the mail or fails it.
+//
+// - `tried` submits mails, and returns their states after the first attempt. `sent` waits until one is sent.
+// - `assertKept` asserts that a mail awaits a retry and that sending is paused. `resume` ends the pause.
+// - `assertUntold` asserts that secrets appear in no log or response.
+// - A `fault` triggers when the client's output matches `at`. The proxy then replies with `answers`, or cuts the
+//   connection and so `loses` the command or its reply. "The dot" is the line that ends a message.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { buffer } from 'node:stream/consumers';
@@ -52,6 +58,7 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
     },
     onAuth({ username, password, method }, _session, done) {
       const isRight = username === USER && password === PASSWORD;
+      // Store the authentication method as the session's user, so that `onData` can record it.
       done(refusal(isRight ? smtp.replies.AUTH : `535 5.7.8 ${password} is not the password`), { user: method });
     },
     onMailFrom: (_from, _session, done) => done(refusal(smtp.replies.MAIL)),
@@ -112,6 +119,7 @@ describe('SMTP', () => {
     const intents = Array.from({ length: 5 }, () => mail());
     const smtp = await startSmtp(context, {
       replies: { [intents[1].to]: '552 5.2.2 Mailbox full' },
+      // This fault only detects QUIT: the proxy counts its matches in `strikes`.
       fault: { at: /QUIT\r\n$/, answers: '221 Bye' },
       options: { hidePIPELINING: false },
     });
@@ -133,6 +141,7 @@ describe('SMTP', () => {
   });
 
   test('a reused connection that has been closed is replaced immediately', async (context) => {
+    // Cut the connection at the first command after a complete message.
     const smtp = await startSmtp(context, { fault: { at: /\r\n\.\r\n./s, loses: 'command' } });
     await smtp.use(SEQUENTIAL);
     const states = await tried(mail(), mail());
@@ -142,6 +151,7 @@ describe('SMTP', () => {
     );
   });
 
+  // The Worker opens at most five connections, even if the server allows more.
   for (const [maxClients, connections] of [
     [9, 5],
     [2, 2],
@@ -162,6 +172,7 @@ describe('SMTP', () => {
     const [{ id }] = await tried(mail());
     assert.equal(smtp.mails[0].method, 'LOGIN');
     assert.equal((await operator(`/v1/explain/${id}`)).why, 'taken_without_reports');
+    // SMTP has no webhook, so `/health` must not report the missing webhook secret.
     assert.ok(!(await operator('/health')).troubles.includes('receipt_door_closed'));
   });
 
@@ -204,6 +215,7 @@ describe('SMTP', () => {
       if (settings) await smtp.use(await settings(smtp.proxy.port));
       const [state] = await tried(mail());
       await assertKept(state, reason);
+      // The failure is not this mail's fault, so it does not count towards its retry limit.
       assert.deepEqual([state.attemptCount, smtp.mails], [0, []]);
     });
   }
@@ -255,6 +267,7 @@ describe('SMTP', () => {
 
   test('an unrecognised quota error pauses sending, and each mail is sent once afterwards', async (context) => {
     const smtp = await startSmtp(context, { replies: { dot: '554 5.7.1 sender is over 300 mails this hour' } });
+    // Three unexplained refusals in a row cause a pause.
     const states = await tried(mail(), mail(), mail());
     assert.deepEqual(Object.values(await pauses()), ['refusal_unexplained']);
     smtp.replies = {};
@@ -294,6 +307,7 @@ describe('SMTP', () => {
     const [smtp, intent] = [await startSmtp(context, { fault: { at: FINAL_DOT, loses: 'reply' } }), mail()];
     const [state] = await tried(intent);
     smtp.proxy.fault = undefined;
+    // The helper sends another mail to show that sending continues, and returns its recipient.
     const later = await assertNotRepeated(state);
     assert.deepEqual(smtp.recipients(), [[intent.to], [later]]);
   });

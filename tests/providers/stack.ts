@@ -17,6 +17,7 @@ export interface Story {
 
 const BUSY = ['pending', 'enqueued', 'processing'];
 
+// `STEADY` turns off rate limits and delays retries. Pauses last ten minutes, so that none expires during a test.
 export const stack = await startStack({ vars: { ...STEADY, PAUSE_MS: 600_000 }, consumer: { maxBatchTimeout: 0.02 } });
 
 after(() => stack.stop());
@@ -26,9 +27,11 @@ afterEach(async () => {
   await operator('/v1/queues/main/purge', { scope: 'pending', note: 'The test has ended.' });
   // Delete pauses with SQL, because a pause lifted through the API remains until a trial send has succeeded.
   await stack.sql('DELETE FROM pauses');
+  // This table counts consecutive refusals, which lead to a pause.
   await stack.sql('DELETE FROM outbox_streaks');
 });
 
+/** Polls until `check` returns a truthy value. An error counts as "not yet", and is shown on a timeout. */
 export const soon = <T>(check: () => T | Promise<T>, what: string): Promise<T> => until(check, { what, pollMs: 25 });
 
 /** Makes a request with the operator's token: a POST if there is a body, and otherwise a GET. */
@@ -70,13 +73,14 @@ export async function tried(...intents: object[]): Promise<Story[]> {
       await waitForState(
         id,
         'the mail was tried',
+        // A mail can return to `pending` after an attempt. Its error distinguishes it from a new one.
         ({ status, lastError }) => !BUSY.includes(status) || (status === 'pending' && lastError !== null),
       ),
     );
   return states;
 }
 
-/** The reason of each pause, by its scope. */
+/** Returns the reason of each pause in sending, by its scope. The scope `*` means all mails. */
 export async function pauses(): Promise<Record<string, string>> {
   const { items } = await operator('/v1/pauses');
   return Object.fromEntries(items.map(({ scope, reason }: { scope: string; reason: string }) => [scope, reason]));
@@ -95,7 +99,10 @@ export async function assertKept({ status, lastError }: Story, reason: string) {
   assert.deepEqual([lastError, await pauses()], [reason, { '*': reason }]);
 }
 
-/** Asserts that the mail is `unknown`, and is not retried while a new mail is sent. Returns the new recipient. */
+/**
+ * Asserts that the mail is `unknown` (the provider may have accepted it), and is not retried while a new mail is sent.
+ * Returns the new mail's recipient.
+ */
 export async function assertNotRepeated({ id, status }: Story): Promise<string> {
   assert.equal(status, 'unknown');
   await resume();
@@ -106,6 +113,7 @@ export async function assertNotRepeated({ id, status }: Story): Promise<string> 
   return later.to;
 }
 
+/** Returns the reasons, such as "bounced", for which an address is blocked. */
 export async function suppressions(address: string): Promise<string[]> {
   const { entries } = await operator('/v1/suppressions/look-up', { address });
   return entries.map(({ reason }: { reason: string }) => reason);

@@ -15,6 +15,7 @@ import { stages } from '../../scripts/lib/stages.mjs';
 function listed(document, section, column) {
   const [, below] = readFileSync(join(root, 'docs', document), 'utf8').split(`${section}\n`);
   const [rows] = below.slice(below.indexOf(`| ${column} |`)).split('\n\n');
+  // Skip the table's header and separator rows.
   const cells = rows.trim().split('\n').slice(2);
   return cells.flatMap((row) => row.split('|')[1].match(/[\w-]+/g)).sort();
 }
@@ -29,6 +30,7 @@ test('every fault of the database is described', () => {
 });
 
 test('every setting of the local stack is described', () => {
+  // This variable is read outside `readSettings`.
   const read = new Set(['SEALPOST_HOME']);
   // The proxy records which environment variables `readSettings` reads.
   readSettings(new Proxy({}, { get: (_, name) => void read.add(name) }));

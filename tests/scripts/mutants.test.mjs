@@ -27,10 +27,11 @@ test('the copied code refers only to modules and files that the generated crates
     const modules = [...named(/\bcrate::(\w+)::/g), ...named(/\b(sealpost_testkit)::/g)];
     if (path.startsWith('decisions')) modules.push(...named(/\bsuper::(?!super)([a-z_]+)::/g));
     const files = named(/include_(?:str|bytes)!\("(.*?)"/g).filter((file) => !existsSync(join(cwd, path, '..', file)));
-    // The root of `decisions` also has the modules of `mail`.
+    // The crate `decisions` also exposes the submodules of src/mail at its root.
     const ofMail = path.startsWith('decisions')
       ? globSync('*', { cwd: join(cwd, 'src/mail') }).map((name) => name.replace('.rs', ''))
       : [];
+    // `PURE` and `DECISIONS` list the modules that are copied.
     return [...modules.filter((name) => ![...PURE, ...DECISIONS, ...ofMail].includes(name)), ...files].map(
       (name) => `${path}: ${name}`,
     );
@@ -40,6 +41,7 @@ test('the copied code refers only to modules and files that the generated crates
 
 test('an allowlist entry excuses one survivor on any line, and an unused entry is reported', () => {
   const survivors = ['a.rs:1:2: replace < with <= in f', 'a.rs:7:2: replace < with <= in f'];
+  // An entry is a mutant without its position, and why it is harmless. `faultsOf` lists what fails the run.
   const excused = [['a.rs: replace < with <= in f', 'Both give the same.']];
   assert.deepEqual(faultsOf(survivors, excused), [`no unit test notices ${survivors[1]}`]);
   assert.deepEqual(faultsOf([], excused), [`listed, but no survivor: ${excused[0][0]}`]);

@@ -14,6 +14,7 @@ import { clearStaleRecord, isUp, readRecord, recordStack } from '../../npm/lib/r
 import { shellWord, withVariables } from '../../npm/lib/shell.mjs';
 
 const WAIT_MS_MAX = 60_000;
+/** A script that does nothing for longer than any test waits. */
 const IDLE = `setTimeout(() => {}, ${2 * WAIT_MS_MAX})`;
 
 const home = mkdtempSync(join(tmpdir(), 'sealpost-processes-'));
@@ -48,15 +49,18 @@ test('killing the supervisor also ends its grandchild processes', { timeout: WAI
   const [socket] = await once(server, 'connection');
   context.after(() => socket.destroy());
   supervisor.kill('SIGKILL');
+  // `false` is the event's `hadError`.
   assert.deepEqual(await once(socket, 'close'), [false]);
 });
 
 test('a running stack blocks a second one, and a stale record is removed without killing the processes it lists', async (context) => {
+  // This process has the stack's folder in its command line, so it could be mistaken for one of the stack's own.
   const [server, unrelated] = [await listen(context), new Part(partOptions(`${IDLE} // ${home}`))];
   context.after(() => unrelated.stop());
   recordStack(home, { providerUrl: `http://127.0.0.1:${server.address().port}` }, {}, [unrelated]);
   await assert.rejects(clearStaleRecord(home), /already running/);
 
+  // ESRCH makes the recorded supervisor appear to have exited, while its port is still open.
   const kill = context.mock.method(process, 'kill', () => assert.fail(Object.assign(new Error(), { code: 'ESRCH' })));
   assert.equal(await isUp(home), false, 'another program has the port');
   kill.mock.restore();
@@ -80,6 +84,7 @@ test("stop treats macOS's EPERM as an ended process group, and sends that group 
 });
 
 test('a failed start shows its first error, whatever follows it', async () => {
+  // Formats an error as wrangler does, with colour codes.
   const marked = (text) => `\x1b[31m✘ \x1b[41;31m[\x1b[41;97mERROR\x1b[41;31m]\x1b[0m \x1b[1m${text}\x1b[0m\r\n\r\n`;
   const rest = `${marked('The runtime failed to start.')}${'trace\n'.repeat(1000)}A newer Wrangler may fix this error.`;
   for (const [output, cause] of [
@@ -88,6 +93,7 @@ test('a failed start shows its first error, whatever follows it', async () => {
   ]) {
     const part = new Part(partOptions(`console.error(${JSON.stringify(output)}); process.exitCode = 1`));
     await once(part.child, 'close');
+    // `obituary` returns the message that tells the user why the process ended.
     assert.match(part.obituary(), cause);
   }
 });
@@ -95,11 +101,13 @@ test('a failed start shows its first error, whatever follows it', async () => {
 test('overwriting a watched configuration pads it with newlines, so the file never shrinks', () => {
   const path = join(home, 'wrangler.toml');
   for (const text of ['a', 'longer', 'ü']) overwrite(path, text);
+  // "ü" has two bytes, so four newlines restore the six bytes of "longer".
   assert.equal(readFileSync(path, 'utf8'), 'ü\n\n\n\n');
 });
 
 test('a printed command sets its variables in POSIX or PowerShell syntax', () => {
   const variables = { A: '…', B: "it's $x" };
+  // The last argument selects PowerShell.
   assert.equal(withVariables(variables, 'run', false), "A=… B='it'\\''s $x' run");
   assert.equal(withVariables(variables, 'run', true), "$env:A='…'; $env:B='it''s $x'; run; $env:A=$null; $env:B=$null");
   assert.deepEqual([shellWord('a.csv', true), shellWord("it's $x", true)], ['a.csv', "'it''s $x'"]);

@@ -18,6 +18,7 @@ function read(content, name = 'list.csv', reason = undefined) {
 }
 
 const [A, B, C, D] = [...'abcd'].map((letter) => `${letter}@x.example`);
+/** A's row spans lines 2 and 3. B was refused temporarily (4.2.2) and C by policy (5.7.1), so neither is imported. */
 const SENDGRID = `status,reason,email,created\n550,"Refused,\nask <${D}>",${A},1\n4.2.2,later,${B},1\n5.7.1,listed,${C},1`;
 const ses = (EmailAddress, Reason, NextToken) =>
   JSON.stringify({ SuppressedDestinationSummaries: [{ EmailAddress, Reason }], NextToken }, null, 2);
@@ -29,6 +30,7 @@ const READ = [
     `id,email,origin,source_id,created_at\n1,${A},bounce,,\n2,${B},complaint,,\n3,${C},manual,,`,
     'a:bounced b:complained c:manual',
   ],
+  // The missing next page is reported as a skipped item 2.
   [
     'one page of several',
     JSON.stringify({ has_more: true, data: [{ email: A, origin: 'bounce', source_id: null }] }),
@@ -87,6 +89,7 @@ const READ = [
     `- spam.${A}\n2. b@bounce.example`,
     'spam.a:manual b@bounce.example:manual',
   ],
+  // Line 3 reactivates A, which also cancels line 1.
   ['a reactivation', `${A},bounce\n${B},bounce\n${A},reactivated`, 'b:bounced 3 1'],
   ['senders only', `from,subject\n${A},Hello`, '2', 'bounces.csv'],
   ['a sender without a header', `${D},${A},bounce\n${B},550 5.1.1 <${C}>`, 'b:bounced 1'],
@@ -144,6 +147,7 @@ test('with any delimiter, quoting and encoding, valid rows are read and broken o
     for (let person = 0; person < 8; person += 1) {
       const reason = pick('bounced', 'complained');
       const start = row(`p${person}@x.example`, '', reason) + delimiter;
+      // Two rows in five are broken, by an unclosed quotation mark or an invalid address.
       const fault = pick('', '', '', `${start}"open`, row('nobody', '', reason, D));
       if (fault) broken.push(lines.length + 1);
       else good.push(`p${person}:${reason}`);

@@ -20,6 +20,7 @@ test('a build from different sources is never reused', () => {
 });
 
 test('no dependency of the tools changes how the Worker reads and writes JSON', async () => {
+  // Cargo merges the features of packages that are built together. `{f}` prints those that serde_json ends up with.
   const { stdout } = await mustRun('cargo tree', 'cargo', [
     'tree',
     '--locked',

@@ -85,6 +85,7 @@ export async function prepare(language: Language): Promise<void> {
   const stamp = join(cwd, 'installed');
   const missing = existsSync(stamp) ? [] : install;
   for (const [tool] of [...missing, build ?? start].map(words)) {
+    // A tool with a path is created by an earlier command, so it need not exist yet.
     if (!tool.includes('/') && !which(tool)) throw new Unavailable(`${tool} is not installed`);
   }
   mkdirSync(cwd, { recursive: true });

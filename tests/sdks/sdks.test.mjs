@@ -118,6 +118,7 @@ const EVENTS = {
   suppressed: { suppressed: { type: 'OnAccountSuppressionList', message: 'On the list.' } },
 };
 
+/** The webhook requests that the app has received. */
 const posted = [];
 let app;
 let stack;
@@ -129,6 +130,7 @@ before(async () => {
     response.end();
   });
   stack = await startStack({ vars: { ...STEADY, RESEND_IDS: 'uuid' }, webhookUrl: `${app.url}/` });
+  // Connect the provider model's events to Sealpost.
   await stack.webhooks();
 });
 
@@ -177,6 +179,7 @@ async function arrived(mailId) {
 /** Triggers a provider event for a mail, and returns the webhook request that the app then receives. */
 async function triggerEvent(id, type) {
   const mail = await accepted(id);
+  // Sealpost emits `email.sent` by itself.
   if (type !== 'sent') await stack.deliver(mail.id, `email.${type}`, EVENTS[type]);
   return until(() => posted.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id), {
     what: `the app hears ${type}`,
@@ -224,6 +227,7 @@ async function makesCalls(context, { direct, through }) {
     const refusal = (sdk) =>
       sdk('send', { mail: { ...PLAIN, to: ['nobody'] } }).then(assert.fail, ({ message }) => message);
     const [ours, theirs] = [await refusal(through), await refusal(direct)];
+    // An error has the form "kind: message". Sealpost's message must name the field `to`.
     assert.match(ours, /: `to/);
     assert.equal(ours.split(': ')[0], theirs.split(': ')[0]);
   });
@@ -247,6 +251,7 @@ async function parsesEvents(context, { through }) {
   }
 }
 
+/** Checks that the webhook view of Django's Anymail converts Sealpost's events into its own tracking events. */
 async function tracksMails(context, { through }) {
   const send = (to) =>
     through('send', { mail: { ...PLAIN, to, tags: [{ name: 'user', value: 'Jörg 7' }], labels: ['tag 1', 'tag 2'] } });

@@ -62,16 +62,21 @@ export const APP_SETTINGS = {
   FORM_ORIGINS: PAGE_ORIGIN,
 };
 
+/** Returns a caller with this token and idempotency key, and `more` headers. */
 export const keyed = (token: string, key: string, more = {}): Caller => ({
   token,
   headers: { 'idempotency-key': key, ...more },
 });
 
+/** Builds a stage's mail in Resend's format, for `/emails`. */
 export function email({ address }: Steps, stage: string, more: Json = {}): Json {
   return { from: 'mail@example.org', to: address(stage), subject: `The mail "${stage}"`, text: 'Good news.', ...more };
 }
 
-/** Sends the requests of the app `club`. It is called before the app gets `mails=own`, and again afterwards. */
+/**
+ * Sends the requests of the app `club`. It is called before and after the app gets the rule `mails=own`, which
+ * restricts it to its own mails.
+ */
 export async function clubAsks(steps: Steps): Promise<void> {
   await steps.ask(['club_intent'], '/v1/intents', { intents: [steps.notice('club_intent')] }, { token: 'club' });
   await steps.ask(['club_email'], '/emails', email(steps, 'club_email'), keyed('club', 'order-1'));
@@ -81,6 +86,7 @@ export async function clubAsks(steps: Steps): Promise<void> {
 /** Submits mails as one app through each endpoint. All apps use the same keys for `/emails`, where keys are per app. */
 async function callEveryEndpoint(steps: Steps, token: string): Promise<void> {
   const { address, ask, notice, reach, time } = steps;
+  // Prefixes a stage's name with the app's, as in "shop_email".
   const of = (name: string) => `${token}_${name}`;
   const person = (name: string) => ({ id: `form-${token}-${name}`, name: 'Ada', email: address(of(name)) });
   const renewal = (name: string, hours: number) => ({
@@ -106,6 +112,7 @@ async function callEveryEndpoint(steps: Steps, token: string): Promise<void> {
   await ask([of('intent')], '/v1/intents', { intents: [notice(of('intent'))] }, { token });
   await ask([of('email')], '/emails', email(steps, of('email')), keyed(token, 'order-1'));
   await ask(batch, '/emails/batch', emails, keyed(token, 'batch-1'));
+  // The endpoints under `/v1/flows/` turn a form or a business event into mails.
   await ask(
     [of('pledge')],
     '/v1/flows/pledges',
@@ -114,6 +121,7 @@ async function callEveryEndpoint(steps: Steps, token: string): Promise<void> {
   );
   await ask([of('demo'), of('demo_held')], '/v1/flows/demo-requests', person('demo'), { token });
   await ask([of('invited')], '/v1/flows/invitations', invitation, { token });
+  // A renewal notice is sent 72 to 24 hours before the charge, so the first is due and the second waits.
   await ask([of('renewal')], '/v1/flows/renewal-notices', { notices: [renewal('renewal', 60)] }, { token });
   await ask(
     [of('renewal_waiting')],
@@ -126,7 +134,7 @@ async function callEveryEndpoint(steps: Steps, token: string): Promise<void> {
   await reach(of('renewal'), 'sent', { ticks: true });
 }
 
-/** Builds a mail to five recipients, of whom the second in `to` and the first in `bcc` are suppressed. */
+/** Builds a mail to five recipients. Earlier stages have blocked (suppressed) `sent_bounced` and `until_next_month`. */
 function toSeveral({ address, notice }: Steps, stage: string): Json {
   return notice(stage, {
     to: [address(stage), address('sent_bounced')],
@@ -149,6 +157,7 @@ export async function appsSend(steps: Steps): Promise<void> {
     currency: 'EUR',
     beneficiary: 'The library',
   };
+  // Submit the same form twice: from a web page, and then as an app.
   await send('/v1/flows/pledges', pledge, undefined, { origin: PAGE_ORIGIN });
   await ask(['page_pledge'], '/v1/flows/pledges', pledge, { token: 'shop' });
 
@@ -181,6 +190,7 @@ export async function appsSend(steps: Steps): Promise<void> {
   mails.email_without_key = { id: (await send('/emails', email(steps, 'email_without_key'), 'shop')).id };
 
   await ask(['several'], '/v1/intents', { intents: [toSeveral(steps, 'several')] });
+  // An operator sends a mail again. `orderId` is that operation's idempotency key.
   const copy = async (stage: string, more: Json) => ({
     id: (await order(`/v1/intents/${mails[stage]?.id}/send-again`, more)).id,
   });

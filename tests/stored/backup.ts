@@ -1,12 +1,14 @@
 // Part of the script (stages.mjs) that records a release's data for compatibility tests. This file adds the data that
 // only the recorded backup contains: a paused provider, and frozen requests for SMTP and SES. A frozen request is
-// stored so that a retry sends the same bytes. Retrying them needs real servers, so tests/object/released.test.mjs
-// tests that.
+// stored so that a retry sends the same bytes; tests/object/released.test.mjs checks that it does.
+//
+// A stage is one named mail. `ask` submits mails under such names, `reach` waits until one has a status, and `restart`
+// restarts the Worker with other settings.
 import { startSmtp } from '../../npm/local/mime/smtp.ts';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import type { Steps } from './apps.ts';
 
-/** Overrides of the recording's settings, which route one family to SMTP and one to SES. */
+/** Overrides of the recording's settings. Mails of the kind `notice` use SMTP, and those of `report_test` use SES. */
 export const BACKUP_SETTINGS = {
   PROVIDER: 'resend, report:cloudflare, notice:smtp, report_test:ses',
   FALLBACK_PROVIDER: 'cloudflare',
@@ -22,6 +24,7 @@ export async function startMimeServers(isUp: boolean) {
       ? { status: 200, isTaken: true, id }
       : { status: 401, isTaken: false, message: '5.7.0 Authentication required' };
   };
+  // Listen on any free port, and inject no connection faults.
   const smtp = await startSmtp(0, onMail, async () => undefined);
   const ses = await serve('127.0.0.1:0', async (request, response) => {
     const MessageId = `ses-${offered.ses.push((await bodyOf(request)).toString())}`;
@@ -63,6 +66,7 @@ export async function providersFail(steps: Steps) {
     await ask(['smtp', 'ses'], '/v1/intents', { intents });
     for (const stage of ['smtp', 'ses']) await reach(stage, 'retry');
 
+    // With the fallback on again, Resend rejects the API key. That pauses Resend, and the fallback sends the mail.
     await restart({ ...BACKUP_SETTINGS, ...vars });
     await addFaults([{ kind: 'invalid_key', match: { to: 'moved' } }]);
     await email('moved');

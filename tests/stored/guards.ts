@@ -3,13 +3,16 @@
 //
 // This file covers the features of schema versions 16 to 21: sending limits, consecutive refusals and a paused
 // provider. It also builds chains of mails that an operator sent again: a resend repeats a mail whose outcome is
-// unknown, and a copy repeats a finished mail or a dead letter.
+// unknown, and a copy repeats a finished mail or a dead letter (a mail whose retries are used up).
+//
+// `ask` submits mails under stage names, `reach` waits until one has a status, `order` makes an operator's request, and
+// `tickAfter` advances the clock and runs the scheduled job.
 import { serve } from '../../npm/local/serve.ts';
 import { email, keyed, type Steps } from './apps.ts';
 
 const HOUR_MS = 3_600_000;
 
-/** The `max_per_recipient` of the recording's families. */
+/** The `max_per_recipient` by family (kind of mail): two mails a day. */
 export const LIMITS = { report_test: { mails: 2, window_s: 86_400 } };
 
 /**
@@ -46,6 +49,7 @@ export async function chainsGrow(steps: Steps): Promise<void> {
     await addFaults([{ kind: status === 'unknown' ? 'accept_then_drop' : 'refuse', match: { to: 'chain' } }]);
     await send();
     await reach(stage, status, { ticks: true });
+    // The lost response has also paused the family `report`. End that pause for the next mail.
     if (status === 'unknown') await order('/v1/pauses/report/lift');
   };
   for (const stage of ['chain', 'chain_to_failed', 'chain_to_waiting']) {
@@ -75,6 +79,7 @@ export async function chainsWait(steps: Steps): Promise<void> {
 export async function limitsAreReached(steps: Steps): Promise<void> {
   const { address, ask, notice, reach, time } = steps;
   const to = address('counted');
+  // The first two mails use up the limits of `to` and of the archive. The last two go to new recipients, without `bcc`.
   for (const [stage, status, more] of [
     ['counted_one', 'sent', { to }],
     ['counted_other', 'sent', { to }],
@@ -87,6 +92,7 @@ export async function limitsAreReached(steps: Steps): Promise<void> {
     });
     await reach(stage, status);
   }
+  // The app may send two mails a day, so its later ones wait.
   for (const [stage, status] of Object.entries({ capped_one: 'sent', capped_other: 'sent', capped_email: 'retry' })) {
     await ask([stage], '/emails', email(steps, stage), keyed('capped', stage));
     await reach(stage, status);

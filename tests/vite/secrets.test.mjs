@@ -38,11 +38,13 @@ const configWith = (more) => ({
 const names = readdirSync(join(root, 'migrations')).filter((name) => /^\d/.test(name));
 const scripts = [...names, 'schema.sql'].map((name) => readFileSync(join(root, 'migrations', name), 'utf8'));
 const backup = new BackupFile(app.path('monday'));
+// The migrations do not create `schema_migrations`, so take that table from the last script, schema.sql.
 backup.begin([/CREATE TABLE schema_migrations.*?;/s.exec(scripts.pop())[0], ...scripts]);
 backup.finish({ id: SECRET }, '{}');
 backup.close();
 app.write('monday.gz', gzipSync(readFileSync(app.path('monday'))));
 app.write('monday-wal', SECRET);
+// An SQLite file of the app's own, which must still be served.
 new BackupFile(app.path('public/own.db')).run('CREATE TABLE cities (name)');
 symlinkSync(app.path(SECRETS_FILE), app.path('link.json'));
 symlinkSync(app.path('mail/.sealpost'), app.path('linked'));
@@ -78,10 +80,12 @@ async function serve(context, { base, fs, ...more }) {
 /** Generates URLs that spell the paths of `FILES` in many ways. The seed is fixed, so each run gets the same URLs. */
 function spellings(count) {
   let seed = 1;
+  // A Lehmer random number generator. Repeating a choice makes it more likely.
   const pick = (...choices) => {
     seed = (seed * 48_271) % 2_147_483_647;
     return choices[seed % choices.length];
   };
+  // `/@fs` and `/@id` are Vite's prefixes for absolute paths and module ids.
   const starts = [
     '',
     '',
@@ -131,6 +135,7 @@ test("the app's files are still served, Vite's deny list still applies, and secr
     assert.equal((await ask(url)).status, 200, url);
   for (const file of [...FILES, '.env', 'MAIL/.SEALPOST/deployed.json'])
     assert.equal((await ask(`/${file}`)).status, 403, file);
+  // Malformed paths must not be mistaken for secrets.
   for (const url of ['/%', '/%00', '/open.json/x', `/${'x'.repeat(5_000)}`])
     assert.notEqual((await ask(url)).status, 403, url);
   // `fetchModule` is reachable through Vite's WebSocket, which bypasses the HTTP middleware.
@@ -169,6 +174,7 @@ test('a build fails if its output would contain a secret or a backup', async (co
 });
 
 test('another Vite app causes a warning only if it shares the workspace and lacks the plugin', () => {
+  // Vite serves files from its whole workspace, so a neighbouring app could expose this app's secrets.
   const warnings = () => servedWarnings(app.path('mail'), app.path('mail/.sealpost'));
   for (const name of ['vite.config.ts', 'wrangler.jsonc']) app.write(`../apps/web/${name}`, '');
   assert.deepEqual(warnings(), []);

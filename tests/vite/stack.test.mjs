@@ -17,6 +17,7 @@ import { newApp } from './app.mjs';
 const WAIT_MS_MAX = 120_000;
 const POLL_MS = 50;
 
+/** Returns the wrangler.json of a Worker that has a service binding to the Worker `other`. */
 const worker = (name, other, more) =>
   JSON.stringify({
     name,
@@ -63,6 +64,7 @@ const parts = [];
 after(() => Promise.all(parts.map((part) => part.stop())));
 let vite;
 
+/** Starts a Node program in the app's folder. The result's `tail` is its recent output, which tests may clear. */
 function start(name, words, more = {}) {
   const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
   parts.push(
@@ -83,6 +85,7 @@ async function until(condition, part = vite) {
 const waitForOutput = (text, part = vite) =>
   until(() => part.tail.includes(text) || (part.how && assert.fail(part.tail)), part);
 const page = async (path) => (await fetch(`http://127.0.0.1:${port}/${path}`)).text();
+/** Reads the URLs, tokens and process ids of the running stack. */
 const stackRecord = () => JSON.parse(app.read('mail/.sealpost/dev.json'));
 
 /** Sends a mail that bounces and waits for the app's event handler, which exercises both service bindings. */
@@ -112,11 +115,13 @@ test('a broken families.toml leaves the app running, and after the fix a request
   await sendAndAwaitBounce('first');
   assert.match(vite.tail, /Inbox +http.*Dashboard +http.*sealpost ready/s);
   assert.doesNotMatch(vite.tail, /does not run here/);
+  // The app's local explorer must not list Sealpost's database.
   assert.doesNotMatch(await page('cdn-cgi/local/explorer/api/local/workers'), /SealpostDatabase/);
 });
 
 test('Vite reports a code over the recipient limit, and the inbox resets the count in the Durable Object', async () => {
   await reachAndResetLimit(stackRecord(), () => vite.tail, { ticks: true });
+  // The inbox resets the count through this local endpoint, which must not accept an app's token.
   const asApp = await fetch(`${stackRecord().workerUrl}/_/object`, {
     method: 'POST',
     headers: { authorization: `Bearer ${stackRecord().producerToken}` },
@@ -157,6 +162,7 @@ test("both bindings and the stack's processes survive a changed setting and a re
 test("Ctrl-C leaves no process and no entry in wrangler's registry", async () => {
   const { supervisor, ...others } = stackRecord().pids;
   await vite.kill('SIGINT');
+  // `groupLives` tests whether a process group still exists. The supervisor, which stops the others, may exit later.
   assert.deepEqual(Object.values(others).filter(groupLives), []);
   assert.ok(!readdirSync(registryOf(app.outer)).some((name) => name.startsWith('shop')));
   await until(() => !groupLives(supervisor));
@@ -175,6 +181,7 @@ test('`sealpost dev` warns of a missing plugin, and `vite preview` reuses its st
   vite = startVite('preview');
   await waitForOutput('Sealpost runs already');
   await sendAndAwaitBounce('third');
+  // Before Vite starts its own stack, bind a second app that is not running, which must cause only a warning.
   app.edit('mail/wrangler.toml', 'BINDING_APPS = "shop"', 'BINDING_APPS = "shop, blog"');
   app.edit('mail/wrangler.toml', /^APP_WEBHOOK_URL.*/m, '');
   app.edit('mail/wrangler.toml', '[[services]]', '$&\nbinding = "APP_EVENTS_BLOG"\nservice = "blog"\n$&');

@@ -36,6 +36,7 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
   };
   const sealpost = app.path('node_modules/.bin/sealpost');
   const command = (...words) => mustRun('sealpost', pinnedNode, [sealpost, ...words], { cwd: app.folder, env });
+  // A `Part` is a child process. `tail` is its recent output, and `ready` polls a condition.
   const waitForOutput = (part, text) => part.ready(() => part.tail.includes(text), WAIT_MS_MAX);
   const start = (name, ...words) => {
     const args = ['-c', 'cd "$0" && exec "$@"', app.folder, pinnedNode, ...words];
@@ -56,7 +57,10 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
 });
 
 test("a second stack warns that its Worker's name is in use, and takes it over once the first has ended", () => {
+  // Each stack has a private registry. `join` copies its entry into the machine's registry, and `part` removes the
+  // copy.
   const [first, second] = [new Registries(app.path('../machine')), new Registries(app.path('../machine'))];
+  /** Registers a stack's Worker as "mail". Returns the stack that then owns this name, followed by any warnings. */
   const link = (registries, stack) => {
     app.write(`../${stack}/mail`, JSON.stringify({ address: stack }));
     const warnings = registries.join(app.path(`../${stack}`), { name: 'mail' });

@@ -36,6 +36,7 @@ export class Reader {
   /** The app's folder. */
   readonly app: string;
   readonly env: Record<string, string>;
+  /** The running commands. A `Part` is a child process whose output goes to a log file. */
   readonly #running: Part[] = [];
 
   constructor(app: string, env: Record<string, string>) {
@@ -58,6 +59,7 @@ export class Reader {
    */
   write({ kind, text, file = '' }: Step): void {
     mkdirSync(dirname(join(this.app, file)), { recursive: true });
+    // The pattern matches the `[header]` line, with its bracket escaped, and all lines up to the next empty one.
     if (kind === 'toml') this.edit(file, new RegExp(`\\${text.split('\n')[0]}\n(.+\n)+`), text);
     else if (kind === 'jsonc') this.edit(file, '{', `{\n${text}`);
     else writeFileSync(join(this.app, file), text);

@@ -21,5 +21,6 @@ export type {
   Resubscribed,
 } from 'sealpost-client';
 
+// `Used<T>` rewrites a type so that added fields and string values are compatible, and removed ones are not.
 declare const today: Used<typeof Today>;
 export const released: Used<typeof Released> = today;

@@ -8,5 +8,6 @@ import type { Used } from './compare.js';
 
 export type { Options } from 'sealpost/vite';
 
+// `Used<T>` rewrites a type so that added fields and string values are compatible, and removed ones are not.
 declare const today: Used<typeof Today & typeof TodaysPlugin>;
 export const released: Used<typeof Released & typeof ReleasedPlugin> = today;

@@ -16,9 +16,10 @@ export interface Command {
   input: string;
 }
 
+/** A piece of a command's output, or its exit code, which is always its last message. */
 export type Message = { stream: 'stdout' | 'stderr'; text: string } | { code: number };
 
-/** Optimising code and collecting garbage would take a fifth of a runner's time. */
+/** These flags reduce code optimisation and garbage collection, which would take a fifth of a runner's time. */
 const V8_FLAGS = ['--no-opt', '--liftoff-only', '--min-semi-space-size=16'];
 
 /** Starts a runner, which reads `Command`s and writes `Message`s as lines of JSON, and exits with this process. */
@@ -35,6 +36,7 @@ function startRunner() {
 /** The idle runners, by the path of the program that they have loaded. */
 const idle: Record<string, ReturnType<typeof startRunner>[]> = {};
 
+// Each connection carries one command. Forward the runner's messages up to the exit code, then reuse the runner.
 const server = createServer(async (socket) => {
   const [command] = await once(createInterface(socket), 'line');
   const { program }: Command = JSON.parse(command);

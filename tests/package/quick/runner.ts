@@ -11,10 +11,12 @@ import { pathToFileURL } from 'node:url';
 import zlib from 'node:zlib';
 import type { Command, Message } from './pool.ts';
 
+// hosts.cjs redirects public hosts to mocks, and forward.cjs sends nested wrangler commands to the pool.
 for (const file of ['./hosts.cjs', './forward.cjs']) createRequire(import.meta.url)(file);
 
 const write = process.stdout.write.bind(process.stdout);
 const send = (message: Message) => write(`${JSON.stringify(message)}\n`);
+// Keep the real environment object, because a command may replace `process.env`.
 const variables = process.env;
 // Commands never remove their listeners, so turn off Node's leak warning.
 process.setMaxListeners(0);
@@ -22,6 +24,7 @@ process.setMaxListeners(0);
 for (const stream of ['stdout', 'stderr'] as const) {
   process[stream].setMaxListeners(0).write = (text: string | Uint8Array, ...more: unknown[]) => {
     send({ stream, text: Buffer.from(text).toString() });
+    // Call the write's completion callback, if it has one.
     more.find((each) => typeof each === 'function')?.();
     return true;
   };
@@ -38,6 +41,7 @@ async function sealpost({ program }: Command): Promise<number> {
       return /\/node_modules\/sealpost\/.*\.mjs$/.test(found.url) ? { ...found, url: found.url + search } : found;
     },
   });
+  // Replace `process.exit`, so that it ends only the command.
   const ended = new Promise<number>((resolve) =>
     Object.assign(process, { exit: (code = process.exitCode) => resolve(Number(code ?? 0)) }),
   );
@@ -93,6 +97,7 @@ commands.on('line', async (line) => {
   });
   Object.defineProperty(process, 'stdin', { value: Readable.from([input], { objectMode: false }) });
   const code = await { sealpost, wrangler }[name](command);
+  // Close kept-alive connections, which the next command must not reuse.
   globalAgent.destroy();
   send({ code });
 });

@@ -96,6 +96,7 @@ const lastEvent = async (sdk, id) => (await ok(sdk('emails.get', id))).last_even
 
 export const CALLS = {
   async 'a mail over max_per_recipient is accepted with the cause recipient_limit'({ through }) {
+    // This tag selects the family (kind of mail) `account`, which has a limit per recipient.
     const tags = [{ name: 'sealpost_family', value: 'account' }];
     // Scheduled mails count towards the limit of ten without being sent during the test.
     const mail = { ...PLAIN, to: `${randomUUID()}@example.org`, tags, scheduledAt: 'in 2 days' };
@@ -118,6 +119,7 @@ export const CALLS = {
       await until(async () => (await lastEvent(through, ours)) === 'sent', { what: 'the mail is sent' });
     }
     const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
+    // `got` is the last mail. Its third attachment is only a URL, and so has no hash.
     assert.deepEqual(
       got.attachments.map((file) => file.sha256),
       [sha256(LOGO), sha256(PDF), null],
@@ -134,6 +136,7 @@ export const CALLS = {
     const idempotencyKey = randomUUID();
     const theirs = (await ok(direct('batch.send', mails))).data;
     const ours = (await ok(through('batch.send', mails, { idempotencyKey }))).data;
+    // Repeating the batch must return the same ids.
     assert.deepEqual((await ok(through('batch.send', mails, { idempotencyKey }))).data, ours);
     await assertSame(project, theirs[99].id, ours[99].id);
     const accepted = await project.provider.accepted();
@@ -151,6 +154,7 @@ export const CALLS = {
     const subject = randomUUID();
     const mails = ['ada@example.org', 'nobody', 'grace@example.net'].map((to) => ({ ...PLAIN, subject, to }));
     assert.deepEqual(await refusal(through('batch.send', mails)), await refusal(direct('batch.send', mails)));
+    // The refused batch must not have stored its valid mails.
     assert.notEqual((await ok(through('emails.list', { limit: 1 }))).data[0].subject, subject);
     const [theirs, ours] = await Promise.all(
       [direct, through].map((sdk) => ok(sdk('batch.send', mails, { batchValidation: 'permissive' }))),
@@ -166,6 +170,7 @@ export const CALLS = {
       // Scheduled, so that Sealpost adds nothing to the model's list meanwhile.
       const mail = { ...PLAIN, scheduledAt: 'in 3 days' };
       const ids = [];
+      // Send twice with the same key, then twice without a key.
       for (const more of [[options], [options], [], []]) ids.push((await ok(sdk('emails.send', mail, ...more))).id);
       const [first, again, second, third] = ids;
       assert.equal(again, first);
@@ -208,6 +213,7 @@ export const CALLS = {
       422,
       'validation_error',
     ]);
+    // A time in the past sends the mail at once.
     await ok(through('emails.update', { ...moved, scheduledAt: inDays(-1) }));
 
     const variables = { name: 'Ada', company: 'Acme', startUrl: 'https://acme.test/start' };

@@ -28,17 +28,22 @@ async function signIn(url: string, token: string) {
     });
     cookies.push(...response.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
     const [text, next] = [await response.text(), response.headers.get('location')];
+    // Follow a redirect, and include its URL in the result, because a secret could leak there too.
     if (next) return next + (await page(next.replace(/^\/dashboard/, ''), undefined, mayRefuse));
     const isRefusal = [403, 404, 409, 410, 422].includes(response.status) && !text.includes('There is no such page');
     assert.ok(response.status === 200 || (mayRefuse && isRefusal), `/dashboard${path}: ${response.status}`);
     return text;
   }
   await page('/sign-in', { token });
+  // `formWord` is the CSRF token, which is read from the start page.
   await page('/show', { formWord: /name="formWord" value="([^"]*)"/.exec(await page(''))?.[1] ?? '' });
   return page;
 }
 
-/** Returns each response body under the key "request|tool|page OPERATION MAIL_ID". Changes are only dry runs. */
+/**
+ * Returns each response body under the key "request|tool|page OPERATION MAIL_ID". Changes are only dry runs. `address`
+ * is the mails' recipient, and `hash` identifies an unreadable provider event that Sealpost has stored.
+ */
 export async function seenBy(
   url: string,
   token: string,
@@ -77,7 +82,9 @@ export async function seenBy(
       const inPath = valuesWhere((one) => path.includes(`{${one}}`));
       const body =
         requestBody && valuesWhere((one) => one in (requestBody.content['application/json']?.schema.properties ?? {}));
+      // A path parameter without a sample value gets "account", the name of the kind of mail under test.
       const filled = path.replace(/\{(\w+)\}/, (_, one) => String(inPath[one] ?? 'account'));
+      // Call an operation only once if its path does not depend on the mail.
       if (requested.has(name + filled)) continue;
       requested.add(name + filled);
       const { dryRun: _, ...given } = { ...inPath, ...body };

@@ -26,6 +26,7 @@ export async function startProject() {
     join(cwd, 'families.toml'),
     readFileSync(join(folder, 'node_modules', 'sealpost', 'examples', 'recipes', 'families.toml')),
   );
+  // Create an operator token with the role `support`, to test what that role can see.
   const added = await run(command, ['token', 'add', 'sam', '--role', 'support'], { cwd, env });
   assert.equal(added.code, 0, added.stderr);
   const settings = {
@@ -68,10 +69,11 @@ export async function startProject() {
     home,
     provider,
     providerKey,
+    /** Returns the output of `sealpost dev` so far. */
     said: () => output,
     supportToken: added.stdout.trim(),
 
-    /** Waits for the first mail that the provider has accepted and that `matches`; resolves with it, and its HTML and text. */
+    /** Waits for the first mail at the provider that `matches`, and returns it with its HTML and text. */
     async arrived(matches) {
       const mail = await until(async () => (await provider.accepted()).find(matches), {
         what: `a mail arrives: ${matches}`,

@@ -50,6 +50,7 @@ async function assertSecretsHidden(project, address) {
   const [ids, secrets] = [[], []];
   for (const subject of ['Reset your password', 'Your sign-in link', 'Your code']) {
     const { id, text, tags } = await project.arrived((mail) => mail.to[0] === address && mail.subject === subject);
+    // The second line is a link with a long token, or a six-digit code.
     const [, link] = text.split('\n');
     const [secret] = /[\w-]{20,}|^\d{6}$/.exec(link);
     ids.push(tags.find(({ name }) => name === 'sealpost_id').value);
@@ -65,12 +66,14 @@ async function assertSecretsHidden(project, address) {
   for (const token of [project.supportToken, project.operatorToken]) {
     const seen = await seenBy(project.workerUrl, token, { ids, address, hash });
     for (const [where, response] of seen) assert.doesNotMatch(response, anySecret, where);
+    // Check that the responses do describe these mails, so that the search above was meaningful.
     for (const id of ids) {
       for (const surface of ['request', 'page'])
         assert.match(seen.get(`${surface} message ${id}`), /554 5\.7\.1 Looks like spam/);
       assert.match(seen.get(`tool timeline ${id}`), /bounced/);
       assert.match(seen.get(`request send_again ${id}`), /secret_for_other_recipient/);
     }
+    // Searching for the address finds the mails, and searching for a secret finds none.
     for (const path of ['/v1/mails/search', '/v1/mails/find']) {
       const found = async (q) => (await call(token, path, { q })).items.filter(({ id }) => ids.includes(id)).length;
       assert.deepEqual(
@@ -144,9 +147,11 @@ export const RECIPES = {
           body: JSON.stringify(body),
         }),
       );
+    /** Waits for a mail, and returns its second line, which is the link or code. */
     const inInbox = async (subject) =>
       (await project.arrived((mail) => mail.to[0] === email && mail.subject === subject)).text.split('\n')[1];
     const follow = async (subject) => auth.handler(new Request(await inInbox(subject)));
+    /** Returns the address of the user whom a response has signed in, if any. */
     const signedIn = async ({ headers }) => {
       const cookie = headers.getSetCookie().map((each) => each.split(';')[0]);
       return (await auth.api.getSession({ headers: new Headers({ cookie: cookie.join('; ') }) }))?.user.email;
@@ -162,6 +167,7 @@ export const RECIPES = {
       return calls === 1 ? { data: null, error: { name: 'application_error', statusCode: null } } : response;
     };
     await post('/sign-up/email', { email, name: 'Ada', password: 'first password' });
+    // The recipe has retried once, and the user cannot sign in before confirming the address.
     assert.deepEqual([calls, await signIn('first password')], [2, undefined]);
     await follow('Confirm your address');
     assert.equal(await signIn('first password'), email);
@@ -180,6 +186,7 @@ export const RECIPES = {
     assert.equal(await signedIn(await post('/sign-in/email-otp', { email, otp: await inInbox('Your code') })), email);
 
     const subjects = (await resend.emails.list({ limit: 5 })).data.data.map(({ subject }) => subject);
+    // The subjects of the four authentication mails are masked.
     assert.deepEqual(subjects, [...Array(4).fill('******'), 'News']);
     await assertSecretsHidden(project, email);
 

@@ -20,6 +20,7 @@ const CACHE = process.env.SEALPOST_CACHE ?? join(homedir(), '.cache', 'sealpost'
 
 const run = promisify(execFile);
 
+/** Builds an `sdk` function from a transport, which receives each call as JSON. */
 const sdkOf =
   (send) =>
   (method, ...args) =>
@@ -27,6 +28,7 @@ const sdkOf =
 
 const inNode = (resend) => sdkOf((json) => call(resend, json, Buffer.from));
 
+/** `connect` for the newest Node SDK. */
 export const newest = (baseUrl, key) => inNode(new Resend(key, { baseUrl }));
 
 /** Version 6.6 reads `RESEND_BASE_URL` only while it loads, so each base URL needs its own copy of the module. */
