@@ -9,6 +9,6 @@ export class MailEvents extends WorkerEntrypoint {
   async onEvent(event: MailEvent): Promise<void> {
     // An app with users would also mark the address as bad here, after a permanent bounce without
     // `data.sealpost.recipientUnclear`.
-    await news().broadcast(event.data.email_id);
+    await news().tell(event.data.email_id);
   }
 }
