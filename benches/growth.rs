@@ -45,7 +45,7 @@ async fn main() {
 
 /// Drains each backlog under a rate limit on a simulated clock, and compares the rows read per mail.
 async fn in_a_backlog() {
-    let mut most = Vec::new();
+    let mut peak_rows = Vec::new();
     for waiting in BACKLOGS {
         println!("draining {waiting} mails under a rate limit");
         // `release` sends a backlog of this size. It reports the rows read (`visited`) and the mails (`rows`) for each
@@ -56,10 +56,10 @@ async fn in_a_backlog() {
         let rows: Vec<u64> = tenths.map(|part| part.visited / part.rows as u64).collect();
         let percent = 100.0 * drained.share();
         println!("{percent:.1} % of the rate limit used; rows for a mail in each tenth: {rows:?}");
-        most.push(rows.into_iter().max().expect("tenths"));
+        peak_rows.push(rows.into_iter().max().expect("tenths"));
     }
     // The larger backlog may cost at most 10 % more per mail than the smaller one.
-    assert!(most[1] * 10 <= most[0] * 11, "{most:?}");
+    assert!(peak_rows[1] * 10 <= peak_rows[0] * 11, "{peak_rows:?}");
 }
 
 /// Compares the cost of a mail in databases of each size: for mails sent singly, and for mails sent in batches.
@@ -67,7 +67,7 @@ async fn beside_stored_mails() {
     let mut worlds = Vec::new();
     for stored in STORED {
         println!("storing {stored} mails");
-        worlds.push(filled(stored).await);
+        worlds.push(world_with_old_mails(stored).await);
     }
     for (family, sent) in [("notice", "alone"), ("campaign", "in lists")] {
         let costs = measure(&worlds, family).await;
@@ -84,7 +84,7 @@ async fn beside_stored_mails() {
 
 /// Creates a database with `stored` mails that were sent over a week ago. The first thousand are really sent, and the
 /// rest are copies of their rows.
-async fn filled(stored: usize) -> TestWorld {
+async fn world_with_old_mails(stored: usize) -> TestWorld {
     // No rate limits or quiet hours, and one provider call at a time.
     let mut settings = vec![("PACE_PER_SECOND", "0"), ("PACE_PER_DOMAIN_PER_MINUTE", "0")];
     settings.extend(ONE_BY_ONE);
@@ -99,16 +99,16 @@ async fn filled(stored: usize) -> TestWorld {
         .await;
     let copies = stored / STORED[0] - 1;
     // The events of such old mails have been deleted, so drop the trigger that would create events for the copies.
-    let recorded = world
+    let trigger_sql = world
         .sql("SELECT sql FROM sqlite_schema WHERE name = 'outbox_recorded'", vec![])
         .await;
     world.sql("DROP TRIGGER outbox_recorded", vec![]).await;
     // `copy_rows` appends a suffix to the listed columns, to keep them unique.
-    let differ = "'id', 'idempotency_key', 'provider_message_id', 'recipient_hash'";
-    copy_rows(&world, "outbox", differ, copies).await;
+    let unique_columns = "'id', 'idempotency_key', 'provider_message_id', 'recipient_hash'";
+    copy_rows(&world, "outbox", unique_columns, copies).await;
     copy_rows(&world, "intent_keys", "'key', 'outbox_id'", copies).await;
     // Create the trigger again.
-    world.sql(text(&recorded[0][0]).leak(), vec![]).await;
+    world.sql(text(&trigger_sql[0][0]).leak(), vec![]).await;
     world
 }
 

@@ -8,7 +8,7 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use crate::ports::intl::{Formatter, Intl};
 
 /// The size of the formatter cache. Creating a formatter costs far more than using it, and it holds no mail data.
-const KEPT_MAX: u32 = 200;
+const CACHED_FORMATTERS_MAX: u32 = 200;
 
 /// The languages for which workerd, Cloudflare's runtime, has locale data.
 ///
@@ -30,57 +30,57 @@ impl Intl for RuntimeIntl {
             Formatter::DateTime => ("DateTimeFormat", "format"),
             Formatter::Plural => ("PluralRules", "select"),
         };
-        let made = formatter_of(class, locale, &options.to_string()).ok()?;
-        let method: Function = Reflect::get(&made, &method.into()).ok()?.dyn_into().ok()?;
+        let instance = formatter_of(class, locale, &options.to_string()).ok()?;
+        let method: Function = Reflect::get(&instance, &method.into()).ok()?.dyn_into().ok()?;
         // The value is passed to JavaScript as a string if it is one, and otherwise as a number.
         let value = value.as_str().map_or_else(|| value.as_f64().into(), JsValue::from);
-        method.call1(&made, &value).ok()?.as_string()
+        method.call1(&instance, &value).ok()?.as_string()
     }
 }
 
 /// Returns `new Intl[class](locale, options)`, cached in a `Map` on `globalThis`. `options` is JSON.
 fn formatter_of(class: &str, locale: &str, options: &str) -> Result<JsValue, JsValue> {
     let (global, name) = (js_sys::global(), Symbol::for_("sealpost.formatters"));
-    let kept: Map = Reflect::get(&global, &name)?.dyn_into().unwrap_or_default();
+    let cache: Map = Reflect::get(&global, &name)?.dyn_into().unwrap_or_default();
     let key = JsValue::from(format!("{class} {locale} {options}"));
-    if !kept.has(&key) {
+    if !cache.has(&key) {
         // Both runtimes have the plural rules of every language.
         let locale = if class == "PluralRules" {
             locale.to_owned()
         } else {
-            formats_of(locale)?.0
+            supported_locale(locale)?.0
         };
         // Fall back to English explicitly, since the runtime's default language differs between machines.
         let locales = Array::of2(&locale.into(), &"en".into());
-        let made = construct(class, &Array::of2(&locales, &JSON::parse(options)?))?;
-        if kept.size() >= KEPT_MAX {
-            kept.clear();
+        let instance = construct(class, &Array::of2(&locales, &JSON::parse(options)?))?;
+        if cache.size() >= CACHED_FORMATTERS_MAX {
+            cache.clear();
         }
-        kept.set(&key, &made);
-        Reflect::set(&global, &name, &kept)?;
+        cache.set(&key, &instance);
+        Reflect::set(&global, &name, &cache)?;
     }
-    Ok(kept.get(&key))
+    Ok(cache.get(&key))
 }
 
 /// If workerd lacks this locale, returns the name of the language whose formats are used instead.
 pub fn substitute(locale: &str) -> Option<&'static str> {
-    formats_of(locale).ok()?.1
+    supported_locale(locale).ok()?.1
 }
 
 /// Returns the locale to format with, and the language's name if it is a substitute.
-fn formats_of(locale: &str) -> Result<(String, Option<&'static str>), JsValue> {
+fn supported_locale(locale: &str) -> Result<(String, Option<&'static str>), JsValue> {
     // `maximize` resolves aliases and adds the likely script and region: `sr` becomes `sr-Cyrl-RS`.
     let parsed = construct("Locale", &Array::of1(&locale.into()))?;
     let maximize: Function = Reflect::get(&parsed, &"maximize".into())?.dyn_into()?;
-    let whole = String::from(maximize.call0(&parsed)?.unchecked_into::<Object>().to_string());
-    let is_in = |list: &str| list.split(' ').any(|start| whole.starts_with(&format!("{start}-")));
+    let maximized = String::from(maximize.call0(&parsed)?.unchecked_into::<Object>().to_string());
+    let is_in = |list: &str| list.split(' ').any(|start| maximized.starts_with(&format!("{start}-")));
     Ok(if is_in(LANGUAGES) {
         (locale.to_owned(), None)
     } else if is_in(IN_ONE_SCRIPT) {
-        (whole, None)
+        (maximized, None)
     } else if is_in("nn") {
         // Norwegian Nynorsk (`nn`) has no data, so the closely related Bokmål (`nb`) replaces it.
-        (whole.replacen("nn", "nb", 1), Some("Bokm\u{e5}l"))
+        (maximized.replacen("nn", "nb", 1), Some("Bokm\u{e5}l"))
     } else {
         ("en".to_owned(), Some("English"))
     })

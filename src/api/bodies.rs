@@ -23,11 +23,11 @@ const SMALL_BYTES_MAX: usize = 256 * 1024;
 ///
 /// The rest of an oversized body is read and discarded, because a client sees the response only after it has finished
 /// sending.
-const SEEN_BYTES_MAX: usize = 16 * 1024 * 1024;
+const READ_BYTES_MAX: usize = 16 * 1024 * 1024;
 
 /// The same limit for a body that may contain files (128 MiB). Some SDKs write each byte as a JSON number, which turns
 /// 20 MiB of files into 100 MB.
-const SEEN_WITH_FILES_BYTES_MAX: usize = 128 * 1024 * 1024;
+const READ_WITH_FILES_BYTES_MAX: usize = 128 * 1024 * 1024;
 
 /// A body that was read.
 #[derive(Debug, Default)]
@@ -54,7 +54,7 @@ impl Body {
 pub struct BodyReader {
     text: Option<Vec<u8>>,
     text_bytes_max: usize,
-    seen_bytes_left: usize,
+    read_bytes_left: usize,
     extractor: Option<Extractor>,
 }
 
@@ -79,10 +79,10 @@ impl BodyReader {
         Self {
             text: Some(Vec::new()),
             text_bytes_max,
-            seen_bytes_left: if extractor.is_some() {
-                SEEN_WITH_FILES_BYTES_MAX
+            read_bytes_left: if extractor.is_some() {
+                READ_WITH_FILES_BYTES_MAX
             } else {
-                SEEN_BYTES_MAX
+                READ_BYTES_MAX
             },
             extractor,
         }
@@ -107,8 +107,8 @@ impl BodyReader {
             // Where no handler would look at the body, it counts as empty.
             _ => {}
         }
-        let should_continue = part.len() <= self.seen_bytes_left;
-        self.seen_bytes_left = self.seen_bytes_left.saturating_sub(part.len());
+        let should_continue = part.len() <= self.read_bytes_left;
+        self.read_bytes_left = self.read_bytes_left.saturating_sub(part.len());
         if !should_continue || self.text.as_ref().is_some_and(|text| text.len() > self.text_bytes_max) {
             (self.text, self.extractor) = (None, None);
         }

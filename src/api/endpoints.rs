@@ -232,10 +232,10 @@ pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>,
         .filter(|rest| rest.starts_with("/emails"))
         .unwrap_or(path);
     // The two endpoints that send mail also accept a trailing slash.
-    let sending = path
+    let without_trailing_slash = path
         .strip_suffix('/')
         .filter(|bare| method == "POST" && matches!(*bare, "/emails" | "/emails/batch"));
-    let path = sending.unwrap_or(path);
+    let path = without_trailing_slash.unwrap_or(path);
     if let Some((operation, value)) = Operation::at(method, path) {
         return Some((Endpoint::Operation(operation, value), ByHandler));
     }
@@ -254,8 +254,8 @@ pub(super) fn is_public_form(path: &str) -> bool {
 
 /// Returns the methods that a path accepts. The list is empty for an unknown path.
 pub(super) fn methods(path: &str) -> Vec<&'static str> {
-    let taken = METHODS.into_iter().filter(|method| endpoint(method, path).is_some());
-    taken.collect()
+    let accepted = METHODS.into_iter().filter(|method| endpoint(method, path).is_some());
+    accepted.collect()
 }
 
 #[cfg(test)]
@@ -264,7 +264,7 @@ mod tests {
 
     #[test]
     fn a_path_takes_the_methods_of_its_routes() {
-        for (path, wanted) in [
+        for (path, expected) in [
             ("/v1/intents", "GET POST"),
             ("/v1/flows/applications", "GET POST OPTIONS"),
             ("/v1/flows/pledges", "POST OPTIONS"),
@@ -285,7 +285,7 @@ mod tests {
             ("/emails/batch/", "POST"),
             ("/emails/em_1", "GET PATCH"),
         ] {
-            assert_eq!(methods(path).join(" "), wanted, "{path}");
+            assert_eq!(methods(path).join(" "), expected, "{path}");
         }
     }
 }

@@ -39,7 +39,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         limit: page.limit,
         owner: owner.as_deref(),
         families: config.caller.as_ref().and_then(App::families),
-        kept_apart: &config.apps_kept_apart(),
+        kept_apart: &config.isolated_app_names(),
         apps: &Vec::from_iter(config.producers.names()),
         kept_since: world.clock().now().minus(config.timing.retention),
     };

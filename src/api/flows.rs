@@ -32,7 +32,7 @@ use crate::ports::database::DatabaseError;
 pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
     // An app can be restricted to certain families (kinds of mail).
     let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
-    let done = match flow {
+    let result = match flow {
         // Applications come from public forms and belong to no app. An isolated app (`owner` is set) sees only its own
         // data, so it may not access them.
         Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
@@ -52,7 +52,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         Flow::Invite => with_json(request, async |body| invite(world, config, body).await).await,
         Flow::RenewalNotices => with_json(request, async |body| renewal_notices(world, config, body).await).await,
     };
-    match done {
+    match result {
         Ok(response) => response.with_header("cache-control", "no-store"),
         Err(IntakeError::Request(problem)) => Response::refused(&problem),
         Err(IntakeError::Database(error)) => database_failed(world, &error),
@@ -142,13 +142,13 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
             )
         },
         Outcome::Unknown => no_such_application(),
-        Outcome::Otherwise(before, mail) => {
+        Outcome::Otherwise(earlier_decision, mail) => {
             let problem = ProblemDocument::new(
                 RefusalCode::DecidedOtherwise,
                 "Another decision exists; see decision. Nothing was written. To change it, set replaces to this response's mailId.",
             );
             ProblemDocument {
-                decision: Some(before.as_str()),
+                decision: Some(earlier_decision.as_str()),
                 mail_id: Some(OrNull(mail)),
                 ..problem
             }
@@ -229,8 +229,8 @@ async fn list_invitations<W: World>(
         return Ok(query_invalid());
     };
     // An isolated app's programmes are stored under ids of its own, so it lists only its own invitations.
-    let own_id = Owners::of_caller(config).key_spaces(&programme).current;
-    let rows = invitations::list(world.database(), &own_id, before, page.rows_max())
+    let stored_programme_id = Owners::of_caller(config).key_spaces(&programme).current;
+    let rows = invitations::list(world.database(), &stored_programme_id, before, page.rows_max())
         .await
         .map_err(IntakeError::Database)?;
     Ok(Response::json(

@@ -22,7 +22,7 @@ pub(crate) async fn check_sender<W: World>(
     world: &W,
     config: &Config,
     visitor: Option<&str>,
-    form: &str,
+    submission_id: &str,
     token: Option<String>,
 ) -> Option<Response> {
     if let Some(visitor) = visitor
@@ -34,12 +34,12 @@ pub(crate) async fn check_sender<W: World>(
     // Without a secret, Turnstile is switched off, and `?` lets the sender pass.
     let secret = config.forms.turnstile_secret.as_deref()?;
     // `passed` is `None` if the check itself failed, for example because Turnstile did not respond.
-    let passed = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
+    let is_human = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
         None => Some(false),
         Some(token) => {
             // A token is single-use, except under the idempotency key of its first check. Deriving the key from the
             // form and the token lets the visitor retry this submission, but not use the token for another.
-            let key = uuid_of(&format!("{form} {token}"));
+            let key = uuid_of(&format!("{submission_id} {token}"));
             let proof = Proof {
                 url: &config.forms.turnstile_url,
                 secret,
@@ -50,13 +50,13 @@ pub(crate) async fn check_sender<W: World>(
             world.gate().is_person(proof).await
         }
     };
-    let passed = match passed {
+    let is_human = match is_human {
         // A token expires after five minutes. If the form is already recorded, the visitor is repeating it after a lost
         // response. That records nothing, so it needs no valid token.
-        Some(false) => is_recorded(world.database(), form).await.ok(),
-        Some(true) | None => passed,
+        Some(false) => is_recorded(world.database(), submission_id).await.ok(),
+        Some(true) | None => is_human,
     };
-    match passed {
+    match is_human {
         Some(true) => None,
         Some(false) => Some(Response::problem(
             RefusalCode::TurnstileFailed,

@@ -62,8 +62,8 @@ const TRY_AGAIN: &str = page!(
 /// Turns a refusal into a page if a browser submitted the form directly.
 pub(crate) fn for_browser(request: &Request<'_>, response: Response) -> Response {
     let media = request.content_type.and_then(|text| text.split(';').next());
-    let is_sent = |encoding: &&str| media.is_some_and(|media| media.trim().eq_ignore_ascii_case(encoding));
-    let by_browser = ENCODINGS.iter().any(is_sent);
+    let matches_media_type = |encoding: &&str| media.is_some_and(|media| media.trim().eq_ignore_ascii_case(encoding));
+    let by_browser = ENCODINGS.iter().any(matches_media_type);
     // `content` is set if the response already is a page.
     if response.status < 400 || response.content.is_some() || !by_browser {
         return response;

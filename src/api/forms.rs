@@ -41,7 +41,7 @@ pub(crate) struct Form {
 /// How the response goes back.
 enum Reply {
     /// As JSON. Only the response to an app lists the mails.
-    Data { whole: bool },
+    Data { lists_mails: bool },
     /// As a redirect to this page of the app.
     Redirect(String),
     /// As one of Sealpost's own HTML pages.
@@ -55,7 +55,7 @@ pub(crate) fn for_page(origins: &[String], request: &Request<'_>, response: Resp
         return response;
     }
     let response = for_browser(request, response).with_header("vary", "origin");
-    match allowed(origins, request) {
+    match allowed_origin(origins, request) {
         Some(origin) => response
             .with_header("access-control-allow-origin", origin)
             // Without this header, the page's script cannot read `Retry-After`.
@@ -65,15 +65,17 @@ pub(crate) fn for_page(origins: &[String], request: &Request<'_>, response: Resp
 }
 
 /// Returns the request's origin if it may send forms.
-fn allowed<'a>(origins: &'a [String], request: &Request<'_>) -> Option<&'a str> {
+fn allowed_origin<'a>(origins: &'a [String], request: &Request<'_>) -> Option<&'a str> {
     let origin = request.origin?;
-    let found = origins.iter().find(|allowed| allowed.eq_ignore_ascii_case(origin));
+    let found = origins
+        .iter()
+        .find(|allowed_origin| allowed_origin.eq_ignore_ascii_case(origin));
     found.map(String::as_str)
 }
 
 /// Responds to a CORS preflight.
 pub(crate) fn preflight(config: &Config, request: &Request<'_>) -> Response {
-    if allowed(&config.forms.origins, request).is_none() {
+    if allowed_origin(&config.forms.origins, request).is_none() {
         return origin_refused();
     }
     Response::json(200, json!({}))
@@ -94,32 +96,33 @@ fn origin_refused() -> Response {
 /// # Errors
 /// Returns the refusal to send if the form or its sender is not accepted.
 pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Form, Response> {
-    let trusted = auth::app(&config.producers, request).is_ok();
-    if !trusted {
+    let is_app = auth::app(&config.producers, request).is_ok();
+    if !is_app {
         if config.forms.origins.is_empty() {
             return Err(Response::problem(
                 RefusalCode::EndpointClosed,
                 "No page may send forms yet. Set FORM_ORIGINS, or send an app's token.",
             ));
         }
-        if allowed(&config.forms.origins, request).is_none() {
+        if allowed_origin(&config.forms.origins, request).is_none() {
             return Err(origin_refused());
         }
     }
     let Some(body) = request.body.filter(|body| body.len() <= FORM_BYTES_MAX) else {
         return Err(Response::problem(RefusalCode::BodyTooLarge, "Send at most 64 KiB."));
     };
-    let data = is_json(request.content_type);
-    let fields = Value::Object(if data {
+    let is_json_body = is_json(request.content_type);
+    let fields = Value::Object(if is_json_body {
         read_json(body)?
     } else {
         read_form(request, body)?
     });
     // These fields control the submission: the redirect, the honeypot, and the Turnstile token under either of its
     // names.
-    let page = PageMembers::of(&fields).ok_or_else(|| Response::refused(&Problem::new(RefusalCode::FormInvalid)))?;
-    let reply = match page.redirect_to {
-        _ if data => Reply::Data { whole: trusted },
+    let controls =
+        PageMembers::of(&fields).ok_or_else(|| Response::refused(&Problem::new(RefusalCode::FormInvalid)))?;
+    let reply = match controls.redirect_to {
+        _ if is_json_body => Reply::Data { lists_mails: is_app },
         None => Reply::Page,
         Some(url) if is_within_origins(&config.forms.origins, &url) => Reply::Redirect(url),
         Some(_) => {
@@ -130,14 +133,14 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         }
     };
     let form = Form { fields, reply };
-    let refused = match page.leave_empty {
+    let refused = match controls.leave_empty {
         // This hidden field is a honeypot for bots. The form is refused openly instead of being dropped, because a
         // browser's autofill may have filled the field for a real person.
         Some(_) => Some(Response::problem(
             RefusalCode::HiddenFieldFilled,
             "Leave the hidden field empty: only programs fill it in.",
         )),
-        None if trusted => None,
+        None if is_app => None,
         None => {
             let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
             check_sender(
@@ -145,7 +148,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
                 config,
                 request.visitor,
                 id,
-                page.widget_token.or(page.turnstile_token),
+                controls.widget_token.or(controls.turnstile_token),
             )
             .await
         }
@@ -223,9 +226,9 @@ impl Form {
         ];
         world.log().write(Level::Info, LogCode::FormRecorded, &fields);
         let response = match self.reply {
-            Reply::Data { whole } => {
+            Reply::Data { lists_mails } => {
                 // A form user must not learn whether we know an address, or the state of its mail.
-                let mails = whole.then_some(done.mails.as_slice());
+                let mails = lists_mails.then_some(done.mails.as_slice());
                 Response::json(
                     202,
                     FormRecorded {
@@ -261,7 +264,7 @@ impl Form {
 /// Redirects to the page, so that going back or reloading does not submit the form again.
 fn redirect_back(url: &str, parameters: &[(&str, &str)]) -> Response {
     // The fragment stays at the end of the URL.
-    let (page, place) = url.find('#').map_or((url, ""), |at| url.split_at(at));
+    let (page, fragment) = url.find('#').map_or((url, ""), |at| url.split_at(at));
     // If `redirectTo` is the form's own URL, it may still contain the parameters of an earlier redirect. Remove them.
     let (path, query) = page.split_once('?').unwrap_or((page, ""));
     let is_result_parameter = |pair: &str| {
@@ -282,7 +285,7 @@ fn redirect_back(url: &str, parameters: &[(&str, &str)]) -> Response {
         location.push('=');
         location.extend(form_urlencoded::byte_serialize(value.as_bytes()));
     }
-    location.push_str(place);
+    location.push_str(fragment);
     Response::page(303, RECEIVED).with_header("location", location)
 }
 

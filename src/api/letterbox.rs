@@ -48,13 +48,13 @@ pub(crate) async fn wake<W: World>(
         return Ok(ids_invalid());
     }
     let mut to_publish = Vec::new();
-    let mut left: Vec<&str> = ids.clone();
+    let mut remaining_ids: Vec<&str> = ids.clone();
     for _ in 0..ROUNDS_MAX {
-        let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&left)).await?;
+        let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&remaining_ids)).await?;
         to_publish.extend(adopted.to_publish);
         // `closed` lists the rows that this round has adopted or refused.
-        left.retain(|id| !adopted.closed.iter().any(|closed| closed == id));
-        if adopted.letterbox_rows == 0 || left.is_empty() {
+        remaining_ids.retain(|id| !adopted.closed.iter().any(|closed| closed == id));
+        if adopted.letterbox_rows == 0 || remaining_ids.is_empty() {
             break;
         }
     }

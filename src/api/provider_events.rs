@@ -14,7 +14,7 @@ use crate::provider::webhook::{Trust, Verified, Webhook, WebhookRefusal};
 /// The size limit of an event. Real events have a few thousand bytes.
 const EVENT_BYTES_MAX: usize = 256 * 1024;
 
-const NOT_REACHED: WebhookRefusal = WebhookRefusal {
+const PROVIDER_UNREACHABLE: WebhookRefusal = WebhookRefusal {
     code: RefusalCode::ProviderNotReached,
     detail: "The provider's certificate or its address for the confirmation could not be reached. Send the event again later.",
 };
@@ -73,7 +73,7 @@ async fn verify<'a, W: World>(
             body: Some(body),
             ..
         } => Ok(body),
-        CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => Err(NOT_REACHED),
+        CallResult::Response { .. } | CallResult::TimedOut | CallResult::Disconnected => Err(PROVIDER_UNREACHABLE),
     };
     // `access` holds the account's credentials. Amazon SNS signs with a certificate, which must be fetched first; the
     // other providers need none.

@@ -49,7 +49,7 @@ pub(super) async fn count_refused_mails<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    shape: BodyLayout,
+    layout: BodyLayout,
     response: &Response,
     left_out: &[(usize, &'static str)],
 ) {
@@ -61,22 +61,24 @@ pub(super) async fn count_refused_mails<W: World>(
     if request_code.is_none() && left_out.is_empty() {
         return;
     }
-    let document = read_document(request.body.unwrap_or_default(), shape.body_bytes_max).unwrap_or_default();
-    let list = document.pointer(shape.list).unwrap_or(&document);
+    let document = read_document(request.body.unwrap_or_default(), layout.body_bytes_max).unwrap_or_default();
+    let list = document.pointer(layout.list).unwrap_or(&document);
     let mails = list.as_array().filter(|mails| !mails.is_empty());
     // Anything but a non-empty list, even an unreadable body, counts as one mail.
     let mails = mails.map_or(core::slice::from_ref(list), Vec::as_slice);
-    let (mut refused, mut capacity) = (Vec::new(), NOTED_RECIPIENTS_MAX);
+    let (mut refused, mut recipients_left) = (Vec::new(), NOTED_RECIPIENTS_MAX);
     for (position, mail) in mails.iter().enumerate() {
-        let own = left_out.iter().find(|(at, _)| *at == position).map(|(_, code)| *code);
-        let Some(code) = own.or(request_code) else { continue };
+        let mail_code = left_out.iter().find(|(at, _)| *at == position).map(|(_, code)| *code);
+        let Some(code) = mail_code.or(request_code) else {
+            continue;
+        };
         // The hashes let an operator find the refusal by searching for the recipient's address.
-        let recipients = recipients_of(mail).into_iter().take(capacity);
+        let recipients = recipients_of(mail).into_iter().take(recipients_left);
         let hashes = Vec::from_iter(recipients.map(|address| recipient_hash(&config.recipient_secret, &address)));
-        capacity = capacity.saturating_sub(hashes.len());
+        recipients_left = recipients_left.saturating_sub(hashes.len());
         let family = config
             .policy
-            .family(&(shape.family_of)(mail))
+            .family(&(layout.family_of)(mail))
             .map_or("", |family| family.name);
         refused.push(Refusal { code, family, hashes });
     }

@@ -31,11 +31,11 @@ const HEAD: &str = "HEAD";
 /// Handles a request. Every failure becomes a response.
 pub async fn respond<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let is_head = request.method == HEAD;
-    let asked = Request {
+    let head_as_get = Request {
         method: if is_head { "GET" } else { request.method },
         ..request.clone()
     };
-    let response = dispatch(world, config, &asked).await;
+    let response = dispatch(world, config, &head_as_get).await;
     let response = response.unwrap_or_else(|failure| failure.respond(world));
     // Only responses to public forms are changed here: they get CORS headers, or become an HTML page.
     forms::for_page(&config.forms.origins, request, for_caller(request, response))
@@ -162,7 +162,7 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
 /// the operators notice.
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let response = record(world, config, request).await;
-    let shape = BodyLayout {
+    let layout = BodyLayout {
         body_bytes_max: BODY_BYTES_MAX,
         list: "/intents",
         family_of: |intent| {
@@ -173,7 +173,7 @@ async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) ->
                 .to_owned()
         },
     };
-    count_refused_mails(world, config, request, shape, &response, &[]).await;
+    count_refused_mails(world, config, request, layout, &response, &[]).await;
     response
 }
 

@@ -18,33 +18,33 @@ use crate::operate::health;
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
-        "POST /v1/intents" => json::<letterbox::Recorded>().takes::<intent::IntentsRequest>(),
+        "POST /v1/intents" => json::<letterbox::Recorded>().with_request::<intent::IntentsRequest>(),
         "GET /v1/intents" => json::<letterbox::IntentStates>(),
         "GET /v1/events" => json::<events::EventPage>(),
-        "POST /v1/replays" => json::<replays::ReplayResponse>().or_status(200).takes::<intent::replay::ReplayBody>(),
-        "POST /v1/wake" => json::<letterbox::IntentStates>().takes::<letterbox::WakeRequest>(),
-        "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().takes::<resubscribe::ResubscribeRequest>(),
+        "POST /v1/replays" => json::<replays::ReplayResponse>().or_status(200).with_request::<intent::replay::ReplayBody>(),
+        "POST /v1/wake" => json::<letterbox::IntentStates>().with_request::<letterbox::WakeRequest>(),
+        "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().with_request::<resubscribe::ResubscribeRequest>(),
 
-        "POST /emails" => json::<send::EmailId>().takes::<translate::EmailRequest>(),
-        "POST /emails/batch" => json::<send::EmailBatch>().takes::<translate::EmailBatchRequest>(),
+        "POST /emails" => json::<send::EmailId>().with_request::<translate::EmailRequest>(),
+        "POST /emails/batch" => json::<send::EmailBatch>().with_request::<translate::EmailBatchRequest>(),
         "GET /emails" => json::<stored::EmailList>(),
         "GET /emails/{id}" => json::<stored::WholeEmail>(),
-        "PATCH /emails/{id}" => json::<stored::ChangedEmail>().takes::<translate::EmailUpdateRequest>(),
+        "PATCH /emails/{id}" => json::<stored::ChangedEmail>().with_request::<translate::EmailUpdateRequest>(),
         "POST /emails/{id}/cancel" => json::<stored::ChangedEmail>(),
 
-        "POST /v1/flows/demo-requests" => json::<forms::FormRecorded>().takes::<demo_requests::DemoRequest>(),
-        "POST /v1/flows/applications" => json::<forms::FormRecorded>().takes::<applications::ApplicationRequest>(),
-        "POST /v1/flows/pledges" => json::<forms::FormRecorded>().takes::<pledges::PledgeRequest>(),
+        "POST /v1/flows/demo-requests" => json::<forms::FormRecorded>().with_request::<demo_requests::DemoRequest>(),
+        "POST /v1/flows/applications" => json::<forms::FormRecorded>().with_request::<applications::ApplicationRequest>(),
+        "POST /v1/flows/pledges" => json::<forms::FormRecorded>().with_request::<pledges::PledgeRequest>(),
         "GET /v1/flows/applications" => json::<Paged<flows::ShownApplication>>(),
         "GET /v1/flows/applications/{id}" => json::<flows::ShownApplication>(),
-        "POST /v1/flows/applications/{id}/decision" => json::<flows::Decided>().takes::<applications::DecisionRequest>(),
-        "POST /v1/flows/invitations" => json::<flows::Invited>().takes::<invitations::InvitationsRequest>(),
+        "POST /v1/flows/applications/{id}/decision" => json::<flows::Decided>().with_request::<applications::DecisionRequest>(),
+        "POST /v1/flows/invitations" => json::<flows::Invited>().with_request::<invitations::InvitationsRequest>(),
         "GET /v1/flows/invitations" => json::<Paged<flows::ShownInvitation>>(),
         "GET /v1/flows/invitations/{id}" => json::<flows::ShownInvitation>(),
-        "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().takes::<renewals::NoticesRequest>(),
+        "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().with_request::<renewals::NoticesRequest>(),
 
-        "POST /v1/receipts/{provider}" => json::<provider_events::Received>().takes::<Foreign>(),
-        "POST /mcp" => json::<Foreign>().or_status(202).or_status(400).or_status(403).or_status(404).takes::<Foreign>(),
+        "POST /v1/receipts/{provider}" => json::<provider_events::Received>().with_request::<ExternalObject>(),
+        "POST /mcp" => json::<ExternalObject>().or_status(202).or_status(400).or_status(403).or_status(404).with_request::<ExternalObject>(),
         "GET /health" => json::<health::Health>().or_status(503),
         "GET /metrics" => text("text/plain"),
         "GET /v1/unsubscribe/{token}" | "POST /v1/unsubscribe/{token}" => text(HTML),
@@ -53,7 +53,7 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         _ => {
             let (method, path) = name.split_once(' ')?;
             let (operation, _) = Operation::at(method, path)?;
-            let bodies = Bodies { response: response_schema(operation)?, ..json::<Foreign>() };
+            let bodies = Bodies { response: response_schema(operation)?, ..json::<ExternalObject>() };
             // These may record a new mail.
             if matches!(operation.name, "send_again" | "resolve") { bodies.or_status(202) } else { bodies }
         }
@@ -68,7 +68,7 @@ pub const PROBLEM: ToSchema = SchemaGenerator::subschema_for::<ProblemDocument>;
 pub const RESEND_ERROR: ToSchema = SchemaGenerator::subschema_for::<errors::ResendError>;
 
 /// An object that another specification describes: a provider's event, or a message of JSON-RPC.
-type Foreign = Map<String, Value>;
+type ExternalObject = Map<String, Value>;
 
 /// Generates the schema of a type, and registers the schemas of its nested types with the generator.
 pub type ToSchema = fn(&mut SchemaGenerator) -> Schema;
@@ -102,7 +102,7 @@ fn text(media_type: &'static str) -> Bodies {
 }
 
 impl Bodies {
-    fn takes<T: JsonSchema>(mut self) -> Self {
+    fn with_request<T: JsonSchema>(mut self) -> Self {
         self.request = Some(SchemaGenerator::subschema_for::<T>);
         self
     }

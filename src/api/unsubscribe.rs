@@ -44,7 +44,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     if request.method != "POST" {
         return page(Step::Ask);
     }
-    if request.body == Some(AGAIN.as_bytes()) {
+    if request.body == Some(RESUBSCRIBE_BODY.as_bytes()) {
         return match resubscribe(world.database(), subscriber, world.clock().now()).await {
             Ok(None) => page(Step::Resubscribed),
             // Another suppression, such as one after a bounce, still blocks the recipient.
@@ -86,4 +86,4 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
 const RETRY_AFTER_SECONDS: &str = "60";
 
 /// The body that the resubscribe button posts.
-const AGAIN: &str = "again=yes";
+const RESUBSCRIBE_BODY: &str = "again=yes";

@@ -52,8 +52,8 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
     let find = |name: &str| texts?.get(name).cloned();
     // The family is the kind of mail. Prefer its translated title, then its configured title, and then its name.
     let title = family.map(|family| {
-        let own = find(&format!("titles.{}", family.name)).or(family.title.map(str::to_owned));
-        own.unwrap_or_else(|| family.name.replace('_', " "))
+        let explicit_title = find(&format!("titles.{}", family.name)).or(family.title.map(str::to_owned));
+        explicit_title.unwrap_or_else(|| family.name.replace('_', " "))
     });
     let from = family.and_then(|family| address::parse(family.from?).ok()?.name);
     let text = |suffix: &str| {

@@ -20,7 +20,7 @@ use crate::ports::memory::{Budget, Holder, Memory, Waiter, holding};
 use crate::ports::{BodyParts, BrokeOff, Clock as _, Field, Level, Log as _, World};
 
 /// A body needs no share as long as neither its text nor its files exceed this size (256 KiB).
-const UNSHARED_BYTES_MAX: usize = 256 * 1024;
+const UNRESERVED_BYTES_MAX: usize = 256 * 1024;
 /// How many copies of the data exist in memory while it is written to the database.
 const COPIES: usize = 5;
 /// How long a body waits for a share.
@@ -39,7 +39,7 @@ const STEP: Duration = Duration::from_millis(250);
 const SPEEDS_MIN: [(Waiter, usize, Duration); 3] = [
     (Waiter::Nobody, 16 * 1024, Duration::from_secs(10)),
     (Waiter::SameApp, 16 * 1024, Duration::from_secs(2)),
-    (Waiter::Stranger, 1024 * 1024, Duration::from_secs(2)),
+    (Waiter::OtherApp, 1024 * 1024, Duration::from_secs(2)),
 ];
 
 /// Why a body was not received.
@@ -117,7 +117,7 @@ impl<W: World> Upload<'_, W> {
         }
         let body = reader.finish();
         let bytes = body.database_bytes(self.world.file_store());
-        if bytes > UNSHARED_BYTES_MAX {
+        if bytes > UNRESERVED_BYTES_MAX {
             let bytes = bytes.saturating_mul(COPIES);
             // The copies of the largest batches do not fit into an isolate together with the largest files. Reserving
             // the excess from the files' budget keeps the two from running at the same time.
@@ -140,15 +140,17 @@ impl<W: World> Upload<'_, W> {
         };
         let length = self.request.header("content-length");
         let length = length.and_then(|length| length.parse().ok()).unwrap_or(usize::MAX);
-        if file_bytes > UNSHARED_BYTES_MAX && self.budget != Some(Budget::Files) {
+        if file_bytes > UNRESERVED_BYTES_MAX && self.budget != Some(Budget::Files) {
             // Switch budgets: while waiting, keep only as much of the text share as is in use, and release it
             // afterwards.
-            self.holder.iter().for_each(|own| own.shrink(Budget::Text, text_bytes));
+            self.holder
+                .iter()
+                .for_each(|shares| shares.shrink(Budget::Text, text_bytes));
             // Give up if another request needs our text share. Otherwise a mail without files would indirectly wait for
             // the files' budget.
             self.wait_for(Budget::Files, length, Some(Budget::Text)).await?;
-            self.holder.iter().for_each(|own| own.shrink(Budget::Text, 0));
-        } else if text_bytes > UNSHARED_BYTES_MAX && self.budget.is_none() {
+            self.holder.iter().for_each(|shares| shares.shrink(Budget::Text, 0));
+        } else if text_bytes > UNRESERVED_BYTES_MAX && self.budget.is_none() {
             self.wait_for(Budget::Text, length.min(reader.text_bytes_max()), None)
                 .await?;
         }
@@ -170,8 +172,8 @@ impl<W: World> Upload<'_, W> {
         let holder = self.holder.get_or_insert_with(|| memory.holder(&app));
         let gives_up_at = clock.now().plus(WAIT_MAX);
         while !holder.ask(budget, bytes, clock.now()) {
-            let is_in_the_way = needed_by_others.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
-            if is_in_the_way || clock.now() >= gives_up_at {
+            let blocks_others = needed_by_others.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
+            if blocks_others || clock.now() >= gives_up_at {
                 return Err(Refusal::Busy);
             }
             clock.sleep(POLL).await;
@@ -231,10 +233,10 @@ impl Progress {
     /// `waiter`.
     fn is_too_slow_after_step(&mut self, waiter: Waiter) -> bool {
         let mut is_too_slow = false;
-        for ((_, time), (from, _, time_max)) in self.0.iter_mut().zip(SPEEDS_MIN) {
+        for ((_, time), (applies_from, _, time_max)) in self.0.iter_mut().zip(SPEEDS_MIN) {
             *time = time.saturating_add(STEP);
             // Waiters are ordered as in `SPEEDS_MIN`, so the earlier entries apply too.
-            is_too_slow |= waiter >= from && *time >= time_max;
+            is_too_slow |= waiter >= applies_from && *time >= time_max;
         }
         is_too_slow
     }

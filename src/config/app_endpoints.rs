@@ -53,11 +53,11 @@ pub struct AppEndpoint {
 impl AppEndpoint {
     /// Whether it wants events of this type.
     pub fn wants(&self, event_type: &str) -> bool {
-        self.types.is_empty() || self.types.iter().any(|wanted| covers(wanted, event_type))
+        self.types.is_empty() || self.types.iter().any(|wanted| matches_pattern(wanted, event_type))
     }
 }
 
-fn covers(wanted: &str, event_type: &str) -> bool {
+fn matches_pattern(wanted: &str, event_type: &str) -> bool {
     let group = wanted.strip_suffix('*').filter(|group| group.ends_with('.'));
     group.map_or(wanted == event_type, |group| event_type.starts_with(group))
 }
@@ -70,7 +70,7 @@ impl core::fmt::Debug for AppEndpoint {
 
 /// A webhook as it is written in the settings, before validation.
 #[derive(serde::Serialize)]
-pub(super) struct Written {
+pub(super) struct WebhookSetting {
     pub(super) name: String,
     /// `None` where only its binding is set.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -79,13 +79,13 @@ pub(super) struct Written {
 }
 
 /// Lists the entries of `APP_WEBHOOK_URL`, and the shared webhook if only its service binding is configured.
-pub(super) fn written(lookup: &dyn Lookup) -> Vec<Written> {
+pub(super) fn webhook_settings(lookup: &dyn Lookup) -> Vec<WebhookSetting> {
     let [urls, types] = [URLS, EVENTS].map(|name| read::list(lookup, name).unwrap_or_default());
     let mut urls: Vec<_> = entries(&urls).map(|(name, url)| (name, Some(url))).collect();
     if read::optional(lookup, BINDING).is_some() && !urls.iter().any(|(name, _)| name.is_empty()) {
         urls.push(("", None));
     }
-    let endpoint = |(name, url): (&str, Option<&str>)| Written {
+    let endpoint = |(name, url): (&str, Option<&str>)| WebhookSetting {
         name: name.to_owned(),
         url: url.map(str::to_owned),
         types: types_of(&types, name),
@@ -94,7 +94,7 @@ pub(super) fn written(lookup: &dyn Lookup) -> Vec<Written> {
 }
 
 /// The names of the endpoints that have a secret.
-pub(super) fn signed(lookup: &dyn Lookup) -> Vec<String> {
+pub(super) fn names_with_secret(lookup: &dyn Lookup) -> Vec<String> {
     let secrets = read::list(lookup, SECRETS).unwrap_or_default();
     entries(&secrets).map(|(name, _)| name.to_owned()).collect()
 }
@@ -104,10 +104,10 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     let types = read::list(lookup, EVENTS).unwrap_or_default();
     let secrets = read::list(lookup, SECRETS);
     let mut endpoints: Vec<AppEndpoint> = Vec::new();
-    let addressed = written(lookup);
-    let handlers = app_handlers::read(lookup, &producers.bound, apps, &addressed)?;
-    for one in addressed {
-        let (name, url) = (one.name.as_str(), one.url.as_deref().unwrap_or(BINDING_URL));
+    let webhooks = webhook_settings(lookup);
+    let handlers = app_handlers::read(lookup, &producers.bound, apps, &webhooks)?;
+    for candidate in webhooks {
+        let (name, url) = (candidate.name.as_str(), candidate.url.as_deref().unwrap_or(BINDING_URL));
         // The closure supplies this one URL as the setting's value. The normalised result is discarded, because a
         // trailing slash matters to many apps.
         read::hook(&|_: &str| Some(url.to_owned()), URLS)?.ok_or(SettingError::Missing(URLS))?;
@@ -128,26 +128,26 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
             }),
             is_handler: false,
             keys: keys(secrets.as_deref().unwrap_or_default(), name)?,
-            types: checked(one.types)?,
+            types: validate_types(candidate.types)?,
             gets_forwarded: false,
         });
     }
     for handler in &handlers {
-        let own = types_of(&types, &handler.name);
+        let own_types = types_of(&types, &handler.name);
         // If an app's handler also serves the shared endpoint, it defaults to that endpoint's event types.
         let is_shared = handlers
             .iter()
-            .any(|one| one.name.is_empty() && one.binding == handler.binding);
+            .any(|candidate| candidate.name.is_empty() && candidate.binding == handler.binding);
         endpoints.push(AppEndpoint {
             name: handler.name.clone(),
             url: String::new(),
             binding: Some(handler.binding.clone()),
             is_handler: true,
             keys: None,
-            types: checked(if own.is_empty() && is_shared {
+            types: validate_types(if own_types.is_empty() && is_shared {
                 types_of(&types, "")
             } else {
-                own
+                own_types
             })?,
             gets_forwarded: false,
         });
@@ -159,10 +159,10 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     }
     // Every name in `APP_WEBHOOK_EVENTS` must be an endpoint's. An unnamed entry refers to the shared endpoint only if
     // it comes first; later ones continue the previous name's list.
-    let named = entries(&types)
+    let entries_naming_an_endpoint = entries(&types)
         .enumerate()
         .filter(|(at, (name, _))| *at == 0 || !name.is_empty());
-    if named
+    if entries_naming_an_endpoint
         .map(|(_, entry)| entry)
         .any(|(name, _)| endpoints.iter().all(|endpoint| endpoint.name != name))
     {
@@ -173,10 +173,12 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         // Forwarded events go to the shared endpoint, or else to the only endpoint. They belong to no app, so they must
         // not reach an isolated app, which may see only its own mails (`mails=own`).
         let is_isolated = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
-        let is_alone = endpoints.len() == 1;
-        let takes = |one: &&mut AppEndpoint| one.name.is_empty() || (is_alone && !is_isolated(&one.name));
+        let has_one_endpoint = endpoints.len() == 1;
+        let can_get_forwarded = |candidate: &&mut AppEndpoint| {
+            candidate.name.is_empty() || (has_one_endpoint && !is_isolated(&candidate.name))
+        };
         let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
-        let endpoint = endpoints.iter_mut().find(takes);
+        let endpoint = endpoints.iter_mut().find(can_get_forwarded);
         let endpoint = endpoint.ok_or(SettingError::invalid(FORWARD, rule))?;
         // A name without a token may be a misspelling of an isolated app's name, so it gets nothing.
         endpoint.gets_forwarded = endpoint.name.is_empty() || producers.has_name(&endpoint.name);
@@ -192,21 +194,25 @@ pub(super) fn binding_of(stem: &str, app: &str) -> String {
 /// The types that the list has for an endpoint.
 fn types_of(list: &str, name: &str) -> Vec<String> {
     // A name applies until the next one, so `shop:a, b` gives both types to `shop`.
-    let mut holder = "";
-    let own = entries(list).filter(|(app, _)| {
-        holder = if app.is_empty() { holder } else { app };
-        holder == name
+    let mut current_name = "";
+    let own_entries = entries(list).filter(|(app, _)| {
+        current_name = if app.is_empty() { current_name } else { app };
+        current_name == name
     });
-    own.flat_map(|(_, types)| types.split_whitespace())
+    own_entries
+        .flat_map(|(_, types)| types.split_whitespace())
         .map(str::to_owned)
         .collect()
 }
 
 /// Rejects an unknown event type, because with a typo the app would silently miss the events.
-fn checked(types: Vec<String>) -> Result<Vec<String>, SettingError> {
+fn validate_types(types: Vec<String>) -> Result<Vec<String>, SettingError> {
     let is_known = |wanted: &String| {
         let is_forwarded = |known: &&str| known == wanted || (known.ends_with('.') && wanted.starts_with(known));
-        AppEventType::ALL.iter().any(|known| covers(wanted, known.as_str())) || FORWARDED_TYPES.iter().any(is_forwarded)
+        AppEventType::ALL
+            .iter()
+            .any(|known| matches_pattern(wanted, known.as_str()))
+            || FORWARDED_TYPES.iter().any(is_forwarded)
     };
     if !types.iter().all(is_known) {
         let rule = "must be types of docs/events.md, such as email.delivered or email.*, comma separated";
@@ -217,11 +223,11 @@ fn checked(types: Vec<String>) -> Result<Vec<String>, SettingError> {
 
 /// Returns the named endpoint's signing keys from the list `secrets`; `None` if it has none.
 fn keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> {
-    let own = entries(secrets)
+    let own_secrets = entries(secrets)
         .filter(|(app, _)| *app == name)
         .map(|(_, secret)| secret);
-    let own = own.collect::<Vec<_>>().join(",");
-    match WebhookSecrets::parse(Some(own.as_str()).filter(|own| !own.is_empty())) {
+    let own_secrets = own_secrets.collect::<Vec<_>>().join(",");
+    match WebhookSecrets::parse(Some(own_secrets.as_str()).filter(|own_secrets| !own_secrets.is_empty())) {
         WebhookSecrets::Open(keys) => Ok(Some(keys)),
         WebhookSecrets::Closed => Ok(None),
         WebhookSecrets::Malformed => Err(SettingError::invalid(
@@ -257,13 +263,13 @@ mod tests {
                 ("APP_WEBHOOK_EVENTS", types),
                 ("APP_WEBHOOK_FORWARD", "on"),
             ]);
-            let shown = |one: &AppEndpoint| {
+            let summary = |one: &AppEndpoint| {
                 (
                     one.gets_forwarded,
                     ["email.sent", "sealpost.unknown"].map(|kind| one.wants(kind)),
                 )
             };
-            config.map(|config| Vec::from_iter(config.app_endpoints.iter().map(shown)))
+            config.map(|config| Vec::from_iter(config.app_endpoints.iter().map(summary)))
         };
         let (own, both) = ("shop:https://a.example", "shop:https://a.example, https://b.example");
         assert_eq!(

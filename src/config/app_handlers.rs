@@ -7,7 +7,7 @@
 //! unless they have a webhook URL or handler of their own. An isolated app, which may see only its own mails
 //! (`mails=own`), never shares its handler.
 
-use super::app_endpoints::{Written, binding_of};
+use super::app_endpoints::{WebhookSetting, binding_of};
 use super::apps::App;
 use super::read::{Lookup, SettingError};
 
@@ -27,7 +27,7 @@ pub(super) fn read(
     lookup: &dyn Lookup,
     bound: &[String],
     apps: &[App],
-    webhooks: &[Written],
+    webhooks: &[WebhookSetting],
 ) -> Result<Vec<Handler>, SettingError> {
     let handler_if_set = |name: &str, binding: &str| {
         lookup
@@ -42,15 +42,15 @@ pub(super) fn read(
 
     // First, the apps that have a binding of their own.
     let mut configured = Vec::new();
-    for own in bound
+    for app_handler in bound
         .iter()
         .filter_map(|app| handler_if_set(app, &binding_of(BINDING, app)))
     {
-        if has_binding(&configured, &own) {
+        if has_binding(&configured, &app_handler) {
             let rule = "has names that differ only in case, - and _, whose events would reach one handler";
             return Err(SettingError::invalid("BINDING_APPS", rule));
         }
-        configured.push(own);
+        configured.push(app_handler);
     }
 
     // Then the default handler: for the only bound app, and for the shared endpoint, whose name is empty.
@@ -103,21 +103,21 @@ mod tests {
             ];
             let config = read(&set);
             let served = config.as_ref().map(|config| {
-                let handlers = config.app_endpoints.iter().filter(|one| one.is_handler);
-                Vec::from_iter(handlers.map(|one| one.name.as_str()))
+                let handlers = config.app_endpoints.iter().filter(|endpoint| endpoint.is_handler);
+                Vec::from_iter(handlers.map(|endpoint| endpoint.name.as_str()))
             });
             assert_eq!(served.map_err(super::SettingError::setting), wanted, "{set:?}");
         }
     }
 
     #[test]
-    fn the_shared_types_hold_for_all_that_the_shared_handler_gets() {
+    fn the_shared_event_types_apply_to_every_endpoint_of_the_default_handler() {
         let config = read(&[
             ("BINDING_APPS", "a"),
             ("APP_EVENTS", "set"),
             ("APP_WEBHOOK_EVENTS", "email.bounced"),
         ]);
-        let wants = |one: &AppEndpoint| ["email.sent", "email.bounced"].map(|kind| one.wants(kind));
+        let wants = |endpoint: &AppEndpoint| ["email.sent", "email.bounced"].map(|kind| endpoint.wants(kind));
         assert_eq!(
             Vec::from_iter(config.unwrap().app_endpoints.iter().map(wants)),
             [[false, true]; 2]

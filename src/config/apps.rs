@@ -52,22 +52,23 @@ impl App {
     /// Returns the restrictions of this app that `other` removes or loosens.
     pub(super) fn dropped_by(&self, other: &Self) -> Vec<String> {
         // An allow-list is loosened if `other` has no such list, or allows an entry that this app does not.
-        let list = |rule: &str, own: Option<&[String]>, others: Option<&[String]>| {
-            let own = own?;
-            let holds = others.is_some_and(|others| others.iter().all(|one| own.contains(one)));
-            (!holds).then(|| format!("{rule}={}", own.join(",")))
+        let loosened_list = |rule: &str, limit: Option<&[String]>, other_limit: Option<&[String]>| {
+            let limit = limit?;
+            let is_as_strict =
+                other_limit.is_some_and(|other_limit| other_limit.iter().all(|entry| limit.contains(entry)));
+            (!is_as_strict).then(|| format!("{rule}={}", limit.join(",")))
         };
         let dropped = [
             (self.has_own_mails && !other.has_own_mails).then(|| "mails=own".to_owned()),
-            list("families", self.families(), other.families()),
-            list(
+            loosened_list("families", self.families(), other.families()),
+            loosened_list(
                 "senders",
                 self.sender_domains.as_deref(),
                 other.sender_domains.as_deref(),
             ),
             self.per_day
-                .filter(|own| other.per_day.is_none_or(|others| others > *own))
-                .map(|own| format!("per_day={own}")),
+                .filter(|limit| other.per_day.is_none_or(|other_limit| other_limit > *limit))
+                .map(|limit| format!("per_day={limit}")),
         ];
         dropped.into_iter().flatten().collect()
     }
@@ -84,7 +85,7 @@ impl App {
         let domain = mailbox.rsplit('@').next().unwrap_or_default().trim_end_matches('>');
         self.sender_domains
             .as_ref()
-            .is_none_or(|domains| domains.iter().any(|own| own == domain))
+            .is_none_or(|domains| domains.iter().any(|allowed| allowed == domain))
     }
 }
 
@@ -146,8 +147,11 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
 pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy) -> Vec<DailyLimit> {
     let limit = |app: &App| {
         let per_day = app.per_day?;
-        let has_token = producers.real_names().contains(&app.name);
-        let may_send = |name: &&str| app.families().is_none_or(|own| own.iter().any(|own| own == name));
+        let has_token = producers.usable_names().contains(&app.name);
+        let may_send = |name: &&str| {
+            app.families()
+                .is_none_or(|allowed| allowed.iter().any(|allowed| allowed == name))
+        };
         Some(DailyLimit {
             urgent: policy.urgent_families().filter(may_send).collect(),
             names: app.names(),
@@ -160,8 +164,8 @@ pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy)
 /// Fails if `PRODUCER_RULES` names an unknown family. Rules in token secrets are not checked, since a secret may
 /// outlive a family.
 pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), SettingError> {
-    let set = apps.iter().filter(|app| app.is_in_settings);
-    if set
+    let apps_in_settings = apps.iter().filter(|app| app.is_in_settings);
+    if apps_in_settings
         .filter_map(App::families)
         .flatten()
         .any(|name| policy.family(name).is_none())
@@ -176,7 +180,7 @@ pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), Settin
 
 /// Parses the rules of one app. The caller fills in the name.
 pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
-    let wrong = |rule| SettingError::invalid(NAME, rule);
+    let invalid_rule = |rule| SettingError::invalid(NAME, rule);
     // Spaces separate rules, so remove those around the commas within a list.
     let rules = rules.split(',').map(str::trim).collect::<Vec<_>>().join(",");
     let mut app = App::default();
@@ -188,20 +192,19 @@ pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
             }
             Some(("senders", list)) if app.sender_domains.is_none() => {
                 let domains: Option<_> = list.split(',').map(read::domain).collect();
-                app.sender_domains = Some(domains.ok_or_else(|| wrong("has a sender that is no domain"))?);
+                app.sender_domains = Some(domains.ok_or_else(|| invalid_rule("has a sender that is no domain"))?);
             }
             Some(("per_day", number)) if app.per_day.is_none() => {
                 let mails = number.parse().ok().filter(|mails| *mails <= PER_DAY_MAX);
-                app.per_day =
-                    Some(mails.ok_or_else(|| {
-                        wrong("must have after per_day= a number from 0 to 1000000000, in digits alone")
-                    })?);
+                app.per_day = Some(mails.ok_or_else(|| {
+                    invalid_rule("must have after per_day= a number from 0 to 1000000000, in digits alone")
+                })?);
             }
             Some(("resend", list)) if app.resend_areas.is_empty() => {
                 let known: Option<_> = list.split(',').map(areas::named).collect();
-                app.resend_areas = known.ok_or_else(|| wrong(areas::RULE))?;
+                app.resend_areas = known.ok_or_else(|| invalid_rule(areas::RULE))?;
             }
-            _ => return Err(wrong(RULES)),
+            _ => return Err(invalid_rule(RULES)),
         }
     }
     Ok(App { rules, ..app })

@@ -52,7 +52,7 @@ impl Forms {
         let text = read::optional(lookup, NAME).unwrap_or_default();
         let mut origins = Vec::new();
         for origin in text.split(',').map(str::trim).filter(|origin| !origin.is_empty()) {
-            let origin = as_browsers_send(origin);
+            let origin = normalise_origin(origin);
             // The closure passes the entry to the URL validator as a setting's value. The only slashes allowed are the
             // two in `://`, since an origin has no path.
             let is_origin = read::address(&|_: &str| Some(origin.clone()), NAME).is_ok_and(|read| read == origin)
@@ -67,7 +67,7 @@ impl Forms {
 }
 
 /// Normalises an origin as browsers send it: in lower case, without a trailing slash or a default port.
-fn as_browsers_send(origin: &str) -> String {
+fn normalise_origin(origin: &str) -> String {
     let origin = origin.to_ascii_lowercase();
     let origin = origin.strip_suffix('/').unwrap_or(&origin);
     let port = if origin.starts_with("https:") { ":443" } else { ":80" };
@@ -82,12 +82,12 @@ pub(super) fn company(lookup: &dyn Lookup, from: &str) -> Result<String, Setting
             "COMPANY_NAME",
             "must be one line of at most 120 characters",
         )),
-        None => Ok(named(from)),
+        None => Ok(name_or_domain(from)),
     }
 }
 
 /// Returns a mailbox's display name, or else its domain.
-fn named(mailbox: &str) -> String {
+fn name_or_domain(mailbox: &str) -> String {
     match address::parse(mailbox) {
         Ok(address::Address { name: Some(name), .. }) => name,
         Ok(address::Address { email, .. }) => email.rsplit('@').next().unwrap_or_default().to_owned(),
@@ -132,8 +132,8 @@ mod tests {
     }
 
     #[test]
-    fn a_mailbox_names_its_company() {
-        assert_eq!(named("\"Example Ltd\" <mail@example.com>"), "Example Ltd");
-        assert_eq!(named("mail@example.com"), "example.com");
+    fn the_company_defaults_to_the_display_name_or_domain() {
+        assert_eq!(name_or_domain("\"Example Ltd\" <mail@example.com>"), "Example Ltd");
+        assert_eq!(name_or_domain("mail@example.com"), "example.com");
     }
 }

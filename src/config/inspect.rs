@@ -19,9 +19,9 @@ use crate::mail::suggest;
 /// listed.
 #[derive(serde::Deserialize)]
 #[allow(missing_debug_implementations, reason = "it may hold secrets")]
-pub struct Given(BTreeMap<String, Option<String>>);
+pub struct ToolSettings(BTreeMap<String, Option<String>>);
 
-impl Lookup for Given {
+impl Lookup for ToolSettings {
     fn get(&self, name: &str) -> Option<String> {
         self.0.get(name)?.clone()
     }
@@ -35,7 +35,7 @@ impl Lookup for Given {
     }
 }
 
-fn fault(error: &SettingError) -> Value {
+fn error_json(error: &SettingError) -> Value {
     let rule = if let SettingError::Invalid { rule, .. } = error {
         Some(rule)
     } else {
@@ -45,14 +45,14 @@ fn fault(error: &SettingError) -> Value {
 }
 
 /// Validates all settings as the Worker would. Returns `settings`, or the first error as `fault`.
-pub fn check(given: &Given) -> Value {
-    match checked(given) {
+pub fn check(given: &ToolSettings) -> Value {
+    match validate(given) {
         Ok(settings) => json!({ "settings": settings }),
-        Err(error) => json!({ "fault": fault(&error) }),
+        Err(error) => json!({ "fault": error_json(&error) }),
     }
 }
 
-fn checked(given: &Given) -> Result<Value, SettingError> {
+fn validate(given: &ToolSettings) -> Result<Value, SettingError> {
     match Config::read(given) {
         // `Config::read` checks these two last, so if they are merely hidden, all other settings were valid.
         Err(SettingError::Missing(name @ ("KEY_SECRETS" | "RECIPIENT_SECRET"))) if given.is_hidden(name) => {}
@@ -65,7 +65,11 @@ fn checked(given: &Given) -> Result<Value, SettingError> {
             "must be the webhook's signing secret: whsec_ and base64",
         ));
     }
-    let (policy, providers, sender) = (Policy::built_in(), providers::chosen(given)?, super::sender(given)?);
+    let (policy, providers, sender) = (
+        Policy::built_in(),
+        providers::read_assignment(given)?,
+        super::sender(given)?,
+    );
     let provider_of = policy
         .families()
         .map(|family| (family.name, providers.of_family(family.name)));
@@ -80,8 +84,8 @@ fn checked(given: &Given) -> Result<Value, SettingError> {
 }
 
 /// Returns the value, or appends the error to `faults`.
-fn noted<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) -> Option<T> {
-    read.inspect_err(|error| faults.push(fault(error))).ok()
+fn value_or_report<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) -> Option<T> {
+    read.inspect_err(|error| faults.push(error_json(error))).ok()
 }
 
 /// Parses the structured settings, such as rules and token lists, from a possibly incomplete configuration.
@@ -89,33 +93,37 @@ fn noted<T>(faults: &mut Vec<Value>, read: Result<T, SettingError>) -> Option<T>
 /// No setting is required, and the names of families (kinds of mail) are not checked. An invalid setting counts as
 /// empty, and is reported in `faults`. `listing` builds the member `tokens` from the apps' tokens, their rules, the
 /// names of the event endpoints, and the operators.
-pub fn parse<T: serde::Serialize>(given: &Given, listing: fn(&TokenList, &[App], &[&str], &Operators) -> T) -> Value {
+pub fn parse<T: serde::Serialize>(
+    given: &ToolSettings,
+    listing: fn(&TokenList, &[App], &[&str], &Operators) -> T,
+) -> Value {
     let faults = &mut Vec::new();
-    noted(faults, read::mailbox(given, "MAIL_FROM"));
-    let producers = noted(faults, apps::producers(given)).unwrap_or_default();
-    let apps = noted(faults, apps::read(given, &producers)).unwrap_or_default();
-    let endpoints = app_endpoints::written(given);
-    let handlers = noted(faults, app_handlers::read(given, &producers.bound, &apps, &endpoints));
+    value_or_report(faults, read::mailbox(given, "MAIL_FROM"));
+    let producers = value_or_report(faults, apps::producers(given)).unwrap_or_default();
+    let apps = value_or_report(faults, apps::read(given, &producers)).unwrap_or_default();
+    let endpoints = app_endpoints::webhook_settings(given);
+    let handlers = value_or_report(faults, app_handlers::read(given, &producers.bound, &apps, &endpoints));
     let with_endpoint = Vec::from_iter(endpoints.iter().map(|one| one.name.as_str()));
-    let tokens = noted(faults, Operators::read(given)).map(|all| listing(&producers, &apps, &with_endpoint, &all));
+    let tokens =
+        value_or_report(faults, Operators::read(given)).map(|all| listing(&producers, &apps, &with_endpoint, &all));
     let apps = apps.iter().filter(|app| app.is_in_settings).map(
         |app| json!({ "name": app.name, "rules": app.rules, "families": app.families(), "resend": app.resend_areas }),
     );
     // `Operators::read` above has already reported any error. A rule names a token, an address or an `@domain`.
     let roles = operators::rules(given).unwrap_or_default();
     let roles = roles.iter().map(|(name, role)| json!({ "name": name, "role": role.as_str(), "rank": *role as u8, "isToken": !name.contains('@') }));
-    let allowed = noted(faults, allowed::read(given)).flatten().map(|list| {
+    let allowed = value_or_report(faults, allowed::read(given)).flatten().map(|list| {
         let addresses = Vec::from_iter(list.addresses.into_iter().map(|one| one.email));
         json!({ "addresses": addresses, "domains": list.domains, "redirectTo": list.redirect_to.map(|one| one.email) })
     });
-    let providers = noted(faults, providers::chosen(given)).map(|all| Vec::from_iter(all.in_use()));
+    let providers = value_or_report(faults, providers::read_assignment(given)).map(|all| Vec::from_iter(all.in_use()));
     json!({
         "apps": Vec::from_iter(apps),
         "operators": Vec::from_iter(roles),
         "endpoints": endpoints,
         "handlers": handlers.unwrap_or_default(),
         "boundApps": producers.bound,
-        "signed": app_endpoints::signed(given),
+        "signed": app_endpoints::names_with_secret(given),
         "tokens": tokens,
         "allowed": allowed,
         "providers": providers.unwrap_or_default(),
@@ -166,7 +174,7 @@ mod tests {
                 let given = plain
                     .chain(set.iter().rev())
                     .map(|&(name, value)| (name.to_owned(), Some(value.to_owned())));
-                let before_upload = checked(&Given(given.collect())).err();
+                let before_upload = validate(&ToolSettings(given.collect())).err();
                 // This is the one malformed setting that the Worker tolerates.
                 if changed.0 == "WEBHOOK_SECRETS" {
                     assert_eq!(before_upload.unwrap().setting(), changed.0);
@@ -178,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn a_restriction_is_dropped_where_it_is_gone_or_wider() {
+    fn a_removed_or_loosened_restriction_counts_as_dropped() {
         let before = "mails=own families=a,b senders=a.example resend=contacts";
         assert_eq!(
             dropped(before, "resend=contacts"),

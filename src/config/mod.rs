@@ -224,8 +224,8 @@ impl Config {
 
     /// Returns the configuration for a request from the named app, with that app and its rules as the `caller`.
     pub fn for_app(&self, name: &str) -> Self {
-        let ruled = self.apps.iter().find(|app| app.name == name).cloned();
-        let mut app = ruled.unwrap_or_default();
+        let app_with_rules = self.apps.iter().find(|app| app.name == name).cloned();
+        let mut app = app_with_rules.unwrap_or_default();
         name.clone_into(&mut app.name);
         app.tokens = self.producers.token_ids_of(name);
         Self {
@@ -255,9 +255,9 @@ impl Config {
     }
 
     /// All [names](App::names) of the apps with `mails=own`. No other app receives events about their mails.
-    pub fn apps_kept_apart(&self) -> Vec<String> {
-        let apart = self.apps.iter().filter(|app| app.has_own_mails);
-        apart.flat_map(App::names).collect()
+    pub fn isolated_app_names(&self) -> Vec<String> {
+        let isolated_apps = self.apps.iter().filter(|app| app.has_own_mails);
+        isolated_apps.flat_map(App::names).collect()
     }
 
     /// Returns the settings that `next_step` needs to decide whether a mail is sent, delayed or stopped.
@@ -294,25 +294,25 @@ impl Config {
 
     /// Returns which mail to pause when this provider fails: `*` (all mail) if it sends every family, and otherwise the
     /// names of the families that it sends.
-    pub fn paused_with(&self, provider: &str) -> Vec<String> {
-        let is_its_own = |family: &&Family| self.providers.of_family(family.name) == provider;
-        if self.policy.families().all(|family| is_its_own(&family)) {
+    pub fn scopes_to_pause_for(&self, provider: &str) -> Vec<String> {
+        let uses_provider = |family: &&Family| self.providers.of_family(family.name) == provider;
+        if self.policy.families().all(|family| uses_provider(&family)) {
             return vec!["*".to_owned()];
         }
-        let families = self.policy.families().filter(is_its_own);
+        let families = self.policy.families().filter(uses_provider);
         families.map(|family| family.name.to_owned()).collect()
     }
 
     /// Whether delivery and bounce events can arrive from every provider in use, by webhook or through the events
     /// queue.
     pub fn gets_events(&self) -> bool {
-        let ways = EventChannels {
+        let channels = EventChannels {
             has_webhook_secrets: !matches!(self.webhooks, WebhookSecrets::Closed),
             has_queue: self.events_queue_name.is_some(),
         };
         let has_events_configured = |name| {
             let provider = provider::named(name).zip(self.credentials.providers.get(name));
-            provider.is_some_and(|(provider, access)| provider.has_events_configured(access, ways))
+            provider.is_some_and(|(provider, access)| provider.has_events_configured(access, channels))
         };
         let mut families = self.policy.families();
         families.all(|family| self.providers.candidates_for(family.name).all(has_events_configured))
@@ -382,7 +382,7 @@ fn public_url(lookup: &dyn Lookup, policy: &Policy) -> Result<Option<String>, Se
     if url.len() > PUBLIC_URL_BYTES_MAX {
         return Err(SettingError::invalid(NAME, "must have at most 512 bytes"));
     }
-    if read::is_reserved_to_fail(&url) {
+    if read::has_invalid_tld(&url) {
         // The placeholder from `wrangler.toml` would end up in sent mails, whose links would never work.
         return Err(SettingError::invalid(
             NAME,

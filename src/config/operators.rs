@@ -83,7 +83,7 @@ impl Operators {
     }
 
     /// The roles that `OPERATOR_RULES` gives to tokens that do not exist.
-    pub fn stray_roles(&self) -> impl Iterator<Item = Role> {
+    pub fn roles_of_missing_tokens(&self) -> impl Iterator<Item = Role> {
         let stray = self
             .rules
             .iter()
@@ -95,9 +95,11 @@ impl Operators {
     ///
     /// A token without a role is an admin, so the typo `helpdsk: role=support` would leave `helpdesk` with full access.
     /// Exempt are tokens that have a role, and the first, unnamed token, which `deploy` creates.
-    pub fn is_in_doubt(&self, token: &Token) -> bool {
+    pub fn is_blocked_by_misspelt_rule(&self, token: &Token) -> bool {
         let has_role = !token.rules.is_empty() || self.rule_of(&token.name).is_some();
-        !has_role && !self.tokens.is_first_and_unnamed(token) && self.stray_roles().any(|role| role < Role::Admin)
+        !has_role
+            && !self.tokens.is_first_and_unnamed(token)
+            && self.roles_of_missing_tokens().any(|role| role < Role::Admin)
     }
 
     /// The role that `OPERATOR_RULES` gives this name.
@@ -121,20 +123,25 @@ impl Operators {
     /// anybody can create such variants.
     pub fn role_of_person(&self, email: &str) -> Option<Role> {
         // Refuse an address that normalisation changes beyond its case: a lookalike may be another person's account.
-        let email = normal(email).filter(|normal| normal.eq_ignore_ascii_case(email))?;
+        let email = normalised(email).filter(|normalised| normalised.eq_ignore_ascii_case(email))?;
         let domain = email.get(email.rfind('@')?..)?;
         // `counted_as` removes the `+tag` and dots, so that all variants of an address compare equal.
         let mailbox = |email: &str| Some(address::from_parts(email, None).ok()?.counted_as());
-        let own = mailbox(&email);
-        let alike = self.rules.iter().filter(|(name, _)| mailbox(name) == own);
-        self.rule_of(&email)
-            .or_else(|| Some(alike.map(|(_, role)| *role).fold(self.rule_of(domain)?, Role::min)))
+        let base_address = mailbox(&email);
+        let rules_of_variants = self.rules.iter().filter(|(name, _)| mailbox(name) == base_address);
+        self.rule_of(&email).or_else(|| {
+            Some(
+                rules_of_variants
+                    .map(|(_, role)| *role)
+                    .fold(self.rule_of(domain)?, Role::min),
+            )
+        })
     }
 }
 
 /// Normalises an address for comparison. Only ASCII is lower-cased, since some other letters, such as the Kelvin sign,
 /// would turn into ASCII.
-fn normal(email: &str) -> Option<String> {
+fn normalised(email: &str) -> Option<String> {
     Some(address::from_parts(email, None).ok()?.email.to_ascii_lowercase())
 }
 
@@ -149,7 +156,7 @@ pub(super) fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingE
         let (name, rule) = entry.ok_or(MALFORMED)?;
         let name = match name.split_once('@') {
             Some(("", domain)) => format!("@{}", read::domain(domain).ok_or(MALFORMED)?),
-            Some(_) => normal(name).ok_or(MALFORMED)?,
+            Some(_) => normalised(name).ok_or(MALFORMED)?,
             None if is_name(name) => name.to_owned(),
             None => return Err(MALFORMED),
         };

@@ -12,13 +12,13 @@ use crate::mail::message::secrets::Secrets;
 pub(super) fn read(lookup: &dyn Lookup) -> Secrets {
     let names = names::all().filter(|name| names::is_secret(name));
     let values = names.filter_map(|name| read::optional(lookup, name));
-    let forms: Vec<String> = values.flat_map(|value| forms(&value)).collect();
-    Secrets::of(forms.iter().map(String::as_str))
+    let strings_to_mask: Vec<String> = values.flat_map(|value| strings_to_mask(&value)).collect();
+    Secrets::of(strings_to_mask.iter().map(String::as_str))
 }
 
 /// The strings to mask for one setting. For a URL, that is the password, both plain and as SMTP's `AUTH` encodes it.
 /// For a list of `name:value` entries, it is each value.
-fn forms(value: &str) -> Vec<String> {
+fn strings_to_mask(value: &str) -> Vec<String> {
     let Some(url) = Url::parse(value).ok().filter(Url::has_host) else {
         let entries = value.split(',').filter_map(|entry| entry.rsplit(':').next());
         return entries.map(str::to_owned).collect();

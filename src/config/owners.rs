@@ -76,9 +76,9 @@ impl Owners {
 
     /// `private_app` is the calling app if its keys are private, and `shared` is the space that it may have used
     /// before.
-    fn spaces(&self, name: &str, apart: Option<&App>, shared: Option<&str>) -> KeySpaces {
+    fn spaces(&self, name: &str, private_app: Option<&App>, shared: Option<&str>) -> KeySpaces {
         let space = |owner: &String| format!("{owner}/{name}");
-        match apart {
+        match private_app {
             Some(app) => KeySpaces {
                 current: space(&app.name),
                 stored: app.tokens.iter().map(space).collect(),

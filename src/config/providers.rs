@@ -16,23 +16,27 @@ const FALLBACK: &str = "FALLBACK_PROVIDER";
 const DEFAULT: &str = "resend";
 
 /// Reads which provider sends which family. The first entry is the default provider. `read` fills in `accounts`.
-pub(super) fn chosen(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
-    let wrong = || {
+pub(super) fn read_assignment(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
+    let invalid_list = || {
         let rule = "must name a provider (resend, cloudflare, ses or smtp), and may go on with family:provider for families that go out through another, comma separated";
         SettingError::invalid(NAME, rule)
     };
     let text = read::list(lookup, NAME).unwrap_or_else(|| DEFAULT.to_owned());
-    let named = |name: &str| provider::named(name.trim()).map(Provider::name).ok_or_else(wrong);
+    let named = |name: &str| {
+        provider::named(name.trim())
+            .map(Provider::name)
+            .ok_or_else(invalid_list)
+    };
     let mut entries = text.split(',');
     let usual = named(entries.next().unwrap_or_default())?;
     let mut of_families = BTreeMap::new();
     for entry in entries {
-        let (family, provider) = entry.split_once(':').ok_or_else(wrong)?;
+        let (family, provider) = entry.split_once(':').ok_or_else(invalid_list)?;
         of_families.insert(family.trim().to_owned(), named(provider)?);
     }
     let fallback = read::optional(lookup, FALLBACK).map(|name| {
         // The fallback is useful only if at least one family normally uses a different provider.
-        let is_another = |fallback: &&str| of_families.values().chain([&usual]).any(|own| own != fallback);
+        let is_another = |fallback: &&str| of_families.values().chain([&usual]).any(|primary| primary != fallback);
         let rule = "must name one provider (resend, cloudflare, ses or smtp), and another one than PROVIDER";
         named(&name)
             .ok()
@@ -56,14 +60,14 @@ pub(super) fn read(
     policy: &Policy,
     timing: &Timing,
 ) -> Result<(Providers, BTreeMap<&'static str, Access>), SettingError> {
-    let mut providers = chosen(lookup)?;
+    let mut providers = read_assignment(lookup)?;
     if providers.of_families.keys().any(|name| policy.family(name).is_none()) {
         return Err(SettingError::invalid(
             NAME,
             "names a family that families.toml does not have",
         ));
     }
-    let mut ways = BTreeMap::new();
+    let mut credentials = BTreeMap::new();
     for provider in provider::ALL {
         let name = provider.name();
         let is_needed = providers.in_use().any(|other| other == name);
@@ -89,9 +93,9 @@ pub(super) fn read(
             has_dialogue: provider.has_dialogue(),
             calls_per_second: rate_limit.transpose()?.map(az::saturating_cast),
         });
-        ways.extend(access.map(|access| (name, access)));
+        credentials.extend(access.map(|access| (name, access)));
     }
-    Ok((providers, ways))
+    Ok((providers, credentials))
 }
 
 /// Lets a provider's module read its settings without depending on `config`.

@@ -146,7 +146,7 @@ pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String,
     let host = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
     match host {
         // Tokens and mail content are sent there, so plain HTTP is allowed only on this machine.
-        Some(host) if is_plain(host) && (text.starts_with("https://") || is_loopback(&text)) => {
+        Some(host) if is_unambiguous_url(host) && (text.starts_with("https://") || is_loopback(&text)) => {
             Ok(text.trim_end_matches('/').to_owned())
         }
         _ => Err(SettingError::invalid(name, ADDRESS_RULE)),
@@ -162,7 +162,7 @@ pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<Str
     // Validate the part before the query as a base URL, by passing it as the setting's value.
     let checked = address(&|_: &str| Some(before.to_owned()), name)?;
     // The dummy host `x/` lets the same check of characters apply to the query, where further `?` are allowed.
-    if !is_plain(&format!("x/{}", query.replace('?', ""))) {
+    if !is_unambiguous_url(&format!("x/{}", query.replace('?', ""))) {
         return Err(SettingError::invalid(
             name,
             "must have a query without spaces and quotation marks",
@@ -174,7 +174,7 @@ pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<Str
 
 /// Whether the part of a URL after `//` begins with a host and cannot be parsed as another: it has no credentials, no query, and
 /// no character that URL parsers drop (tab, line end) or replace (backslash).
-fn is_plain(rest: &str) -> bool {
+fn is_unambiguous_url(rest: &str) -> bool {
     let authority = rest.split('/').next().unwrap_or_default();
     let legal = |byte: u8| byte.is_ascii_graphic() && !b"?#@\\\"'<>^`{|}".contains(&byte);
     !authority.is_empty() && !authority.starts_with(':') && rest.bytes().all(legal)
@@ -192,7 +192,7 @@ pub(super) fn is_loopback(address: &str) -> bool {
 }
 
 /// Whether an address from [`address`] has a host under `.invalid`, which never resolves (RFC 2606).
-pub(super) fn is_reserved_to_fail(address: &str) -> bool {
+pub(super) fn has_invalid_tld(address: &str) -> bool {
     let rest = address.split_once("//").map_or(address, |(_, rest)| rest);
     let authority = rest.split('/').next().unwrap_or_default();
     let host = authority.split(':').next().unwrap_or_default();
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_to_call_may_have_a_query() {
+    fn a_webhook_url_may_have_a_query() {
         let hook = |value: &str| hook(&|_: &str| Some(value.to_owned()), "ALARM_URL");
         let chat = "https://chat.example/v1/spaces/A/messages/?key=a-b&token=c%3D";
         assert_eq!(hook(chat).unwrap().as_deref(), Some(chat));
@@ -293,12 +293,12 @@ mod tests {
         for local in ["http://127.0.0.1:8080", "http://localhost", "http://[::1]:9/"] {
             assert!(read(local).is_ok(), "{local}");
         }
-        for far in [
+        for remote in [
             "http://db.example",
             "http://127.0.0.1.db.example",
             "http://localhost.db.example:80",
         ] {
-            assert!(read(far).is_err(), "{far}");
+            assert!(read(remote).is_err(), "{remote}");
         }
     }
 }

@@ -32,7 +32,7 @@ pub(super) fn read(changes: &[(&str, &str)]) -> Result<Config, SettingError> {
     })
 }
 
-fn refused(changes: &[(&str, &str)]) -> String {
+fn error_message(changes: &[(&str, &str)]) -> String {
     read(changes).unwrap_err().to_string()
 }
 
@@ -49,7 +49,7 @@ fn names_read() -> BTreeSet<String> {
 }
 
 /// Parses the table in `docs/configuration.md` into each setting's default and bounds.
-fn table() -> BTreeMap<String, (String, String)> {
+fn documented_settings() -> BTreeMap<String, (String, String)> {
     let document = include_str!("../../docs/configuration.md");
     document
         .lines()
@@ -62,7 +62,7 @@ fn table() -> BTreeMap<String, (String, String)> {
 }
 
 #[test]
-fn the_object_is_the_database_unless_an_address_is_set() {
+fn the_durable_object_is_the_database_unless_a_url_is_set() {
     let (object, no_url) = (("DATABASE", "a binding"), ("DATABASE_URL", ""));
     let url = |changes: &[(&str, &str)]| read(changes).map(|config| config.database_url);
     assert_eq!(url(&[object, no_url, ("DATABASE_TOKEN", "")]), Ok(None));
@@ -72,7 +72,7 @@ fn the_object_is_the_database_unless_an_address_is_set() {
 
 #[test]
 fn the_documents_name_every_setting_and_no_other() {
-    let described: BTreeSet<String> = table().into_keys().collect();
+    let described: BTreeSet<String> = documented_settings().into_keys().collect();
     assert_eq!(described, names_read());
     assert_eq!(described, names::all().map(str::to_owned).collect());
     // The manual must also mark exactly the secret settings with "Secret."
@@ -84,10 +84,10 @@ fn the_documents_name_every_setting_and_no_other() {
 }
 
 #[test]
-fn the_documents_give_the_bounds_and_the_default_that_hold() {
-    let usual = read(&[]).unwrap().timing;
+fn the_documented_bounds_and_defaults_match_the_code() {
+    let default_timing = read(&[]).unwrap().timing;
     let mut numbers = 0;
-    for (name, (default, bounds)) in table() {
+    for (name, (default, bounds)) in documented_settings() {
         // Only a numeric setting reports -1 as out of bounds, and its error reveals the real bounds.
         let Err(SettingError::OutOfBounds { least, most, .. }) = read(&[(&name, "-1")]) else {
             continue;
@@ -95,29 +95,29 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
         numbers += 1;
         // In "53000 to 840000; from 1300 with …", the first two numbers are the bounds while all other settings have
         // their defaults. The third is the absolute minimum.
-        let mut named = bounds.split([' ', ';']).filter_map(|word| word.parse::<u64>().ok());
-        let (least_alone, most_alone) = (named.next().unwrap(), named.next().unwrap());
+        let mut documented_bounds = bounds.split([' ', ';']).filter_map(|word| word.parse::<u64>().ok());
+        let (documented_min, documented_max) = (documented_bounds.next().unwrap(), documented_bounds.next().unwrap());
         assert_eq!(
-            (named.next().unwrap_or(least_alone), most_alone),
+            (documented_bounds.next().unwrap_or(documented_min), documented_max),
             (least, most),
             "{name}"
         );
-        for value in [least_alone, most_alone] {
+        for value in [documented_min, documented_max] {
             assert_eq!(read(&[(&name, &value.to_string())]).err(), None, "{name} = {value}");
         }
         // Setting the documented default must change nothing. If the default names another setting, use that one's.
-        let default = table()
+        let default = documented_settings()
             .remove(default.trim_matches('`'))
             .map_or(default, |(theirs, _)| theirs);
         let default = if default == "none" { "" } else { &default };
-        assert_eq!(read(&[(&name, default)]).unwrap().timing, usual, "{name}");
+        assert_eq!(read(&[(&name, default)]).unwrap().timing, default_timing, "{name}");
     }
     assert!(numbers >= 16, "only {numbers} numbers are in the table");
 }
 
 #[test]
 fn the_documents_say_required_where_there_is_no_default() {
-    for (name, (default, _)) in table() {
+    for (name, (default, _)) in documented_settings() {
         let missing = read(&[(&name, "")]).is_err();
         assert_eq!(default.starts_with("required"), missing, "{name}: {default}");
     }
@@ -128,7 +128,7 @@ fn a_lease_has_to_cover_only_a_claim() {
     let lease = |changes| read(changes).unwrap().timing.lease.as_secs();
     // A claim (a consumer's hold on its mails) lasts 53 s by default: 30 s of waiting for the rate limit, 10 s each for
     // the provider and the database, 2 s of clock skew and 1 s of margin.
-    assert!(refused(&[("LEASE_MS", "52999")]).starts_with("LEASE_MS must be at least 53000"));
+    assert!(error_message(&[("LEASE_MS", "52999")]).starts_with("LEASE_MS must be at least 53000"));
     // The default lease is 300 s, or the claim's length if that is longer: 323 s with a wait of 300 s.
     assert_eq!(
         lease(&[
@@ -145,7 +145,7 @@ fn a_lease_has_to_cover_only_a_claim() {
 fn an_app_without_a_token_is_reported_and_its_mails_stay_apart() {
     let config = read(&[("PRODUCER_RULES", "gone: mails=own")]).unwrap();
     assert!(config.names_an_app_without_token());
-    assert_eq!(config.apps_kept_apart(), ["gone"]);
+    assert_eq!(config.isolated_app_names(), ["gone"]);
     let with = |url| read(&[("APP_WEBHOOK_URL", url)]).unwrap().names_an_app_without_token();
     assert_eq!(["gone:https://a.example", "https://a.example"].map(with), [true, false]);
 }
@@ -155,24 +155,30 @@ fn a_misspelt_rule_blocks_only_tokens_that_default_to_admin() {
     let [a, b, c, d] = ["a", "b", "c", "d"].map(|digit| digit.repeat(64));
     // Four tokens: the first unnamed one, which is never blocked, another unnamed one, `helpdesk` and `ada`.
     let tokens = format!("{a},{b},helpdesk:{c},ada:{d}");
-    let in_doubt = |rules| {
+    let blocked_tokens = |rules| {
         let operators = read(&[("OPERATOR_TOKENS", &tokens), ("OPERATOR_RULES", rules)])
             .unwrap()
             .operators;
-        Vec::from_iter(operators.tokens.all().iter().map(|token| operators.is_in_doubt(token)))
+        Vec::from_iter(
+            operators
+                .tokens
+                .all()
+                .iter()
+                .map(|token| operators.is_blocked_by_misspelt_rule(token)),
+        )
     };
     assert_eq!(
-        in_doubt("ada: role=admin; helpdsk: role=support"),
+        blocked_tokens("ada: role=admin; helpdsk: role=support"),
         [false, true, true, false]
     );
     // `bo` matches no token either, but an admin rule cannot have been meant as a restriction.
-    assert_eq!(in_doubt("bo: role=admin; @a.example: role=viewer"), [false; 4]);
+    assert_eq!(blocked_tokens("bo: role=admin; @a.example: role=viewer"), [false; 4]);
 }
 
 #[test]
 fn a_margin_in_which_a_call_does_not_fit_is_refused() {
     assert_eq!(
-        refused(&[("PROVIDER_WINDOW_MARGIN_MS", "41999")]),
+        error_message(&[("PROVIDER_WINDOW_MARGIN_MS", "41999")]),
         "PROVIDER_WINDOW_MARGIN_MS must be at least PROVIDER_TIMEOUT_MS + PACE_WAIT_MS + CLOCK_SKEW_MS = 42000"
     );
     // A provider without idempotency keys has no key lifetime, and so needs no margin.
@@ -183,7 +189,9 @@ fn a_margin_in_which_a_call_does_not_fit_is_refused() {
 #[test]
 fn a_budget_that_the_database_uses_up_is_refused() {
     // A queue consumer needs 8 subrequests for the database, and one more for each mail.
-    assert!(refused(&[("SUBREQUEST_BUDGET", "8")]).starts_with("SUBREQUEST_BUDGET must be a whole number from 9"));
+    assert!(
+        error_message(&[("SUBREQUEST_BUDGET", "8")]).starts_with("SUBREQUEST_BUDGET must be a whole number from 9")
+    );
     let smallest = read(&[("SUBREQUEST_BUDGET", "9")]).unwrap();
     assert_eq!(smallest.timing.rows_per_invocation(), 1);
 }
@@ -212,7 +220,7 @@ fn a_wrong_signing_secret_closes_its_endpoint_and_stops_no_mail() {
 
 #[test]
 fn an_error_names_the_setting_and_never_its_value() {
-    for (name, _) in table() {
+    for (name, _) in documented_settings() {
         let Err(error) = read(&[(&name, "\u{1}private value\u{1}")]) else {
             continue;
         };
@@ -251,7 +259,7 @@ fn debug_of_the_whole_configuration_shows_no_secret() {
 
 #[test]
 fn public_url_is_required_and_validated() {
-    assert_eq!(refused(&[("PUBLIC_URL", "")]), "PUBLIC_URL is not set");
+    assert_eq!(error_message(&[("PUBLIC_URL", "")]), "PUBLIC_URL is not set");
     assert_eq!(
         read(&[]).unwrap().public_url.as_deref(),
         Some("https://mail.example.com")
@@ -264,7 +272,7 @@ fn public_url_is_required_and_validated() {
         "https://a>b",
     ] {
         assert!(
-            refused(&[("PUBLIC_URL", wrong)]).starts_with("PUBLIC_URL must"),
+            error_message(&[("PUBLIC_URL", wrong)]).starts_with("PUBLIC_URL must"),
             "{wrong}"
         );
     }
@@ -272,13 +280,13 @@ fn public_url_is_required_and_validated() {
     let long = format!("https://mail.example.com/{}", "x".repeat(488));
     assert!(read(&[("PUBLIC_URL", long.strip_suffix('x').unwrap())]).is_ok());
     assert_eq!(
-        refused(&[("PUBLIC_URL", &long)]),
+        error_message(&[("PUBLIC_URL", &long)]),
         "PUBLIC_URL must have at most 512 bytes"
     );
 }
 
 #[test]
-fn without_a_family_that_has_links_no_address_is_needed() {
+fn public_url_is_optional_without_unsubscribe_links() {
     let none = |_: &str| None;
     let policy = |mode| {
         let mut kinds = Policy::built_in_kinds();
@@ -305,13 +313,13 @@ fn our_own_message_id_is_set_unless_it_is_switched_off() {
     assert!(read(&[("MESSAGE_ID_HEADER", "on")]).unwrap().sender.message_id);
     assert!(!read(&[("MESSAGE_ID_HEADER", "off")]).unwrap().sender.message_id);
     assert_eq!(
-        refused(&[("MESSAGE_ID_HEADER", "no")]),
+        error_message(&[("MESSAGE_ID_HEADER", "no")]),
         "MESSAGE_ID_HEADER must be on or off"
     );
 }
 
 #[test]
-fn the_placeholder_of_the_shipped_file_is_refused_before_it_is_frozen_into_a_mail() {
+fn the_placeholder_public_url_of_wrangler_toml_is_refused() {
     let shipped = include_str!("../../wrangler.toml");
     let placeholders: Vec<&str> = shipped
         .lines()
@@ -326,7 +334,7 @@ fn the_placeholder_of_the_shipped_file_is_refused_before_it_is_frozen_into_a_mai
     ];
     for url in placeholders.into_iter().chain(others) {
         assert_eq!(
-            refused(&[("PUBLIC_URL", url)]),
+            error_message(&[("PUBLIC_URL", url)]),
             "PUBLIC_URL must be the address of this Worker, not a placeholder under .invalid",
             "{url}"
         );
@@ -351,7 +359,7 @@ fn a_short_key_lifetime_gets_a_proportionally_short_margin() {
 }
 
 #[test]
-fn rules_are_read_strictly_because_a_mistake_would_leave_a_token_unbound() {
+fn rules_are_parsed_strictly_because_a_typo_would_leave_an_app_unrestricted() {
     let tokens = format!("shop:{},blog:{}", "0".repeat(64), "1".repeat(64));
     let with = |rules| read(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", rules)]);
     let config = with("shop: families=notice , report senders=B\u{fc}cher.example\nblog: mails=own;").unwrap();
@@ -400,7 +408,7 @@ fn a_list_of_allowed_recipients_that_names_nobody_allows_nobody() {
     }
     for wrong in ["b.example", "*@b.example", "@*.example", "a@b.example; c@d.example"] {
         assert!(
-            refused(&[("ALLOWED_RECIPIENTS", wrong)]).starts_with("ALLOWED_RECIPIENTS "),
+            error_message(&[("ALLOWED_RECIPIENTS", wrong)]).starts_with("ALLOWED_RECIPIENTS "),
             "{wrong}"
         );
     }

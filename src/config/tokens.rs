@@ -72,7 +72,7 @@ impl TokenList {
     pub(super) fn read(
         lookup: &dyn Lookup,
         name: &'static str,
-        are_rules: fn(&str) -> bool,
+        are_valid_rules: fn(&str) -> bool,
     ) -> Result<Self, SettingError> {
         let mut list = Self::parse(name, read::list(lookup, name))?;
         // `OPERATOR_TOKENS` becomes `OPERATOR_TOKEN_`.
@@ -83,7 +83,7 @@ impl TokenList {
         for secret in secrets {
             let text = read::optional(lookup, &secret).unwrap_or_default();
             let (entry, rules) = text.split_once(char::is_whitespace).unwrap_or((&text, ""));
-            match token(entry, &secret).filter(|_| are_rules(rules.trim())) {
+            match token(entry, &secret).filter(|_| are_valid_rules(rules.trim())) {
                 Some(token) => list.tokens.push(Token {
                     rules: rules.trim().to_owned(),
                     ..token
@@ -123,9 +123,9 @@ impl TokenList {
 
     /// The ids of the tokens with this name, except ids that are themselves in use as a name.
     pub fn token_ids_of(&self, name: &str) -> Vec<String> {
-        let own = self.tokens.iter().filter(|token| token.name == name);
-        let unnamed = own.map(|token| unnamed(&token.hash));
-        unnamed.filter(|one| self.names().all(|taken| taken != one)).collect()
+        let named_tokens = self.tokens.iter().filter(|token| token.name == name);
+        let token_id = named_tokens.map(|token| token_id(&token.hash));
+        token_id.filter(|id| self.names().all(|taken| taken != id)).collect()
     }
 
     /// This name, followed by the ids of its tokens.
@@ -135,19 +135,19 @@ impl TokenList {
 
     /// The names and ids of all usable tokens and bound apps. It skips the placeholders that `sealpost token remove`
     /// leaves, whose hashes have zeros after the id.
-    pub fn real_names(&self) -> Vec<String> {
+    pub fn usable_names(&self) -> Vec<String> {
         // The id is bytes 0 to 3. No real hash has 16 zero bytes after them.
         let real = self
             .tokens
             .iter()
             .filter(|token| token.hash.get(4..20) != Some(&[0; 16]));
-        real.flat_map(|token| [token.name.clone(), unnamed(&token.hash)])
+        real.flat_map(|token| [token.name.clone(), token_id(&token.hash)])
             .chain(self.bound.iter().flat_map(|name| self.names_of(name)))
             .collect()
     }
 
     pub(super) fn is_first_and_unnamed(&self, token: &Token) -> bool {
-        token.name == unnamed(&token.hash) && self.tokens.first().is_some_and(|first| first.hash == token.hash)
+        token.name == token_id(&token.hash) && self.tokens.first().is_some_and(|first| first.hash == token.hash)
     }
 
     /// Whether there is no token, so that its endpoints are closed.
@@ -190,7 +190,7 @@ fn token(entry: &str, secret: &str) -> Option<Token> {
     }
     let hash = unhex(hash.trim())?;
     Some(Token {
-        name: name.map_or_else(|| unnamed(&hash), str::to_owned),
+        name: name.map_or_else(|| token_id(&hash), str::to_owned),
         hash,
         secret: secret.to_owned(),
         rules: String::new(),
@@ -198,7 +198,7 @@ fn token(entry: &str, secret: &str) -> Option<Token> {
 }
 
 /// The token's id: the first eight hex digits of its hash.
-fn unnamed(hash: &[u8; 32]) -> String {
+fn token_id(hash: &[u8; 32]) -> String {
     hex::encode(hash.get(..4).unwrap_or_default())
 }
 
@@ -212,7 +212,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn admits_only_whose_hash_it_knows() {
+    fn only_a_token_with_a_listed_hash_is_admitted() {
         // The SHA-256 of the token "test".
         let hash = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
         let list = TokenList::parse("X", Some(format!("{hash}, {}", "0".repeat(64)))).unwrap();

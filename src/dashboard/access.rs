@@ -105,7 +105,7 @@ impl<'a> Token<'a> {
             .as_array()
             .map_or(core::slice::from_ref(audience), Vec::as_slice);
         let is_valid = *claim("iss")? == application.issuer
-            && audiences.iter().any(|one| *one == application.audience)
+            && audiences.iter().any(|entry| *entry == application.audience)
             && now < time(claim("exp")?)?
             && claim("nbf").map_or(Some(now), time)? <= now.plus(SKEW);
         claim("email")?.as_str().filter(|email| is_valid && !email.is_empty())

@@ -14,7 +14,7 @@ pub(super) struct Action {
     /// The operation, whose name is the page's path.
     pub(super) name: &'static str,
     /// A field, and the value that selects this action among those of the operation. `*` stands for any value.
-    pub(super) only: Option<(&'static str, &'static str)>,
+    pub(super) selector: Option<(&'static str, &'static str)>,
     /// The path of the menu tab under which the page appears.
     pub(super) tab: &'static str,
     /// The heading, and the text of the button that carries it out.
@@ -120,7 +120,7 @@ const SUPPRESS: &str = "Sealpost stops every mail to a suppressed recipient, inc
 const LIFT: &str = "New mails to this recipient go out again. Mails that were suppressed meanwhile are not sent. The provider may keep a suppression list of its own.";
 
 const fn action(
-    (name, only): (&'static str, Option<(&'static str, &'static str)>),
+    (name, selector): (&'static str, Option<(&'static str, &'static str)>),
     tab: &'static str,
     title: &'static str,
     about: &'static str,
@@ -128,7 +128,7 @@ const fn action(
 ) -> Action {
     Action {
         name,
-        only,
+        selector,
         tab,
         title,
         about,
@@ -204,7 +204,7 @@ impl Action {
     pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
         let is_match = |action: &&Self| {
             let is_given = |(field, value)| given.get(field) == value || (value == "*" && given.has(field));
-            action.only.is_none_or(is_given)
+            action.selector.is_none_or(is_given)
         };
         ACTIONS.iter().filter(|action| action.name == name).find(is_match)
     }

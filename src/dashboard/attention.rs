@@ -35,10 +35,14 @@ use crate::ports::World;
 
 /// Shows the summary page: the current problems, and the size of each list.
 pub(super) async fn summary<W: World>(context: &PageContext<'_, W>) -> Response {
-    let none = Fields::default();
+    let no_arguments = Fields::default();
     // `context.read` chooses its operation by the result's type, so the two calls read different lists.
-    let (troubles, undelivered, events) =
-        join3(troubles::read(context), context.read(&none), context.read(&none)).await;
+    let (troubles, undelivered, events) = join3(
+        troubles::read(context),
+        context.read(&no_arguments),
+        context.read(&no_arguments),
+    )
+    .await;
     let body = html! { (tiles(troubles.stats.as_ref(), undelivered.ok(), events.ok())) (troubles.shown) };
     context.visit.page(200, "/attention", &plain("Needs attention"), &body)
 }
@@ -49,7 +53,7 @@ pub(super) fn tiles(
     undelivered: Option<Paged<UndeliveredMail>>,
     events: Option<Paged<UndeliveredEvent>>,
 ) -> Markup {
-    let view = |name, path: &str, explanation: &str, figure: String, tone| {
+    let task_tile = |name, path: &str, explanation: &str, figure: String, tone| {
         let tone = if figure == "0" { Tone::Plain } else { tone };
         tile(name, &format!("/dashboard/{path}"), &figure, explanation, tone)
     };
@@ -87,16 +91,16 @@ pub(super) fn tiles(
     html! {
         ul.tiles {
             @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
-                (view("Decide", "unknown", "mails that may have gone out", grouped(*unknown), Tone::Bad))
+                (task_tile("Decide", "unknown", "mails that may have gone out", grouped(*unknown), Tone::Bad))
                 // Dead letters have two classes: a fault on our side (`pipeline`), or a refusal by the provider.
-                (view(
+                (task_tile(
                     "Retry or cancel",
                     "dead_letters",
                     "mails that are stuck",
                     grouped(dead.pipeline.saturating_add(dead.recipient)),
                     Tone::Bad
                 ))
-                (view(
+                (task_tile(
                     "Check the address",
                     "mails?which=unreached",
                     "bounced or stopped in 24 hours",
@@ -107,7 +111,7 @@ pub(super) fn tiles(
             @if let Some((path, ..)) = set_up.iter().find(|(_, count, _)| *count > 0).or(set_up.first()) {
                 @let total = set_up.iter().fold(0i64, |total, (_, count, _)| total.saturating_add(*count));
                 @let tone = if *path == "undelivered" { Tone::Warn } else { Tone::Bad };
-                (view("Check the set-up", path, &explanation, grouped(total) + more, tone))
+                (task_tile("Check the set-up", path, &explanation, grouped(total) + more, tone))
             }
         }
     }
@@ -117,7 +121,7 @@ pub(super) fn tiles(
 fn mails(listed: &ListContext<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
     html! {
         @if !rows.is_empty() {
-            (personal::offer(listed.visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
+            (personal::reveal_form(listed.visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
         }
         (mail_table(listed.visit, rows, &listed.revealed, time, "There are no such mails."))
     }
@@ -217,13 +221,13 @@ pub(super) fn dead_letters(listed: &ListContext<'_>, items: &[DeadMail]) -> Mark
     let can_retry = |mail: &DeadMail| {
         visit.config.policy.family(&mail.family).is_some() && !INVALID_DATA_CAUSES.contains(&mail.cause.as_str())
     };
-    let chosen = Fields::of(&["class", "family"].map(|name| (name, visit.given.get(name))));
+    let selection = Fields::of(&["class", "family"].map(|name| (name, visit.given.get(name))));
     let mut actions = Vec::new();
     if items.iter().any(can_retry) {
-        actions.push(listed.visit.button(&chosen.url("retry_dead"), "Retry all these"));
+        actions.push(listed.visit.button(&selection.url("retry_dead"), "Retry all these"));
     }
     if !items.is_empty() {
-        actions.push(listed.button_if_effective("purge", chosen.with("scope", "dead"), "Cancel all these"));
+        actions.push(listed.button_if_effective("purge", selection.with("scope", "dead"), "Cancel all these"));
     }
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
@@ -278,8 +282,8 @@ pub(super) const SOURCES: [(&str, &str); 6] = [
 ];
 
 fn source(entry: &Quarantined) -> &str {
-    let known = SOURCES.iter().find(|(source, _)| *source == entry.source);
-    known.map_or(&entry.source, |(_, name)| name)
+    let labelled = SOURCES.iter().find(|(source, _)| *source == entry.source);
+    labelled.map_or(&entry.source, |(_, name)| name)
 }
 
 /// Renders the buttons of a quarantined input. A dead letter (source `outbox`) only links to its mail's page, which has
@@ -327,7 +331,7 @@ pub(super) fn quarantine(listed: &ListContext<'_>, items: &[Quarantined]) -> Mar
 pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWithBody>) -> Markup {
     let visit = listed.visit;
     html! {
-        (personal::offer(visit, "The input is hidden, because it may hold personal data.", "Show the input"))
+        (personal::reveal_form(visit, "The input is hidden, because it may hold personal data.", "Show the input"))
         @if let Some(QuarantinedWithBody { entry, body }) = input {
             div.card {
                 (facts(&[

@@ -22,9 +22,11 @@ pub(super) struct Chart<'a> {
 impl Chart<'_> {
     pub(super) fn draw(&self) -> Markup {
         let (bars, format) = (&self.bars, self.format);
-        let most = bars.iter().fold(0.0_f64, |most, (_, value)| most.max(*value));
+        let highest = bars.iter().fold(0.0_f64, |highest, (_, value)| highest.max(*value));
         // The scale leaves 15% of headroom above the limit line, and is never zero, because it is a divisor.
-        let top = most.max(self.limit.unwrap_or_default() * 1.15).max(f64::MIN_POSITIVE);
+        let top = highest
+            .max(self.limit.unwrap_or_default() * 1.15)
+            .max(f64::MIN_POSITIVE);
         let height = |value: f64| (value / top * HEIGHT).round().max(HEIGHT_MIN);
         let width = bars.len().saturating_mul(STEP);
         let is_short = bars.len() <= LABELS_MAX;
@@ -33,16 +35,16 @@ impl Chart<'_> {
                 figcaption {
                     b { (self.title) }
                     small {
-                        "Highest: " (format(most))
+                        "Highest: " (format(highest))
                         @if let Some(limit) = self.limit { " · Dashed line: the limit of " (format(limit)) }
                     }
                 }
                 svg viewBox={ "0 0 " (width) " " (HEIGHT) } preserveAspectRatio="none"
                     role="img" aria-label=(self.title) {
-                    @for (place, (label, value)) in bars.iter().enumerate().filter(|(_, (_, value))| *value > 0.0) {
+                    @for (index, (label, value)) in bars.iter().enumerate().filter(|(_, (_, value))| *value > 0.0) {
                         // `.over[condition]` sets the CSS class of a red bar. Each bar has a gap of one unit on either
                         // side.
-                        rect.over[self.limit.is_some_and(|limit| *value >= limit)] x=(place.saturating_mul(STEP).saturating_add(1))
+                        rect.over[self.limit.is_some_and(|limit| *value >= limit)] x=(index.saturating_mul(STEP).saturating_add(1))
                             width=(STEP - 2) y=(HEIGHT - height(*value)) height=(height(*value)) {
                             title { (label) ": " (format(*value)) }
                         }

@@ -38,14 +38,14 @@ pub(super) fn address_of(visit: &Visit<'_>, revealed: &[RevealedMail], hash: &st
 }
 
 /// The button that lifts exactly this suppression, and not another family's or a newer one.
-fn lift(visit: &Visit<'_>, entry: &Suppression) -> Markup {
+fn lift_button(visit: &Visit<'_>, entry: &Suppression) -> Markup {
     let since = entry.created_at.0.to_string();
-    let chosen = [
+    let selection = [
         ("recipientHash", &*entry.recipient_hash),
         ("family", &entry.family),
         ("createdAt", &since),
     ];
-    html! { @if entry.in_force { (visit.button(&url("lift_suppression", &chosen), "Lift")) } }
+    html! { @if entry.in_force { (visit.button(&url("lift_suppression", &selection), "Lift")) } }
 }
 
 pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> Markup {
@@ -69,7 +69,7 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
                 Some(at) => html! { "Lifted " (when(at, visit.now)) },
                 None => when(entry.until, visit.now),
             },
-            lift(visit, entry),
+            lift_button(visit, entry),
         ]
     };
     let columns = ["Recipient", "Reason", "Applies to", "Since", "End", ""];
@@ -83,7 +83,7 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
             ]))
         }
         @if items.iter().any(|entry| entry.outbox_id.is_some()) {
-            (personal::offer(
+            (personal::reveal_form(
                 visit,
                 "An address can be shown while the mail that caused its suppression is stored.",
                 "Show addresses"
@@ -97,7 +97,7 @@ pub(super) fn suppressions(listed: &ListContext<'_>, items: &[Suppression]) -> M
 pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, Response>) -> Markup {
     html! {
         @if let Err(refused) = recipient { (alert(refusal(refused))) }
-        @for entry in recipient.iter().flat_map(|known| &known.entries).filter(|entry| entry.in_force) {
+        @for entry in recipient.iter().flat_map(|record| &record.entries).filter(|entry| entry.in_force) {
             p.note.bad.line {
                 span {
                     b { @match entry.family.as_str() {
@@ -107,7 +107,7 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
                     " " (phrase(&entry.reason)) ", " (when(entry.created_at, visit.now)) "."
                     @if entry.until.is_some() { " It ends by itself: " (when(entry.until, visit.now)) "." }
                 }
-                (lift(visit, entry))
+                (lift_button(visit, entry))
             }
         }
     }
@@ -118,7 +118,7 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
 /// `stored_as` is their hash if a stored mail still contains their address. Otherwise it is empty, and the erasure form
 /// asks for the address.
 pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored_as: &str) -> Markup {
-    let is_stopped = |entry: &Suppression| entry.in_force && entry.family == "*";
+    let blocks_all_mail = |entry: &Suppression| entry.in_force && entry.family == "*";
     let cells = |change: &SuppressionChange| {
         vec![
             plain(&phrase(&change.change)),
@@ -130,17 +130,17 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
     };
     html! {
         p.buttons {
-            @if let Some(known) = recipient.filter(|known| !known.entries.iter().any(is_stopped)) {
-                (visit.button(&url("suppress", &[("recipientHash", &known.recipient_hash)]), "Suppress this recipient"))
+            @if let Some(record) = recipient.filter(|record| !record.entries.iter().any(blocks_all_mail)) {
+                (visit.button(&url("suppress", &[("recipientHash", &record.recipient_hash)]), "Suppress this recipient"))
             }
             (visit.button(
                 &url("forget", &[("recipientHash", stored_as), ("cancelWaiting", "true")]),
                 "Erase this person's data"
             ))
         }
-        @if let Some(known) = recipient.filter(|known| !known.history.is_empty()) {
+        @if let Some(record) = recipient.filter(|record| !record.history.is_empty()) {
             h2 { "History of suppressions" }
-            (table(&["Change", "Reason", "Applies to", "Caused by", "When"], &known.history, "", &cells))
+            (table(&["Change", "Reason", "Applies to", "Caused by", "When"], &record.history, "", &cells))
         }
     }
 }
@@ -148,7 +148,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored
 pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
     let (visit, now) = (listed.visit, listed.visit.now);
     let cells = |pause: &ShownPause| {
-        let (state, tone, holds) = match pause.state {
+        let (state, tone, can_be_lifted) = match pause.state {
             "in_force" => ("Paused", Tone::Warn, true),
             // A trial call is testing whether sending works again.
             "probing" => ("Being tested", Tone::Info, true),
@@ -172,12 +172,12 @@ pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
             },
             html! { (by) small { (when(pause.since, now)) } },
             // A pause for too many bounces or complaints does not end by itself.
-            if holds && pause.strikes > 0 && is_rate_reason(&pause.reason) {
+            if can_be_lifted && pause.strikes > 0 && is_rate_reason(&pause.reason) {
                 plain("When it is lifted")
             } else {
                 when(pause.until, now)
             },
-            html! { @if holds { (visit.button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },
+            html! { @if can_be_lifted { (visit.button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },
         ]
     };
     let columns = ["Applies to", "State", "Reason", "Set by", "End", ""];

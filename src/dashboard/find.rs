@@ -29,10 +29,10 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let title = html! { "Mails with “" (untrusted(words)) "”" };
     // The search is logged. `note` is the reason that the operator gave for viewing personal data, if any.
-    let asked = given
+    let arguments = given
         .with("q", words)
         .with("note", visit.reveals.as_deref().unwrap_or_default());
-    let found: FoundByParts = match context.read(&asked).await {
+    let found: FoundByParts = match context.read(&arguments).await {
         Ok(found) => found,
         Err(refused) => return visit.page(refused.status, "/mails", &title, &alert(refusal(&refused))),
     };
@@ -40,7 +40,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
     let rows = Vec::from_iter(found.items.iter().map(MailRow::from));
     let empty = "No mail has all these words in its recipients' addresses and names, or in its subject. Try fewer words. An id or a key has to be whole. Tags and texts are not searched. For a mail with a one-time code or link, search for its recipient.";
-    let further = found
+    let next_page_button = found
         .next
         .as_ref()
         .map(|next| visit.button(&given.with("after", next).url("find"), "Look further back"));
@@ -48,17 +48,17 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         (refused_mails(visit, &found.refused))
         (filters(visit, "find", rows.len()))
         @if !rows.is_empty() {
-            (personal::offer(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
+            (personal::reveal_form(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
         }
         (mail_table(visit, &rows, &revealed, "Recorded", empty))
         p { small {
-            @match found.looked_back_to.filter(|_| further.is_some()) {
+            @match found.looked_back_to.filter(|_| next_page_button.is_some()) {
                 Some(Time(at)) => { "The search looked back to " (moment(&at.to_string())) "." }
                 None => "The search looked through all mails.",
             }
             " Only a whole address, id or key finds those whose content has been deleted."
         } }
-        (buttons(further.as_slice()))
+        (buttons(next_page_button.as_slice()))
     };
     visit.page(200, "/mails", &title, &body)
 }

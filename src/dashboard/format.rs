@@ -118,7 +118,7 @@ pub(super) fn phrase(code: &str) -> String {
     if let Some(entry) = Wait::entry_of(code) {
         return entry.label.to_owned();
     }
-    let known = match code {
+    let fixed_label = match code {
         "recorded" => "Just recorded",
         "published" => "In the queue",
         "claimed" => "Being sent",
@@ -162,8 +162,8 @@ pub(super) fn phrase(code: &str) -> String {
         "manual" => "Set by an operator",
         _ => "",
     };
-    if !known.is_empty() {
-        return known.to_owned();
+    if !fixed_label.is_empty() {
+        return fixed_label.to_owned();
     }
     let mut words = code.replace('_', " ");
     if let Some(first) = words.get_mut(..1) {
@@ -213,7 +213,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn figures_are_rounded_to_what_a_person_reads() {
+    fn numbers_and_times_are_formatted_for_reading() {
         assert_eq!([999, 1_000, 1_002_030].map(grouped), ["999", "1,000", "1,002,030"]);
         assert_eq!(
             [0.0, 0.004, 0.08, 2.346, 100.0].map(percent),

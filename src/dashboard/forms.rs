@@ -72,7 +72,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         .fields
         .iter()
         .any(|field| field.need == Need::Required && !given.has(field.name));
-    let mut chosen = given.with(
+    let mut operation_fields = given.with(
         NOTE,
         if form.note() == Some(Need::Required) {
             DRY_RUN_NOTE
@@ -81,20 +81,20 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         },
     );
     if action.name == "retry_dead" && !["ids", "seq", "limit"].iter().any(|name| given.has(name)) {
-        chosen = chosen.with("limit", RETRIES_MAX);
+        operation_fields = operation_fields.with("limit", RETRIES_MAX);
     }
     let is_confirmed = is_posted && given.has(CONFIRM);
-    let wrong_note = form.check_note().filter(|_| is_confirmed);
+    let note_error = form.check_note().filter(|_| is_confirmed);
     // If the note is invalid, withhold the token, so that the preview is shown again.
-    let proof = Some(given.get(CONFIRM)).filter(|_| is_confirmed && wrong_note.is_none());
-    let stepped = if lacks_required_field {
+    let proof = Some(given.get(CONFIRM)).filter(|_| is_confirmed && note_error.is_none());
+    let outcome = if lacks_required_field {
         None
     } else {
-        let (operator, arguments) = (&context.session.operator, chosen.arguments(operation));
+        let (operator, arguments) = (&context.session.operator, operation_fields.arguments(operation));
         let note = form.note().map(|_| given.get(NOTE));
         // Without a token, this does a dry run. With one, it runs the operation, unless the result would differ
         // (`Changed`).
-        let stepped = step(
+        let outcome = step(
             context.world,
             visit.config,
             operator,
@@ -103,8 +103,8 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
             proof,
             note,
         );
-        let stepped = Box::pin(stepped).await;
-        Some(stepped.unwrap_or_else(|_| Step::Refused(query_invalid())))
+        let outcome = Box::pin(outcome).await;
+        Some(outcome.unwrap_or_else(|_| Step::Refused(query_invalid())))
     };
     // Show above the form which mail the action concerns or, for an erasure (`forget`), which person.
     if let Some(id) = form.mail_id()
@@ -120,15 +120,15 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
         form.mail = html! { @if let Some(address) = address_of(visit, &revealed.mails, hash) { h2 { (address) } } };
     }
-    if let Some(Step::DryRun(done, _) | Step::Changed(done, _)) = &stepped
+    if let Some(Step::DryRun(done, _) | Step::Changed(done, _)) = &outcome
         && let OperationResponse::SendAgain(copy) = &done.response
     {
         form.recipients = super::copy::recipients(context, copy).await;
     }
-    match stepped {
+    match outcome {
         None => form.page(
             refusal_status,
-            &form.ask(is_posted.then_some("Fill in the fields below.")),
+            &form.input_step(is_posted.then_some("Fill in the fields below.")),
         ),
         // After a temporary failure, offer the same confirmation again. Repeating it is safe, because the operation
         // runs at most once.
@@ -142,7 +142,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
             } else {
                 refusal_status
             };
-            form.page(status, &form.ask(Some(refusal(&failed))))
+            form.page(status, &form.input_step(Some(refusal(&failed))))
         }
         Some(Step::Done(done)) => Response {
             // Carry over the work that follows the response: queueing the mails that the operation has made due.
@@ -153,12 +153,12 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         Some(Step::Changed(dry_run, proof)) => {
             let warning =
                 "Nothing was changed, because this page was too old or the result would differ by now. Check it again.";
-            form.page(200, &form.review(&dry_run.response, &proof, Some(warning)))
+            form.page(200, &form.preview_step(&dry_run.response, &proof, Some(warning)))
         }
         Some(Step::DryRun(dry_run, proof)) => {
-            let warning = wrong_note.as_ref().map(refusal);
+            let warning = note_error.as_ref().map(refusal);
             let status = if warning.is_some() { refusal_status } else { 200 };
-            form.page(status, &form.review(&dry_run.response, &proof, warning))
+            form.page(status, &form.preview_step(&dry_run.response, &proof, warning))
         }
     }
 }
@@ -201,8 +201,13 @@ impl Form<'_> {
 
     /// The fields that a person fills in.
     fn visible_fields(&self) -> Vec<&Field> {
-        let is_known = |field: &Field| matches!(field.input, Input::Reference) && self.visit.given.has(field.name);
-        self.action.fields.iter().filter(|field| !is_known(field)).collect()
+        let is_supplied_by_link =
+            |field: &Field| matches!(field.input, Input::Reference) && self.visit.given.has(field.name);
+        self.action
+            .fields
+            .iter()
+            .filter(|field| !is_supplied_by_link(field))
+            .collect()
     }
 
     /// Renders the given arguments as hidden inputs, so that they reach the next step. The fields in `shown` are left
@@ -251,9 +256,9 @@ impl Form<'_> {
             Input::End(first) => {
                 let end = |hours: u64| self.visit.now.plus(Duration::from_secs(hours.saturating_mul(3_600)));
                 let ends = DURATIONS.map(|(hours, text)| (end(hours).to_string(), text));
-                let chosen = format!("Until {}", super::format::moment(value));
+                let current_label = format!("Until {}", super::format::moment(value));
                 let mut choices = vec![("", first)];
-                choices.extend(Some((value, chosen.as_str())).filter(|_| !value.is_empty()));
+                choices.extend(Some((value, current_label.as_str())).filter(|_| !value.is_empty()));
                 choices.extend(ends.iter().map(|(end, text)| (end.as_str(), *text)));
                 select(label, name, &choices, value, need)
             }
@@ -261,7 +266,7 @@ impl Form<'_> {
     }
 
     /// Renders the form, below an error if there is one. An action without fields only gets a link back.
-    fn ask(&self, problem: Option<&str>) -> Markup {
+    fn input_step(&self, problem: Option<&str>) -> Markup {
         html! {
             @if let Some(problem) = problem { (alert(problem)) }
             @if self.visible_fields().is_empty() { p { (link(&self.back(), "Go back")) } } @else { (self.fields()) }
@@ -269,7 +274,7 @@ impl Form<'_> {
     }
 
     /// Shows the result of the dry run, with the button that carries it out unless that would change nothing.
-    fn review(&self, response: &OperationResponse, proof: &str, warning: Option<&str>) -> Markup {
+    fn preview_step(&self, response: &OperationResponse, proof: &str, warning: Option<&str>) -> Markup {
         html! {
             @if let Some(warning) = warning { (alert(warning)) }
             p.outcome { (describe(&self.visit.given, response, Tense::Future)) }

@@ -44,15 +44,15 @@ pub(super) async fn with_embedded_images<W: World>(
         .iter()
         .filter(|file| has_links && file.inline && file.can_be_downloaded);
     // Bound the total bytes that are read, and skip an image that does not fit.
-    let (mut images, mut capacity) = (Vec::new(), DATABASE_BYTES_MAX);
+    let (mut images, mut bytes_left) = (Vec::new(), DATABASE_BYTES_MAX);
     for file in files.take(IMAGES_MAX) {
         let Some(rest) = file
             .bytes
-            .and_then(|bytes| capacity.checked_sub(az::saturating_cast(bytes)))
+            .and_then(|bytes| bytes_left.checked_sub(az::saturating_cast(bytes)))
         else {
             continue;
         };
-        capacity = rest;
+        bytes_left = rest;
         if let Ok(MailFile { file, .. }) = context.read(&mail.with("position", &file.position.to_string())).await
             && let (Some(id), FileContent::Bytes(_), Some(base64)) =
                 (&file.content_id, &file.content, file.content.base64())
@@ -74,10 +74,12 @@ pub(super) async fn with_embedded_images<W: World>(
 
 /// Replaces each `cid:` link in an attribute or a style by the URL of the image with that id.
 fn with_images(html: &str, images: &[(String, String)]) -> HtmlWithImages {
-    let (mut page, mut done, mut capacity) = (HtmlWithImages::default(), 0, URLS_BYTES_MAX);
+    let (mut page, mut copied_to, mut bytes_left) = (HtmlWithImages::default(), 0, URLS_BYTES_MAX);
     for (at, _) in html.to_ascii_lowercase().match_indices(SCHEME) {
         // The range is invalid if this match lies inside the previous link.
-        let Some(before) = html.get(done..at) else { continue };
+        let Some(before) = html.get(copied_to..at) else {
+            continue;
+        };
         // The character before the link determines which characters can end it.
         let ends: &[char] = match before.trim_end().chars().next_back() {
             Some('"') => &['"'],
@@ -92,18 +94,18 @@ fn with_images(html: &str, images: &[(String, String)]) -> HtmlWithImages {
             .get(at..)
             .and_then(|rest| rest.split(ends).next())
             .unwrap_or_default();
-        let written = link.get(SCHEME.len()..).unwrap_or_default();
-        let written = written.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
-        let names = [&*percent_decode_str(&written).decode_utf8_lossy(), &written].map(normalised_id);
+        let raw_id = link.get(SCHEME.len()..).unwrap_or_default();
+        let raw_id = raw_id.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+        let names = [&*percent_decode_str(&raw_id).decode_utf8_lossy(), &raw_id].map(normalised_id);
         let image = images
             .iter()
-            .find(|(id, url)| names.contains(&normalised_id(id)) && url.len() <= capacity);
-        capacity = capacity.saturating_sub(image.map_or(0, |(_, url)| url.len()));
+            .find(|(id, url)| names.contains(&normalised_id(id)) && url.len() <= bytes_left);
+        bytes_left = bytes_left.saturating_sub(image.map_or(0, |(_, url)| url.len()));
         page.lacks_images |= image.is_none();
         page.html.extend([before, image.map_or(link, |(_, url)| url)]);
-        done = at.saturating_add(link.len());
+        copied_to = at.saturating_add(link.len());
     }
-    page.html.push_str(html.get(done..).unwrap_or_default());
+    page.html.push_str(html.get(copied_to..).unwrap_or_default());
     page
 }
 
@@ -118,7 +120,7 @@ mod tests {
     #[test]
     fn a_link_is_replaced_in_any_spelling_and_only_whole() {
         let images = [("a@b".to_owned(), "URL".to_owned())];
-        for (html, wanted, lacks_images) in [
+        for (html, expected, lacks_images) in [
             (
                 "<img src=\"CID:A%40b\"><img src=cid:a@b>",
                 "<img src=\"URL\"><img src=URL>",
@@ -133,7 +135,7 @@ mod tests {
             ("<img src='cid:a@b2'>", "<img src='cid:a@b2'>", true),
         ] {
             let page = with_images(html, &images);
-            assert_eq!((page.html.as_str(), page.lacks_images), (wanted, lacks_images));
+            assert_eq!((page.html.as_str(), page.lacks_images), (expected, lacks_images));
         }
     }
 

@@ -27,17 +27,17 @@ pub(super) struct ListContext<'a> {
     /// The recipients and subjects of the listed mails; empty while personal data is hidden.
     pub(super) revealed: Revealed,
     /// The buttons that need a dry run, as operation and fields.
-    wanted: RefCell<Vec<(&'static str, Fields)>>,
+    candidate_buttons: RefCell<Vec<(&'static str, Fields)>>,
     /// The URLs of the buttons whose dry run had an effect.
-    working: Vec<String>,
+    effective_urls: Vec<String>,
 }
 
 impl ListContext<'_> {
     /// Registers a button for a dry run. Renders it only in the second pass, and only if the dry run had an effect.
     pub(super) fn button_if_effective(&self, name: &'static str, fields: Fields, text: &str) -> Markup {
         let url = fields.url(name);
-        self.wanted.borrow_mut().push((name, fields));
-        html! { @if self.working.contains(&url) { (self.visit.button(&url, text)) } }
+        self.candidate_buttons.borrow_mut().push((name, fields));
+        html! { @if self.effective_urls.contains(&url) { (self.visit.button(&url, text)) } }
     }
 }
 
@@ -46,21 +46,21 @@ pub(super) struct List {
     /// The operation, whose name is the page's path.
     name: &'static str,
     /// A field of the query, and the value that selects this page among those of the operation.
-    only: Option<(&'static str, &'static str)>,
+    selector: Option<(&'static str, &'static str)>,
     tab: &'static str,
     title: &'static str,
     about: &'static str,
 }
 
 const fn list(
-    (name, only): (&'static str, Option<(&'static str, &'static str)>),
+    (name, selector): (&'static str, Option<(&'static str, &'static str)>),
     tab: &'static str,
     title: &'static str,
     about: &'static str,
 ) -> List {
     List {
         name,
-        only,
+        selector,
         tab,
         title,
         about,
@@ -114,7 +114,7 @@ const LISTS: [List; 20] = [
 
 impl List {
     pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
-        let is_match = |list: &&Self| list.only.is_none_or(|(field, value)| given.get(field) == value);
+        let is_match = |list: &&Self| list.selector.is_none_or(|(field, value)| given.get(field) == value);
         // A page about one entry shows the whole list if the URL names none.
         let name = match name {
             "parked" if !given.has("hash") => "parking",
@@ -148,29 +148,29 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         Some(OperationResponse::DeadLetters(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
         Some(OperationResponse::Undelivered(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
         Some(OperationResponse::Suppressions(page)) => {
-            page.items.iter().filter_map(|one| one.outbox_id.as_deref()).collect()
+            page.items.iter().filter_map(|item| item.outbox_id.as_deref()).collect()
         }
         _ => Vec::new(),
     };
     let mut listed = ListContext {
         visit,
         revealed: Revealed::of(context, &ids).await,
-        wanted: RefCell::default(),
-        working: Vec::new(),
+        candidate_buttons: RefCell::default(),
+        effective_urls: Vec::new(),
     };
-    let mut shown = render(&listed, response.as_ref());
-    for (name, fields) in listed.wanted.take().into_iter().take(DRY_RUNS_MAX) {
+    let mut rendered = render(&listed, response.as_ref());
+    for (name, fields) in listed.candidate_buttons.take().into_iter().take(DRY_RUNS_MAX) {
         // `purge` cancels mails in bulk. Limit its dry run to one mail; otherwise it would cancel up to a thousand,
         // only to roll that back.
         let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
         if context.would_work(name, &trial).await {
-            listed.working.push(fields.url(name));
+            listed.effective_urls.push(fields.url(name));
         }
     }
-    if !listed.working.is_empty() {
-        shown = render(&listed, response.as_ref());
+    if !listed.effective_urls.is_empty() {
+        rendered = render(&listed, response.as_ref());
     }
-    let (content, next) = shown;
+    let (content, next) = rendered;
     // An operator whose role cannot search gets a switch between waiting and sent mails instead.
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
     let has_switch = list.tab == "/mails" && !visit.may_open("/dashboard/search");
@@ -210,11 +210,11 @@ fn render<'a>(listed: &ListContext<'_>, response: Option<&'a OperationResponse>)
         Some(OperationResponse::Reconciliation(days)) => (logs::days(listed, &days.items), &None),
         Some(OperationResponse::Differences(day)) => (logs::differences(listed, day), &None),
         Some(OperationResponse::Replays(all)) => {
-            let entries: Vec<_> = all.items.iter().map(|one| (&one.batch, &one.totals)).collect();
+            let entries: Vec<_> = all.items.iter().map(|item| (&item.batch, &item.totals)).collect();
             (logs::replays(listed, &entries), &None)
         }
-        Some(OperationResponse::Replay(one)) => {
-            let entries: Vec<_> = one.modes.iter().map(|totals| (&one.batch, totals)).collect();
+        Some(OperationResponse::Replay(item)) => {
+            let entries: Vec<_> = item.modes.iter().map(|totals| (&item.batch, totals)).collect();
             (logs::replays(listed, &entries), &None)
         }
         Some(OperationResponse::Tokens(tokens)) => (controls::tokens(tokens), &None),

@@ -104,7 +104,7 @@ fn revealed(entry: &LogEntry) -> Markup {
 /// Renders the results of the daily checks. A "report" is an event from the provider, such as a delivery or a bounce.
 pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup {
     let cells = |day: &ReconciledDay| {
-        let chosen = [("day", day.day.as_str())];
+        let day_query = [("day", day.day.as_str())];
         let missing = day.missing;
         let findings = [
             (day.owed, "mail", " not finished"),
@@ -123,7 +123,7 @@ pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup 
             },
             plain(&grouped(day.sent)),
             plain(&grouped(day.recorded)),
-            html! { @if !is_clean { (listed.visit.button(&url("differences", &chosen), "See the findings")) } },
+            html! { @if !is_clean { (listed.visit.button(&url("differences", &day_query), "See the findings")) } },
         ]
     };
     let columns = ["Day", "Result", "Sent that day", "Recorded in all", ""];
@@ -134,7 +134,7 @@ pub(super) fn days(listed: &ListContext<'_>, items: &[ReconciledDay]) -> Markup 
 /// Renders the findings of one daily check in detail.
 pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup {
     let visit = listed.visit;
-    let stray = |event_type: &StrayEvent| {
+    let event_cells = |event_type: &StrayEvent| {
         vec![
             plain(&phrase(&event_type.event_type)),
             untrusted(or_empty(&event_type.message_id)),
@@ -152,8 +152,8 @@ pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup
             h2 { "Mails that are missing from the database" }
             p {
                 "Something other than Sealpost deleted them. Compare the table outbox with a backup. Their numbers in the column seq: "
-                @for (place, gap) in day.missing.iter().enumerate() {
-                    @if place > 0 { ", " }
+                @for (index, gap) in day.missing.iter().enumerate() {
+                    @if index > 0 { ", " }
                     (gap.first_seq)
                     @if gap.last_seq > gap.first_seq { " to " (gap.last_seq) }
                 }
@@ -174,7 +174,7 @@ pub(super) fn differences(listed: &ListContext<'_>, day: &Differences) -> Markup
         }
         @if !day.events_without_mail.is_empty() {
             h2 { "Reports that belong to no mail" }
-            (table(&["Report", "Provider's id", "When"], &day.events_without_mail, "", &stray))
+            (table(&["Report", "Provider's id", "When"], &day.events_without_mail, "", &event_cells))
         }
         @if day.more { p { "There are more findings than this page shows." } }
     }

@@ -88,7 +88,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let can_send_again = can_send_again(context, id).await;
     let mut actions = Vec::new();
-    for (name, fields, text) in candidates(visit, explained, story, can_send_again) {
+    for (name, fields, text) in candidate_actions(visit, explained, story, can_send_again) {
         // Only a dry run can show whether these two operations would work. "Mark as sent" cannot have one yet, because
         // it needs the provider's id from its form.
         let needs_dry_run = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
@@ -109,69 +109,75 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 }
 
 /// Returns the actions that a mail's state allows: the operation, its fields, and the text of the button.
-fn candidates(
+fn candidate_actions(
     visit: &Visit<'_>,
     explained: &Explained,
     story: &Story,
     can_send_again: CanSendAgain,
 ) -> Vec<(&'static str, Fields, &'static str)> {
     let id = explained.id.as_str();
-    let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
+    let (id_field, ids_field) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
     let suppressed = or_empty(&explained.suppressed_for);
-    let mut all = Vec::new();
+    let mut actions = Vec::new();
     // "Send again" is not offered for a dead letter (a stuck mail), which is retried instead, for a mail that already
     // has a replacement (`state_of`), or for a recipient whom this deployment may not write to.
     let is_futile = explained.status == Status::DeadLetter
         || explained.state_of.is_some()
         || explained.cause == "recipient_not_allowed";
     if !matches!(can_send_again, CanSendAgain::No(_)) && suppressed.is_empty() && !is_futile {
-        all.push(("send_again", mail.clone(), "Send again"));
+        actions.push(("send_again", id_field.clone(), "Send again"));
     }
     if matches!(can_send_again, CanSendAgain::ToAnybody) {
-        all.push(("send_again", mail.with("elsewhere", "true"), "Send to another address"));
+        actions.push((
+            "send_again",
+            id_field.with("elsewhere", "true"),
+            "Send to another address",
+        ));
     }
     for may in &explained.may {
         match may {
-            May::Cancel => all.push(("cancel", mail.clone(), "Cancel the mail")),
-            May::TryNow => all.push(("try_now", mails.clone(), "Try now")),
-            May::RetryDead => all.push(("retry_dead", mails.clone(), "Retry")),
+            May::Cancel => actions.push(("cancel", id_field.clone(), "Cancel the mail")),
+            May::TryNow => actions.push(("try_now", ids_field.clone(), "Try now")),
+            May::RetryDead => actions.push(("retry_dead", ids_field.clone(), "Retry")),
             May::LookUp if can_be_looked_up(visit, story) => {
-                all.push(("look_up", mail.clone(), "Ask the provider"));
+                actions.push(("look_up", id_field.clone(), "Ask the provider"));
             }
-            May::Resolve => all.extend(
+            May::Resolve => actions.extend(
                 [
                     ("sent", "Mark as sent"),
                     ("not_sent", "Mark as not sent"),
                     ("send_again", "Send again"),
                 ]
-                .map(|(verdict, text)| ("resolve", mail.with("verdict", verdict), text)),
+                .map(|(verdict, text)| ("resolve", id_field.with("verdict", verdict), text)),
             ),
             May::LiftPause => {
                 let pause = Fields::of(&[("scope", or_empty(&explained.paused_for))]);
-                all.push(("lift_pause", pause, "Lift the pause"));
+                actions.push(("lift_pause", pause, "Lift the pause"));
             }
             May::LiftSuppression => {
                 let entry = Fields::of(&[("recipientHash", &explained.recipient_hash), ("family", suppressed)]);
-                all.push(("lift_suppression", entry, "Lift the suppression"));
+                actions.push(("lift_suppression", entry, "Lift the suppression"));
             }
             May::LookUp | May::RetryEvents => {}
         }
     }
-    all
+    actions
 }
 
 /// Whether any provider that may have accepted the mail has an API for looking it up.
 fn can_be_looked_up(visit: &Visit<'_>, story: &Story) -> bool {
     let provider = visit.config.providers.of_mail(&story.family, story.provider.as_deref());
-    let unclear = story
+    let ambiguous_attempts = story
         .attempts
         .iter()
-        .filter(|one| one.outcome.is_none_or(Outcome::is_ambiguous));
-    let names = unclear.filter_map(|one| one.provider.as_deref()).chain([provider]);
+        .filter(|attempt| attempt.outcome.is_none_or(Outcome::is_ambiguous));
+    let names = ambiguous_attempts
+        .filter_map(|attempt| attempt.provider.as_deref())
+        .chain([provider]);
     names.filter_map(provider::named).any(|provider| {
         // Build a dummy request, which is never sent. A provider without such an API returns `None`.
-        let any = LookUp::Page { after: None };
-        provider.look_up_call(&Access::default(), &any).is_some()
+        let first_page = LookUp::Page { after: None };
+        provider.look_up_call(&Access::default(), &first_page).is_some()
     })
 }
 
@@ -201,14 +207,14 @@ fn render(
         "recorded" | "published" | "claimed" => String::new(),
         code => phrase(code),
     };
-    let each = &course.recipients;
+    let recipient_states = &course.recipients;
     let body = html! {
         div.card {
-            p.standing { (state_badge(state)) " " (state_text(explained, each)) }
+            p.standing { (state_badge(state)) " " (state_text(explained, recipient_states)) }
             @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
-            (recipients(visit, each))
+            (recipients(visit, recipient_states))
             (facts(&[
-                ("Recipient", html! { @if let Some(message) = message.filter(|message| each.is_empty() && !message.to.is_empty()) {
+                ("Recipient", html! { @if let Some(message) = message.filter(|message| recipient_states.is_empty() && !message.to.is_empty()) {
                     (visit.link(&url("mails", &[("q", &explained.recipient_hash)]), &mailboxes(&message.to)))
                 } }),
                 ("Reason", plain(&reason)),
@@ -225,7 +231,7 @@ fn render(
                     } else {
                         "Next attempt"
                     },
-                    goes_out(visit, explained)
+                    next_attempt_text(visit, explained)
                 ),
                 ("Wrong data", html! {
                     @for error in &explained.errors {
@@ -249,7 +255,7 @@ fn render(
                 @if let Some((message, page)) = content {
                     div.card { (message::show(message, page)) }
                 } @else if visit.may_open("/dashboard/message") {
-                    (personal::offer(
+                    (personal::reveal_form(
                         visit,
                         "The recipient, the content and the words of any refusal are hidden.",
                         "Show the mail"
@@ -290,7 +296,7 @@ fn render(
                     }),
                     ("Family", link(&url("mails", &[("family", family)]), family)),
                     ("App", plain(or_empty(&story.app))),
-                    ("Recipient", html! { @if each.is_empty() && visit.may_open("/dashboard/search") {
+                    ("Recipient", html! { @if recipient_states.is_empty() && visit.may_open("/dashboard/search") {
                         (link(&url("mails", &[("q", &explained.recipient_hash)]), "All mails to this recipient"))
                     } }),
                     ("Not after", when(story.not_after, visit.now)),
@@ -303,7 +309,7 @@ fn render(
 }
 
 /// Describes when a waiting mail gets its next attempt. Empty for other mails.
-fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
+fn next_attempt_text(visit: &Visit<'_>, explained: &Explained) -> Markup {
     // A pause for too many bounces or complaints does not end by itself.
     if explained.why == Why::Paused && is_rate_reason(or_empty(&explained.pause_reason)) {
         return html! { "When the pause is lifted" };
@@ -332,26 +338,26 @@ fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
 }
 
 /// Lists the state of each recipient. They are numbered, because the timeline refers to them by number.
-fn recipients(visit: &Visit<'_>, each: &[RecipientState]) -> Markup {
+fn recipients(visit: &Visit<'_>, recipient_states: &[RecipientState]) -> Markup {
     html! {
-        @if !each.is_empty() {
+        @if !recipient_states.is_empty() {
             ol.recipients {
-                @for (one, number) in each.iter().zip(1..) {
+                @for (recipient, number) in recipient_states.iter().zip(1..) {
                     li {
-                        (visit.link(&url("mails", &[("q", &one.recipient_hash)]), &html! {
+                        (visit.link(&url("mails", &[("q", &recipient.recipient_hash)]), &html! {
                             "Recipient " (number)
-                            @if one.address.is_some() { ": " (mailboxes(one.address.as_slice())) }
+                            @if recipient.address.is_some() { ": " (mailboxes(recipient.address.as_slice())) }
                         }))
                         " "
-                        @if one.left_out && one.state != "bounced" {
+                        @if recipient.left_out && recipient.state != "bounced" {
                             (badge("Left out", Tone::Plain))
                         } @else {
-                            (state_badge(one.state))
+                            (state_badge(recipient.state))
                         }
                     }
                 }
             }
-            @if each.iter().any(|one| one.unclear) { p { small { (UNCLEAR) } } }
+            @if recipient_states.iter().any(|recipient| recipient.unclear) { p { small { (UNCLEAR) } } }
         }
     }
 }

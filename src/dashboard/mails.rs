@@ -105,11 +105,11 @@ pub(super) fn mail_table(
 /// Shows the addresses of some mailboxes, and the name of the first.
 fn recipients(mailboxes: &[String]) -> Markup {
     html! {
-        @for (place, mailbox) in mailboxes.iter().take(RECIPIENTS_SHOWN).enumerate() {
-            @if place > 0 { " " }
+        @for (index, mailbox) in mailboxes.iter().take(RECIPIENTS_SHOWN).enumerate() {
+            @if index > 0 { " " }
             span {
                 (untrusted(split_mailbox(mailbox).1))
-                @if place.saturating_add(1) < mailboxes.len().min(RECIPIENTS_SHOWN) { "," }
+                @if index.saturating_add(1) < mailboxes.len().min(RECIPIENTS_SHOWN) { "," }
             }
         }
         @if mailboxes.len() > RECIPIENTS_SHOWN { " and " (mailboxes.len().saturating_sub(RECIPIENTS_SHOWN)) " more" }

@@ -77,7 +77,7 @@ pub(super) fn show(message: &ShownMessage, with_embedded_images: &HtmlWithImages
 /// shown.
 pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
     html! {
-        @for report in message.reports.chunk_by(|one, next| one.text == next.text).filter_map(<[_]>::last) {
+        @for report in message.reports.chunk_by(|previous, next| previous.text == next.text).filter_map(<[_]>::last) {
             figure.report {
                 figcaption {
                     @match report.about.as_str() {

@@ -90,7 +90,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     };
     // `reveals` is `Some` while personal data is shown, and holds the reason for the audit log. The reason is empty if
     // a setting shows the data by default.
-    let is_shown = || config.operators.see_personal_data.then(String::new);
+    let shown_by_default = || config.operators.see_personal_data.then(String::new);
     let may_read = session.operator.role >= Role::Support;
     let mut visit = Visit {
         config,
@@ -100,17 +100,17 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         csrf_token: session.csrf_token(config, now),
         reveals: session
             .reveals(config, request, now)
-            .or_else(is_shown)
+            .or_else(shown_by_default)
             .filter(|_| may_read),
         cookies: request.cookie.unwrap_or_default(),
         has_omitted_buttons: Cell::default(),
         given,
         is_posted,
     };
-    let needed = menu::role_for(name, &visit.given);
-    if session.operator.role < needed {
+    let required_role = menu::role_for(name, &visit.given);
+    if session.operator.role < required_role {
         let body = html! {
-            p.lead { "This page needs the role " (needed.as_str()) ". Ask an admin." }
+            p.lead { "This page needs the role " (required_role.as_str()) ". Ask an admin." }
             p { (parts::link("/dashboard", "Go to the overview")) }
         };
         return visit.page(403, name, &parts::plain("Your role does not allow this"), &body);
@@ -139,7 +139,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
             // Record the sign-out, so that a copy of the cookie stops working too.
             match once::end(context.world.database(), &session.sign_out_id(), visit.now).await {
                 Ok(()) => redirect("/dashboard")
-                    .with_header("set-cookie", Session::forget_words(visit.config))
+                    .with_header("set-cookie", Session::clear_searches_cookie(visit.config))
                     .with_header("set-cookie", Session::end(visit.config)),
                 Err(_) => notice(
                     503,

@@ -27,14 +27,14 @@ pub(super) enum Tense {
 
 /// Whether the operation that gave this response changes anything.
 pub(super) fn has_effect(response: &OperationResponse) -> bool {
-    let is_idle = matches!(response, OperationResponse::Purge(done) if done.purged == 0)
+    let changes_nothing = matches!(response, OperationResponse::Purge(done) if done.purged == 0)
         || matches!(response, OperationResponse::TryNow(done) if done.woken == 0)
         || matches!(response, OperationResponse::DiscardMany(done) if done.discarded == 0)
         || matches!(response, OperationResponse::ImportSuppressions(done) if done.suppressed == 0)
         || matches!(response, OperationResponse::RetryEvents(done) if done.retried == 0)
         || matches!(response, OperationResponse::RetryDead(done) if matches!(retried(done), [0, 0, _]))
         || matches!(response, OperationResponse::Resolve(done) if is_duplicate(done));
-    !is_idle
+    !changes_nothing
 }
 
 /// Whether more rows match than one run of the operation handles.
@@ -49,7 +49,7 @@ pub(super) fn has_more(response: &OperationResponse) -> bool {
 /// Whether the operation leaves something undone.
 pub(super) fn has_warning(response: &OperationResponse) -> bool {
     matches!(response, OperationResponse::Purge(done) if done.warning.is_some())
-        || matches!(response, OperationResponse::SendAgain(copy) if copy.recipients.iter().flatten().any(|one| one.left_out))
+        || matches!(response, OperationResponse::SendAgain(copy) if copy.recipients.iter().flatten().any(|addressee| addressee.left_out))
         || matches!(response, OperationResponse::Forget(done) if done.warning.is_some())
 }
 
@@ -108,7 +108,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
         0 => format!("There is no {thing} to be {participle}."),
         _ => format!("{} {} {participle}.", counted(count, thing), be(count)),
     };
-    let covered = |scope: &str| match scope {
+    let scope_text = |scope: &str| match scope {
         "*" => "all mails".to_owned(),
         family => format!("the family {family}"),
     };
@@ -125,16 +125,16 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
         @match response {
             OperationResponse::SendAgain(copy) => {
                 "A new mail " (be) " queued for "
-                @let named = copy.recipients.as_deref().unwrap_or_default();
-                @let reached = named.iter().filter(|one| !one.left_out).count();
-                @match named.len() {
+                @let copy_recipients = copy.recipients.as_deref().unwrap_or_default();
+                @let reached = copy_recipients.iter().filter(|addressee| !addressee.left_out).count();
+                @match copy_recipients.len() {
                     _ if given.has("to") => b { (untrusted(given.get("to"))) },
                     _ if given.has("recipientHash") => "one recipient",
                     0 | 1 => "the same recipient",
                     all => b { (reached) " of its " (all) " recipients" },
                 }
                 "."
-                @if reached == 0 && !named.is_empty() { " ALLOWED_RECIPIENTS keeps it from them." }
+                @if reached == 0 && !copy_recipients.is_empty() { " ALLOWED_RECIPIENTS keeps it from them." }
                 @if copy.replaces_dead_letter {
                     " It takes the place of the dead letter, which goes to nobody any more."
                 }
@@ -153,10 +153,10 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             )),
             OperationResponse::Purge(done) => {
                 (count_sentence(done.purged.saturating_as(), "mail", "canceled"))
-                @for (place, kind) in done.items.iter().enumerate() {
-                    (if place == 0 { " By family: " } else { ", " })
+                @for (index, kind) in done.items.iter().enumerate() {
+                    (if index == 0 { " By family: " } else { ", " })
                     (grouped(kind.count)) " " (kind.family)
-                    @if place.saturating_add(1) == done.items.len() { "." }
+                    @if index.saturating_add(1) == done.items.len() { "." }
                 }
                 @if done.scheduled > 0 { " Scheduled for later: " (grouped(done.scheduled)) "." }
                 @if done.passed_over > 0 {
@@ -183,19 +183,19 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             OperationResponse::Resolve(_) if given.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
             OperationResponse::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }
             OperationResponse::Suppress(entry) => {
-                (recipient(&entry.recipient_hash)) " " (be) " suppressed for " (covered(&entry.family))
+                (recipient(&entry.recipient_hash)) " " (be) " suppressed for " (scope_text(&entry.family))
                 (entry.until.map(until).unwrap_or_default()) "."
             }
             OperationResponse::ImportSuppressions(done) => {
                 (count_sentence(done.suppressed, "new recipient", "suppressed"))
-                " This applies to " (done.families.iter().map(|name| covered(name)).collect::<Vec<_>>().join(", ")) "."
+                " This applies to " (done.families.iter().map(|name| scope_text(name)).collect::<Vec<_>>().join(", ")) "."
                 // A complaint does not block the mail that a person asks for, such as a sign-in code.
                 @if given.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
-                @for place in &done.invalid { " Entry " (place.saturating_add(1)) " is not an address." }
-                @for place in &done.lifted { " The suppression of entry " (place.saturating_add(1)) " stays lifted." }
+                @for index in &done.invalid { " Entry " (index.saturating_add(1)) " is not an address." }
+                @for index in &done.lifted { " The suppression of entry " (index.saturating_add(1)) " stays lifted." }
             }
             OperationResponse::LiftSuppression(entry) => {
-                (recipient(&entry.recipient_hash)) ": the suppression for " (covered(&entry.family))
+                (recipient(&entry.recipient_hash)) ": the suppression for " (scope_text(&entry.family))
                 " " (be) " lifted. Its reason: " (phrase(&entry.reason)) "."
             }
             OperationResponse::Forget(done) => {
@@ -220,7 +220,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
             OperationResponse::DiscardQuarantined(_) => { "The input " (be) " discarded." }
             OperationResponse::DiscardMany(done) => (count_sentence(done.discarded.saturating_as(), "input", "discarded")),
             OperationResponse::Pause(set) => {
-                "Sending " (be) " paused for " (covered(&set.pause.scope)) (until(set.pause.until)) "."
+                "Sending " (be) " paused for " (scope_text(&set.pause.scope)) (until(set.pause.until)) "."
                 @if set.longer_one_stays {
                     " That is the end of a longer pause, which stays. To shorten it, lift it first."
                 }
@@ -229,7 +229,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 }
             }
             OperationResponse::LiftPause(done) => {
-                "The pause for " (covered(&done.scope)) " " (be) " lifted."
+                "The pause for " (scope_text(&done.scope)) " " (be) " lifted."
                 @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
                 @if waiting > 0 { " " (count_sentence(waiting, "waiting mail", "released")) }
             }

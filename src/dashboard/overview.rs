@@ -39,14 +39,14 @@ const ROWS_PER_CAUSE: i64 = 8;
 
 /// Shows the overview.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
-    let (visit, none) = (&context.visit, &Fields::default());
+    let (visit, no_arguments) = (&context.visit, &Fields::default());
     // `context.read` chooses its operation by the result's type: the rates, the events that the app has not accepted,
     // and the daily checks.
     let (troubles, rates, events, days) = join4(
         troubles::read(context),
-        context.read(none),
-        context.read(none),
-        context.read::<Items<ReconciledDay>>(none),
+        context.read(no_arguments),
+        context.read(no_arguments),
+        context.read::<Items<ReconciledDay>>(no_arguments),
     )
     .await;
     let (stats, samples) = (troubles.stats.as_ref(), &troubles.samples);
@@ -128,13 +128,14 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 /// Returns how many ms it takes to earn the reads of one refresh, at one row per `MS_PER_ROW`. `live.js` spaces its
 /// refreshes by this, so it slows down when there is a large backlog to count.
 fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
-    let counted = troubles.stats.as_ref().map_or(0, |stats| {
-        let open = stats.ready + stats.in_flight + stats.delayed;
+    let mail_rows = troubles.stats.as_ref().map_or(0, |stats| {
+        let unfinished = stats.ready + stats.in_flight + stats.delayed;
         // Each item under "Needs attention" costs one row.
-        let ended = stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
-        open * ROWS_PER_MAIL + ended + (stats.ready + troubles.mails) * ROWS_PER_CAUSE
+        let needing_attention =
+            stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
+        unfinished * ROWS_PER_MAIL + needing_attention + (stats.ready + troubles.mails) * ROWS_PER_CAUSE
     });
-    (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + counted) * MS_PER_ROW
+    (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + mail_rows) * MS_PER_ROW
 }
 
 /// Describes how full the Durable Object is, and how long its free space will last.
@@ -156,11 +157,11 @@ fn space(space: SpaceReport) -> String {
 /// Draws one value of each sample of the last day.
 fn chart(title: &str, now: Millis, samples: &[Sample], value: fn(&Sample) -> i64, format: fn(f64) -> String) -> Markup {
     let last = now.get().div_euclid(SAMPLE_MS);
-    let bar = |back: i64| {
-        let at = last.saturating_sub(back).saturating_mul(SAMPLE_MS);
-        let label = match back {
+    let bar = |samples_ago: i64| {
+        let at = last.saturating_sub(samples_ago).saturating_mul(SAMPLE_MS);
+        let label = match samples_ago {
             0 => "now".to_owned(),
-            _ => format!("{} ago", duration(back.saturating_mul(SAMPLE_MS))),
+            _ => format!("{} ago", duration(samples_ago.saturating_mul(SAMPLE_MS))),
         };
         let sample = samples.iter().find(|sample| sample.at == at);
         (label, sample.map_or(0, value) as f64)

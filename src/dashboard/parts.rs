@@ -56,8 +56,8 @@ pub(super) fn split_mailbox(mailbox: &str) -> (&str, &str) {
 /// Renders mailboxes as `name <address>`. Each part is isolated, so that a name cannot reorder its address.
 pub(super) fn mailboxes(list: &[String]) -> Markup {
     html! {
-        @for (place, mailbox) in list.iter().enumerate() {
-            @if place > 0 { ", " }
+        @for (index, mailbox) in list.iter().enumerate() {
+            @if index > 0 { ", " }
             @match split_mailbox(mailbox) {
                 ("", address) => (untrusted(address)),
                 (name, address) => { (untrusted(name)) " <" (untrusted(address)) ">" }
@@ -66,13 +66,13 @@ pub(super) fn mailboxes(list: &[String]) -> Markup {
     }
 }
 
-pub(super) fn link(address: &str, text: &str) -> Markup {
-    html! { a href=(address) { (text) } }
+pub(super) fn link(target_url: &str, text: &str) -> Markup {
+    html! { a href=(target_url) { (text) } }
 }
 
 /// Renders a row of buttons, or nothing if all are empty. (`.0` is a `Markup`'s HTML string.)
 pub(super) fn buttons(all: &[Markup]) -> Markup {
-    html! { @if all.iter().any(|one| !one.0.is_empty()) { p.buttons { @for one in all { (one) } } } }
+    html! { @if all.iter().any(|item| !item.0.is_empty()) { p.buttons { @for item in all { (item) } } } }
 }
 
 /// Returns the URL of a mail's page, without a host.
@@ -90,10 +90,10 @@ pub(super) fn recipient_link(hash: &str) -> Markup {
 }
 
 /// Renders a figure with its name and a hint, as an item of `ul.tiles`. The name links to `target_url`, unless that is empty.
-pub(super) fn tile(name: &str, address: &str, figure: &str, hint: &str, tone: Tone) -> Markup {
+pub(super) fn tile(name: &str, target_url: &str, figure: &str, hint: &str, tone: Tone) -> Markup {
     html! {
         li class=(tone.class()) {
-            @if address.is_empty() { span { (name) } } @else { (link(address, name)) }
+            @if target_url.is_empty() { span { (name) } } @else { (link(target_url, name)) }
             b { (figure) }
             small { (hint) }
         }
@@ -118,14 +118,14 @@ fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup 
     if rows.is_empty() {
         return html! { p.empty { (empty) } };
     }
-    let is_filled = |place: &usize| {
+    let is_filled = |index: &usize| {
         rows.iter()
-            .any(|row| row.get(*place).is_some_and(|cell| !cell.0.is_empty()))
+            .any(|row| row.get(*index).is_some_and(|cell| !cell.0.is_empty()))
     };
     let shown: Vec<(usize, &&str)> = columns
         .iter()
         .enumerate()
-        .filter(|(place, _)| is_filled(place))
+        .filter(|(index, _)| is_filled(index))
         .collect();
     html! {
         table {
@@ -137,8 +137,8 @@ fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup 
             tbody {
                 @for row in rows {
                     tr {
-                        @for (place, name) in &shown {
-                            td data-name=(name) { @if let Some(cell) = row.get(*place) { (cell) } }
+                        @for (index, name) in &shown {
+                            td data-name=(name) { @if let Some(cell) = row.get(*index) { (cell) } }
                         }
                     }
                 }

@@ -9,7 +9,7 @@ use super::fields::Fields;
 use super::format::refusal;
 use super::frame::{PageContext, Visit, redirect};
 use super::parts::{alert, hidden, link, plain};
-use super::session::{REVEAL, Session};
+use super::session::{REVEAL_LIFETIME, Session};
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::http::responses::Items;
@@ -21,14 +21,14 @@ const NOTE_CHARS_MAX: usize = 200;
 
 /// Renders the form that reveals personal data, unless the data is already visible or the role is too low. `what`
 /// describes the hidden data.
-pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
+pub(super) fn reveal_form(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
     if visit.reveals.is_some() || !visit.may_open("/dashboard/show") {
         return html! {};
     }
     let content = html! {
         span {
             (what) " "
-            small { "Personal data stays visible for " (REVEAL.as_secs() / 60) " minutes, and each view is logged." }
+            small { "Personal data stays visible for " (REVEAL_LIFETIME.as_secs() / 60) " minutes, and each view is logged." }
         }
         (hidden("back", &visit.here))
         input name="note" maxlength=(NOTE_CHARS_MAX) autocomplete="off" aria-label="Reason (optional)"

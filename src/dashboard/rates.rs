@@ -18,7 +18,7 @@ const NO_REPORTS: &str = "SMTP has no reports";
 pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     let (given, days, limits) = (&visit.given, &rates.total.days, &rates.limits);
     let chart = |title, value: fn(&RateCounts) -> Option<f64>, format, limit| {
-        let bar = |one: &DayRates| (day(&one.day), value(&one.counts).unwrap_or_default());
+        let bar = |entry: &DayRates| (day(&entry.day), value(&entry.counts).unwrap_or_default());
         let chart = Chart {
             title,
             bars: days.iter().map(bar).collect(),
@@ -34,20 +34,20 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
                 @if is_high { (badge(&rate.figure, rate.tone)) } @else { (rate.figure) } " (" (grouped(rate.mails)) ")"
             }
         };
-        let [bounces, complaints] = Rate::both(counts, limits).map(cell);
+        let [bounces, complaints] = Rate::bounces_and_complaints(counts, limits).map(cell);
         let [sent, delivered, time] =
             [grouped(counts.sent), delivered(counts), mean_time(counts)].map(|text| plain(&text));
         vec![first, sent, delivered, bounces, complaints, time]
     };
-    let by_family = |one: &&FamilyRates| {
+    let by_family = |entry: &&FamilyRates| {
         let mut row = cells(
-            link(&given.with("family", &one.family).url("rates"), &one.family),
-            &one.period.counts,
+            link(&given.with("family", &entry.family).url("rates"), &entry.family),
+            &entry.period.counts,
         );
-        if !one.reports_delivery {
+        if !entry.reports_delivery {
             // Replace the columns "Delivered", "Bounced" and "Marked as spam" (2 to 4). Any bounces stay visible,
             // because an SMTP server's immediate refusal counts as one and can raise the alarm.
-            let bounced = row.get(3).filter(|_| one.period.counts.bounced > 0).cloned();
+            let bounced = row.get(3).filter(|_| entry.period.counts.bounced > 0).cloned();
             row.splice(
                 2..5,
                 [plain(NO_REPORTS), bounced.unwrap_or_else(|| plain(NONE)), plain(NONE)],
@@ -55,7 +55,7 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
         }
         row
     };
-    let by_day = |one: &DayRates| cells(plain(&date(&one.day)), &one.counts);
+    let by_day = |entry: &DayRates| cells(plain(&date(&entry.day)), &entry.counts);
     let mails = |state: &str| {
         let chosen = [
             ("state", state),
@@ -74,7 +74,11 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
             "Mean time to send",
         ]
     };
-    let used: Vec<_> = rates.items.iter().filter(|one| one.period.counts.sent > 0).collect();
+    let active_families: Vec<_> = rates
+        .items
+        .iter()
+        .filter(|entry| entry.period.counts.sent > 0)
+        .collect();
     html! {
         div.tools {
             (switch(
@@ -97,49 +101,53 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
             (chart("Complaint rate", |counts| counts.complaint_percent, percent, Some(limits.complaint_percent)))
         }
         h2 { "By family" }
-        (table(&columns("Family"), &used, "No mail was sent in this period.", &by_family))
+        (table(&columns("Family"), &active_families, "No mail was sent in this period.", &by_family))
         details { summary { "By day, as a table" } (table(&columns("Day"), days, "", &by_day)) }
     }
 }
 
 /// Renders the totals of the period. `url_of_state` returns the URL to which the tile of a given state links.
-pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
+pub(super) fn tiles(rates: &Rates, url_of_state: &dyn Fn(&str) -> String) -> Markup {
     let total = &rates.total.counts;
-    let [bounces, complaints] = Rate::both(total, &rates.limits);
+    let [bounces, complaints] = Rate::bounces_and_complaints(total, &rates.limits);
     let rate = |name: &str, state: &str, rate: Rate| {
         let (mails, limit) = (counted(rate.mails, "mail"), percent(rate.limit));
         let hint = match rates.limits.provider {
             Some(provider) => format!("{mails}; {provider}'s limit is {limit}"),
             None => format!("{mails}; keep it below {limit}"),
         };
-        tile(name, &address(state), &rate.figure, &hint, rate.tone)
+        tile(name, &url_of_state(state), &rate.figure, &hint, rate.tone)
     };
-    let slowest = match total.accept_p95_ms {
+    let time_hint = match total.accept_p95_ms {
         Some(ms) => format!("on average; 95% within {}", duration(ms)),
         None => "until the provider accepts a mail".to_owned(),
     };
     // Families that are sent over SMTP get no delivery reports. If all mails are of that kind, show no rates instead of
     // 0%.
-    let silent = rates.items.iter().filter(|one| !one.reports_delivery);
-    let unreported: i64 = silent.clone().map(|one| one.period.counts.sent).sum();
-    let is_silent = silent.count() > 0 && unreported == total.sent && total.delivered + total.bounced == 0;
-    let mut arrived = counted(total.delivered, "mail");
+    let families_without_reports = rates.items.iter().filter(|entry| !entry.reports_delivery);
+    let unreported: i64 = families_without_reports
+        .clone()
+        .map(|entry| entry.period.counts.sent)
+        .sum();
+    let has_no_reports =
+        families_without_reports.count() > 0 && unreported == total.sent && total.delivered + total.bounced == 0;
+    let mut delivered_hint = counted(total.delivered, "mail");
     if unreported > 0 {
-        arrived += &format!("; {NO_REPORTS} for {}", grouped(unreported));
+        delivered_hint += &format!("; {NO_REPORTS} for {}", grouped(unreported));
     }
     html! {
         ul.tiles {
             (tile("Sent", "", &grouped(total.sent), "accepted by the provider", Tone::Info))
-            @if is_silent {
+            @if has_no_reports {
                 @for name in ["Delivered", "Bounce rate", "Complaint rate"] {
                     (tile(name, "", NONE, NO_REPORTS, Tone::Plain))
                 }
             } @else {
-                (tile("Delivered", &address("delivered"), &delivered(total), &arrived, Tone::Info))
+                (tile("Delivered", &url_of_state("delivered"), &delivered(total), &delivered_hint, Tone::Info))
                 (rate("Bounce rate", "bounced", bounces))
                 (rate("Complaint rate", "complained", complaints))
             }
-            (tile("Time to send", "", &mean_time(total), &slowest, Tone::Info))
+            (tile("Time to send", "", &mean_time(total), &time_hint, Tone::Info))
         }
     }
 }
@@ -154,7 +162,7 @@ struct Rate {
 
 impl Rate {
     /// The rates of bounces and of complaints.
-    fn both(counts: &RateCounts, limits: &RateLimits) -> [Self; 2] {
+    fn bounces_and_complaints(counts: &RateCounts, limits: &RateLimits) -> [Self; 2] {
         [
             Self::new(
                 counts.bounced,

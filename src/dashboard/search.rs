@@ -69,41 +69,45 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     // While personal data is hidden, a key that matches is not also searched by parts, because that would be logged.
     // This holds only for a key entered by itself: `bare` strips decoration, as from `Re: #4711`.
-    let is_key_alone = visit.reveals.is_none() && !visit.given.has("reveal") && bare(text) == text;
+    let skips_word_search = visit.reveals.is_none() && !visit.given.has("reveal") && bare(text) == text;
     // The hash is empty unless the text was recognised as a recipient.
-    let address = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
-        ("", []) => return by_parts(visit, text),
-        ("", _) if !is_key_alone && finds_more_by_parts(context, text, &found).await => return by_parts(visit, text),
+    let target_url = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
+        ("", []) => return redirect_to_word_search(visit, text),
+        ("", _) if !skips_word_search && finds_more_by_parts(context, text, &found).await => {
+            return redirect_to_word_search(visit, text);
+        }
         // Open a single result directly. Do the same if the key may contain an address, which must stay out of the URL.
         ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
         ("", _) => url("mails", &[("q", text)]),
         // The text has other words besides the recipient's address.
-        _ if text.contains(' ') && finds_more_by_parts(context, text, &found).await => return by_parts(visit, text),
+        _ if text.contains(' ') && finds_more_by_parts(context, text, &found).await => {
+            return redirect_to_word_search(visit, text);
+        }
         (hash, []) if text.contains('@') && is_part_of_an_address(context, text, hash).await => {
-            return by_parts(visit, text);
+            return redirect_to_word_search(visit, text);
         }
         (hash, _) => url("mails", &[("q", hash)]),
     };
-    redirect(&address)
+    redirect(&target_url)
 }
 
 /// Whether the search by parts finds mails that the exact search did not, as when the key `4711` also occurs in other
 /// mails' subjects.
-async fn finds_more_by_parts<W: World>(context: &PageContext<'_, W>, text: &str, named: &FoundMails) -> bool {
+async fn finds_more_by_parts<W: World>(context: &PageContext<'_, W>, text: &str, exact_matches: &FoundMails) -> bool {
     // A mail's id is unambiguous, so there is nothing more to find.
-    if named.items.iter().any(|mail| text.contains(&mail.id)) {
+    if exact_matches.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;
     }
     let found = context.read::<FoundByParts>(&Fields::of(&[("q", text)])).await;
-    let is_named = |id: &str| named.items.iter().any(|mail| mail.id == id);
-    found.is_ok_and(|found| found.items.iter().any(|mail| !is_named(&mail.id)))
+    let is_exact_match = |id: &str| exact_matches.items.iter().any(|mail| mail.id == id);
+    found.is_ok_and(|found| found.items.iter().any(|mail| !is_exact_match(&mail.id)))
 }
 
 /// Whether an address without mails seems to be incomplete, such as `ada@example.co`. That is so if it has no
 /// suppression or refusal to show either, and the search by parts finds a mail.
 async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &str, hash: &str) -> bool {
-    let known = context.read::<Recipient>(&Fields::of(&[("recipientHash", hash)])).await;
-    if !known.is_ok_and(|known| known.entries.is_empty() && known.refused.is_empty()) {
+    let record = context.read::<Recipient>(&Fields::of(&[("recipientHash", hash)])).await;
+    if !record.is_ok_and(|record| record.entries.is_empty() && record.refused.is_empty()) {
         return false;
     }
     let found = context
@@ -113,8 +117,10 @@ async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &st
 }
 
 /// Redirects to the search by parts. The words are passed in a cookie, to keep them out of the URL.
-fn by_parts(visit: &Visit<'_>, text: &str) -> Response {
-    let (cookie, number) = visit.session.keep_words(visit.config, visit.cookies, text, visit.now);
+fn redirect_to_word_search(visit: &Visit<'_>, text: &str) -> Response {
+    let (cookie, number) = visit
+        .session
+        .remember_search(visit.config, visit.cookies, text, visit.now);
     redirect(&url("find", &[("search", &number)])).with_header("set-cookie", cookie)
 }
 
@@ -147,7 +153,7 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
         hash => Some(context.read(&Fields::of(&[("recipientHash", hash)])).await),
     };
     let mut rows: Vec<_> = found.items.iter().map(MailRow::from).collect();
-    let is_suppressed = matches!(&recipient, Some(Ok(known)) if known.entries.iter().any(|entry| entry.in_force));
+    let is_suppressed = matches!(&recipient, Some(Ok(record)) if record.entries.iter().any(|entry| entry.in_force));
     if recipient.is_some() && !is_suppressed {
         for row in rows.iter_mut().take(SEND_AGAIN_ROWS_MAX) {
             let is_shown = revealed.mail(row.id).is_some_and(|mail| !mail.to.is_empty());
@@ -173,7 +179,7 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let empty = match or_empty(&found.next) {
         "" if FILTERS.iter().any(|name| given.has(name)) => "No mail matches these filters.",
-        "" if matches!(&recipient, Some(Ok(known)) if !known.refused.is_empty()) => {
+        "" if matches!(&recipient, Some(Ok(record)) if !record.refused.is_empty()) => {
             "No mail to this address was recorded."
         }
         "" if !hash.is_empty() => {
@@ -184,14 +190,14 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let body = html! {
         @if let Some(recipient) = &recipient { (controls::suppressions_of(visit, recipient)) }
-        @if let Some(Ok(known)) = &recipient { (troubles::refused_mails(visit, &known.refused)) }
+        @if let Some(Ok(record)) = &recipient { (troubles::refused_mails(visit, &record.refused)) }
         // `usize::MAX` makes the list of all mails always show its filters.
         (filters(visit, "mails", if given.has("q") { rows.len() } else { usize::MAX }))
         @if let Some(refused) = &refused {
             (alert(refusal(refused)))
         } @else {
             @if !rows.is_empty() {
-                (personal::offer(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
+                (personal::reveal_form(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
             }
             (mail_table(visit, &rows, &revealed, "Recorded", empty))
             (paging("mails", given, found.next.as_deref()))

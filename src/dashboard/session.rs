@@ -22,22 +22,22 @@ use crate::mail::time::Millis;
 /// Name of the cookie.
 const COOKIE: &str = "sealpost_operator";
 /// A session lasts one working day.
-const SESSION: Duration = Duration::from_secs(8 * 3_600);
+const SESSION_LIFETIME: Duration = Duration::from_secs(8 * 3_600);
 /// Name of the cookie that shows personal data.
 const REVEAL_COOKIE: &str = "sealpost_reveal";
 /// How long personal data is shown after one request for it: enough for one support case.
-pub(super) const REVEAL: Duration = Duration::from_secs(15 * 60);
+pub(super) const REVEAL_LIFETIME: Duration = Duration::from_secs(15 * 60);
 /// Name of the cookie with the words of a search, and how long it keeps them.
 const WORDS_COOKIE: &str = "sealpost_words";
-const WORDS: Duration = Duration::from_secs(3_600);
+const WORDS_LIFETIME: Duration = Duration::from_secs(3_600);
 /// Earlier searches stay in that cookie as long as it is below this size, which fits about ten.
 const WORDS_BYTES_MAX: usize = 800;
 /// Each kind of signature covers a different one of these labels, so that a CSRF token, for example, is not valid as a
 /// cookie.
-const SESSION_PATH: &str = "/dashboard";
-const FORM_PATH: &str = "/dashboard form";
-const REVEAL_PATH: &str = "/dashboard reveal";
-const WORDS_PATH: &str = "/dashboard words";
+const SESSION_PURPOSE: &str = "/dashboard";
+const CSRF_PURPOSE: &str = "/dashboard form";
+const REVEAL_PURPOSE: &str = "/dashboard reveal";
+const WORDS_PURPOSE: &str = "/dashboard words";
 
 /// A signed-in operator.
 pub(super) struct Session {
@@ -54,9 +54,14 @@ impl Session {
         let proof = confirmation(
             &config.recipient_secret,
             &session(&token.name, &token.hash()),
-            now.plus(SESSION),
+            now.plus(SESSION_LIFETIME),
         );
-        cookie(config, COOKIE, &format!("{}.{proof}", token.name), SESSION.as_secs())
+        cookie(
+            config,
+            COOKIE,
+            &format!("{}.{proof}", token.name),
+            SESSION_LIFETIME.as_secs(),
+        )
     }
 
     /// The session of a person whom Cloudflare Access has signed in.
@@ -85,7 +90,7 @@ impl Session {
         };
         let token = config.operators.tokens.all().iter().find(matches_cookie)?;
         // A token without a role is an admin. It is refused if a misspelt rule may have been meant to restrict it.
-        (!config.operators.is_in_doubt(token)).then(|| Self {
+        (!config.operators.is_blocked_by_misspelt_rule(token)).then(|| Self {
             operator: Operator::of(&config.operators, token),
             proof: proof.to_owned(),
         })
@@ -98,19 +103,32 @@ impl Session {
 
     /// Returns the CSRF token for this session's forms.
     pub(super) fn csrf_token(&self, config: &Config, now: Millis) -> String {
-        confirmation(&config.recipient_secret, &self.signed(FORM_PATH), now.plus(SESSION))
+        confirmation(
+            &config.recipient_secret,
+            &self.data_to_sign(CSRF_PURPOSE),
+            now.plus(SESSION_LIFETIME),
+        )
     }
 
     /// Whether a CSRF token belongs to this session and has not expired.
     pub(super) fn accepts_csrf_token(&self, config: &Config, csrf_token: &str, now: Millis) -> bool {
-        is_confirmed(&config.recipient_secret, &self.signed(FORM_PATH), csrf_token, now)
+        is_confirmed(
+            &config.recipient_secret,
+            &self.data_to_sign(CSRF_PURPOSE),
+            csrf_token,
+            now,
+        )
     }
 
     /// Returns the cookie that shows personal data in this session. `note` goes into the operator log with each view.
     pub(super) fn reveal(&self, config: &Config, note: &str, now: Millis) -> String {
-        let proof = confirmation(&config.recipient_secret, &self.signed(REVEAL_PATH), now.plus(REVEAL));
+        let proof = confirmation(
+            &config.recipient_secret,
+            &self.data_to_sign(REVEAL_PURPOSE),
+            now.plus(REVEAL_LIFETIME),
+        );
         let value = format!("{}.{proof}", URL_SAFE_NO_PAD.encode(note));
-        cookie(config, REVEAL_COOKIE, &value, REVEAL.as_secs())
+        cookie(config, REVEAL_COOKIE, &value, REVEAL_LIFETIME.as_secs())
     }
 
     /// Returns the cookie that hides personal data again.
@@ -120,30 +138,35 @@ impl Session {
 
     /// Returns the note, which may be empty, if this session shows personal data.
     pub(super) fn reveals(&self, config: &Config, request: &Request<'_>, now: Millis) -> Option<String> {
-        self.text_of(config, sent_cookie(request.cookie?, REVEAL_COOKIE)?, REVEAL_PATH, now)
+        self.verified_text(
+            config,
+            sent_cookie(request.cookie?, REVEAL_COOKIE)?,
+            REVEAL_PURPOSE,
+            now,
+        )
     }
 
     /// Adds a search to the earlier ones in `cookies`. Returns the new cookie, and the number that identifies the
     /// search in a URL, which is its expiry time.
-    pub(super) fn keep_words(&self, config: &Config, cookies: &str, words: &str, now: Millis) -> (String, String) {
-        let ends = now.plus(WORDS);
-        let proof = confirmation(&config.recipient_secret, &self.signed(WORDS_PATH), ends);
+    pub(super) fn remember_search(&self, config: &Config, cookies: &str, words: &str, now: Millis) -> (String, String) {
+        let ends = now.plus(WORDS_LIFETIME);
+        let proof = confirmation(&config.recipient_secret, &self.data_to_sign(WORDS_PURPOSE), ends);
         let mut value = format!("{}.{proof}", URL_SAFE_NO_PAD.encode(words));
         for earlier in sent_cookie(cookies, WORDS_COOKIE).unwrap_or_default().split('~') {
-            if self.text_of(config, earlier, WORDS_PATH, now).is_some()
+            if self.verified_text(config, earlier, WORDS_PURPOSE, now).is_some()
                 && value.len().saturating_add(earlier.len()) < WORDS_BYTES_MAX
             {
                 value = format!("{value}~{earlier}");
             }
         }
         (
-            cookie(config, WORDS_COOKIE, &value, WORDS.as_secs()),
+            cookie(config, WORDS_COOKIE, &value, WORDS_LIFETIME.as_secs()),
             ends.get().to_string(),
         )
     }
 
     /// Returns the cookie that clears the stored searches.
-    pub(super) fn forget_words(config: &Config) -> String {
+    pub(super) fn clear_searches_cookie(config: &Config) -> String {
         cookie(config, WORDS_COOKIE, "", 0)
     }
 
@@ -151,27 +174,27 @@ impl Session {
     pub(super) fn words(&self, config: &Config, cookies: &str, number: &str, now: Millis) -> Option<String> {
         // The cookie is a list of `base64.expiry.signature`, separated by `~`.
         let mut searches = sent_cookie(cookies, WORDS_COOKIE)?.split('~');
-        self.text_of(
+        self.verified_text(
             config,
             searches.find(|search| search.split('.').nth(1) == Some(number))?,
-            WORDS_PATH,
+            WORDS_PURPOSE,
             now,
         )
     }
 
     /// Decodes a value of the form `base64.proof`. Returns its text if the proof is valid for this session.
-    fn text_of(&self, config: &Config, cookie: &str, path: &'static str, now: Millis) -> Option<String> {
+    fn verified_text(&self, config: &Config, cookie: &str, purpose: &'static str, now: Millis) -> Option<String> {
         let (text, proof) = cookie.split_once('.')?;
         let text = String::from_utf8(URL_SAFE_NO_PAD.decode(text).ok()?).ok()?;
-        is_confirmed(&config.recipient_secret, &self.signed(path), proof, now).then_some(text)
+        is_confirmed(&config.recipient_secret, &self.data_to_sign(purpose), proof, now).then_some(text)
     }
 
     /// Returns the data to sign for this purpose. It includes the session's own proof, which ties the signature to the
     /// session.
-    fn signed(&self, path: &'static str) -> ConfirmedRequest<'_> {
+    fn data_to_sign(&self, purpose: &'static str) -> ConfirmedRequest<'_> {
         ConfirmedRequest {
             operator: &self.operator.name,
-            path,
+            path: purpose,
             body: &self.proof,
         }
     }
@@ -181,7 +204,7 @@ impl Session {
 fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     ConfirmedRequest {
         operator: name,
-        path: SESSION_PATH,
+        path: SESSION_PURPOSE,
         body: token_hash,
     }
 }

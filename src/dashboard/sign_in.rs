@@ -23,9 +23,9 @@ pub(super) async fn session<W: World>(
     here: &str,
 ) -> Result<Session, Response> {
     // The status and error message of the sign-in page, in case there is no valid session cookie either.
-    let mut trouble = (401, None);
+    let mut status_and_error = (401, None);
     if let Some((application, token)) = config.operators.access.as_ref().zip(request.header(access::HEADER)) {
-        trouble = match access::person(world, application, token).await {
+        status_and_error = match access::person(world, application, token).await {
             Ok(name) => match config.operators.role_of_person(&name) {
                 Some(role) => return Ok(Session::of_person(Operator { name, role })),
                 None => (
@@ -49,12 +49,12 @@ pub(super) async fn session<W: World>(
             ),
         };
     }
-    let ask = || page(trouble.0, here, trouble.1);
-    let session = Session::of(config, request, world.clock().now()).ok_or_else(ask)?;
+    let sign_in_page = || page(status_and_error.0, here, status_and_error.1);
+    let session = Session::of(config, request, world.clock().now()).ok_or_else(sign_in_page)?;
     // The cookie is valid, but the database may have recorded a sign-out of its session.
     match once::is_over(world.database(), &session.sign_out_id()).await {
         Ok(false) => Ok(session),
-        Ok(true) => Err(ask()),
+        Ok(true) => Err(sign_in_page()),
         // Without the database, it is unknown whether this session was signed out.
         Err(_) => {
             let text = "What is recorded is safe, and nothing was changed. Try again in a moment.";
@@ -67,7 +67,7 @@ pub(super) async fn session<W: World>(
 pub(super) fn with_token(config: &Config, given: &Fields, now: Millis) -> Response {
     match config.operators.tokens.find(given.get("token")) {
         // A token without a role is an admin. It is refused if a misspelt rule may have been meant to restrict it.
-        Some(token) if config.operators.is_in_doubt(token) => page(503, given.back(), Some(STRAY_RULE)),
+        Some(token) if config.operators.is_blocked_by_misspelt_rule(token) => page(503, given.back(), Some(STRAY_RULE)),
         Some(token) => redirect(given.back()).with_header("set-cookie", Session::begin(config, token, now)),
         None => page(
             401,

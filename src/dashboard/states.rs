@@ -30,8 +30,8 @@ pub(super) const UNCLEAR: &str =
     "A bounce, complaint or suppression was reported. It is not known for which recipient.";
 
 pub(super) fn state_badge(state: &str) -> Markup {
-    let known = STATES.iter().find(|(other, ..)| *other == state);
-    known.map_or_else(|| badge(state, Tone::Plain), |(_, name, tone)| badge(name, *tone))
+    let entry = STATES.iter().find(|(other, ..)| *other == state);
+    entry.map_or_else(|| badge(state, Tone::Plain), |(_, name, tone)| badge(name, *tone))
 }
 
 /// The colour of a step in a mail's timeline.
@@ -53,7 +53,7 @@ pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -
         // Keep the operation's text if the state is that of a replacement mail (`state_of`), or if it warns that an
         // earlier attempt may have been accepted (`doubts` counts such attempts).
         _ if explained.state_of.is_some() => explained.text,
-        why if explained.doubts > 0 && why.text_in_doubt().is_some() => explained.text,
+        why if explained.doubts > 0 && why.text_if_maybe_accepted().is_some() => explained.text,
         Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered if !recipients.is_empty() => {
             "The provider accepted it. This is what is known of each recipient:"
         }

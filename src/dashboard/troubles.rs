@@ -71,16 +71,16 @@ pub(super) struct Troubles {
 
 /// Reads the three sources, removes the overlap between them, and renders the problems, the harmless ones last.
 pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
-    let (visit, none) = (&context.visit, &Fields::default());
+    let (visit, no_arguments) = (&context.visit, &Fields::default());
     let (stats, holdups, alarms) = join3(
         queues::count(context.world, Counted::ForDashboard),
-        context.read::<Items<Holdup>>(none),
-        context.read::<Items<RaisedAlarm>>(none),
+        context.read::<Items<Holdup>>(no_arguments),
+        context.read::<Items<RaisedAlarm>>(no_arguments),
     )
     .await;
     let samples = samples::since(context.world.database(), visit.now.minus(DAY)).await;
     let health = health(context.world, visit.config).await;
-    let is_read = samples.is_ok() && stats.is_ok() && holdups.is_ok() && alarms.is_ok();
+    let all_reads_succeeded = samples.is_ok() && stats.is_ok() && holdups.is_ok() && alarms.is_ok();
     let (stats, samples) = (stats.ok(), samples.unwrap_or_default());
     // The cause "alarms reach nobody" concerns no mails, so it is shown among the troubles of `/health` instead.
     let mut causes = holdups.map(|all| all.items).unwrap_or_default();
@@ -106,26 +106,27 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
         }
     }
     codes.retain(|code| !is_explained(code, &causes));
-    let silence = samples.last().map(|last| visit.now.since(Millis::new(last.seen_at)));
-    let has_stopped = silence.is_some_and(|time| time > visit.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
+    let since_last_tick = samples.last().map(|last| visit.now.since(Millis::new(last.seen_at)));
+    let has_stopped = since_last_tick
+        .is_some_and(|time| time > visit.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
         || codes.iter().any(|code| code.starts_with(RELAY));
     // A stopped relay gets a warning of its own below.
     codes.retain(|code| !code.starts_with(RELAY));
     let (typos, causes): (Vec<_>, Vec<_>) = causes.into_iter().partition(|cause| is_typo(cause, visit.now));
     // The response lists causes with the same title next to each other.
-    let groups = causes.chunk_by(|one, other| one.title == other.title);
-    let is = |group: &[Holdup], class| group.iter().any(|cause| cause.class == class);
-    let (on_purpose, mut wrong): (Vec<_>, Vec<_>) = groups.partition(|group| is(group, Class::OnPurpose));
+    let groups = causes.chunk_by(|entry, next| entry.title == next.title);
+    let has_class = |group: &[Holdup], class| group.iter().any(|cause| cause.class == class);
+    let (on_purpose, mut faults): (Vec<_>, Vec<_>) = groups.partition(|group| has_class(group, Class::OnPurpose));
     // The stopped relay explains the late mails.
-    wrong.retain(|group| !(has_stopped && is(group, Class::Queue)));
+    faults.retain(|group| !(has_stopped && has_class(group, Class::Queue)));
     let shown = html! {
-        @if !is_read {
+        @if !all_reads_succeeded {
             (alert("The database does not respond. What is recorded is safe, but this page cannot show all of it now."))
         }
-        @if has_stopped { (relay(silence.map(whole_ms), stats.as_ref())) }
-        @for group in &wrong { (cause(visit, group)) }
-        @for code in &codes { (other(visit, code, &alarms)) }
-        @if is_read && !has_stopped && wrong.is_empty() && codes.is_empty() {
+        @if has_stopped { (relay_warning(since_last_tick.map(whole_ms), stats.as_ref())) }
+        @for group in &faults { (cause(visit, group)) }
+        @for code in &codes { (render_alarm(visit, code, &alarms)) }
+        @if all_reads_succeeded && !has_stopped && faults.is_empty() && codes.is_empty() {
             p.note.good { "Mail is going out, and no alarm is raised." }
         }
         (cause(visit, &typos))
@@ -210,17 +211,17 @@ fn cause(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
         Class::Recovering => badge("Provider", Tone::Good),
         Class::OnPurpose => badge("On purpose", Tone::Plain),
     };
-    let mails = html! { @for cause in group { p { (line(visit, cause)) } } };
+    let mails = html! { @for cause in group { p { (cause_line(visit, cause)) } } };
     // Some causes of a group may allow no action, so use the first that does. A retry skips the mails that it cannot
     // help.
-    let allowing = group.iter().find(|cause| !cause.may.is_empty());
-    let may = allowing.map(|cause| cause.may).unwrap_or_default();
+    let actionable_cause = group.iter().find(|cause| !cause.may.is_empty());
+    let may = actionable_cause.map(|cause| cause.may).unwrap_or_default();
     let actions: Vec<Markup> = may.iter().filter_map(|may| action(visit, *may, group)).collect();
     trouble(&label, first.title, &mails, first.text, &actions)
 }
 
 /// Shows one cause: how many mails, why, since when, and of which family.
-fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
+fn cause_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
     let (mails, family) = (cause.mails, or_empty(&cause.family));
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
     let why = cause.pause_reason.as_deref().unwrap_or(&cause.cause);
@@ -234,7 +235,7 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         } @else if mails == 0 {
             "No waiting mails"
         } @else {
-            (link(&mails_of(cause), &(counted(mails, "mail") + more)))
+            (link(&mail_list_url(cause), &(counted(mails, "mail") + more)))
         }
         @if !family.is_empty() { " of the family " (family) }
         " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
@@ -254,7 +255,7 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
 }
 
 /// Returns the URL of the list that holds a cause's mails.
-fn mails_of(cause: &Holdup) -> String {
+fn mail_list_url(cause: &Holdup) -> String {
     // `dead_class` is set for dead letters, which are stuck until an operator acts. A pause's scope is `*` for all
     // mail, a provider (with `PAUSE_PREFIX`), or a family (kind of mail).
     let (dead, scope) = (or_empty(&cause.dead_class), or_empty(&cause.paused_for));
@@ -274,7 +275,7 @@ fn mails_of(cause: &Holdup) -> String {
 /// Returns the button for an operation on a group's mails; `None` if it could not help them.
 fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
-    let is_one = group.len() == 1 && first.mails == 1;
+    let is_single_mail = group.len() == 1 && first.mails == 1;
     // A retry cannot help these mails. Those with a missing family or a broken template resume by themselves once a
     // deployed version can render them.
     let cannot_be_retried = |cause: &Holdup| {
@@ -282,8 +283,8 @@ fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
         cause.may.is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
     };
     let (scope, class) = (or_empty(&first.paused_for), or_empty(&first.dead_class));
-    let (address, text) = match may {
-        May::Resolve if is_one && visit.may_open("/dashboard/resolve") => {
+    let (target_url, text) = match may {
+        May::Resolve if is_single_mail && visit.may_open("/dashboard/resolve") => {
             (mail_url(or_empty(&first.example)), "Open and decide")
         }
         May::Resolve => (url("unknown", &[]), "See the mails"),
@@ -297,11 +298,11 @@ fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
         May::RetryEvents => (url("retry_events", &[]), "Retry the events"),
         May::Cancel | May::RetryDead | May::LookUp | May::LiftSuppression => return None,
     };
-    Some(visit.button(&address, text))
+    Some(visit.button(&target_url, text))
 }
 
 /// Renders the warning that the relay has stopped. `silent_ms` is the time since its last run.
-fn relay(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
+fn relay_warning(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
     let waiting = stats.map_or(0, |stats| stats.ready.saturating_add(stats.delayed));
     let mails = html! {
         p {
@@ -314,9 +315,9 @@ fn relay(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
 }
 
 /// Shows any other trouble of `/health`, or an alarm.
-fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
+fn render_alarm(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
     let alarm = Alarm::of(code);
-    let (title, page) = alarm.map_or(("", ""), about);
+    let (title, page) = alarm.map_or(("", ""), title_and_page);
     let (title, advice) = match code {
         "producer_door_closed" => (
             "No app can send mails",
@@ -332,8 +333,11 @@ fn other(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
         ),
         // Use the raised alarm's text, because it names the affected apps.
         "app_limit" | "app_limit_near" => {
-            let own = raised.iter().find(|one| Some(one.alarm) == alarm);
-            (title, own.map_or("", |own| own.text.as_str()))
+            let raised_alarm = raised.iter().find(|entry| Some(entry.alarm) == alarm);
+            (
+                title,
+                raised_alarm.map_or("", |raised_alarm| raised_alarm.text.as_str()),
+            )
         }
         "urgent_mail_held" => (
             "Urgent mails are held back",
@@ -400,7 +404,7 @@ fn advice(alarm: Alarm) -> &'static str {
 }
 
 /// Returns an alarm's title, and the page with its details if there is one.
-const fn about(alarm: Alarm) -> (&'static str, &'static str) {
+const fn title_and_page(alarm: Alarm) -> (&'static str, &'static str) {
     const WAITING: &str = "mails?which=waiting";
     match alarm {
         Alarm::RowsLate => ("Mails are late", WAITING),

@@ -115,15 +115,15 @@ pub struct Release<'a> {
 }
 
 /// Makes held mails due again, as far as their apps' quotas allow.
-pub(super) fn release(transaction: &mut TransactionBuilder, by: &Release<'_>, now: Millis) {
-    let (has_limits, limits, day) = (!by.limits.is_empty(), json(&by.limits), day_of(now));
+pub(super) fn release(transaction: &mut TransactionBuilder, settings: &Release<'_>, now: Millis) {
+    let (has_limits, limits, day) = (!settings.limits.is_empty(), json(&settings.limits), day_of(now));
     if has_limits {
         // First clean up the quotas' bookkeeping. `kept_back` lists the reason codes of intentional waits, which do not
         // make a mail late.
         transaction.add(query!(
             "daily/prune",
             kept_back = json(&Wait::causes(|entry| !entry.is_late)),
-            held_families = by.held_families,
+            held_families = settings.held_families,
             day = day,
             rows_max = PRUNED_ROWS_MAX
         ));
@@ -131,7 +131,7 @@ pub(super) fn release(transaction: &mut TransactionBuilder, by: &Release<'_>, no
     transaction.add(query!(
         "daily/release",
         limits = &limits,
-        tokens = json(&by.tokens),
+        tokens = json(&settings.tokens),
         day = day,
         now = now,
         rows_max = WAKE_ROWS_MAX

@@ -36,7 +36,7 @@ pub struct Email {
 
 /// Reads one of an app's mails. `names` are all the names under which the app's mails are stored. Returns `None` if
 /// there is no such mail, or if its content has been deleted.
-pub async fn one(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
+pub async fn read_email(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
     read_first(database, query!("emails/one", names = json(&names), id = id)).await
 }
 
@@ -82,7 +82,7 @@ pub async fn reschedule(
     now: Millis,
 ) -> Result<bool, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    let moved = transaction.fetch(query!(
+    let rescheduled = transaction.fetch(query!(
         "emails/reschedule",
         names = json(&names),
         id = id,
@@ -104,5 +104,5 @@ pub async fn reschedule(
             query!("emails/refuse_limited", id = id, at = at, now = now),
         );
     }
-    Ok(transaction.run(database).await?.affected(&moved)? > 0)
+    Ok(transaction.run(database).await?.affected(&rescheduled)? > 0)
 }

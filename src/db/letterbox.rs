@@ -33,9 +33,13 @@ pub struct LetterboxRow {
 
 /// Returns the statement that retries rows which were refused for an unknown family (kind of mail), if this deployment
 /// has that family. `templates_json` lists its families and templates as JSON.
-pub(in crate::db) fn reopened(known: &str, now: Millis) -> Statement {
+pub(in crate::db) fn reopen_refused_rows(templates_json: &str, now: Millis) -> Statement {
     let since = now.get().saturating_sub(REOPENED_AFTER_MS);
-    query!("letterbox/reopen_rows", known_templates = known, refused_until = since)
+    query!(
+        "letterbox/reopen_rows",
+        known_templates = templates_json,
+        refused_until = since
+    )
 }
 
 /// How long a refused row waits before it is reopened, because an older deployment may still be running and refuse it
@@ -43,7 +47,7 @@ pub(in crate::db) fn reopened(known: &str, now: Millis) -> Statement {
 const REOPENED_AFTER_MS: i64 = 600_000;
 
 /// A statement that returns a row if any letterbox row is waiting.
-pub(in crate::db) fn any() -> Statement {
+pub(in crate::db) fn any_waiting_row() -> Statement {
     query!("letterbox/any_row")
 }
 
@@ -76,7 +80,7 @@ pub async fn named(database: &impl Database, ids: &[&str]) -> Result<Vec<Letterb
 
 /// A row with a valid intent.
 #[derive(Clone, Debug, Serialize)]
-pub struct Understood<'a> {
+pub struct ValidRow<'a> {
     /// The row's id.
     #[serde(rename = "letter")]
     pub letterbox_row: &'a str,
@@ -106,17 +110,20 @@ pub async fn adopt(
     database: &impl Database,
     seen: &[LetterboxRow],
     intents: &[NewIntent],
-    understood: &[Understood<'_>],
+    valid_rows: &[ValidRow<'_>],
     refused: &[Refused<'_>],
     now: Millis,
 ) -> Result<Option<(Vec<RecordedIntent>, Vec<String>)>, DatabaseError> {
-    let (list, letterbox_rows) = (json(&intents), json(&understood));
+    let (list, letterbox_rows) = (json(&intents), json(&valid_rows));
     let seen: Vec<_> = seen
         .iter()
         .map(|letterbox_row| serde_json::json!([letterbox_row.id, letterbox_row.seq, letterbox_row.edits]))
         .collect();
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.guard(NOT_AS_SEEN, query!("letterbox/rows_not_as_seen", seen = json(&seen)));
+    transaction.guard(
+        CHANGED_SINCE_READ,
+        query!("letterbox/rows_not_as_seen", seen = json(&seen)),
+    );
     // `Recording` adds the statements that insert the mails. Its `commit` below runs the whole transaction.
     let recording = Recording::new(intents, now, Options::default());
     recording.insert(&mut transaction);
@@ -135,10 +142,10 @@ pub async fn adopt(
     transaction.add(query!("letterbox/refuse_rows", refused = json(&refused), now = now));
     match recording.commit(transaction, database).await {
         Ok((recorded, results)) => Ok(Some((recorded, results.all(&adopted)?))),
-        Err(error) if error.refused_by() == Some(NOT_AS_SEEN) => Ok(None),
+        Err(error) if error.refused_by() == Some(CHANGED_SINCE_READ) => Ok(None),
         Err(error) => Err(error),
     }
 }
 
 /// Refuses the adoption if a row has changed since it was read.
-const NOT_AS_SEEN: Guard = Guard("letters_not_as_seen");
+const CHANGED_SINCE_READ: Guard = Guard("letters_not_as_seen");

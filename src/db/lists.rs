@@ -56,22 +56,22 @@ pub(super) fn lists<'a, T: Serialize>(items: impl IntoIterator<Item = (T, &'a st
         // Structs of strings and numbers always serialize.
         let item = serde_json::to_string(&Item { members, text: listed }).unwrap_or_default();
         if !list.is_empty() && list.len().saturating_add(item.len()) > LIST_BYTES_MAX {
-            lists.push(closed(&mut list, None));
+            lists.push(finish_list(&mut list, None));
         }
         list.push(if list.is_empty() { '[' } else { ',' });
         list.push_str(&item);
         if listed.is_none() {
-            lists.push(closed(&mut list, Some(text)));
+            lists.push(finish_list(&mut list, Some(text)));
         }
     }
     if !list.is_empty() {
-        lists.push(closed(&mut list, None));
+        lists.push(finish_list(&mut list, None));
     }
     lists
 }
 
 /// Ends the JSON array in `list` and returns it, leaving `list` empty for the next one.
-fn closed(list: &mut String, long_text: Option<&str>) -> List {
+fn finish_list(list: &mut String, long_text: Option<&str>) -> List {
     list.push(']');
     List {
         items: Value::Text(core::mem::take(list)),
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_needs_no_statement_and_short_texts_need_one() {
+    fn no_texts_give_no_list_and_short_texts_share_one() {
         assert!(read(&[]).is_empty());
         assert_eq!(read(&["a", "b\""]), [["a", "b\""]]);
     }

@@ -252,7 +252,7 @@ impl fmt::Display for Migrated {
     }
 }
 
-const LEDGER: &str = "CREATE TABLE IF NOT EXISTS schema_migrations (
+const CREATE_MIGRATIONS_TABLE: &str = "CREATE TABLE IF NOT EXISTS schema_migrations (
   version INTEGER NOT NULL PRIMARY KEY,
   name TEXT NOT NULL,
   sha256 TEXT NOT NULL,
@@ -267,11 +267,14 @@ pub async fn migrate<T: Transport, C: Clock>(
     now: Millis,
 ) -> Result<Migrated, MigrateError> {
     database
-        .run(Transaction::repeatable_write(vec![Statement::new(LEDGER, Vec::new())]))
+        .run(Transaction::repeatable_write(vec![Statement::new(
+            CREATE_MIGRATIONS_TABLE,
+            Vec::new(),
+        )]))
         .await?;
-    let known = migrations.last().map_or(0, |migration| migration.version);
+    let program_version = migrations.last().map_or(0, |migration| migration.version);
     let found = applied(database).await?.last().map_or(0, |applied| applied.version);
-    if found > known {
+    if found > program_version {
         // `is_applied` is called only for its error: if a recorded script differs from ours, the database belongs to
         // another program, not to a newer one.
         for migration in migrations {
@@ -282,7 +285,10 @@ pub async fn migrate<T: Transport, C: Clock>(
             )
             .await?;
         }
-        return Err(MigrateError::Newer { found, known });
+        return Err(MigrateError::Newer {
+            found,
+            known: program_version,
+        });
     }
     let mut migrated = Migrated::default();
     for migration in migrations {
@@ -305,14 +311,18 @@ pub async fn migrate<T: Transport, C: Clock>(
 
 /// Returns the scripts that create the schema in a backup file. The script at index N leads to version N.
 pub fn scripts(now: Millis) -> Vec<String> {
-    let of = |migration: &Migration| script(migration, &hex::encode(Sha256::digest(migration.script)), now);
-    Vec::from_iter([LEDGER.to_owned()].into_iter().chain(MIGRATIONS.iter().map(of)))
+    let full_script = |migration: &Migration| script(migration, &hex::encode(Sha256::digest(migration.script)), now);
+    Vec::from_iter(
+        [CREATE_MIGRATIONS_TABLE.to_owned()]
+            .into_iter()
+            .chain(MIGRATIONS.iter().map(full_script)),
+    )
 }
 
 /// Checks whether the cause is Turso's new engine, which alone has the function `turso_version`.
 async fn why_failed<D: Database>(database: &D, migration: &Migration, error: DatabaseError) -> MigrateError {
-    let question = Statement::new("SELECT turso_version()", Vec::new());
-    match database.run(Transaction::read(vec![question])).await {
+    let statement = Statement::new("SELECT turso_version()", Vec::new());
+    match database.run(Transaction::read(vec![statement])).await {
         Ok(_) => MigrateError::OtherEngine,
         Err(_) => MigrateError::Failed {
             name: migration.name,
@@ -368,11 +378,11 @@ fn script(migration: &Migration, sha256: &str, now: Millis) -> String {
 
 /// Whether the migration is recorded. Fails with `OtherHistory` if it is recorded with a different script hash.
 async fn is_applied<D: Database>(database: &D, migration: &Migration, sha256: &str) -> Result<bool, MigrateError> {
-    let question = Statement::new(
+    let statement = Statement::new(
         "SELECT sha256 FROM schema_migrations WHERE version = ?1",
         vec![libsql::Value::Integer(i64::from(migration.version))],
     );
-    match read::<String>(database, question).await?.first() {
+    match read::<String>(database, statement).await?.first() {
         None => Ok(false),
         Some(recorded) if recorded == sha256 => Ok(true),
         Some(_) => Err(MigrateError::OtherHistory { name: migration.name }),

@@ -103,7 +103,7 @@ pub async fn mark_published(
 ///
 /// Without the wait, two versions that run side by side would pass it back and forth every minute, with an alarm each
 /// time.
-const DRIVE_AGAIN_AFTER_MS: i64 = 600_000;
+const RETRY_UNRENDERABLE_AFTER_MS: i64 = 600_000;
 /// The most recipient domains whose first bulk mails are read, in addition to the first mails of each family (kind of
 /// mail).
 const DOMAINS_MAX: i64 = 40;
@@ -213,11 +213,11 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
     if let Some(release) = &request.releases {
         daily::release(&mut transaction, release, now);
     }
-    let moved = transaction.fetch(query!(
+    let retried_dead_letters = transaction.fetch(query!(
         "publish/retry_renderable",
         known_templates = request.known_templates,
         now = now,
-        dead_since = now.get().saturating_sub(DRIVE_AGAIN_AFTER_MS),
+        dead_since = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS),
         rows_max = request.rows_max
     ));
     let reserved = transaction.fetch::<Reserved>(query!(
@@ -226,8 +226,8 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         rows_max = request.rows_max,
         waits = doubling_waits(request.republish_base_ms, request.republish_cap_ms)
     ));
-    transaction.add(crate::db::letterbox::reopened(request.known_templates, now));
-    let letterbox_rows = transaction.fetch(crate::db::letterbox::any());
+    transaction.add(crate::db::letterbox::reopen_refused_rows(request.known_templates, now));
+    let letterbox_rows = transaction.fetch(crate::db::letterbox::any_waiting_row());
     let waiting = transaction.fetch(query!(
         "publish/bulk_waiting",
         now = now,
@@ -252,7 +252,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
     });
     Ok(Page {
         reserved: reserved.collect(),
-        moved: results.count(&moved)?,
+        moved: results.count(&retried_dead_letters)?,
         letterbox_rows: results.count(&letterbox_rows)? > 0,
         waiting: results.all(&waiting)?,
         admitted: results.all(&admitted)?,

@@ -4,7 +4,7 @@
 //! a request for a mail (an intent). Only facts without a mail get one, which their deduplication keys reveal. In the
 //! mode `backfill`, they are instead recorded as already sent by another system.
 
-use crate::db::intake::former::{owners, sought};
+use crate::db::intake::former::{lookup_json, owners};
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
@@ -46,7 +46,7 @@ pub async fn record_replay(
     if is_backfill {
         // Keep operators from retrying our own failed mails about these facts, then mark the facts as sent elsewhere.
         transaction.add(query!(
-            "replays/call_off_backfilled",
+            "replays/mark_backfilled",
             intents = recording.identities(),
             now = now,
             also_claimed = false
@@ -72,7 +72,7 @@ pub async fn record_replay(
 /// The predicted result for one intent of a replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
-pub struct Foreseen {
+pub struct ReplayPrediction {
     /// Its position in the list.
     pub position: usize,
     /// The existing mail that has the intent's key or `id`.
@@ -86,14 +86,14 @@ pub struct Foreseen {
 }
 
 /// Predicts what recording these intents would do. It changes nothing.
-pub async fn foresee(
+pub async fn predict_replay(
     database: &impl Database,
     intents: &[NewIntent],
     now: Millis,
-) -> Result<Vec<Foreseen>, DatabaseError> {
+) -> Result<Vec<ReplayPrediction>, DatabaseError> {
     let statement = query!(
         "replays/dry_run",
-        intents = sought(intents),
+        intents = lookup_json(intents),
         owners = owners(intents),
         now = now
     );
@@ -104,16 +104,16 @@ pub async fn foresee(
     // predict its effect is to record the mails and roll back.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin().rolled_back();
-    let foreseen = transaction.fetch::<Foreseen>(statement);
+    let predictions = transaction.fetch::<ReplayPrediction>(statement);
     recording.insert(&mut transaction);
     let (recorded, results) = recording.commit(transaction, database).await?;
-    let mut foreseen = results.all(&foreseen)?;
-    for one in &mut foreseen {
-        one.suppressed |= recorded
+    let mut predictions = results.all(&predictions)?;
+    for prediction in &mut predictions {
+        prediction.suppressed |= recorded
             .iter()
-            .any(|row| row.position == one.position && row.status == Status::Suppressed);
+            .any(|row| row.position == prediction.position && row.status == Status::Suppressed);
     }
-    Ok(foreseen)
+    Ok(predictions)
 }
 
 /// The totals over all requests of one replay.

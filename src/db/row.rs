@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn words_are_read_and_others_refused() {
+    fn an_enum_is_read_only_from_its_stored_name() {
         assert_eq!(
             Status::read(&Value::Text("dead_letter".into())),
             Some(Status::DeadLetter)

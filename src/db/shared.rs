@@ -43,7 +43,7 @@ struct Part<T> {
 struct Outcome<R> {
     result: Result<Rc<R>, DatabaseError>,
     /// The position of each member's first item.
-    firsts: Vec<usize>,
+    first_positions: Vec<usize>,
 }
 
 /// Writes `items` together with those of concurrent callers who give the same `lane` name, or alone if there is no
@@ -73,22 +73,25 @@ pub(in crate::db) async fn share<T: Item, R: 'static>(
         let outcome = match member.turn(world.clock()).await {
             Turn::Leads(parts) => Some(member.lead(world.clock(), Box::pin(run_all(parts, now, &run))).await),
             Turn::Served(outcome) => Some(outcome),
-            Turn::Deserted => None,
+            Turn::LeaderLost => None,
         };
         match outcome.as_deref().and_then(<dyn Any>::downcast_ref::<Outcome<R>>) {
             // One member may have caused the error, so each retries alone below. `Shape` means that the result could
             // not be decoded, which happens after the commit.
             Some(Outcome {
                 result: Err(error),
-                firsts,
-            }) if firsts.len() > 1 && may_be_caused_by_one_caller(error) => {
+                first_positions,
+            }) if first_positions.len() > 1 && may_be_caused_by_one_caller(error) => {
                 may_be_written = *error == DatabaseError::Shape
             }
-            Some(Outcome { result, firsts }) => {
+            Some(Outcome {
+                result,
+                first_positions,
+            }) => {
                 return Ok(Shared {
                     result: result.clone()?,
-                    first: *firsts.get(member.place()).ok_or(DatabaseError::Ambiguous)?,
-                    callers: firsts.len(),
+                    first: *first_positions.get(member.place()).ok_or(DatabaseError::Ambiguous)?,
+                    callers: first_positions.len(),
                 });
             }
             // The leader has crashed, possibly after its commit.
@@ -112,14 +115,17 @@ async fn run_all<T: Item, R: 'static>(
     mut now: Millis,
     run: &impl AsyncFn(&[T], Millis) -> Result<R, DatabaseError>,
 ) -> Rc<dyn Any> {
-    let (mut list, mut firsts) = (Vec::new(), Vec::new());
+    let (mut list, mut first_positions) = (Vec::new(), Vec::new());
     for part in parts.iter().map_while(|part| part.downcast_ref::<Part<T>>()) {
-        firsts.push(list.len());
+        first_positions.push(list.len());
         list.extend_from_slice(&part.items);
         now = now.max(part.now);
     }
     let result = run(&list, now).await.map(Rc::new);
-    Rc::new(Outcome { result, firsts })
+    Rc::new(Outcome {
+        result,
+        first_positions,
+    })
 }
 
 /// Whether one caller's items may have caused the error, so that the others would succeed alone. If the database is

@@ -3,14 +3,14 @@
 use crate::db::query::json;
 use crate::db::row::{derive_with, json_lists, parts, row};
 use crate::db::transaction::read_first;
-use crate::mail::recipient_results::{Reach, RecipientEvent};
+use crate::mail::recipient_results::{RecipientEvent, RecipientResults};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
 
 // These macros generate the code that decodes database rows. `row!` reads each field from the column of the same name,
-// and `parts!` lets a struct be nested in another row's struct. `Reach` is a mail's outcome for each recipient.
-parts!(Reach, StoredMail);
-row!(Reach {
+// and `parts!` lets a struct be nested in another row's struct. `RecipientResults` is a mail's outcome for each recipient.
+parts!(RecipientResults, StoredMail);
+row!(RecipientResults {
     status,
     delivery,
     hashes,

@@ -5,7 +5,7 @@
 
 use core::marker::PhantomData;
 
-use super::guard::{SCHEMA, guarded, schema_guard};
+use super::guard::{SCHEMA, classify_schema_error, schema_guard};
 use super::row::FromRow;
 use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat, Rows, Statement, Transaction};
 
@@ -101,7 +101,7 @@ impl TransactionBuilder {
     pub(in crate::db) async fn run(self, database: &impl Database) -> Result<Results, DatabaseError> {
         match database.run(self.transaction).await {
             Ok(rows) => Ok(Results(rows)),
-            Err(error) => Err(Box::pin(guarded(database, error)).await),
+            Err(error) => Err(Box::pin(classify_schema_error(database, error)).await),
         }
     }
 

@@ -11,7 +11,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds};
-use super::{Done, OwedMail, intents_of, mails_of, record_form, text, without_nulls};
+use super::{Done, OwedMail, build_mail_results, parse_drafts, record_form, text, without_nulls};
 use crate::config::Config;
 use crate::db::flows::applications::{Application, Decided, Decision, application, decide};
 use crate::db::flows::forms::{Fact, Submission};
@@ -21,7 +21,7 @@ use crate::mail::id::request_id;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::status::Status;
-use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
+use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_duplicate};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
@@ -70,9 +70,9 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
     let (Form { id, name, email, .. }, programme, message) = (request.form, request.programme, request.message);
     // These normalised values are stored, and compared if the same form id is submitted again.
     let fields = json!({
-        "name": text::compared(&name),
+        "name": text::for_comparison(&name),
         "email": email.email,
-        "programme": text::compared(&programme),
+        "programme": text::for_comparison(&programme),
         "message": message,
     })
     .to_string();
@@ -123,25 +123,27 @@ pub async fn decide_application<W: World>(
 ) -> Result<Outcome, IntakeError> {
     let request = DecisionRequest::parse(request)?;
     for _ in 0..READS_MAX {
-        let Some(seen) = application(world.database(), id).await? else {
+        let Some(current) = application(world.database(), id).await? else {
             return Ok(Outcome::Unknown);
         };
         // Match on the current decision, and on its mail as `(id, sequence number, status)`.
-        match (seen.decision, seen.mail()) {
+        match (current.decision, current.mail()) {
             // The earlier mail never reached the applicant and the caller asks to replace it, so a new mail is sent.
-            (Some(before), Some((mail, _, status)))
-                if before == request.decision
+            (Some(earlier_decision), Some((mail, _, status)))
+                if earlier_decision == request.decision
                     && status.reached_nobody()
                     && request.replaces.as_ref() == Some(&mail) => {}
-            (Some(before), Some(mail)) if before == request.decision => return Ok(repeated_decision(before, mail)),
+            (Some(earlier_decision), Some(mail)) if earlier_decision == request.decision => {
+                return Ok(repeated_decision(earlier_decision, mail));
+            }
             // Changing a decision requires the id of its mail (`outbox_id`) in `replaces`.
-            (Some(before), _) if request.replaces != seen.outbox_id => {
-                return Ok(Outcome::Otherwise(before, seen.outbox_id));
+            (Some(earlier_decision), _) if request.replaces != current.outbox_id => {
+                return Ok(Outcome::Otherwise(earlier_decision, current.outbox_id));
             }
             // The first decision, or a valid replacement.
             (_, _) => {}
         }
-        if let Some(outcome) = decide_once(world, config, &seen, &request).await? {
+        if let Some(outcome) = decide_once(world, config, &current, &request).await? {
             return Ok(outcome);
         }
     }
@@ -178,36 +180,36 @@ fn decision(value: &Value) -> Result<Decision, Fault> {
 async fn decide_once<W: World>(
     world: &W,
     config: &Config,
-    seen: &Application,
+    current: &Application,
     request: &DecisionRequest,
 ) -> Result<Option<Outcome>, IntakeError> {
     let now = world.clock().now();
     let draft = json!({
         "family": FAMILY,
-        "key": { "applicationId": seen.id, "decision": request.decision.as_str() },
+        "key": { "applicationId": current.id, "decision": request.decision.as_str() },
         // `round` rises with each decision. Without it, the second "accepted" in accepted, declined, accepted would be
         // dropped as a duplicate of the first.
-        "revision": seen.round,
-        "to": { "email": seen.email, "name": seen.name },
+        "revision": current.round,
+        "to": { "email": current.email, "name": current.name },
         "data": without_nulls(json!({
-            "applicantName": seen.name,
-            "programme": seen.programme,
+            "applicantName": current.name,
+            "programme": current.programme,
             "decision": request.decision.as_str(),
             "message": request.message,
             "nextStepUrl": request.next_step_url,
         })),
     });
-    let intents = intents_of(world, config, &[draft])?;
+    let intents = parse_drafts(world, config, &[draft])?;
     let new = new_intents(world, config, &intents, now);
     // Fail if the current settings reject the mail, unless it is already recorded.
-    refuse_unless_known(world, &intents, &new).await?;
+    refuse_unless_duplicate(world, &intents, &new).await?;
     let Some(intent) = new.first() else {
         return Err(IntakeError::Database(DatabaseError::Shape));
     };
-    match decide(world.database(), seen, request.decision, intent, now).await? {
+    match decide(world.database(), current, request.decision, intent, now).await? {
         Decided::Changed => Ok(None),
         Decided::Committed(recorded) => {
-            let (mails, to_publish) = mails_of(&new, &[recorded], config, now)?;
+            let (mails, to_publish) = build_mail_results(&new, &[recorded], config, now)?;
             let mail = mails.into_iter().next();
             Ok(mail.map(|mail| Outcome::Decided {
                 decision: request.decision,

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Line, Message, flow_request};
-use super::{Done, intents_of, record_form, text, without_nulls};
+use super::{Done, parse_drafts, record_form, text, without_nulls};
 use crate::config::Config;
 use crate::db::flows::forms::{Fact, Submission};
 use crate::mail::id::request_id;
@@ -38,17 +38,17 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
     let Form { id, name, email, .. } = request.form;
     // The form's values are needed twice: normalised and without a time, to compare with a repeated submission, and as
     // entered, for the team's mail.
-    let values = |line: fn(&str) -> String, submitted_at: Option<String>| {
+    let form_values = |convert: fn(&str) -> String, submitted_at: Option<String>| {
         without_nulls(json!({
-            "name": line(&name),
+            "name": convert(&name),
             "email": email.email,
-            "organisation": request.organisation.as_deref().map(line),
-            "phone": request.phone.as_deref().map(line),
+            "organisation": request.organisation.as_deref().map(convert),
+            "phone": request.phone.as_deref().map(convert),
             "message": request.message,
             "submittedAt": submitted_at,
         }))
     };
-    let fields = values(text::compared, None).to_string();
+    let fields = form_values(text::for_comparison, None).to_string();
     // The two mails, written as an app would request them. `family` selects the template, and `key` prevents
     // duplicates.
     let drafts = [
@@ -62,7 +62,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
             "family": "demo_request_team",
             "key": { "submissionId": id },
             "to": config.forms.team,
-            "data": values(str::to_owned, Some(submitted_at(now))),
+            "data": form_values(str::to_owned, Some(submitted_at(now))),
         }),
     ];
     let submission = Submission {
@@ -76,7 +76,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         organisation: request.organisation.as_deref(),
         phone: request.phone.as_deref(),
     };
-    let mut intents = intents_of(world, config, &drafts)?;
+    let mut intents = parse_drafts(world, config, &drafts)?;
     if let Some(to_team) = intents.last_mut() {
         // The team's reply goes to the visitor.
         to_team.content.head.reply_to.push(Address {
@@ -89,8 +89,8 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
 
 /// The moment as the team reads it: `17 December 2026, 09:30 UTC`.
 fn submitted_at(now: crate::mail::time::Millis) -> String {
-    let clock = now.to_string();
+    let timestamp = now.to_string();
     // The `09:30` of `2026-12-17T09:30:00Z`.
-    let minute = clock.get(11..16).unwrap_or_default();
+    let minute = timestamp.get(11..16).unwrap_or_default();
     format!("{}, {minute} UTC", text::day(now))
 }

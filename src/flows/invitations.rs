@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::request::{Id, Kind, Line, Message, flow_request, kinds};
-use super::{intents_of, mails_of, text, without_nulls};
+use super::{build_mail_results, parse_drafts, text, without_nulls};
 use crate::config::{Config, Owners};
 use crate::db::flows::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::NewIntent;
@@ -21,7 +21,7 @@ use crate::mail::problem::{Fault, FieldError, Problem, Problems};
 use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::proof::keys::{business_keys, invitation_id};
 use crate::mail::time::Millis;
-use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
+use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_duplicate};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
@@ -29,7 +29,7 @@ use crate::ports::{Clock as _, World};
 pub const COLLEAGUES_MAX: usize = 100;
 
 const COLLEAGUES_EXPECTED: Fault = Fault::new(FieldCode::ColleaguesExpected, "Send a list of 1 to 100 addresses.");
-const PLACE_MISSING: Fault = Fault::new(
+const PLACEHOLDER_MISSING: Fault = Fault::new(
     FieldCode::PlaceMissing,
     "Put {invitation} into the address: it becomes the id of each invitation.",
 );
@@ -147,7 +147,7 @@ impl Rows {
         now: Millis,
     ) -> Result<Self, IntakeError> {
         let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(request, colleague)).collect();
-        let intents = intents_of(world, config, &drafts)?;
+        let intents = parse_drafts(world, config, &drafts)?;
         let new = new_intents(world, config, &intents, now);
         let invited = colleagues.iter().zip(&new).map(|(colleague, intent)| Invited {
             id: colleague.invitation_id.clone(),
@@ -170,22 +170,22 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     let request = InvitationsRequest::parse(request)?;
     let owners = Owners::of_caller(config);
     // The programme's id within the app's current key space.
-    let own_id = owners.key_spaces(&request.programme_id).current;
+    let scoped_programme_id = owners.key_spaces(&request.programme_id).current;
     let mut colleagues: Vec<Colleague> = Vec::new();
     // For each entry, the colleague's position and whether it is their first mention, or the error.
-    let mut named = Vec::with_capacity(request.colleagues.len());
+    let mut mentions = Vec::with_capacity(request.colleagues.len());
     for entry in &request.colleagues {
-        named.push(entry.clone().map(|address| {
+        mentions.push(entry.clone().map(|address| {
             let found = Colleague {
-                invitation_id: invitation_id(&config.recipient_secret, &own_id, &address),
+                invitation_id: invitation_id(&config.recipient_secret, &scoped_programme_id, &address),
                 former: former_invitations(config, &owners, &request, &address),
                 email: address.email,
                 name: address.name,
             };
-            let known = colleagues
+            let earlier_position = colleagues
                 .iter()
                 .position(|other| other.invitation_id == found.invitation_id);
-            match known {
+            match earlier_position {
                 Some(position) => (position, false),
                 None => {
                     colleagues.push(found);
@@ -196,7 +196,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     }
     let programme = Programme {
         id: &request.programme_id,
-        own_id: &own_id,
+        own_id: &scoped_programme_id,
         name: &request.programme,
         inviter: &request.inviter_name,
     };
@@ -218,21 +218,21 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
             .for_each(|(colleague, id)| colleague.invitation_id = id);
         rows = Rows::of(world, config, &request, &colleagues, now)?;
         // Fail if the current settings reject a mail that is not already recorded.
-        refuse_unless_known(world, &rows.intents, &rows.new).await?;
+        refuse_unless_duplicate(world, &rows.intents, &rows.new).await?;
         recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
     }
     // Still `None`: a concurrent request has changed the ids in use. The caller may retry.
     let recorded = recorded.ok_or(IntakeError::Database(DatabaseError::Busy))?;
-    let (mails, to_publish) = mails_of(&rows.new, &recorded, config, now)?;
-    let items = named
+    let (mails, to_publish) = build_mail_results(&rows.new, &recorded, config, now)?;
+    let items = mentions
         .into_iter()
         .filter_map(|entry| {
-            let (position, first) = match entry {
+            let (position, is_first_mention) = match entry {
                 Ok(found) => found,
                 Err(error) => return Some(Item::Refused { error }),
             };
             let accepted_intent = mails.get(position)?.accepted_intent.clone();
-            let is_new = first && !accepted_intent.duplicate;
+            let is_new = is_first_mention && !accepted_intent.duplicate;
             let invitation = Invitation {
                 invitation_id: colleagues.get(position)?.invitation_id.clone(),
                 accepted_intent: AcceptedIntent {
@@ -275,7 +275,7 @@ fn former_invitations(
 fn accept_url(value: &Value) -> Result<String, Fault> {
     let url = fields::text(value)?;
     if !url.contains(ID_PLACEHOLDER) {
-        return Err(PLACE_MISSING);
+        return Err(PLACEHOLDER_MISSING);
     }
     // The link is checked at the length that it will have in the mail.
     text::link(&url.replace(ID_PLACEHOLDER, SAMPLE_ID).into()).map(|_| url.to_owned())

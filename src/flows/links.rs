@@ -8,7 +8,7 @@
 use crate::mail::message::invisible::is_hidden;
 
 /// Endings that make a link after any word: the best-known domains, and the reserved ones that IANA's list lacks.
-const ALWAYS: [&str; 9] = [
+const ALWAYS_LINKED_ENDINGS: [&str; 9] = [
     "com",
     "example",
     "info",
@@ -40,7 +40,7 @@ pub(super) fn has_link(text: &str) -> bool {
         || text.contains("//")
         || text
             .split(ends_host)
-            .flat_map(|run| run.split_inclusive('/'))
+            .flat_map(|candidate| candidate.split_inclusive('/'))
             .any(is_host)
 }
 
@@ -50,8 +50,8 @@ fn is_word(c: char) -> bool {
 }
 
 /// Whether words with dots between them, and perhaps a slash at the end, name a host.
-fn is_host(run: &str) -> bool {
-    let labels: Vec<&str> = run.split('.').collect();
+fn is_host(candidate: &str) -> bool {
+    let labels: Vec<&str> = candidate.split('.').collect();
     let is_number = |label: &&str| label.trim_end_matches('/').parse::<u8>().is_ok();
     if labels
         .windows(ADDRESS_NUMBERS)
@@ -61,22 +61,25 @@ fn is_host(run: &str) -> bool {
     }
     // This stays true while all labels so far are initials or titles, as in `Prof.Dr.Green`. A slash, as in `T.Me/x`,
     // rules out a name.
-    let mut is_name = !run.ends_with('/');
+    let mut is_name = !candidate.ends_with('/');
     labels.iter().zip(labels.iter().skip(1)).any(|(before, after)| {
-        is_name &= is_shortened(before);
+        is_name &= is_initial_or_title(before);
         if !before.ends_with(is_word) || !after.starts_with(is_word) {
             return false;
         }
         let is_surname = is_name && after.starts_with(char::is_uppercase);
-        let is_domain = |ending: String| ALWAYS.contains(&ending.as_str()) || (tld::exist(&ending) && !is_surname);
+        let is_domain =
+            |ending: String| ALWAYS_LINKED_ENDINGS.contains(&ending.as_str()) || (tld::exist(&ending) && !is_surname);
         before.eq_ignore_ascii_case("www") || endings(after).any(is_domain)
     })
 }
 
 /// Whether a label is an initial (including the `-J` of `H.-J.`) or a capitalised abbreviation.
-fn is_shortened(label: &str) -> bool {
+fn is_initial_or_title(label: &str) -> bool {
     let label = label.trim_start_matches('-');
-    let is_known = ABBREVIATIONS.iter().any(|known| known.eq_ignore_ascii_case(label));
+    let is_known = ABBREVIATIONS
+        .iter()
+        .any(|abbreviation| abbreviation.eq_ignore_ascii_case(label));
     label.starts_with(char::is_uppercase) && (label.chars().count() == 1 || is_known)
 }
 
@@ -85,13 +88,13 @@ fn is_shortened(label: &str) -> bool {
 fn endings(label: &str) -> impl Iterator<Item = String> {
     // Clients differ in where a domain ends. From lenient to strict, it consists of: word characters and hyphens; word
     // characters; letters and digits; Latin letters only.
-    let within: [fn(char) -> bool; 4] = [
+    let character_classes: [fn(char) -> bool; 4] = [
         |c| is_word(c) || c == '-',
         is_word,
         char::is_alphanumeric,
         |c| c.is_ascii_alphabetic() || matches!(c, '\u{c0}'..='\u{36f}' | '\u{1e00}'..='\u{1eff}'),
     ];
-    within
+    character_classes
         .into_iter()
         .filter_map(move |is_within| idna::domain_to_ascii(label.split(|c| !is_within(c)).next()?).ok())
 }
@@ -101,7 +104,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_dot_in_a_name_makes_no_link() {
+    fn a_name_with_dots_is_not_a_link() {
         for name in [
             "K.Ramesh",
             "k.ramesh",
@@ -132,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_mail_program_links_is_a_link() {
+    fn text_that_mail_clients_link_is_detected() {
         for link in [
             "evil.com",
             "Evil.Shop",

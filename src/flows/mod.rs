@@ -70,13 +70,13 @@ fn without_nulls(mut object: Value) -> Value {
 }
 
 /// Parses the intents (requests for mails) that a flow has built, with the same validation as for an app's.
-fn intents_of<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, Problem> {
+fn parse_drafts<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, Problem> {
     let families = Families::of(world, config);
     drafts.iter().map(|draft| parse_intent(draft, &families)).collect()
 }
 
 /// Builds the response entries and the list to publish for recorded intents, which must all be distinct.
-fn mails_of(
+fn build_mail_results(
     new: &[NewIntent],
     recorded: &[RecordedIntent],
     config: &Config,
@@ -135,7 +135,7 @@ async fn record_form<W: World>(
     let submitted = submit(world.database(), submission, fact, &new, &all_keys, now).await?;
     match submitted {
         Submitted::Committed { duplicate, mails } => {
-            let (mails, to_publish) = mails_of(&new, &mails, config, now)?;
+            let (mails, to_publish) = build_mail_results(&new, &mails, config, now)?;
             Ok(Done {
                 id: submission.id.to_owned(),
                 duplicate,

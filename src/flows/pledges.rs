@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Name, flow_request, kinds};
-use super::{Done, intents_of, record_form, text};
+use super::{Done, parse_drafts, record_form, text};
 use crate::config::Config;
 use crate::db::flows::forms::{Fact, Submission};
 use crate::mail::codes::FieldCode;
@@ -53,7 +53,7 @@ flow_request! {
 
 // The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
 kinds! {
-    ClearAmount(String) -> String = clear_amount;
+    ClearAmount(String) -> String = validate_amount;
     Currency(String) -> String = |member, problems| member.required(problems, currency);
 }
 
@@ -69,11 +69,11 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
     let Form { id, name, email, .. } = form;
     // These normalised values are stored, and compared if the same form id is submitted again.
     let fields = json!({
-        "name": text::compared(&name),
+        "name": text::for_comparison(&name),
         "email": email.email,
         "amount": amount,
         "currency": currency,
-        "beneficiary": text::compared(&beneficiary),
+        "beneficiary": text::for_comparison(&beneficiary),
     })
     .to_string();
     let request = request_id(world.random());
@@ -84,7 +84,7 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         "to": { "email": email.email, "name": name },
         "data": {
             "donorName": name,
-            "amount": money::written(&currency, &amount),
+            "amount": money::format_amount(&currency, &amount),
             "beneficiary": beneficiary,
             // The form's id is not used, because a page could put any text into it and have it mailed to any address.
             "reference": request,
@@ -103,14 +103,14 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         currency: &currency,
         beneficiary: &beneficiary,
     };
-    let intents = intents_of(world, config, &[draft])?;
+    let intents = parse_drafts(world, config, &[draft])?;
     record_form(world, config, &submission, &fact, &intents, now).await
 }
 
 /// Validates the field `amount`. An ambiguous amount is an error that suggests both readings.
-fn clear_amount(member: &Member<'_>, problems: &mut Problems) -> Option<String> {
+fn validate_amount(member: &Member<'_>, problems: &mut Problems) -> Option<String> {
     match member.required(problems, |value| value.as_str().and_then(amount).ok_or(AMOUNT_INVALID))? {
-        Amount::Clear(amount) => Some(amount),
+        Amount::Unambiguous(amount) => Some(amount),
         Amount::Ambiguous([one, other]) => {
             problems.add(FieldError {
                 detail: format!("Write {one} or {other}: what was sent can be read as both.").into(),
@@ -125,7 +125,7 @@ fn clear_amount(member: &Member<'_>, problems: &mut Problems) -> Option<String> 
 #[derive(Debug, PartialEq, Eq)]
 enum Amount {
     /// Digits with a point before the fraction, if there is one. Money is never a floating-point number.
-    Clear(String),
+    Unambiguous(String),
     /// The separator may mark thousands or a fraction. Holds both readings, each in an unambiguous spelling.
     Ambiguous([String; 2]),
 }
@@ -142,29 +142,30 @@ fn amount(text: &str) -> Option<Amount> {
     });
     let mark = last.and_then(|at| text.get(at..=at));
     // Whether the digits are grouped by thousands: one to three, and then groups of exactly three.
-    let groups = |text: &str| {
+    let is_grouped_by_thousands = |text: &str| {
         let mut parts = text.split(['.', ',']);
         let first = parts.next().is_some_and(|first| (1..=3).contains(&first.len()));
         first && parts.all(|part| part.len() == 3)
     };
     match (fraction, mark) {
-        (None, _) | (_, None) => clear(whole, None),
+        (None, _) | (_, None) => normalise_amount(whole, None),
         // A repeated separator marks thousands, so there is no fraction.
         (Some(_), Some(mark)) if whole.contains(mark) => {
-            let one_mark = text.matches(['.', ',']).all(|other| other == mark);
-            (one_mark && groups(&text)).then(|| clear(&text.replace(mark, ""), None))?
+            let has_one_separator_kind = text.matches(['.', ',']).all(|other| other == mark);
+            (has_one_separator_kind && is_grouped_by_thousands(&text))
+                .then(|| normalise_amount(&text.replace(mark, ""), None))?
         }
         // Two different separators, as in `1.250,50`: the last one is the decimal mark.
         (Some(fraction), _) if whole.contains(['.', ',']) => {
-            groups(whole).then(|| clear(&whole.replace(['.', ','], ""), Some(fraction)))?
+            is_grouped_by_thousands(whole).then(|| normalise_amount(&whole.replace(['.', ','], ""), Some(fraction)))?
         }
         // One separator before three digits, as in `1.250`, is ambiguous.
         (Some(fraction), _) if fraction.len() == 3 && (1..=3).contains(&whole.len()) && !whole.starts_with('0') => {
             match (
-                clear(&format!("{whole}{fraction}"), None)?,
-                clear(whole, Some(fraction))?,
+                normalise_amount(&format!("{whole}{fraction}"), None)?,
+                normalise_amount(whole, Some(fraction))?,
             ) {
-                (Amount::Clear(thousands), Amount::Clear(fraction)) => {
+                (Amount::Unambiguous(thousands), Amount::Unambiguous(fraction)) => {
                     // The suggestion must not have three decimals again, so drop a zero (`1.25`) or add one (`1.0050`).
                     let short = fraction.strip_suffix('0').map(str::to_owned);
                     Some(Amount::Ambiguous([thousands, short.unwrap_or(format!("{fraction}0"))]))
@@ -172,28 +173,34 @@ fn amount(text: &str) -> Option<Amount> {
                 _ => None,
             }
         }
-        (Some(fraction), _) => clear(whole, Some(fraction)),
+        (Some(fraction), _) => normalise_amount(whole, Some(fraction)),
     }
 }
 
 /// Validates and normalises the digits before and after the decimal point; `None` if they are invalid or the amount is
 /// zero.
-fn clear(whole: &str, fraction: Option<&str>) -> Option<Amount> {
+fn normalise_amount(whole: &str, fraction: Option<&str>) -> Option<Amount> {
     // A trailing fourth zero makes a fraction of three digits unambiguous: `1.0050`.
     let fraction = fraction.map(|digits| match digits.strip_suffix('0') {
         Some(shorter) if shorter.len() == FRACTION_DIGITS_MAX => shorter,
         _ => digits,
     });
-    let digits =
-        |part: &str, most: usize| (1..=most).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit());
-    let short = whole.trim_start_matches('0');
+    let digits = |part: &str, digits_max: usize| {
+        (1..=digits_max).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit())
+    };
+    let significant_digits = whole.trim_start_matches('0');
     let is_amount = digits(whole, usize::MAX)
-        && short.len() <= WHOLE_DIGITS_MAX
+        && significant_digits.len() <= WHOLE_DIGITS_MAX
         && fraction.is_none_or(|fraction| digits(fraction, FRACTION_DIGITS_MAX));
-    let is_something = !short.is_empty() || fraction.is_some_and(|fraction| fraction.contains(|c| c != '0'));
-    let whole = if short.is_empty() { "0" } else { short };
-    (is_amount && is_something).then(|| {
-        Amount::Clear(match fraction {
+    let is_above_zero =
+        !significant_digits.is_empty() || fraction.is_some_and(|fraction| fraction.contains(|c| c != '0'));
+    let whole = if significant_digits.is_empty() {
+        "0"
+    } else {
+        significant_digits
+    };
+    (is_amount && is_above_zero).then(|| {
+        Amount::Unambiguous(match fraction {
             Some(fraction) => format!("{whole}.{fraction}"),
             None => whole.to_owned(),
         })
@@ -214,8 +221,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_amount_is_read_as_its_country_writes_it() {
-        for (text, read) in [
+    fn amounts_in_national_notations_are_parsed() {
+        for (text, expected_text) in [
             ("50", "50"),
             ("0050", "50"),
             ("0.50", "0.50"),
@@ -232,7 +239,7 @@ mod tests {
             ("1250.125", "1250.125"),
             ("999999999", "999999999"),
         ] {
-            let wanted = (!read.is_empty()).then(|| Amount::Clear(read.to_owned()));
+            let wanted = (!expected_text.is_empty()).then(|| Amount::Unambiguous(expected_text.to_owned()));
             assert_eq!(amount(text), wanted, "{text}");
         }
         for (text, readings) in [
@@ -245,7 +252,7 @@ mod tests {
             assert!(
                 readings
                     .iter()
-                    .all(|reading| matches!(amount(reading), Some(Amount::Clear(_))))
+                    .all(|reading| matches!(amount(reading), Some(Amount::Unambiguous(_))))
             );
         }
         for wrong in [

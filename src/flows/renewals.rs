@@ -8,7 +8,7 @@
 use serde_json::{Value, json};
 
 use super::request::{Kind, Line, Link, Person, flow_request, kinds};
-use super::{intents_of, text, without_nulls};
+use super::{parse_drafts, text, without_nulls};
 use crate::config::{Config, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::codes::FieldCode;
@@ -94,14 +94,14 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
     for (index, notice) in notices.iter().enumerate() {
         let (at, written) = &notice.charge_at;
         let day = text::day(to_local_time(world.zones(), notice.time_zone.as_deref(), written, *at));
-        let read = intents_of(world, config, &[draft(notice)]);
-        let read = read.map_err(|problem| with_paths_of_notices(problem, Some(index)))?;
-        for mut intent in read {
+        let parsed = parse_drafts(world, config, &[draft(notice)]);
+        let parsed = parsed.map_err(|problem| with_paths_of_notices(problem, Some(index)))?;
+        for mut intent in parsed {
             // `refusal` is an error that is reported later, and only if the notice is not a duplicate.
             intent.refusal = intent
                 .refusal
                 .map(|problem| with_paths_of_notices(problem, Some(index)));
-            intents.push(on_day(intent, &day));
+            intents.push(with_local_date(intent, &day));
         }
     }
     match record_parsed(world, config, &intents, &revision_keys(config, &intents)).await {
@@ -117,7 +117,7 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
-    let mut seen: Vec<Option<String>> = Vec::with_capacity(intents.len());
+    let mut notice_keys: Vec<Option<String>> = Vec::with_capacity(intents.len());
     for Intent {
         family,
         identity,
@@ -126,19 +126,22 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     } in intents
     {
         let spaces = owners.key_spaces(family);
-        let name = facts_for(&config.keys, &spaces.current, identity).into_iter().next();
+        let notice_key = facts_for(&config.keys, &spaces.current, identity).into_iter().next();
         // Revisions of the same notice share a number: the position of the first in the request.
-        let fact = seen.iter().position(|other| *other == name).unwrap_or(seen.len());
-        seen.push(name);
+        let notice_number = notice_keys
+            .iter()
+            .position(|other| *other == notice_key)
+            .unwrap_or(notice_keys.len());
+        notice_keys.push(notice_key);
         // The range starts at 1 or above, because revision 0 is always added below.
-        let nearest = revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=*revision;
+        let recent_revisions = revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=*revision;
         for space in spaces.former().chain([spaces.current.as_str()]) {
             // Fact keys are written to some spaces, and only looked up in the others. The shared space is the one that
             // the app used before it got a private one.
             let is_stored = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
             let is_shared = spaces.shared.as_deref() == Some(space);
             let key_of = |key, secret_id| RevisionKey {
-                fact,
+                fact: notice_number,
                 key,
                 secret_id,
                 is_shared,
@@ -147,19 +150,19 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
             // the normalised spelling before the original one. A `secret_id` marks a fact key that is to be stored.
             let mut fact_keys = facts_for(&config.keys, space, identity).into_iter();
             for secret in config.keys.accepted() {
-                for (first, fact_key) in business_keys(secret, space, identity, 0)
+                for (revision_zero_key, fact_key) in business_keys(secret, space, identity, 0)
                     .into_iter()
                     .zip(&mut fact_keys)
                 {
                     keys.extend([
-                        key_of(first, None),
+                        key_of(revision_zero_key, None),
                         key_of(fact_key, is_stored.then(|| secret.id().to_owned())),
                     ]);
                 }
-                let later = nearest
+                let recent_keys = recent_revisions
                     .clone()
                     .flat_map(|revision| business_keys(secret, space, identity, revision));
-                keys.extend(later.map(|key| key_of(key, None)));
+                keys.extend(recent_keys.map(|key| key_of(key, None)));
             }
         }
     }
@@ -169,13 +172,13 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
 /// Rewrites error paths so that they point into the request's `notices`, keeping the field's name. Without `index`, the
 /// path already has the position in the list.
 fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem {
-    for wrong in &mut problem.errors {
-        wrong.path = match index {
+    for error in &mut problem.errors {
+        error.path = match index {
             Some(index) => {
-                let name = wrong.path.rsplit('/').next().unwrap_or_default();
+                let name = error.path.rsplit('/').next().unwrap_or_default();
                 format!("/notices/{index}/{name}")
             }
-            None => wrong.path.replacen("/intents/", "/notices/", 1),
+            None => error.path.replacen("/intents/", "/notices/", 1),
         };
     }
     problem
@@ -185,16 +188,16 @@ fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem 
 ///
 /// Duplicates are compared by a separate copy of the data, which keeps the UTC date and has normalised texts. A repeat
 /// with another UTC offset or other invisible characters therefore still matches.
-fn on_day(mut intent: Intent, day: &str) -> Intent {
+fn with_local_date(mut intent: Intent, day: &str) -> Intent {
     if let Body::Data(data) = &mut intent.content.body {
-        let mut meant = data.clone();
-        for value in meant.values_mut() {
+        let mut comparable_data = data.clone();
+        for value in comparable_data.values_mut() {
             if let Value::String(line) = value {
-                *line = text::compared(line);
+                *line = text::for_comparison(line);
             }
         }
         data.insert(RENEWS_ON.to_owned(), json!(day));
-        intent.meant = Some(Body::Data(meant));
+        intent.fingerprint_body = Some(Body::Data(comparable_data));
     }
     intent
 }
@@ -215,12 +218,12 @@ fn draft(notice: &Notice) -> Value {
     json!({
         "family": "renewal_notice",
         "key": {
-            "subscriptionId": text::compared(&notice.subscription_id),
-            "periodStart": text::compared(&notice.period_start),
-            "kind": text::compared(notice.kind.as_deref().unwrap_or(KIND)),
+            "subscriptionId": text::for_comparison(&notice.subscription_id),
+            "periodStart": text::for_comparison(&notice.period_start),
+            "kind": text::for_comparison(notice.kind.as_deref().unwrap_or(KIND)),
         },
         "revision": notice.revision.unwrap_or(0),
-        "to": { "email": notice.email.email, "name": text::compared(&notice.name) },
+        "to": { "email": notice.email.email, "name": text::for_comparison(&notice.name) },
         "businessAt": charge_at.to_string(),
         "timeZone": notice.time_zone,
         "data": without_nulls(json!({

@@ -111,9 +111,9 @@ macro_rules! flow_request {
             fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self> {
                 // `open` reports the members that `take` did not read as unknown. Those errors should come first, so
                 // the others are collected separately and appended.
-                let mut of_members = Problems::default();
-                let checked = member.open(problems, |object| Self::take(object, &mut of_members));
-                problems.append(of_members);
+                let mut member_problems = Problems::default();
+                let checked = member.open(problems, |object| Self::take(object, &mut member_problems));
+                problems.append(member_problems);
                 checked?
             }
         }

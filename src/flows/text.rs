@@ -9,7 +9,7 @@ use crate::mail::message::fields;
 use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, without_needless};
 use crate::mail::problem::Fault;
 use crate::mail::time::Millis;
-use crate::render::filters::link_to;
+use crate::render::filters::normalise_web_url;
 
 /// The maximum length of a name or other single line. The longest real names fit.
 pub(super) const NAME_CHARS_MAX: usize = 120;
@@ -97,7 +97,7 @@ pub(super) fn line(value: &Value) -> Result<String, Fault> {
 
 /// Normalises a line for duplicate detection, by removing invisible marks. Stored hashes depend on the result, so it
 /// must never change.
-pub(super) fn compared(line: &str) -> String {
+pub(super) fn for_comparison(line: &str) -> String {
     line.replace(is_invisible, "").trim().to_owned()
 }
 
@@ -140,7 +140,9 @@ pub(super) fn id(value: &Value) -> Result<String, Fault> {
 
 /// A web address that a mail may link to.
 pub(super) fn link(value: &Value) -> Result<String, Fault> {
-    link_to(fields::text(value)?).map(String::from).ok_or(LINK_INVALID)
+    normalise_web_url(fields::text(value)?)
+        .map(String::from)
+        .ok_or(LINK_INVALID)
 }
 
 /// Formats the date of an instant for a mail: `17 December 2026`.
@@ -183,7 +185,7 @@ mod tests {
 
     #[test]
     fn a_name_may_contain_no_link_or_telephone_number() {
-        for right in [
+        for valid in [
             "Ada",
             " Zo\u{eb} O'Neill-M\u{fc}ller ",
             "J. R. R. Tolkien",
@@ -193,7 +195,7 @@ mod tests {
             "Mentoring 2026/27",
             "Ada (she/her)",
         ] {
-            assert_eq!(name(&json!(right)).unwrap(), right.trim());
+            assert_eq!(name(&json!(valid)).unwrap(), valid.trim());
         }
         for (wrong, code) in [
             ("Win at https://evil.example", "text_with_link"),
@@ -232,7 +234,7 @@ mod tests {
         );
         let hebrew = "\u{200f} \u{5d3}\u{5df} C++\u{200e}";
         assert_eq!(name(&json!(hebrew)).unwrap(), hebrew);
-        assert_eq!(compared(hebrew), "\u{5d3}\u{5df} C++");
+        assert_eq!(for_comparison(hebrew), "\u{5d3}\u{5df} C++");
         // The limit counts characters, although a Thai letter has three bytes.
         let thai = "\u{e01}".repeat(NAME_CHARS_MAX);
         assert_eq!(name(&json!(thai)).unwrap(), thai);
@@ -241,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_words_are_the_same_message_whatever_ends_a_line() {
+    fn a_message_is_normalised_and_validated() {
         assert_eq!(message(&json!("a\r\nb ")).unwrap(), message(&json!(" a\nb")).unwrap());
         assert!(message(&json!("a\0")).is_err());
         assert!(message(&json!("x".repeat(MESSAGE_CHARS_MAX + 1))).is_err());

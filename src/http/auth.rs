@@ -35,8 +35,8 @@ pub(crate) fn app<'a>(producers: &'a TokenList, request: &Request<'_>) -> Result
         return Ok(&require(producers, request)?.name);
     };
     // `bound` is the setting `BINDING_APPS`: the apps that may call without a token.
-    let known = producers.bound.iter().find(|known| *known == name);
-    known.map(String::as_str).ok_or_else(|| {
+    let listed_app = producers.bound.iter().find(|listed_app| *listed_app == name);
+    listed_app.map(String::as_str).ok_or_else(|| {
         let detail = if is_name(name) {
             "This app may not send without a token. Add the name in its binding's props.app to BINDING_APPS in Sealpost's wrangler.toml."
         } else {
@@ -88,7 +88,7 @@ pub(crate) fn operator(operators: &Operators, request: &Request<'_>) -> Result<O
     let token = require(&operators.tokens, request)?;
     // A token without a role is an admin. So the typo `helpdsk: role=support` would give the token `helpdesk` full
     // access, and such a token is refused until the rule is corrected.
-    if operators.is_in_doubt(token) {
+    if operators.is_blocked_by_misspelt_rule(token) {
         return Err(Response::problem(RefusalCode::SettingInvalid, STRAY_RULE));
     }
     Ok(Operator::of(operators, token))

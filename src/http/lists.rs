@@ -85,9 +85,9 @@ impl Page {
         cursor: impl Fn(&T) -> String,
         show: impl Fn(&'a T) -> S,
     ) -> Paged<S> {
-        let more = rows.len() > self.limit;
+        let has_more = rows.len() > self.limit;
         let shown: Vec<&T> = rows.iter().take(self.limit).collect();
-        let next = shown.last().filter(|_| more).map(|last| cursor(last));
+        let next = shown.last().filter(|_| has_more).map(|last| cursor(last));
         let items = shown.into_iter().map(show).collect();
         Paged { items, next }
     }
@@ -151,11 +151,11 @@ pub(crate) fn required_note(text: Option<String>) -> Result<String, Response> {
 }
 
 /// Formats an operation's filter for the operator log, without the members that were not set.
-pub(crate) fn selection(mut chosen: Value) -> String {
-    if let Value::Object(members) = &mut chosen {
+pub(crate) fn selection(mut criteria: Value) -> String {
+    if let Value::Object(members) = &mut criteria {
         members.retain(|_, value| !value.is_null());
     }
-    chosen.to_string()
+    criteria.to_string()
 }
 
 /// Returns a short hash of a set of row ids, so that an operator's confirmation applies only to the rows that they
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn says_whether_there_is_more() {
+    fn next_is_set_only_if_more_rows_follow() {
         let page = Page { after: None, limit: 2 };
         let shown = |rows: &[u8]| json!(page.respond(rows, u8::to_string, |row| *row));
         assert_eq!(page.rows_max(), 3);
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_note_has_its_bound() {
+    fn a_blank_note_is_dropped_and_a_long_one_rejected() {
         assert_eq!(note(None).ok(), Some(None));
         assert_eq!(note(Some(" \n".to_owned())).ok(), Some(None));
         let longest = "\u{e9}".repeat(NOTE_CHARS_MAX);
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_note_names_nobody() {
+    fn a_note_with_an_address_is_rejected() {
         for named in ["ada@example.com asked", "@", "called \u{3c}ada@example.com\u{3e}"] {
             let refusal = note(Some(named.to_owned())).expect_err(named);
             assert_eq!(

@@ -216,7 +216,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_alarm_is_found_by_its_word_and_says_what_to_do() {
+    fn every_alarm_is_found_by_its_code_and_has_advice() {
         for alarm in Alarm::ALL {
             assert_eq!(Alarm::of(alarm.as_str()), Some(alarm));
             assert!(alarm.text().ends_with('.'));

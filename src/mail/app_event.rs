@@ -61,13 +61,13 @@ codes! {
 impl AppEventType {
     /// Maps a row of the table `events` to its type; `None` if apps are not notified of it. `code` is the provider's
     /// event type if `is_provider_event`, and otherwise the mail's new state.
-    pub fn of(word: &str, is_provider_event: bool) -> Option<Self> {
+    pub fn of(code: &str, is_provider_event: bool) -> Option<Self> {
         if !is_provider_event {
-            return Self::of_status(Status::of(word)?);
+            return Self::of_status(Status::of(code)?);
         }
-        Some(match EventKind::of(word) {
+        Some(match EventKind::of(code) {
             // An unsubscribe is stored like a provider event, but has no `EventKind`.
-            None if word == "unsubscribed" => Self::Unsubscribed,
+            None if code == "unsubscribed" => Self::Unsubscribed,
             // The app already gets `email.sent` when the mail's state changes.
             None | Some(EventKind::Scheduled | EventKind::Sent) => return None,
             Some(EventKind::Delayed) => Self::DeliveryDelayed,

@@ -123,12 +123,12 @@ mod tests {
     #[test]
     fn the_triggers_list_the_same_ambiguous_outcomes() {
         let schema = include_str!("../../migrations/0002_hearing_back.sql");
-        let doubts: Vec<String> = Outcome::ALL
+        let ambiguous_outcomes: Vec<String> = Outcome::ALL
             .iter()
             .filter(|outcome| outcome.is_ambiguous())
             .map(|outcome| format!("'{}'", outcome.as_str()))
             .collect();
-        let clause = format!("a.outcome IS NULL OR a.outcome IN ({})", doubts.join(", "));
+        let clause = format!("a.outcome IS NULL OR a.outcome IN ({})", ambiguous_outcomes.join(", "));
         // The migration repeats this condition in two places.
         assert_eq!(schema.matches(&clause).count(), 2, "{clause}");
     }

@@ -81,12 +81,12 @@ impl Envelope {
         }
         // Check the kind and version first, so that a message in a newer format is not reported as unreadable.
         #[derive(Deserialize)]
-        struct Loose {
+        struct KindAndVersion {
             kind: Option<String>,
             version: Option<u32>,
         }
-        let loose: Loose = serde_json::from_str(text).map_err(|_| EnvelopeError::Unreadable)?;
-        match (loose.kind.as_deref(), loose.version) {
+        let header: KindAndVersion = serde_json::from_str(text).map_err(|_| EnvelopeError::Unreadable)?;
+        match (header.kind.as_deref(), header.version) {
             (Some(KIND), Some(VERSION)) => {}
             (Some(KIND), _) => return Err(EnvelopeError::VersionUnknown),
             (_, _) => return Err(EnvelopeError::KindUnknown),
@@ -105,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_what_it_writes_and_nothing_more_is_in_it() {
+    fn an_envelope_round_trips_and_has_only_three_fields() {
         let envelope = Envelope::to_row("inv_0123456789");
         assert_eq!(
             envelope.to_body(),
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn names_what_is_wrong() {
+    fn each_invalid_body_gets_its_error_code() {
         let cases = [
             (None, EnvelopeError::NotText),
             (

@@ -167,8 +167,10 @@ impl Suppression {
             .complained_about
             .iter()
             .any(|list| list.split(',').any(|name| name == family));
-        let spares = is_requested && !was_complained_about && self.spares_from.is_some_and(|from| from <= now.get());
-        (self.family == "*" || self.family == family) && Self::is_in_force(self.lifted_at, self.until, now) && !spares
+        let is_exempt = is_requested && !was_complained_about && self.spares_from.is_some_and(|from| from <= now.get());
+        (self.family == "*" || self.family == family)
+            && Self::is_in_force(self.lifted_at, self.until, now)
+            && !is_exempt
     }
 }
 
@@ -227,7 +229,7 @@ impl Mail {
     }
 
     /// Counts this provider's refusals of the mail. Returns 0 if the latest was only a deferral, such as greylisting.
-    pub fn plain_refusals_by(&self, provider: &str) -> u32 {
+    pub fn refusals_unless_deferred_by(&self, provider: &str) -> u32 {
         let plain = self
             .refusals_by(provider)
             .filter(|refusals| refusals.deferrals.is_none());
@@ -237,18 +239,18 @@ impl Mail {
     /// Returns the mail's refusals with one added. The refusing provider moves to the end of the list, so that routing
     /// prefers the other provider next time.
     pub fn refusals_with(&self, refusal: Refusal, provider: &str, now: Millis) -> Vec<Refusals> {
-        let mut own = self.refusals_by(provider).cloned().unwrap_or_default();
-        provider.clone_into(&mut own.provider);
+        let mut entry = self.refusals_by(provider).cloned().unwrap_or_default();
+        provider.clone_into(&mut entry.provider);
         if refusal == Refusal::RateLimit {
-            own.rate_limits = own.rate_limits.saturating_add(1);
+            entry.rate_limits = entry.rate_limits.saturating_add(1);
         } else {
-            own.count = own.count.saturating_add(1);
-            let (deferrals, since) = own.deferrals.unwrap_or((0, now.get()));
-            own.deferrals = (refusal == Refusal::Deferral).then_some((deferrals.saturating_add(1), since));
-            (own.last_at, own.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
+            entry.count = entry.count.saturating_add(1);
+            let (deferrals, since) = entry.deferrals.unwrap_or((0, now.get()));
+            entry.deferrals = (refusal == Refusal::Deferral).then_some((deferrals.saturating_add(1), since));
+            (entry.last_at, entry.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
         }
         let others = self.refusals.iter().filter(|other| other.provider != provider);
-        others.cloned().chain([own]).collect()
+        others.cloned().chain([entry]).collect()
     }
 
     /// The hashes of its recipients' domains, each once.
@@ -296,14 +298,14 @@ impl Program<'_> {
     /// An urgent mail passes, because somebody is waiting for it. Bulk mail never passes.
     pub fn passes_partial_pause(&self, mail: &Mail, provider: &str) -> bool {
         let is_urgent = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.urgent;
-        !mail.bulk && (mail.plain_refusals_by(provider) == 0 || self.kinds.iter().any(is_urgent))
+        !mail.bulk && (mail.refusals_unless_deferred_by(provider) == 0 || self.kinds.iter().any(is_urgent))
     }
 
     /// Whether the mail's frozen request is reused. A request for an account or provider that the family has stopped
     /// using is replaced, unless it may have been accepted.
     pub(super) fn keeps_request_of(&self, mail: &Mail) -> bool {
-        let fits = || self.has_account_of(mail) && self.sends_through(mail);
-        mail.request_sha256.is_some() && (mail.may_have_been_accepted() || fits())
+        let is_still_usable = || self.has_account_of(mail) && self.sends_through(mail);
+        mail.request_sha256.is_some() && (mail.may_have_been_accepted() || is_still_usable())
     }
 
     /// Whether the mail's family still uses the provider of its request. For an unknown family that is assumed.
@@ -313,7 +315,7 @@ impl Program<'_> {
             || self
                 .providers
                 .candidates_for(&mail.family)
-                .any(|way| mail.provider.as_deref() == Some(way))
+                .any(|candidate| mail.provider.as_deref() == Some(candidate))
     }
 
     /// Whether the mail may get a new request although the current one may have been accepted. This requires
@@ -325,7 +327,7 @@ impl Program<'_> {
     }
 
     /// For an unfinished mail that may have been accepted, returns until when the provider still deduplicates a retry.
-    pub fn repeated_until(&self, mail: &Mail) -> Option<Millis> {
+    pub fn deduplicated_until(&self, mail: &Mail) -> Option<Millis> {
         let is_repeated = mail.may_have_been_accepted() && mail.status.phase() == Phase::Open;
         let anchor = mail.window_anchor_at.filter(|_| is_repeated)?;
         let window = self.providers.window(mail.provider.as_deref()?);
@@ -343,13 +345,13 @@ impl Conditions<'_> {
     /// `to` is suppressed, or if its request includes a suppressed recipient and cannot be changed because it may have
     /// been accepted.
     pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
-        let of = |recipient: &Recipient| self.suppression_of_one(&recipient.hash, mail, now);
+        let suppression_for = |recipient: &Recipient| self.suppression_of_one(&recipient.hash, mail, now);
         // For a single recipient the list is empty, so this condition is true. `recipient_hash` is the first in `to`.
         if mail
             .recipients
             .iter()
             .filter(|recipient| recipient.is_to)
-            .all(|recipient| of(recipient).is_some())
+            .all(|recipient| suppression_for(recipient).is_some())
         {
             return self.suppression_of_one(&mail.recipient_hash, mail, now);
         }
@@ -366,12 +368,12 @@ impl Conditions<'_> {
 
     /// Returns a suppression of any recipient that the frozen request includes, for a mail that has several.
     pub(super) fn suppression_in_request(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
-        let mut named = mail
+        let mut included_recipients = mail
             .recipients
             .iter()
             .enumerate()
             .filter(|(position, _)| !mail.left_out.contains(position));
-        named.find_map(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now))
+        included_recipients.find_map(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now))
     }
 
     /// Returns the suppression that blocks this mail for one recipient, preferring one that covers all families.

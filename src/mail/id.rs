@@ -73,7 +73,7 @@ fn uuid(now: Millis, random: &impl Random) -> String {
 
 /// A new claim's token, which nobody else can guess.
 pub fn claim_token(random: &impl Random) -> String {
-    named::<TOKEN_RANDOM_BYTES>("clm", random)
+    random_id::<TOKEN_RANDOM_BYTES>("clm", random)
 }
 
 /// A new attempt's id.
@@ -83,12 +83,12 @@ pub fn attempt_id(now: Millis, random: &impl Random) -> String {
 
 /// A new batch request's id, which is its idempotency key at the provider. It never equals the key of a single mail.
 pub fn batch_id(random: &impl Random) -> String {
-    named::<TOKEN_RANDOM_BYTES>("bat", random)
+    random_id::<TOKEN_RANDOM_BYTES>("bat", random)
 }
 
 /// A new id for a database request. If the response is lost, a retry finds the rows already written by this id.
 pub fn request_id(random: &impl Random) -> String {
-    named::<TOKEN_RANDOM_BYTES>("req", random)
+    random_id::<TOKEN_RANDOM_BYTES>("req", random)
 }
 
 /// Whether untrusted text has the syntax of an outbox id. The mail need not exist.
@@ -112,10 +112,10 @@ pub fn is_message_id(text: &str) -> bool {
 /// `a_b.example`.
 pub fn stored_message_id(text: &str) -> Option<String> {
     let text = text.trim().trim_start_matches('<').trim_end_matches('>');
-    let legal = |found: char| found.is_ascii_alphanumeric() || matches!(found, '.' | '_' | '-');
+    let legal = |character: char| character.is_ascii_alphanumeric() || matches!(character, '.' | '_' | '-');
     let id: String = text
         .chars()
-        .map(|found| if legal(found) { found } else { '_' })
+        .map(|character| if legal(character) { character } else { '_' })
         .collect();
     is_message_id(&id).then_some(id)
 }
@@ -136,8 +136,8 @@ pub fn parse_message_id(header: &str) -> Option<(&str, &str)> {
     // Neither an id nor an environment has a dot.
     let (id, environment) = local.split_once('.')?;
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-';
-    let named = is_outbox_id(id) && !environment.is_empty() && environment.bytes().all(legal);
-    (named && !host.is_empty() && !host.contains('@')).then_some((id, environment))
+    let has_valid_names = is_outbox_id(id) && !environment.is_empty() && environment.bytes().all(legal);
+    (has_valid_names && !host.is_empty() && !host.contains('@')).then_some((id, environment))
 }
 
 /// Makes an id that begins with the current second. Ids of the same time are then neighbours in an index, so a batch of
@@ -149,17 +149,17 @@ fn time_ordered_id<const BYTES: usize>(prefix: &str, now: Millis, random: &impl 
     for (byte, of_time) in bytes.iter_mut().zip(seconds.to_be_bytes()) {
         *byte = of_time;
     }
-    format!("{prefix}_{}", digits(&bytes))
+    format!("{prefix}_{}", base32(&bytes))
 }
 
-fn named<const BYTES: usize>(prefix: &str, random: &impl Random) -> String {
+fn random_id<const BYTES: usize>(prefix: &str, random: &impl Random) -> String {
     let mut bytes = [0; BYTES];
     random.fill(&mut bytes);
-    format!("{prefix}_{}", digits(&bytes))
+    format!("{prefix}_{}", base32(&bytes))
 }
 
 /// Encodes bytes in base 32, padding the last digit with zero bits.
-fn digits(bytes: &[u8]) -> String {
+fn base32(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len().saturating_mul(8).div_ceil(5));
     let (mut pending, mut bits) = (0u16, 0u8);
     for byte in bytes {

@@ -79,10 +79,10 @@ pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
 /// digits would be lost.
 pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
     let bytes = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes);
-    match read_as_written(bytes) {
+    match parse_strictly(bytes) {
         // Serde reports an unpaired surrogate as a syntax error, so retry with those replaced.
         Err(ReadError::Syntax { line, column }) => match replace_lone_surrogates(bytes) {
-            Some(normalised) => read_as_written(&normalised),
+            Some(normalised) => parse_strictly(&normalised),
             None => Err(ReadError::Syntax { line, column }),
         },
         read => read,
@@ -119,7 +119,7 @@ fn replace_lone_surrogates(bytes: &[u8]) -> Option<Vec<u8>> {
     normalised
 }
 
-fn read_as_written(bytes: &[u8]) -> Result<Value, ReadError> {
+fn parse_strictly(bytes: &[u8]) -> Result<Value, ReadError> {
     let state = State::default();
     let place = Pointer::default();
     let node = Node {
@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_one_document_is_not_json() {
+    fn anything_but_one_json_document_is_a_syntax_error() {
         for text in [&b""[..], b"{", b"{} {}", b"\xff", b"{\"a\":\"\xff\"}", b"nul"] {
             assert!(matches!(read(text), Err(ReadError::Syntax { .. })));
         }
@@ -356,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn digits_are_never_lost_in_silence() {
+    fn a_number_that_would_lose_precision_is_refused() {
         assert_eq!(
             refused(r#"{"n":18446744073709551616}"#),
             ("/n".into(), "number_inexact")

@@ -20,7 +20,7 @@ pub(crate) fn fraction_digits(currency: &str) -> usize {
 /// currency's own number of decimals.
 ///
 /// Further decimals are kept, never rounded. `amount` is digits with an optional decimal point.
-pub(crate) fn written(currency: &str, amount: &str) -> String {
+pub(crate) fn format_amount(currency: &str, amount: &str) -> String {
     let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
     let digits = fraction_digits(currency);
     let mut text = format!("{currency} ");
@@ -56,7 +56,7 @@ mod tests {
             ("EUR", "0.125", "EUR 0.125"),
             ("JPY", "49.90", "JPY 49.9"),
         ] {
-            assert_eq!(written(currency, amount), text);
+            assert_eq!(format_amount(currency, amount), text);
         }
     }
 }

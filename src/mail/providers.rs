@@ -58,8 +58,8 @@ impl Providers {
 
     /// Returns the providers that a family can use: its own, and then the fallback if that is a different one.
     pub fn candidates_for(&self, family: &str) -> impl Iterator<Item = &'static str> + use<> {
-        let own = self.of_family(family);
-        core::iter::once(own).chain(self.fallback.filter(|fallback| *fallback != own))
+        let primary = self.of_family(family);
+        core::iter::once(primary).chain(self.fallback.filter(|fallback| *fallback != primary))
     }
 
     /// Whether this provider sends this family's mails only as the fallback.
@@ -74,9 +74,9 @@ impl Providers {
 
     /// Returns a mail's provider: the one that its stored request was built for, even if that is not configured, or
     /// else its family's.
-    pub fn of_mail(&self, family: &str, frozen_for: Option<&str>) -> &'static str {
-        let known = frozen_for.and_then(|provider| self.account(provider));
-        known.map_or_else(|| self.of_family(family), |account| account.provider)
+    pub fn of_mail(&self, family: &str, stored_request_provider: Option<&str>) -> &'static str {
+        let stored_account = stored_request_provider.and_then(|provider| self.account(provider));
+        stored_account.map_or_else(|| self.of_family(family), |account| account.provider)
     }
 
     /// Returns the families' providers and the fallback, possibly with duplicates.
@@ -128,7 +128,7 @@ impl Providers {
 
     /// Whether a provider was paused for an ambiguous failure, such as a timeout, after which a mail may or may not
     /// have been accepted. A rate limit and an unavailable SMTP server are not ambiguous.
-    pub fn is_unclear(&self, pause: &Pause) -> bool {
+    pub fn is_for_ambiguous_failure(&self, pause: &Pause) -> bool {
         let reason = pause.reason.as_str();
         let account = pause
             .scope

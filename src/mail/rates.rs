@@ -120,11 +120,11 @@ pub fn pause_rules(now: Millis) -> Vec<RateRule> {
     let [days, week] = PERIODS_DAYS.map(|days| first_day(now, days).saturating_mul(DAY_MS));
     let periods = [(week, 1), (days, 2), (now.get().saturating_sub(HOUR_MS), 4)];
     let of_limit = |limit: Limit| {
-        periods.map(|(since, times)| RateRule {
+        periods.map(|(since, factor)| RateRule {
             code: limit.alarm,
             since,
             sent_min: SENT_MIN,
-            mails_min: limit.pause_mails_min.saturating_mul(times),
+            mails_min: limit.pause_mails_min.saturating_mul(factor),
             per_10000: limit.alarm_per_10000,
         })
     };
@@ -155,7 +155,7 @@ pub struct Counts {
 impl Counts {
     /// Adds other counts.
     pub fn add(&mut self, other: &Self) {
-        let named = [
+        let totals = [
             (&mut self.sent, other.sent),
             (&mut self.delivered, other.delivered),
             (&mut self.bounced, other.bounced),
@@ -163,7 +163,7 @@ impl Counts {
             (&mut self.timed, other.timed),
             (&mut self.waited_ms, other.waited_ms),
         ];
-        for (sum, more) in named.into_iter().chain(self.within.iter_mut().zip(other.within)) {
+        for (sum, more) in totals.into_iter().chain(self.within.iter_mut().zip(other.within)) {
             *sum = sum.saturating_add(more);
         }
     }

@@ -12,7 +12,7 @@ use super::status::Status;
 
 /// The stored data from which the recipients' results are derived.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reach {
+pub struct RecipientResults {
     /// The mail's status.
     pub status: Status,
     /// The worst delivery result among the recipients.
@@ -46,7 +46,7 @@ pub struct RecipientEvent {
 
 /// The result for one recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reached<'a> {
+pub struct RecipientResult<'a> {
     /// The recipient.
     pub hash: &'a str,
     /// Whether the mail went without them.
@@ -61,46 +61,52 @@ pub struct Reached<'a> {
     pub is_unclear: bool,
 }
 
-impl Reach {
+impl RecipientResults {
     /// Returns each recipient's result, in order.
-    pub fn each(&self) -> impl Iterator<Item = Reached<'_>> {
+    pub fn each(&self) -> impl Iterator<Item = RecipientResult<'_>> {
         let is_left_out = |position: &usize| self.left_out.contains(position);
         let sent_to = (0..self.hashes.len()).filter(|position| !is_left_out(position)).count();
         // The mail's overall result is the default for all recipients, unless it can be traced to a particular one: by
         // that recipient's own events (an equal `rank` means an equal result), or because an SMTP server refused them.
-        let common = self.delivery.filter(|delivery| {
-            let mut own = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
-            self.has_only_refusals != Some(true) && !own.any(|own| own.rank() == delivery.rank())
+        let default_result = self.delivery.filter(|delivery| {
+            let mut own_result = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
+            self.has_only_refusals != Some(true) && !own_result.any(|own_result| own_result.rank() == delivery.rank())
         });
         // `failed` concerns the whole mail. Any other failure, such as a bounce, concerns one unidentified recipient,
         // so it is reported as unclear instead of being applied to all.
-        let is_personal = |delivery: &EventKind| sent_to > 1 && delivery.is_failure() && *delivery != EventKind::Failed;
-        let (is_unclear, common) = (common.iter().any(is_personal), common.filter(|one| !is_personal(one)));
+        let concerns_one_recipient =
+            |delivery: &EventKind| sent_to > 1 && delivery.is_failure() && *delivery != EventKind::Failed;
+        let (is_unclear, default_result) = (
+            default_result.iter().any(concerns_one_recipient),
+            default_result.filter(|result| !concerns_one_recipient(result)),
+        );
         self.hashes.iter().enumerate().map(move |(position, hash)| {
-            let (is_left_out, own) = (is_left_out(&position), self.delivery_to(hash));
+            let (is_left_out, own_result) = (is_left_out(&position), self.delivery_to(hash));
             // A left-out recipient with a bounce was refused by the server. Without one, Sealpost withheld the mail.
-            let is_kept_back = is_left_out && own != Some(EventKind::Bounced);
-            Reached {
+            let is_withheld = is_left_out && own_result != Some(EventKind::Bounced);
+            RecipientResult {
                 hash,
                 is_left_out,
                 is_limited: self.limited.contains(hash),
-                status: if is_kept_back { Status::Suppressed } else { self.status },
-                delivery: own.or(common).filter(|_| !is_kept_back),
-                is_unclear: is_unclear && own.is_none() && !is_left_out,
+                status: if is_withheld { Status::Suppressed } else { self.status },
+                delivery: own_result.or(default_result).filter(|_| !is_withheld),
+                is_unclear: is_unclear && own_result.is_none() && !is_left_out,
             }
         })
     }
 
     /// Returns the result for this recipient, or the whole mail's result if `hash` is not a recipient.
-    pub fn of(&self, hash: Option<&str>) -> Reached<'_> {
-        self.each().find(|one| Some(one.hash) == hash).unwrap_or(Reached {
-            hash: "",
-            is_left_out: false,
-            is_limited: false,
-            status: self.status,
-            delivery: self.delivery,
-            is_unclear: false,
-        })
+    pub fn of(&self, hash: Option<&str>) -> RecipientResult<'_> {
+        self.each()
+            .find(|one| Some(one.hash) == hash)
+            .unwrap_or(RecipientResult {
+                hash: "",
+                is_left_out: false,
+                is_limited: false,
+                status: self.status,
+                delivery: self.delivery,
+                is_unclear: false,
+            })
     }
 
     /// Whether a recipient's result can differ from the mail's.
@@ -111,32 +117,32 @@ impl Reach {
     /// Reduces one recipient's events to a result, by the rules of `provider_events/delivery.sql`: the worst failure
     /// wins, and otherwise the latest event.
     fn delivery_to(&self, hash: &str) -> Option<EventKind> {
-        let own = self.provider_events.iter().filter(|one| one.hash == hash);
-        let own = own.filter_map(|one| Some((EventKind::of(&one.event_type)?, one)));
-        let has = |kind| own.clone().any(|(other, _)| other == kind);
+        let events = self.provider_events.iter().filter(|event| event.hash == hash);
+        let events = events.filter_map(|event| Some((EventKind::of(&event.event_type)?, event)));
+        let has = |kind| events.clone().any(|(other, _)| other == kind);
         let was_read = has(EventKind::Opened) || has(EventKind::Clicked);
         // A non-permanent bounce is ignored if other events show that the mail arrived. If the mail's overall result is
         // not a failure, SQL has already found that, perhaps from events that name no single recipient.
         let mail_has_no_failure = self.delivery.is_some_and(|delivery| !delivery.is_failure());
-        let is_superseded = |one: &RecipientEvent| match one.detail.as_deref().and_then(BounceKind::of) {
+        let is_superseded = |event: &RecipientEvent| match event.detail.as_deref().and_then(BounceKind::of) {
             Some(BounceKind::Transient | BounceKind::Undetermined) if mail_has_no_failure => true,
             // This bounce may be an out-of-office reply, so a delivery disproves it. Otherwise only an open or click
             // does.
-            Some(BounceKind::Transient) if one.is_refusal == 0 => was_read || has(EventKind::Delivered),
+            Some(BounceKind::Transient) if event.is_refusal == 0 => was_read || has(EventKind::Delivered),
             Some(BounceKind::Transient | BounceKind::Undetermined) => was_read,
             Some(BounceKind::Permanent) | None => false,
         };
-        let counted = own.clone().filter(|(_, one)| !is_superseded(one));
+        let counted = events.clone().filter(|(_, event)| !is_superseded(event));
         // A higher `rank` is a worse failure. Other events have `None` there, so they lose to any failure.
         let (kind, _) =
-            counted.max_by_key(|(kind, one)| (kind.is_failure().then_some(kind.rank()), one.at, kind.rank()))?;
+            counted.max_by_key(|(kind, event)| (kind.is_failure().then_some(kind.rank()), event.at, kind.rank()))?;
         // `delivery()` maps `opened` and `clicked` to `delivered`. `scheduled` and `sent` add nothing to the mail's
         // status.
         EventKind::of(kind.delivery()).filter(|kind| ![EventKind::Scheduled, EventKind::Sent].contains(kind))
     }
 }
 
-impl Reached<'_> {
+impl RecipientResult<'_> {
     /// The state that operators see for this recipient, such as `waiting` or `bounced`.
     pub fn state(&self) -> &'static str {
         state_of(self.status.as_str(), self.delivery.map_or("", EventKind::as_str))

@@ -48,7 +48,7 @@ const WITHOUT_ID: &[Status] = &[
     Pending, Enqueued, Processing, Retry, Failed, Suppressed, Expired, Canceled, External, DeadLetter, Unknown,
 ];
 /// The causes of a cancellation.
-const CALLED_OFF: &[Cause] = &[Cause::CanceledByProducer, Cause::CanceledByOperator];
+const CANCELLATIONS: &[Cause] = &[Cause::CanceledByProducer, Cause::CanceledByOperator];
 /// The reasons for giving up on a mail before its next attempt.
 const STOPPED: &[Cause] = &[
     // The provider may have forgotten the idempotency key, so a retry could be a duplicate.
@@ -199,7 +199,7 @@ pub const ALL: &[StateChange] = &[
         Suppressed,
         Causes::Of(&[Cause::Unsubscribed]),
     ),
-    change("It is canceled", OPEN_OR_DEAD, Canceled, Causes::Of(CALLED_OFF)),
+    change("It is canceled", OPEN_OR_DEAD, Canceled, Causes::Of(CANCELLATIONS)),
     // An unsubscribe or a cancellation after an attempt with no clear result, such as a timeout.
     change(
         "The same, where it may have been accepted",

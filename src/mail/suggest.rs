@@ -22,31 +22,32 @@ const OTHER_NAMES: [(&str, &str, &str); 12] = [
     ("files", "attachments", ""),
 ];
 
-fn letters(name: &str) -> String {
+fn normalise(name: &str) -> String {
     name.replace(['_', '-'], "").to_ascii_lowercase()
 }
 
 /// Returns the name closest to `sent`. A name qualifies if the edit distance is at most a third of its length, or if
 /// one contains the other and both have at least five letters.
-pub(crate) fn nearest<'a>(sent: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    let sent = letters(Some(sent).filter(|sent| sent.len() <= NAME_BYTES_MAX)?);
-    let near = names.filter_map(|name| {
-        let own = letters(name);
-        let distance = strsim::osa_distance(&sent, &own);
-        let is_part = sent.len().min(own.len()) >= 5 && (own.contains(&sent) || sent.contains(&own));
-        (is_part || distance <= own.len() / 3).then_some((distance, name))
+pub(crate) fn nearest<'a>(misspelt: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    let misspelt = normalise(Some(misspelt).filter(|misspelt| misspelt.len() <= NAME_BYTES_MAX)?);
+    let close_names = names.filter_map(|name| {
+        let candidate = normalise(name);
+        let distance = strsim::osa_distance(&misspelt, &candidate);
+        let is_part = misspelt.len().min(candidate.len()) >= 5
+            && (candidate.contains(&misspelt) || misspelt.contains(&candidate));
+        (is_part || distance <= candidate.len() / 3).then_some((distance, name))
     });
-    near.min().map(|(_, name)| name)
+    close_names.min().map(|(_, name)| name)
 }
 
 /// Suggests a replacement for the unknown field `sent`. `declared` has the valid fields in snake case.
-pub(super) fn field(sent: &str, declared: &[&str]) -> Option<String> {
-    let plain = letters(sent);
+pub(super) fn field(misspelt: &str, declared: &[&str]) -> Option<String> {
+    let plain = normalise(misspelt);
     match OTHER_NAMES
         .iter()
         .find(|(theirs, ours, _)| *theirs == plain && declared.contains(ours))
     {
-        Some((_, ours, within)) => Some(camel_case(ours) + within),
-        None => nearest(sent, declared.iter().copied()).map(camel_case),
+        Some((_, ours, suffix)) => Some(camel_case(ours) + suffix),
+        None => nearest(misspelt, declared.iter().copied()).map(camel_case),
     }
 }

@@ -35,7 +35,7 @@ pub(crate) async fn cancel<W: World>(
     // The rows are the mail and its copies. The last decides the response: an unfinished one if there is any, or else a
     // canceled one, or else the newest. Its `status` is its own, whereas `id_status` is the combined state that the API
     // reports for the requested id.
-    let newest = rows.last().ok_or_else(no_such_intent)?;
+    let deciding_row = rows.last().ok_or_else(no_such_intent)?;
     // Log the mails whose state this request changed.
     for row in rows.iter().filter(|row| row.moved) {
         let fields = [("outboxId", Field::Id(&row.id))];
@@ -48,19 +48,20 @@ pub(crate) async fn cancel<W: World>(
     // If the provider may have accepted an earlier attempt, canceling leaves the mail `unknown`. It is not retried
     // either, so the request succeeds. But `canceled` is true only for a final (`Settled`) state in which neither
     // Sealpost nor another system (`External`) has sent the mail.
-    if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_canceled_on_request(&newest.cause))
+    if deciding_row.status == Status::Canceled
+        || (deciding_row.status == Status::Unknown && is_canceled_on_request(&deciding_row.cause))
     {
         return Ok(Canceled {
             id: id.to_owned(),
-            canceled: newest.id_status.phase() == Phase::Settled
-                && !matches!(newest.id_status, Status::Sent | Status::External),
-            status: newest.id_status,
+            canceled: deciding_row.id_status.phase() == Phase::Settled
+                && !matches!(deciding_row.id_status, Status::Sent | Status::External),
+            status: deciding_row.id_status,
         });
     }
-    let problem = match newest.status.phase() {
+    let problem = match deciding_row.status.phase() {
         // A mail that is still unfinished is being sent right now, and may be cancelable later. The exception is one
         // that is `together` with others in a stored batch request to the provider, which cannot be changed.
-        Phase::Open if !newest.together => ProblemDocument::new(
+        Phase::Open if !deciding_row.together => ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
@@ -69,7 +70,7 @@ pub(crate) async fn cancel<W: World>(
             "The mail is finished, or is part of a batch request that cannot be changed; see its status.",
         ),
     };
-    Err(problem.of_mail(newest.id_status, &newest.id_cause).into())
+    Err(problem.of_mail(deciding_row.id_status, &deciding_row.id_cause).into())
 }
 
 responses! {

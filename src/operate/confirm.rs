@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 use super::catalogue::{ArgumentError, DRY_RUN, ORDER_ID, Operation, OperationResponse};
 use super::dry_run::is_operation_id;
-use super::failure::operation_known;
+use super::failure::already_applied;
 use super::handler::Done;
 use super::run::run_call;
 use crate::config::Config;
@@ -57,17 +57,17 @@ pub(crate) async fn step<W: World>(
     operator: &Operator,
     operation: &Operation,
     arguments: &Map<String, Value>,
-    proof: Option<&str>,
+    token: Option<&str>,
     note: Option<&str>,
 ) -> Result<Step, ArgumentError> {
     let call = operation.call(arguments)?;
     // Refuse a token that has been used. If this read fails, carry on, because a repetition is harmless (see below).
-    if let Some(proof) = proof.filter(|proof| is_operation_id(proof))
-        && once::is_over(world.database(), proof).await == Ok(true)
+    if let Some(token) = token.filter(|token| is_operation_id(token))
+        && once::is_over(world.database(), token).await == Ok(true)
     {
-        return Ok(Step::Refused(operation_known()));
+        return Ok(Step::Refused(already_applied()));
     }
-    let with = |name: &str, value: Value, note: Option<&str>| {
+    let call_with = |name: &str, value: Value, note: Option<&str>| {
         let mut arguments = arguments.clone();
         arguments.insert(name.to_owned(), value);
         if let Some(note) = note {
@@ -77,7 +77,7 @@ pub(crate) async fn step<W: World>(
     };
     // The dry run also runs when there is a token, to find out whether the result is still the same.
     let began = world.clock().now();
-    let dry_run = match run_call(world, config, operator, &with(DRY_RUN, true.into(), None)?).await {
+    let dry_run = match run_call(world, config, operator, &call_with(DRY_RUN, true.into(), None)?).await {
         Ok(dry_run) => dry_run,
         Err(refusal) => return Ok(Step::Refused(refusal)),
     };
@@ -88,26 +88,26 @@ pub(crate) async fn step<W: World>(
         call.body.as_deref().unwrap_or_default(),
         stable_part(&dry_run.response().body, began, now)
     );
-    let proved = ConfirmedRequest {
+    let signed_request = ConfirmedRequest {
         operator: &operator.name,
         path: &call.path,
         body: &body,
     };
     let secret = &config.recipient_secret;
-    let renewed = || confirmation(secret, &proved, now.plus(GOOD_FOR));
-    match proof {
-        None => Ok(Step::DryRun(dry_run, renewed())),
-        Some(proof) if is_confirmed(secret, &proved, proof, now) => {
-            let confirmed = with(ORDER_ID, proof.into(), note)?;
+    let new_token = || confirmation(secret, &signed_request, now.plus(GOOD_FOR));
+    match token {
+        None => Ok(Step::DryRun(dry_run, new_token())),
+        Some(token) if is_confirmed(secret, &signed_request, token, now) => {
+            let confirmed = call_with(ORDER_ID, token.into(), note)?;
             let done = run_call(world, config, operator, &confirmed).await;
             if done.is_ok() {
                 // Mark the token as used. A failure can be ignored: a single-transaction operation has already stored
                 // its id, and any other operation is safe to repeat.
-                let _ = once::end(world.database(), proof, now).await;
+                let _ = once::end(world.database(), token, now).await;
             }
             Ok(done.map_or_else(Step::Refused, Step::Done))
         }
-        Some(_) => Ok(Step::Changed(dry_run, renewed())),
+        Some(_) => Ok(Step::Changed(dry_run, new_token())),
     }
 }
 

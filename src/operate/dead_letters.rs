@@ -28,7 +28,7 @@ const ROUNDS_MAX: u32 = 3;
 pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
-    (ids, was): (&[&str], Status),
+    (ids, expected): (&[&str], Status),
     unsendable: &[i64],
     attribution: &Attribution<'_>,
 ) -> Result<Vec<Retried>, DatabaseError> {
@@ -39,43 +39,43 @@ pub(crate) async fn retry<W: World>(
         let (mails, conditions) = facts::about(world.database(), &ids, config.program()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
-            .map(|mail| decide(mail, was, unsendable, conditions.clone(), attribution.now))
+            .map(|mail| decide(mail, expected, unsendable, conditions.clone(), attribution.now))
             .collect();
         // `not_dead` means that a mail is not in the expected state, so there is nothing to write.
-        if decisions.iter().all(|one| one.result == "not_dead") {
+        if decisions.iter().all(|decision| decision.result == "not_dead") {
             retried.extend(decisions);
             break;
         }
         // The write skips a mail whose state has changed since the read. Such a mail is decided again in the next
         // round.
-        let moved = retry_dead(world.database(), &decisions, attribution).await?;
-        let (done, changed): (Vec<Retried>, Vec<Retried>) = decisions
+        let updated_ids = retry_dead(world.database(), &decisions, attribution).await?;
+        let (done, outdated): (Vec<Retried>, Vec<Retried>) = decisions
             .into_iter()
-            .partition(|one| one.status.is_none() || moved.contains(&one.id));
+            .partition(|decision| decision.status.is_none() || updated_ids.contains(&decision.id));
         retried.extend(done);
-        ids.retain(|id| changed.iter().any(|one| one.id == *id));
+        ids.retain(|id| outdated.iter().any(|decision| decision.id == *id));
         if ids.is_empty() {
             break;
         }
     }
-    retried.order_by_key(|one| one.seq);
+    retried.order_by_key(|decision| decision.seq);
     Ok(retried)
 }
 
 /// Works out a mail's new state from the step that it would take if it were dequeued now.
-fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut conditions: Conditions<'_>, now: Millis) -> Retried {
+fn decide(mail: &Mail, expected: Status, unsendable: &[i64], mut conditions: Conditions<'_>, now: Millis) -> Retried {
     // The tuple is (result for the operator, reason code, new state). A state of `None` leaves the mail unchanged.
-    let (result, why, status) = if mail.status == was {
+    let (result, why, status) = if mail.status == expected {
         conditions.is_dequeued = true;
         // A retry also resets the count of Worker crashes blamed on this mail, as it does the count of attempts.
-        let anew = Mail {
+        let reset_mail = Mail {
             status: Status::Retry,
             isolated_crashes: 0,
             ..mail.clone()
         };
-        match next_step(&anew, &conditions, now) {
+        match next_step(&reset_mail, &conditions, now) {
             // A purged or failed mail that must not be sent already has a final state.
-            NextStep::Stop(_, cause) if was != Status::DeadLetter => ("stays", cause.as_str(), None),
+            NextStep::Stop(_, cause) if expected != Status::DeadLetter => ("stays", cause.as_str(), None),
             // The mail would become a dead letter again at once.
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
@@ -102,7 +102,7 @@ fn decide(mail: &Mail, was: Status, unsendable: &[i64], mut conditions: Conditio
         seq: mail.seq,
         result,
         why,
-        was,
+        was: expected,
         status,
     }
 }

@@ -37,7 +37,7 @@ pub(crate) struct OperationDatabase<'a, D> {
     /// The request's `orderId`. The first write transaction consumes it, and leaves `None`.
     id: RefCell<Option<String>>,
     /// Set if the transaction was refused because the id had been used before.
-    was_known: Cell<bool>,
+    was_id_reused: Cell<bool>,
 }
 
 /// A log that drops the lines of a dry run, because nothing has happened.
@@ -58,15 +58,15 @@ impl<'a, W: World> OperationWorld<'a, W> {
                 dry,
                 now: world.clock().now(),
                 id: RefCell::new(options.id.clone().filter(|_| operation.is_one_write)),
-                was_known: Cell::new(false),
+                was_id_reused: Cell::new(false),
             },
             log: OperationLog { log: world.log(), dry },
         }
     }
 
     /// Whether the operation failed because it was carried out before.
-    pub(crate) fn was_known(&self) -> bool {
-        self.database.was_known.get()
+    pub(crate) fn was_id_reused(&self) -> bool {
+        self.database.was_id_reused.get()
     }
 }
 
@@ -86,7 +86,7 @@ impl<D: Database> Database for OperationDatabase<'_, D> {
         // `run_once` stores the id in the same transaction. If the id exists, the check `OPERATION_ID` aborts
         // everything.
         let results = run_once(self.database, transaction, &id, self.now).await;
-        self.was_known.set(
+        self.was_id_reused.set(
             results
                 .as_ref()
                 .is_err_and(|error| error.refused_by() == Some(OPERATION_ID)),

@@ -18,7 +18,7 @@ use crate::pipeline::intake::Families;
 use crate::ports::{Clock as _, World};
 
 /// The advice for a bulk mail that expired before it was ever queued. No reason for its wait is stored in that case.
-const NOT_ADMITTED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
+const NEVER_QUEUED: &str = "It was a bulk mail, and a pause, a hold or the rate limit kept it out of the queue.";
 
 const SENT_AGAIN: &str = "An operator sent it again. Its id now has the state of the new mail, so look at that one.";
 
@@ -55,15 +55,18 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         })
         .collect();
     // `doubts` counts the attempts that the provider may have accepted. Some explanations have a different text then.
-    let in_doubt = explanation.why.text_in_doubt().filter(|_| known.row.doubts > 0);
+    let doubt_text = explanation
+        .why
+        .text_if_maybe_accepted()
+        .filter(|_| known.row.doubts > 0);
     // `last_wait` is set only for an expired mail, and is the reason code of its last wait. `Wait` has a past-tense
     // sentence (`history`) for each code, except for those of an ordinary retry backoff.
-    let waited = match known.last_wait.as_deref().map(Wait::entry_of) {
+    let wait_advice = match known.last_wait.as_deref().map(Wait::entry_of) {
         Some(Some(entry)) => Some(entry.history),
         Some(None) => Some("It waited for another attempt."),
         // A mail whose deadline (`not_after`) had already passed at its creation never waited at all.
         None => (mail.status == Status::Expired && mail.bulk && mail.not_after > Some(known.row.created_at))
-            .then_some(NOT_ADMITTED),
+            .then_some(NEVER_QUEUED),
     };
     // If the mail was sent again as a new one, the response reports the state of that replacement.
     let effective = effective_row(world.database(), &known.row).await?;
@@ -81,11 +84,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
             .state_of
             .as_ref()
             .map(|_| SENT_AGAIN)
-            .or(in_doubt)
+            .or(doubt_text)
             .unwrap_or_else(|| explanation.why.text_for(mail.recipients.len())),
         advice: explanation
             .advice(&mail)
-            .or(waited)
+            .or(wait_advice)
             .or((known.row.recipients_limited > 0).then_some(SOME_LIMITED)),
         held_by: known.last_wait,
         second_copy: second_copy(&known.row),
@@ -94,7 +97,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Explain
         paused_for: explanation.pause.map(|pause| pause.scope.clone()),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
         doubts: known.row.doubts,
-        repeated_until: conditions.program.repeated_until(&mail).map(Time),
+        deduplicated_until: conditions.program.deduplicated_until(&mail).map(Time),
         recipient_hash: mail.recipient_hash.clone(),
         suppressed_for: conditions
             .suppression_of(&mail, now)
@@ -143,7 +146,8 @@ responses! {
         paused_for: Option<String>,
         pause_reason: Option<String>,
         doubts: u32,
-        repeated_until: Option<Time>,
+        #[serde(rename = "repeatedUntil")]
+        deduplicated_until: Option<Time>,
         recipient_hash: String,
         suppressed_for: Option<String>,
         may: Vec<May>,

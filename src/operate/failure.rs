@@ -48,7 +48,7 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
 }
 
 /// The response to an operation whose id has run before.
-pub(crate) fn operation_known() -> Response {
+pub(crate) fn already_applied() -> Response {
     Response::problem(
         RefusalCode::OperationKnown,
         "An operation with this orderId or confirmation was carried out before. Nothing was changed now; the operator log has what it did.",
@@ -63,8 +63,8 @@ pub(crate) fn operation_failed<W: World>(
     error: &DatabaseError,
 ) -> Response {
     // The database refused the transaction because its `orderId` (idempotency key) had been used before.
-    if world.was_known() {
-        return operation_known();
+    if world.was_id_reused() {
+        return already_applied();
     }
     let detail = match error {
         DatabaseError::Ambiguous if options.dry => "This was a dry run: nothing was changed. Try it again.",

@@ -26,10 +26,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<MailFil
     let id = intent_id(context.value)?;
     let FileArguments { position, note: text } = context.request.json_body()?;
     let note = note(text)?;
-    let by = context.operator.attribution(note.as_deref(), world.clock().now());
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let gone = || Failure::refused(RefusalCode::NoSuchContent, "This file is not stored, or not any more.");
     // This transaction writes the operator log, and reads the mail and the attachment's stored JSON.
-    let (mail, json) = file(world.database(), id, position, &by).await?.ok_or_else(gone)?;
+    let (mail, json) = file(world.database(), id, position, &attribution)
+        .await?
+        .ok_or_else(gone)?;
     if MailView::of(&mail, config).ok_or_else(gone)?.has_secrets() {
         let detail = "This mail has one-time codes or links, which its files may contain. Send it again instead.";
         return Err(Failure::refused(RefusalCode::FileWithheld, detail));

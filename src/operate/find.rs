@@ -12,10 +12,10 @@
 
 use super::causes::refused::RefusedMail;
 use super::handler::{Context, Failure};
-use super::search::{FoundMail, SearchArguments, exact_matches, filter, shown};
+use super::search::{FoundMail, SearchArguments, exact_matches, filter, search_result};
 use super::story::time;
 use crate::db::monitoring::refusals;
-use crate::db::operate::find::{Candidate, begin, candidates, found, keep};
+use crate::db::operate::find::{Candidate, begin, candidates, found, store_search_texts};
 use crate::db::operate::search::Filter;
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::responses::{Time, responses};
@@ -34,7 +34,7 @@ const ROUNDS_MAX: usize = 10;
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundByParts, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
-    let (after, listed_from) = cursor(arguments.after.as_deref()).ok_or_else(query_invalid)?;
+    let (after, lowest_listed) = parse_cursor(arguments.after.as_deref()).ok_or_else(query_invalid)?;
     let page = Page::new(arguments.limit, after)?;
     let (text, apps) = (arguments.text()?, arguments.apps(config));
     let mut filter = Filter {
@@ -49,14 +49,14 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
         ));
     }
     let note = note(arguments.note.clone())?;
-    let by = context.operator.attribution(note.as_deref(), world.clock().now());
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     // Log the search, and get the lower end of this page's range. `filter.before` is its exclusive upper end.
-    let lowest_seq = begin(world.database(), filter.before, &by).await?;
+    let lowest_seq = begin(world.database(), filter.before, &attribution).await?;
     // Read two pages of exact matches, because the first page of results may already have listed up to a page of them.
     let rows_max = 2 * i64::from(ROUND_ROWS);
     let (exact, hash) = exact_matches(world, config, text, Filter { rows_max, ..filter }).await?;
     // Scan for partial matches. Each round lowers `filter.before` to the point that the scan has reached.
-    let mut seqs = Vec::new();
+    let mut matching_seqs = Vec::new();
     for _ in 0..ROUNDS_MAX {
         let rows = candidates(
             world.database(),
@@ -74,43 +74,43 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
                 .map(|view| view.search_text())
                 .unwrap_or_default();
             if (*is_match || text.has_all(&words)) && exact.iter().all(|row| row.seq != *seq) {
-                seqs.push(*seq);
+                matching_seqs.push(*seq);
             }
             texts.extend(text.into_stored().map(|text| (*seq, text)));
         }
         if !texts.is_empty() {
             // Save the new search texts. A failure can be ignored, because the next search builds them again.
-            let _ = keep(world.database(), &texts).await;
+            let _ = store_search_texts(world.database(), &texts).await;
         }
         // Fewer rows than the limit mean that the range is exhausted.
         let last = rows.last().filter(|_| rows.len() == usize::from(ROUND_ROWS));
         filter.before = last.map_or(lowest_seq, |last| last.seq);
-        if last.is_none() || seqs.len() > page.limit {
+        if last.is_none() || matching_seqs.len() > page.limit {
             break;
         }
     }
     // The first page also lists exact matches that are older than its scanned range, so that a pasted id is found at
     // once. Later pages list only those within their own range that the first page has not shown.
-    let lowest = if page.after.is_some() { filter.before } else { 0 };
-    let exact_range = lowest..listed_from.unwrap_or(i64::MAX);
-    seqs.extend(exact.iter().map(|row| row.seq).filter(|seq| exact_range.contains(seq)));
-    seqs.order_by_key(|seq| core::cmp::Reverse(*seq));
-    let has_more = seqs.len() > page.limit;
-    seqs.truncate(page.limit);
-    let last = seqs.last().copied();
+    let lowest_exact = if page.after.is_some() { filter.before } else { 0 };
+    let exact_range = lowest_exact..lowest_listed.unwrap_or(i64::MAX);
+    matching_seqs.extend(exact.iter().map(|row| row.seq).filter(|seq| exact_range.contains(seq)));
+    matching_seqs.order_by_key(|seq| core::cmp::Reverse(*seq));
+    let has_more = matching_seqs.len() > page.limit;
+    matching_seqs.truncate(page.limit);
+    let last = matching_seqs.last().copied();
     // The next page continues below the last listed mail if this page overflowed, but never below the point that the
     // scan reached. At 1 or less, no older mails remain.
-    let reached = last.filter(|_| has_more).unwrap_or(0).max(filter.before);
+    let resume_below = last.filter(|_| has_more).unwrap_or(0).max(filter.before);
     // Load the matching mails, and the creation time of the oldest mail that this page covered.
-    let (rows, oldest) = found(world.database(), &seqs, reached).await?;
+    let (rows, oldest) = found(world.database(), &matching_seqs, resume_below).await?;
     // If nothing was found, report a misspelt family (kind of mail) or app in the filter.
-    arguments.refuse_unknown(config, rows.len(), reached <= 1)?;
+    arguments.refuse_unknown(config, rows.len(), resume_below <= 1)?;
     // If the query names a recipient, `hash` identifies them, and exact matches show the state for that recipient.
     let items = rows
         .iter()
-        .map(|row| match exact.iter().find(|one| one.seq == row.seq) {
-            Some(row) => shown(row, hash.as_deref()),
-            None => shown(row, None),
+        .map(|row| match exact.iter().find(|exact_row| exact_row.seq == row.seq) {
+            Some(row) => search_result(row, hash.as_deref()),
+            None => search_result(row, None),
         });
     let refused = match hash.as_deref().filter(|_| page.after.is_none()) {
         Some(hash) => refusals::of_recipient(world.database(), hash).await?,
@@ -122,9 +122,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
         items: items
             .filter(|mail| filter.state.is_none_or(|state| state == mail.state))
             .collect(),
-        next: (reached > 1).then(|| match listed_from.or(last).filter(|seq| *seq < reached) {
-            Some(listed_from) => format!("{reached}-{listed_from}"),
-            None => reached.to_string(),
+        next: (resume_below > 1).then(|| match lowest_listed.or(last).filter(|seq| *seq < resume_below) {
+            Some(lowest_listed) => format!("{resume_below}-{lowest_listed}"),
+            None => resume_below.to_string(),
         }),
         looked_back_to: oldest.map(time),
     })
@@ -132,10 +132,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
 
 /// Parses a cursor of the form `SEQ` or `SEQ-LISTED`. The scan resumes below `SEQ`. `LISTED` is the lowest `seq` among
 /// the exact matches that the first page has already shown.
-fn cursor(after: Option<&str>) -> Option<(Option<String>, Option<i64>)> {
+fn parse_cursor(after: Option<&str>) -> Option<(Option<String>, Option<i64>)> {
     match after.and_then(|after| after.split_once('-')) {
         Some(("", _)) => None,
-        Some((after, listed_from)) => Some((Some(after.to_owned()), Some(listed_from.parse().ok()?))),
+        Some((after, lowest_listed)) => Some((Some(after.to_owned()), Some(lowest_listed.parse().ok()?))),
         None => Some((after.map(str::to_owned), None)),
     }
 }

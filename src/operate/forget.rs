@@ -4,7 +4,7 @@
 use az::SaturatingAs;
 use serde::Deserialize;
 
-use super::failure::operation_known;
+use super::failure::already_applied;
 use super::handler::{Context, Failure};
 use crate::config::Config;
 use crate::db::operate::forget::{Person, Removed, forget, newest_content};
@@ -15,7 +15,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::address::{self, Address};
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::status::Status;
-use crate::pipeline::files::delete_unnamed;
+use crate::pipeline::files::delete_unreferenced;
 use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -70,7 +70,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         // After a successful run no address can be found for the hash, so first check whether this request's
         // idempotency key (`order_id`) has been used.
         (None, Some(_)) if once::is_over(world.database(), context.order_id.unwrap_or_default()).await? => {
-            return Err(operation_known().into());
+            return Err(already_applied().into());
         }
         (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {
             Failure::refused(
@@ -101,9 +101,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         policy: config.policy,
     };
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let done = forget(world.database(), person, &attribution).await?;
+    let erasure = forget(world.database(), person, &attribution).await?;
     // Canceling leaves a mail `unknown` if the provider may already have accepted it. An operator must resolve that.
-    for mail in done.stopped.iter().filter(|mail| mail.status == Status::Unknown) {
+    for mail in erasure.stopped.iter().filter(|mail| mail.status == Status::Unknown) {
         world.log().write(
             Level::Alarm,
             LogCode::OutcomeUnknown,
@@ -111,39 +111,39 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Forgott
         );
     }
     // Delete the erased mails' attachments from R2, unless another mail still refers to them.
-    let are_files_gone = world.is_dry_run() || delete_unnamed(world, &done.objects).await;
+    let are_files_gone = world.is_dry_run() || delete_unreferenced(world, &erasure.objects).await;
     let elsewhere = format!(
         "The address stays in {} of other people's mails until their retention ends, unless you have those erased too.",
-        done.elsewhere
+        erasure.elsewhere
     );
     let warnings = [
-        (done.kept.unfinished > 0).then_some(if arguments.cancel_waiting {
+        (erasure.kept.unfinished > 0).then_some(if arguments.cancel_waiting {
             NOT_CANCELED
         } else {
             STILL_THERE
         }),
-        (done.kept.mentions > 0).then_some(MENTIONS_STAY),
-        (done.elsewhere > 0).then_some(elsewhere.as_str()),
-        (!done.has_searched_all).then_some(NOT_ALL_SEARCHED),
-        (done.kept.shared > 0).then_some(SHARED_CALL_STAYS),
+        (erasure.kept.mentions > 0).then_some(MENTIONS_STAY),
+        (erasure.elsewhere > 0).then_some(elsewhere.as_str()),
+        (!erasure.has_searched_all).then_some(NOT_ALL_SEARCHED),
+        (erasure.kept.shared > 0).then_some(SHARED_CALL_STAYS),
         (!are_files_gone).then_some(FILES_STAY),
     ];
     let warning = warnings.into_iter().flatten().collect::<Vec<_>>().join(" ");
     Ok(Forgotten {
         recipient_hash: hash,
-        removed: done.removed,
-        canceled: done
+        removed: erasure.removed,
+        canceled: erasure
             .stopped
             .iter()
             .filter(|mail| mail.status == Status::Canceled)
             .count(),
-        open: done
+        open: erasure
             .kept
             .unfinished
-            .saturating_add(done.kept.shared)
+            .saturating_add(erasure.kept.shared)
             .saturating_as::<i64>(),
-        mentions: done.kept.mentions,
-        elsewhere: done.elsewhere,
+        mentions: erasure.kept.mentions,
+        elsewhere: erasure.elsewhere,
         warning: Some(warning).filter(|warning| !warning.is_empty()),
     })
 }
@@ -157,8 +157,8 @@ pub(crate) async fn address_of<W: World>(
     let hash = hash.to_ascii_lowercase();
     let mail = newest_content(world.database(), &hash).await?;
     let view = mail.as_ref().and_then(|mail| MailView::of(mail, config));
-    let mut named = view.iter().flat_map(MailView::named).map(|(_, address)| address);
-    Ok(named
+    let mut addresses = view.iter().flat_map(MailView::named).map(|(_, address)| address);
+    Ok(addresses
         .find(|address| recipient_hash(&config.recipient_secret, address) == hash)
         .cloned())
 }

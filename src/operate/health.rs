@@ -40,16 +40,20 @@ const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 ///   some family has no working provider left.
 /// - Its reason needs an operator (`alarms_at_once`), or it has lasted more than ten minutes (`LATE_MAX`).
 /// - It is still active. `strikes` counts its renewals, and is 0 once it has been lifted.
-fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> bool {
+fn stops_sending(pause: &Pause, all_pauses: &[Pause], config: &Config, now: Millis) -> bool {
     let is_paused = |provider| {
-        all.iter()
+        all_pauses
+            .iter()
             .any(|other| other.scope == pause_scope(provider) && other.strikes > 0)
     };
-    let is_wide = if let Some(paused) = pause.scope.strip_prefix(PAUSE_PREFIX) {
-        let ways = |family| config.providers.candidates_for(family);
+    let is_wide = if let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) {
+        let providers_of = |family| config.providers.candidates_for(family);
         let mut families = config.policy.families();
         config.providers.fallback.is_some()
-            && families.any(|family| ways(family.name).any(|way| way == paused) && ways(family.name).all(is_paused))
+            && families.any(|family| {
+                providers_of(family.name).any(|candidate| candidate == paused_provider)
+                    && providers_of(family.name).all(is_paused)
+            })
     } else {
         pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str()
     };
@@ -113,9 +117,9 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         } else if too_old || too_new {
             troubles.push(Trouble::SchemaMismatch);
         }
-        let silence = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
+        let tick_gap_max = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
         match health.last_tick_at {
-            Some(at) if now.since(Millis::new(at)) <= silence => {}
+            Some(at) if now.since(Millis::new(at)) <= tick_gap_max => {}
             Some(_) => troubles.push(Trouble::RelayStopped),
             None => troubles.push(Trouble::RelayNeverRan),
         }
@@ -155,7 +159,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         if config.names_an_app_without_token() {
             troubles.push(Trouble::AppWithoutToken);
         }
-        if config.operators.stray_roles().next().is_some() {
+        if config.operators.roles_of_missing_tokens().next().is_some() {
             troubles.push(Trouble::OperatorRuleWithoutToken);
         }
         // These secrets verify the provider's webhook, and `Closed` means that none is set. That is fine if events can

@@ -49,13 +49,13 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
             "Send cause with which=waiting alone.",
         ));
     }
-    let of = MailFilter {
+    let mail_filter = MailFilter {
         family: family.as_deref(),
         cause: cause.as_deref(),
         from,
         until,
     };
-    let rows = mails(world.database(), which, of, after, page.rows_max()).await?;
+    let rows = mails(world.database(), which, mail_filter, after, page.rows_max()).await?;
     // An empty result for a family (kind of mail) that is not configured is probably a typo.
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
     Ok(page.respond(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))

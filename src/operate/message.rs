@@ -75,11 +75,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     let (note, now) = (note(context.only_note()?)?, world.clock().now());
     let attribution = context.operator.attribution(note.as_deref(), now);
     // One transaction logs the access and reads everything. `reports` are the provider's messages, newest first.
-    let (mail, files, reports, course) = message(world.database(), id, &attribution)
+    let (mail, files, reports, history) = message(world.database(), id, &attribution)
         .await?
         .ok_or_else(no_such_intent)?;
     // `Ok` if the mail can be sent again, with `true` if it may also go to another address.
-    let again =
+    let may_redirect =
         sendable(world, config, &mail, now).map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
     let mail = mail.into_stored();
     // `MailView` parses the stored content and masks its secrets; it is `None` if the content is deleted or unreadable.
@@ -95,17 +95,17 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
         headers: _,
     } = view.map(MailView::head).unwrap_or_default();
     let [to, cc, bcc] = view.map(MailView::mailboxes).unwrap_or_default();
-    let mut course = timeline(&course, config);
+    let mut history = timeline(&history, config);
     // The timeline identifies recipients only by hash, so add their addresses. Both lists are in the same order.
-    for (one, (_, address)) in course
+    for (recipient, (_, address)) in history
         .recipients
         .iter_mut()
         .zip(view.into_iter().flat_map(MailView::named))
     {
-        one.address = Some(mailbox(address));
+        recipient.address = Some(mailbox(address));
     }
     Ok(ShownMessage {
-        course,
+        course: history,
         content,
         notice: content.notice(),
         from: view.map(|_| from),
@@ -122,10 +122,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
         tags: view.map(MailView::tags).unwrap_or_default(),
         reports: reports.iter().rev().filter_map(|row| report(row, view?)).collect(),
         send_again: MaySendAgain {
-            possible: again.is_ok(),
+            possible: may_redirect.is_ok(),
             // The mail can be sent again, and has no secrets that tie it to its recipient.
-            to_another_address: again == Ok(true),
-            why: again.err().map(|(_, why)| why),
+            to_another_address: may_redirect == Ok(true),
+            why: may_redirect.err().map(|(_, why)| why),
         },
     })
 }
@@ -134,10 +134,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
 fn report(row: &ReportRow, view: &MailView<'_>) -> Option<Report> {
     let details: Details = serde_json::from_str(row.details.as_deref().unwrap_or("{}")).ok()?;
     // An attempt's message is in `reply`. An event's is in one of these fields of its details.
-    let said = ["diagnosticCode", "message", "reason"]
+    let event_messages = ["diagnosticCode", "message", "reason"]
         .iter()
         .filter_map(|name| details.get(*name));
-    let mut lines = Vec::from_iter(row.reply.iter().chain(said).map(|line| line.trim()));
+    let mut lines = Vec::from_iter(row.reply.iter().chain(event_messages).map(|line| line.trim()));
     lines.retain(|line| !line.is_empty());
     lines.dedup();
     (!lines.is_empty()).then(|| Report {

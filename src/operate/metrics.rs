@@ -16,7 +16,7 @@ use crate::ports::{Clock as _, World};
 const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 /// Milliseconds of a second.
-const MS: i64 = 1_000;
+const MS_PER_SECOND: i64 = 1_000;
 
 /// Responds with the metrics.
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
@@ -221,15 +221,18 @@ impl Exposition {
 
     /// Writes several stored counters as one metric. `names` maps each counter to its value for `label`.
     fn counters(&mut self, metric: &str, label: &str, names: &[(&str, &str)], counters: &[Counter]) {
-        for (name, word) in names {
-            self.families(metric, name, Some((label, word)), counters);
+        for (name, label_value) in names {
+            self.families(metric, name, Some((label, label_value)), counters);
         }
     }
 
     /// Writes each family's counter of this name.
-    fn families(&mut self, metric: &str, name: &str, more: Option<(&str, &str)>, counters: &[Counter]) {
+    fn families(&mut self, metric: &str, name: &str, extra_label: Option<(&str, &str)>, counters: &[Counter]) {
         for counter in counters.iter().filter(|counter| counter.name == name) {
-            let labels: Vec<_> = [("family", counter.family.as_str())].into_iter().chain(more).collect();
+            let labels: Vec<_> = [("family", counter.family.as_str())]
+                .into_iter()
+                .chain(extra_label)
+                .collect();
             self.sample(metric, &labels, &counter.value.to_string());
         }
     }
@@ -242,7 +245,7 @@ fn escaped(value: &str) -> String {
 
 /// Formats milliseconds as seconds with three decimals.
 fn seconds(ms: i64) -> String {
-    format!("{}.{:03}", ms / MS, ms.rem_euclid(MS))
+    format!("{}.{:03}", ms / MS_PER_SECOND, ms.rem_euclid(MS_PER_SECOND))
 }
 
 #[cfg(test)]

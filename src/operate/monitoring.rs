@@ -11,7 +11,7 @@ use super::story::time;
 use crate::config::Config;
 use crate::db::monitoring::alarms;
 use crate::db::operate::operator_log::{Linked, Start, VIEWS, lines};
-use crate::db::provider_events::differences::{self, Gap, Stray};
+use crate::db::provider_events::differences::{self, Gap, UnmatchedEvent};
 use crate::db::provider_events::reconciliations::{self, days};
 use crate::http::lists::{Page, query_invalid, required_note};
 use crate::http::responses::{Items, Paged, Time, responses};
@@ -41,14 +41,17 @@ pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Items<Ra
 
 /// Formats one alarm. `told_at` is when it was reported: posted to `ALARM_URL` if that is set, or else logged.
 /// `unheard` means that the post failed.
-fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
-    let posts = config.alarm_url.is_some();
+fn shown(alarm: &alarms::ActiveAlarm, config: &Config) -> RaisedAlarm {
+    let has_alarm_url = config.alarm_url.is_some();
     RaisedAlarm {
         alarm: alarm.code,
         figure: alarm.figure,
         since: time(alarm.since),
-        told_at: alarm.told_at.filter(|_| !(posts && alarm.is_to_be_posted())).map(time),
-        unheard: posts && alarm.has_post_failed(),
+        told_at: alarm
+            .told_at
+            .filter(|_| !(has_alarm_url && alarm.is_to_be_posted()))
+            .map(time),
+        unheard: has_alarm_url && alarm.has_post_failed(),
         text: alarm.text(
             config.public_url.as_deref(),
             // Alarms about bounces and complaints quote the limits of the strictest provider.
@@ -121,7 +124,7 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Dif
     })
 }
 
-fn stray(stray: &Stray) -> StrayEvent {
+fn stray(stray: &UnmatchedEvent) -> StrayEvent {
     StrayEvent {
         message_id: stray.message_id.clone(),
         event_type: stray.event_type.clone(),
@@ -189,12 +192,12 @@ pub(crate) async fn audit<W: World>(
         (Some(OLDEST), Some(seq)) => Start::After(seq),
         _ => return Err(query_invalid().into()),
     };
-    let without = match request.parameter("which").as_deref() {
+    let hidden_actions = match request.parameter("which").as_deref() {
         None | Some("all") => &[],
         Some("changes") => VIEWS,
         Some(_) => return Err(query_invalid().into()),
     };
-    let log = lines(world.database(), start, without, page.rows_max()).await?;
+    let log = lines(world.database(), start, hidden_actions, page.rows_max()).await?;
     Ok(page.respond(&log, |entry| entry.line.seq.to_string(), log_entry))
 }
 

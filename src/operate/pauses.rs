@@ -103,7 +103,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
     )
     .await?;
     Ok(PauseSet {
-        pause: shown(&pause, now),
+        pause: describe_pause(&pause, now),
         longer_one_stays: pause.until > until.get(),
         under_way,
     })
@@ -115,26 +115,26 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
     let note = note(context.only_note()?)?;
     // Browsers and clients may percent-encode `*` and `:`.
     let scope = &*percent_encoding::percent_decode_str(value).decode_utf8_lossy();
-    let none = || {
+    let no_such_pause = || {
         Response::problem(
             RefusalCode::NoSuchPause,
             "Nothing is paused under this scope, and nothing waits for it.",
         )
     };
-    let named = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"_:".contains(&byte);
-    if scope != EVERYTHING && (scope.len() > SCOPE_BYTES_MAX || !scope.bytes().all(named)) {
-        return Err(none().into());
+    let is_scope_byte = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"_:".contains(&byte);
+    if scope != EVERYTHING && (scope.len() > SCOPE_BYTES_MAX || !scope.bytes().all(is_scope_byte)) {
+        return Err(no_such_pause().into());
     }
     let attribution = context.operator.attribution(note.as_deref(), now);
     let lifted = pauses::lift(world.database(), scope, &attribution).await?;
     // `woken` counts the mails that waited for the pause and are due again. There can be some even if the pause is
     // gone.
     if lifted.pause.is_none() && lifted.woken == 0 {
-        return Err(none().into());
+        return Err(no_such_pause().into());
     }
     let response = PauseLifted {
         scope: scope.to_owned(),
-        pause: lifted.pause.as_ref().map(|pause| shown(pause, now)),
+        pause: lifted.pause.as_ref().map(|pause| describe_pause(pause, now)),
         woken: lifted.woken,
         remaining: lifted.remaining,
     };
@@ -147,13 +147,13 @@ pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause> {
     pauses
         .iter()
         .filter(|pause| !pause.behind || pause.until > now.get())
-        .map(|pause| shown(pause, now))
+        .map(|pause| describe_pause(pause, now))
         .collect()
 }
 
 /// Converts a pause to its response form, which has no personal data. `probing` means that a trial call is testing
 /// whether sending works again.
-fn shown(pause: &Pause, now: Millis) -> ShownPause {
+fn describe_pause(pause: &Pause, now: Millis) -> ShownPause {
     let state = if pause.behind {
         "behind"
     } else if pause.probing && pause.until > now.get() {

@@ -74,7 +74,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
     }
     // An app's mails are stored under its name or the id of one of its tokens.
     let names = app.map(|app| config.producers.names_of(app));
-    let chosen = Purge {
+    let criteria = Purge {
         scope,
         family: family.as_deref(),
         app: names.as_deref(),
@@ -97,17 +97,17 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         selection: Some(&selection),
         ..context.operator.attribution(Some(&note), world.clock().now())
     };
-    let purged = purge(world.database(), &chosen, &attribution).await?;
+    let purged = purge(world.database(), &criteria, &attribution).await?;
     // `passed_over` counts matching mails that were skipped because they may be in flight or sent. If nothing matched
     // at all, the family (kind of mail) or the app may be misspelt.
-    let found = purged.ids.len().max(purged.passed_over.saturating_as());
-    refuse_unknown_family(config, family.as_deref(), found)?;
-    let is_unknown = found == 0 && app.is_some_and(|app| !config.producers.has_name(app));
+    let matched_count = purged.ids.len().max(purged.passed_over.saturating_as());
+    refuse_unknown_family(config, family.as_deref(), matched_count)?;
+    let is_unknown_app = matched_count == 0 && app.is_some_and(|app| !config.producers.has_name(app));
     // Build the command that undoes this purge. All its mails ended at the same instant, so that time selects them.
-    let named =
+    let filter_flags =
         [("family", family.as_deref()), ("app", app)].map(|(flag, name)| name.map(|name| format!(" --{flag} {name}")));
-    let (named, at) = (String::from_iter(named.into_iter().flatten()), attribution.now);
-    let undo = format!("npx sealpost retry-dead --scope purged{named} --ended-from {at} --ended-until {at}");
+    let (filter_flags, at) = (String::from_iter(filter_flags.into_iter().flatten()), attribution.now);
+    let undo = format!("npx sealpost retry-dead --scope purged{filter_flags} --ended-from {at} --ended-until {at}");
     Ok(Purged {
         scheduled: purged.scheduled,
         undo: (!world.is_dry_run() && !purged.ids.is_empty()).then_some(undo),
@@ -116,7 +116,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         passed_over: purged.passed_over,
         warning: (purged.passed_over > 0)
             .then_some(SOME_SKIPPED)
-            .or(is_unknown.then_some(NO_SUCH_APP)),
+            .or(is_unknown_app.then_some(NO_SUCH_APP)),
         items: purged.kinds.iter().map(kind).collect(),
         mark: mark(purged.ids),
     })

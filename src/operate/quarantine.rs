@@ -74,7 +74,7 @@ pub(crate) async fn list<W: World>(
             let at = entry.closed_at.unwrap_or(entry.first_seen_at);
             format!("{at}.{}", entry.hash)
         },
-        shown,
+        describe_entry,
     ))
 }
 
@@ -88,7 +88,7 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Quarantine
         .await?
         .ok_or_else(no_such_entry)?;
     Ok(QuarantinedWithBody {
-        entry: shown(&entry),
+        entry: describe_entry(&entry),
         body: without_secrets(world.database(), config, &entry.source, &body).await?,
     })
 }
@@ -102,7 +102,7 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Quarant
         None => Err(no_such_entry().into()),
         // An entry is *closed* once it has been replayed or discarded.
         Some(discard::Closed::Earlier) => Err(entry_closed().into()),
-        Some(discard::Closed::Now(entry)) => Ok(shown(&entry)),
+        Some(discard::Closed::Now(entry)) => Ok(describe_entry(&entry)),
     }
 }
 
@@ -127,7 +127,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
             "Send at least one of source and reason; limit is 1 to 100.",
         ));
     }
-    let kind = EntryFilter {
+    let entry_filter = EntryFilter {
         source: arguments.source.as_deref(),
         reason: arguments.reason.as_deref(),
     };
@@ -137,7 +137,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
         selection: Some(&selection),
         ..context.operator.attribution(Some(&note), world.clock().now())
     };
-    let discarded = discard::discard_many(world.database(), kind, rows_max, &attribution).await?;
+    let discarded = discard::discard_many(world.database(), entry_filter, rows_max, &attribution).await?;
     Ok(Discarded {
         discarded: discarded.hashes.len(),
         more: discarded.more,
@@ -151,31 +151,31 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<Rep
     let hash = entry_hash(context.value)?;
     let note = note(context.only_note()?)?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let whole = quarantine::whole(world.database(), hash)
+    let stored = quarantine::whole(world.database(), hash)
         .await?
         .ok_or_else(no_such_entry)?;
-    if whole.entry.state != State::Quarantined {
+    if stored.entry.state != State::Quarantined {
         return Err(entry_closed().into());
     }
-    if whole.entry.body_gone {
+    if stored.entry.body_gone {
         return Err(Failure::refused(
             RefusalCode::BodyGone,
             "The body was removed after the retention, so it cannot be read again. Let its sender send it again, or discard it.",
         ));
     }
     // `body_bytes` is the original size, so a shorter body was truncated when it was stored.
-    if whole.entry.body_bytes > whole.body.len() {
+    if stored.entry.body_bytes > stored.body.len() {
         return Err(Failure::refused(
             RefusalCode::BodyWasCut,
             "The input was too long to be kept whole, so it cannot be read again. Discard it.",
         ));
     }
     // `outbox` is the table of stored mails, and `receipts` is the stored name for provider events.
-    Ok(match whole.entry.source.as_str() {
-        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &attribution).await?.into(),
-        "outbox" => replay_row(world, config, &whole.entry, &attribution).await?.into(),
-        "receipts" => replay_event(world, config, &whole, &attribution).await?.into(),
-        "letterbox" => replay_letterbox_row(world, config, &whole.entry, &attribution).await?,
+    Ok(match stored.entry.source.as_str() {
+        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &stored.body, &attribution).await?.into(),
+        "outbox" => replay_row(world, config, &stored.entry, &attribution).await?.into(),
+        "receipts" => replay_event(world, config, &stored, &attribution).await?.into(),
+        "letterbox" => replay_letterbox_row(world, config, &stored.entry, &attribution).await?,
         _ => return Err(still_unreadable().into()),
     })
 }
@@ -190,7 +190,7 @@ async fn replay_envelope<W: World>(
 ) -> Result<ReplayedInput, Failure> {
     let envelope = Envelope::read(Some(body)).map_err(|_| still_unreadable())?;
     let closed = quarantine::replay_envelope(world.database(), hash, &envelope.outbox_id, attribution).await?;
-    Ok(replayed(&closed.ok_or_else(still_unreadable)?))
+    Ok(replay_response(&closed.ok_or_else(still_unreadable)?))
 }
 
 /// Replays a provider's event, whose signature was checked when it arrived. The event is recorded before the entry is closed, so
@@ -198,15 +198,15 @@ async fn replay_envelope<W: World>(
 async fn replay_event<W: World>(
     world: &W,
     config: &Config,
-    whole: &EntryWithBody,
+    stored: &EntryWithBody,
     attribution: &Attribution<'_>,
 ) -> Result<ReplayedInput, Failure> {
     // `origin` is the id of the event, mail or letterbox row that the entry came from, if known.
-    let event_id = whole.entry.origin.as_deref().unwrap_or(&whole.entry.hash);
-    let body = whole.body.as_bytes();
+    let event_id = stored.entry.origin.as_deref().unwrap_or(&stored.entry.hash);
+    let body = stored.body.as_bytes();
     let provider = author_of(body, &config.sender.environment);
-    let reception = record_event(world, config, provider, event_id, body).await?;
-    match reception {
+    let outcome = record_event(world, config, provider, event_id, body).await?;
+    match outcome {
         EventOutcome::Unreadable(_) => return Err(still_unreadable().into()),
         EventOutcome::TooEarly => return Err(being_sent().into()),
         EventOutcome::Recorded
@@ -216,12 +216,12 @@ async fn replay_event<W: World>(
         | EventOutcome::Skipped => {}
     }
     // Close the entry as replayed.
-    let entry = quarantine::understood(world.database(), &whole.entry.hash, attribution)
+    let entry = quarantine::mark_event_replayed(world.database(), &stored.entry.hash, attribution)
         .await?
         .ok_or_else(entry_closed)?;
     Ok(ReplayedInput {
-        event: Some(reception.code()),
-        ..replayed(&entry)
+        event: Some(outcome.code()),
+        ..replay_response(&entry)
     })
 }
 
@@ -237,12 +237,12 @@ async fn replay_row<W: World>(
     let retried = retry(world, config, (&[id], Status::DeadLetter), &[], attribution).await?;
     let row = retried.first().filter(|row| row.result != "still_unreadable");
     let row = row.ok_or_else(still_unreadable)?;
-    let whole = quarantine::whole(world.database(), &entry.hash)
+    let stored = quarantine::whole(world.database(), &entry.hash)
         .await?
         .ok_or_else(no_such_entry)?;
     Ok(ReplayedInput {
         row: Some(retry_dead::item(row)),
-        ..replayed(&whole.entry)
+        ..replay_response(&stored.entry)
     })
 }
 
@@ -259,12 +259,12 @@ async fn replay_letterbox_row<W: World>(
     quarantine::log_replay(world.database(), &entry.hash, attribution).await?;
     let adopted = adopt_letterbox_rows(world, config, RowSelection::Named(&[id])).await?;
     // A dry run leaves the entry open, so the adoption's result shows whether the row was valid.
-    let understood = adopted.adopted.iter().any(|letterbox_row| letterbox_row == id);
-    let whole = quarantine::whole(world.database(), &entry.hash).await?;
-    let whole = whole.filter(|whole| understood || whole.entry.state == State::Replayed);
+    let was_adopted = adopted.adopted.iter().any(|letterbox_row| letterbox_row == id);
+    let stored = quarantine::whole(world.database(), &entry.hash).await?;
+    let stored = stored.filter(|stored| was_adopted || stored.entry.state == State::Replayed);
     Ok(Done {
         to_publish: adopted.to_publish,
-        ..replayed(&whole.ok_or_else(still_unreadable)?.entry).into()
+        ..replay_response(&stored.ok_or_else(still_unreadable)?.entry).into()
     })
 }
 
@@ -293,7 +293,7 @@ fn still_unreadable() -> Response {
     )
 }
 
-fn shown(entry: &Entry) -> Quarantined {
+fn describe_entry(entry: &Entry) -> Quarantined {
     Quarantined {
         hash: entry.hash.clone(),
         source: entry.source.clone(),
@@ -309,9 +309,9 @@ fn shown(entry: &Entry) -> Quarantined {
     }
 }
 
-fn replayed(entry: &Entry) -> ReplayedInput {
+fn replay_response(entry: &Entry) -> ReplayedInput {
     ReplayedInput {
-        entry: shown(entry),
+        entry: describe_entry(entry),
         event: None,
         row: None,
     }

@@ -80,7 +80,7 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
     let now = world.clock().now();
     let (stats, families) = figures::stats(world.database(), counted, now).await?;
     // To stay cheap, the query stops counting just past `COUNT_MAX`. If any of these totals got there, `more` is set.
-    let looked_at = [
+    let capped_totals = [
         stats.open,
         stats.dead,
         stats.unknown,
@@ -116,7 +116,7 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
         pending_age_ms: stats.oldest_owed_at.and_then(age),
         families,
         counted_to: COUNT_MAX,
-        more: looked_at.iter().any(|count| *count > COUNT_MAX),
+        more: capped_totals.iter().any(|count| *count > COUNT_MAX),
     })
 }
 
@@ -142,10 +142,14 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Pa
     };
     let dead_letters = dead_letters::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
     lists::refuse_unknown_family(config, family.as_deref(), dead_letters.len())?;
-    Ok(page.respond(&dead_letters, |dead_letter| dead_letter.seq.to_string(), shown))
+    Ok(page.respond(
+        &dead_letters,
+        |dead_letter| dead_letter.seq.to_string(),
+        describe_dead_letter,
+    ))
 }
 
-fn shown(dead_letter: &DeadLetter) -> DeadMail {
+fn describe_dead_letter(dead_letter: &DeadLetter) -> DeadMail {
     DeadMail {
         id: dead_letter.id.clone(),
         seq: dead_letter.seq,

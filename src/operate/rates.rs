@@ -32,16 +32,16 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
         return Err(Failure::refused(RefusalCode::QueryInvalid, "Send days as 1 to 366."));
     };
     let family = request.parameter("family");
-    let is_meant = |name: &str| family.as_deref().is_none_or(|family| family == name);
+    let is_selected = |name: &str| family.as_deref().is_none_or(|family| family == name);
     let now = world.clock().now();
     // `first_day` is the start of a period of so many days that ends today, so a one-day period starts today.
     let (first, today) = (first_day(now, days), first_day(now, 1));
     let mut rows = of_days(world.database(), first, today).await?;
-    rows.retain(|row| is_meant(&row.family));
+    rows.retain(|row| is_selected(&row.family));
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
     // Start with empty entries, so that every configured family is listed and the total has every day.
-    let known = config.policy.families().filter(|known| is_meant(known.name));
-    let mut families: BTreeMap<&str, ByDay> = known.map(|known| (known.name, ByDay::new())).gather();
+    let entry = config.policy.families().filter(|entry| is_selected(entry.name));
+    let mut families: BTreeMap<&str, ByDay> = entry.map(|entry| (entry.name, ByDay::new())).gather();
     let mut total: ByDay = (first..=today).map(|day| (day, Counts::default())).gather();
     for row in &rows {
         for by_day in [families.entry(&row.family).or_default(), &mut total] {
@@ -63,9 +63,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
         items: families.into_iter().map(of_family).collect(),
         total: period(&total),
         limits: RateLimits {
-            provider: tolerance.map(|known| known.provider),
-            bounce_percent: as_percent(tolerance.map_or(BOUNCES.per_10000, |known| known.bounces)),
-            complaint_percent: as_percent(tolerance.map_or(COMPLAINTS.per_10000, |known| known.complaints)),
+            provider: tolerance.map(|entry| entry.provider),
+            bounce_percent: as_percent(tolerance.map_or(BOUNCES.per_10000, |entry| entry.bounces)),
+            complaint_percent: as_percent(tolerance.map_or(COMPLAINTS.per_10000, |entry| entry.complaints)),
             bounce_alarm_percent: as_percent(BOUNCES.alarm_per_10000),
             complaint_alarm_percent: as_percent(COMPLAINTS.alarm_per_10000),
         },
@@ -75,17 +75,17 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Rates, 
 fn period(by_day: &ByDay) -> PeriodRates {
     let mut sum = Counts::default();
     by_day.values().for_each(|counts| sum.add(counts));
-    let of_day = |(day, counts): (&i64, &Counts)| DayRates {
+    let day_rates = |(day, counts): (&i64, &Counts)| DayRates {
         day: date(*day),
-        counts: shown(counts),
+        counts: with_rates(counts),
     };
     PeriodRates {
-        counts: shown(&sum),
-        days: by_day.iter().map(of_day).collect(),
+        counts: with_rates(&sum),
+        days: by_day.iter().map(day_rates).collect(),
     }
 }
 
-fn shown(counts: &Counts) -> RateCounts {
+fn with_rates(counts: &Counts) -> RateCounts {
     // `as_percent` takes parts per 10,000.
     let percent = |mails: i64| mails.saturating_mul(10_000).checked_div(counts.sent).map(as_percent);
     RateCounts {

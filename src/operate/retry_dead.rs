@@ -83,8 +83,8 @@ impl RetryArguments {
             (Some(_), _, _, _, _) | (_, Some(_), _, _, _) if self.after.is_some() => None,
             (Some(seq), None, None, None, None) => Some(Selection::Seq(seq)),
             (None, Some(ids), None, None, None) => {
-                let legal = (1..=RETRIES_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
-                legal.then_some(Selection::Ids(ids))
+                let is_valid = (1..=RETRIES_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
+                is_valid.then_some(Selection::Ids(ids))
             }
             // An empty request is refused, so that nobody retries everything by accident.
             (None, None, None, None, None) => None,
@@ -108,7 +108,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
     let mut arguments: RetryArguments = context.request.json_body()?;
     let note = note(arguments.note.take())?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let ended = match arguments.scope.as_deref() {
+    let final_status = match arguments.scope.as_deref() {
         Some("purged") => Some(Status::Canceled),
         Some("failed") => Some(Status::Failed),
         None | Some("dead") if arguments.app.is_none() && arguments.times() == [None; 4] => None,
@@ -119,7 +119,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
             ));
         }
     };
-    if let Some(status) = ended {
+    if let Some(status) = final_status {
         return retry_ended(&context, status, &arguments, attribution).await;
     }
     let Some(selection) = arguments.selection() else {
@@ -133,7 +133,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
     let mut unsendable = Vec::new();
     // `next` is the cursor for the next page: absent without a filter, and JSON null on the last page. `logged_filter`
     // is the filter as the operator log records it.
-    let (seq, ids, next, chosen_by) = match selection {
+    let (seq, ids, next, logged_filter) = match selection {
         Selection::Seq(seq) => {
             let id = dead_letters::id_of(world.database(), seq).await?;
             (Some(seq), id.into_iter().collect(), None, None)
@@ -151,20 +151,20 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Retried
             };
             // Read one extra row to detect another page.
             let rows_max = limit.saturating_add(1).saturating_as::<i64>();
-            let known = config.policy.known_templates();
-            let mut chosen = dead_letters::next_dead(world.database(), filter, after, rows_max, known).await?;
-            let more = chosen.len() > limit;
-            chosen.truncate(limit);
-            let next = chosen.last().filter(|_| more).map(|last| last.seq);
-            unsendable.extend(chosen.iter().filter(|one| one.is_unsendable).map(|one| one.seq));
-            let ids = chosen.into_iter().map(|Chosen { id, .. }| id).collect();
-            let chosen_by =
+            let templates = config.policy.known_templates();
+            let mut candidates = dead_letters::next_dead(world.database(), filter, after, rows_max, templates).await?;
+            let more = candidates.len() > limit;
+            candidates.truncate(limit);
+            let next = candidates.last().filter(|_| more).map(|last| last.seq);
+            unsendable.extend(candidates.iter().filter(|mail| mail.is_unsendable).map(|mail| mail.seq));
+            let ids = candidates.into_iter().map(|Chosen { id, .. }| id).collect();
+            let logged_filter =
                 lists::selection(json!({ "class": class, "family": family, "limit": limit, "after": after }));
-            (None, ids, Some(OrNull(next)), Some(chosen_by))
+            (None, ids, Some(OrNull(next)), Some(logged_filter))
         }
     };
     let attribution = Attribution {
-        selection: chosen_by.as_deref(),
+        selection: logged_filter.as_deref(),
         ..attribution
     };
     let ids: Vec<&str> = ids.iter().map(String::as_str).collect();

@@ -93,16 +93,16 @@ async fn cancel_for_app<W: World>(
     let mut options = options(request)?;
     // The prefix keeps the operation ids of apps and operators from colliding.
     options.id = options.id.map(|id| format!("producer {id}"));
-    let rest = Request {
+    let without_options = Request {
         body: options.body.as_deref().or(request.body),
         ..request.clone()
     };
     // An unreadable body is refused, because it may have asked for a dry run.
-    if rest.body != Some(&[]) {
-        rest.json_body::<NoArguments>()?;
+    if without_options.body != Some(&[]) {
+        without_options.json_body::<NoArguments>()?;
         // `options` ignores a body that its stricter parser rejects, such as one with a duplicate field. Refuse it
         // here.
-        if rest.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
+        if without_options.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
             return Ok(Response::problem(
                 RefusalCode::OperationInvalid,
                 "Send nothing, or an object with dryRun alone.",
@@ -141,7 +141,7 @@ pub(crate) async fn operate<W: World>(
     request: &Request<'_>,
     operator: &Operator,
     operation: &Operation,
-    value: &str,
+    path_parameter: &str,
 ) -> Outcome {
     operator.require(operation.role)?;
     let options = options(request)?;
@@ -161,7 +161,7 @@ pub(crate) async fn operate<W: World>(
             ..request.clone()
         },
         operator,
-        value,
+        value: path_parameter,
         order_id: options.id.as_deref(),
     };
     let done = handle(operation, context).await.map_err(|failure| match failure {

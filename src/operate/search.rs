@@ -36,7 +36,7 @@ const REVISIONS: u32 = 10;
 const KEYS_MAX: usize = 1_000;
 /// The limit on interpretations of a text as one family's key. Each numeric field doubles them, because the app may
 /// have sent a string or a number.
-const READINGS_MAX: usize = 16;
+const INTERPRETATIONS_MAX: usize = 16;
 
 /// The arguments of this endpoint and of `find.rs`.
 #[derive(Deserialize)]
@@ -72,9 +72,9 @@ impl SearchArguments {
     /// A removed app may still have old mails, so an app is refused only if this one page covered all mails. `is_last`
     /// means that no page follows.
     pub(super) fn refuse_unknown(&self, config: &Config, rows_found: usize, is_last: bool) -> Result<(), Response> {
-        let is_all = is_last && self.after.is_none();
+        let covers_all_mails = is_last && self.after.is_none();
         if rows_found == 0
-            && is_all
+            && covers_all_mails
             && self
                 .app
                 .as_ref()
@@ -101,18 +101,18 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundMa
     let (text, apps) = (arguments.text()?, arguments.apps(config));
     let filter = filter(&arguments, apps.as_deref(), &page)?;
     // Without a text, one page scans only a bounded range of mails. `scan_cursor` is set if older mails remain.
-    let (mut rows, rest, hash) = if text.is_empty() {
-        let (rows, rest) = newest(world.database(), filter).await?;
-        (rows, rest, None)
+    let (mut rows, scan_cursor, hash) = if text.is_empty() {
+        let (rows, scan_cursor) = newest(world.database(), filter).await?;
+        (rows, scan_cursor, None)
     } else {
         let (rows, hash) = exact_matches(world, config, text, filter).await?;
         (rows, None, hash)
     };
-    arguments.refuse_unknown(config, rows.len(), rest.is_none())?;
+    arguments.refuse_unknown(config, rows.len(), scan_cursor.is_none())?;
     let has_more = rows.len() > page.limit;
     rows.truncate(page.limit);
-    let next = rows.last().filter(|_| has_more).map(|last| last.seq).or(rest);
-    let items = rows.iter().map(|row| shown(row, hash.as_deref()));
+    let next = rows.last().filter(|_| has_more).map(|last| last.seq).or(scan_cursor);
+    let items = rows.iter().map(|row| search_result(row, hash.as_deref()));
     // Filter by state again, because a recipient's state can differ from that of the whole mail.
     let items = items.filter(|mail| filter.state.is_none_or(|state| state == mail.state));
     Ok(FoundMails {
@@ -136,27 +136,31 @@ pub(super) async fn exact_matches<W: World>(
         Some(address) => Some(recipient_hash(&config.recipient_secret, &address)),
         None => is_sha256(&bare).then(|| bare.to_ascii_lowercase()),
     };
-    let mut forms = vec![text, &bare];
-    forms.dedup();
+    let mut spellings = vec![text, &bare];
+    spellings.dedup();
     // A `Message-ID` may stand alone, or in angle brackets within a header's line.
-    let message_ids = text.split(['<', '>']).nth(1).into_iter().chain(forms.iter().copied());
+    let message_ids = text
+        .split(['<', '>'])
+        .nth(1)
+        .into_iter()
+        .chain(spellings.iter().copied());
     let message_ids = message_ids.filter(|id| id.contains('@')).filter_map(stored_message_id);
     let terms = SearchTerms {
         ids: &ids,
-        texts: &Vec::from_iter(forms.iter().copied().map(as_stored).chain(message_ids)),
+        texts: &Vec::from_iter(spellings.iter().copied().map(as_stored).chain(message_ids)),
         readable: &config.policy.readable_families(),
         providers: provider::ALL.iter().map(|provider| provider.name()).collect(),
         recipient_hash: hash.as_deref(),
-        keys: forms
+        keys: spellings
             .iter()
-            .flat_map(|form| keys(config, form, filter.family))
+            .flat_map(|spelling| keys(config, spelling, filter.family))
             .collect(),
     };
     let rows = find(world.database(), &terms, filter).await?;
     // A `Message-ID` looks like an address. If none of the found mails has it as a recipient, return no hash.
     // (`reach.of` gives one recipient's result, whose `hash` is empty if the mail has no such recipient.)
-    let is_id = !rows.is_empty() && rows.iter().all(|row| row.reach.of(hash.as_deref()).hash.is_empty());
-    Ok((rows, hash.filter(|_| !is_id)))
+    let is_message_id = !rows.is_empty() && rows.iter().all(|row| row.reach.of(hash.as_deref()).hash.is_empty());
+    Ok((rows, hash.filter(|_| !is_message_id)))
 }
 
 /// Validates the filter arguments. The cursor is a sequence number, and the page lists the mails before it.
@@ -196,35 +200,35 @@ pub(super) fn filter<'a>(
 }
 
 /// Computes the key hashes that a text may stand for, for every app and every family (or `only` one).
-fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
+fn keys(config: &Config, text: &str, only_family: Option<&str>) -> Vec<String> {
     // The Resend-compatible API hashes an `Idempotency-Key` as `POSITION key TEXT`, and has no revisions. Position 0
     // finds a single mail, or the first mail of a batch.
-    let of_emails = Identity::Caller(format!("0 key {text}"));
+    let resend_key = Identity::Caller(format!("0 key {text}"));
     let apps = config
         .producers
         .names()
         .flat_map(|name| config.producers.names_of(name));
     // Each entry is (namespace, key, number of revisions to try).
-    let mut readings: Vec<_> = apps.map(|app| (format!("{app}/"), of_emails.clone(), 1)).collect();
+    let mut interpretations: Vec<_> = apps.map(|app| (format!("{app}/"), resend_key.clone(), 1)).collect();
     let families = config.policy.families();
-    for family in families.filter(|family| only.is_none_or(|name| name == family.name)) {
+    for family in families.filter(|family| only_family.is_none_or(|name| name == family.name)) {
         // An app that is restricted to its own mails has a namespace of its own in each family.
-        let own = config.apps_kept_apart().into_iter();
-        let own = own.map(|app| format!("{app}/{}", family.name));
+        let app_namespaces = config.isolated_app_names().into_iter();
+        let app_namespaces = app_namespaces.map(|app| format!("{app}/{}", family.name));
         let identities = identities(family, text);
-        for space in own.chain([family.name.to_owned()]) {
-            readings.extend(identities.iter().map(|one| (space.clone(), one.clone(), REVISIONS)));
+        for namespace in app_namespaces.chain([family.name.to_owned()]) {
+            interpretations.extend(identities.iter().map(|key| (namespace.clone(), key.clone(), REVISIONS)));
         }
     }
     let mut keys = Vec::new();
     for revision in 0..REVISIONS {
-        for (space, identity, _) in readings.iter().filter(|(.., revisions)| revision < *revisions) {
+        for (namespace, identity, _) in interpretations.iter().filter(|(.., revisions)| revision < *revisions) {
             if keys.len() >= KEYS_MAX {
                 return keys;
             }
             // The hash is keyed with a secret that can be rotated, so try each secret that is still accepted.
             let secrets = config.keys.accepted();
-            keys.extend(secrets.flat_map(|secret| business_keys(secret, space, identity, revision)));
+            keys.extend(secrets.flat_map(|secret| business_keys(secret, namespace, identity, revision)));
         }
     }
     keys
@@ -254,30 +258,30 @@ fn identities(family: &Family, text: &str) -> Vec<Identity> {
     for (field, value) in fields.iter().zip(values) {
         // Only a number's canonical spelling counts: `007` can only have been a string.
         let number = value.parse().ok().filter(|number: &i64| number.to_string() == value);
-        let mut longer = Vec::new();
+        let mut extended_tuples = Vec::new();
         for part in [KeyValue::Text(value)].into_iter().chain(number.map(KeyValue::Integer)) {
             let member = [((*field).to_owned(), part)];
-            longer.extend(tuples.iter().map(|tuple| [tuple.as_slice(), &member].concat()));
+            extended_tuples.extend(tuples.iter().map(|tuple| [tuple.as_slice(), &member].concat()));
         }
-        longer.truncate(READINGS_MAX);
-        tuples = longer;
+        extended_tuples.truncate(INTERPRETATIONS_MAX);
+        tuples = extended_tuples;
     }
     let tuples = tuples.into_iter().map(Identity::Tuple);
     tuples.chain([Identity::Caller(text.to_owned())]).collect()
 }
 
 /// Converts a row to a result. With `hash`, the state is that recipient's, and not the whole mail's.
-pub(super) fn shown(row: &FoundRow, hash: Option<&str>) -> FoundMail {
-    let reached = row.reach.of(hash);
+pub(super) fn search_result(row: &FoundRow, hash: Option<&str>) -> FoundMail {
+    let outcome = row.reach.of(hash);
     FoundMail {
         id: row.id.clone(),
         seq: row.seq,
         family: row.family.clone(),
-        state: reached.state(),
-        status: reached.status,
-        cause: reached.cause(&row.cause).to_owned(),
-        delivery: reached.delivery.map(EventKind::as_str),
-        unclear: reached.is_unclear,
+        state: outcome.state(),
+        status: outcome.status,
+        cause: outcome.cause(&row.cause).to_owned(),
+        delivery: outcome.delivery.map(EventKind::as_str),
+        unclear: outcome.is_unclear,
         created_at: time(row.created_at),
         settled_at: row.settled_at.map(time),
         resend_of: row.resend_of.clone(),

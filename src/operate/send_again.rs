@@ -13,7 +13,7 @@ use crate::db::facts::about;
 use crate::db::intake::record::NewIntent;
 use crate::db::operate::message::{CopyRow, Original};
 use crate::db::operate::send_again::{
-    AS_IT_WAS_READ, CONTENT_THERE, NOT_SUPPRESSED, ONE_COPY_EACH, original, record_copy,
+    CONTENT_EXISTS, NOT_SUPPRESSED, ONE_COPY_EACH, ORIGINAL_UNCHANGED, original, record_copy,
 };
 use crate::http::lists::note;
 use crate::http::message::Response;
@@ -106,13 +106,13 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
             "Send one address as to, or leave it out for the same recipients.",
         )
     })?;
-    let (first, copies) = original(world.database(), id).await?.ok_or_else(no_such_intent)?;
+    let (source_mail, copies) = original(world.database(), id).await?.ok_or_else(no_such_intent)?;
     let refused = |(code, detail): Obstacle| -> Failure {
         let problem = ProblemDocument::new(code, detail);
-        problem.of_mail(first.status, &first.cause).into()
+        problem.of_mail(source_mail.status, &source_mail.cause).into()
     };
-    let new_copy = |named: Option<(String, i64)>, status| {
-        let (new_id, seq) = named.unzip();
+    let copy_response = |id_and_seq: Option<(String, i64)>, status| {
+        let (new_id, seq) = id_and_seq.unzip();
         NewCopy {
             id: new_id,
             seq,
@@ -120,7 +120,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
             duplicate: false,
             recipients: None,
             resend_of: id.to_owned(),
-            replaces_dead_letter: first.status == Status::DeadLetter || Cause::ReplacedByCopy == first.cause.as_str(),
+            replaces_dead_letter: source_mail.status == Status::DeadLetter
+                || Cause::ReplacedByCopy == source_mail.cause.as_str(),
         }
     };
     // `order_id` is the request's idempotency key. Without one, a random id makes every request a new copy.
@@ -137,64 +138,81 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         (Some(to), None) => Some(hash_of(to)),
         (None, hash) => hash.map(|hash| hash.to_ascii_lowercase()),
     };
-    if let Some(copy) = copy_with(&identity, &first, &copies, config) {
+    if let Some(copy) = find_earlier_copy(&identity, &source_mail, &copies, config) {
         // This request repeats an earlier one. It counts as a duplicate only if it has the same recipients: both went
         // to one person or both to everybody, and the first recipient is the same. `further_recipients` counts the
         // copy's recipients after the first, and is `None` if the original has only one.
-        let is_for_as_many = copy
+        let has_same_scope = copy
             .further_recipients
-            .is_none_or(|further| (further == 0) == hash.is_some());
-        if !is_for_as_many || copy.recipient_hash != *hash.as_ref().unwrap_or(&first.recipient_hash) {
+            .is_none_or(|extra_count| (extra_count == 0) == hash.is_some());
+        if !has_same_scope || copy.recipient_hash != *hash.as_ref().unwrap_or(&source_mail.recipient_hash) {
             return Err(refused(OTHER_ADDRESS));
         }
-        let mut known = new_copy(Some((copy.id.clone(), copy.seq)), copy.status);
-        known.duplicate = true;
-        return Ok(known.into());
+        let mut response = copy_response(Some((copy.id.clone(), copy.seq)), copy.status);
+        response.duplicate = true;
+        return Ok(response.into());
     }
     let now = world.clock().now();
-    let (family, mut content) = sendable(world, config, &first, now).map_err(refused)?;
+    let (family, mut content) = sendable(world, config, &source_mail, now).map_err(refused)?;
     // Find the chosen recipient among the original's recipients. A corrected address is not among them.
-    let own = content.recipients.iter().find(|(_, one)| Some(hash_of(one)) == hash);
-    let own = own.map(|(_, one)| one.clone());
-    let is_other = hash.is_some() && own.is_none();
+    let stored_address = content
+        .recipients
+        .iter()
+        .find(|(_, recipient)| Some(hash_of(recipient)) == hash);
+    let stored_address = stored_address.map(|(_, recipient)| recipient.clone());
+    let is_new_address = hash.is_some() && stored_address.is_none();
     if hash.is_some() {
         let obstacle = if to.is_some() { HAS_SECRET } else { NO_RECIPIENT };
         // A mail with secrets (such as a login code) ignores `to` and uses the stored address, because another spelling
         // with the same hash could be another mailbox. If that leaves no address, the request is refused.
-        let only_recipient = to.filter(|_| !config.policy.has_secrets(family.name, &content)).or(own);
+        let only_recipient = to
+            .filter(|_| !config.policy.has_secrets(family.name, &content))
+            .or(stored_address);
         content.recipients = only_recipient.ok_or_else(|| refused(obstacle))?.into();
     }
     let recipients = predict_recipients(world, config, id, &content, now).await?;
-    let new = new_row(
+    let copy_row = new_row(
         world,
         config,
-        &first,
-        intent(&first, family, identity, content, now),
+        &source_mail,
+        intent(&source_mail, family, identity, content, now),
         now,
     )?;
-    let result = if is_other { "other_address" } else { "same_address" };
+    let logged_result = if is_new_address {
+        "other_address"
+    } else {
+        "same_address"
+    };
     let attribution = context.operator.attribution(note.as_deref(), now);
     // The transaction aborts if the original's state has changed, a dead letter already has a copy for this recipient,
     // the content has been erased, or the recipient is suppressed.
-    let recorded = match record_copy(world.database(), (id, first.status), &new, result, &attribution).await {
-        Err(error) if error.refused_by() == Some(AS_IT_WAS_READ) => return Err(refused(CHANGED)),
+    let recorded = match record_copy(
+        world.database(),
+        (id, source_mail.status),
+        &copy_row,
+        logged_result,
+        &attribution,
+    )
+    .await
+    {
+        Err(error) if error.refused_by() == Some(ORIGINAL_UNCHANGED) => return Err(refused(CHANGED)),
         Err(error) if error.refused_by() == Some(ONE_COPY_EACH) => return Err(refused(REPLACED)),
-        Err(error) if error.refused_by() == Some(CONTENT_THERE) => return Err(refused(GONE)),
+        Err(error) if error.refused_by() == Some(CONTENT_EXISTS) => return Err(refused(GONE)),
         Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Err(refused(SUPPRESSED)),
         other => other?,
     };
     // Reuse the code for apps' batches to get the copy's state and queue message. It takes all submitted mails, the
     // distinct ones, and each mail's index among the distinct ones. Here both lists are just the copy.
-    let new = [new];
-    let accepted = build_response(&new, &new, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let copy_row = [copy_row];
+    let accepted = build_response(&copy_row, &copy_row, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mail = accepted.mails.first().ok_or(DatabaseError::Shape)?;
-    let named = (!world.is_dry_run()).then(|| (mail.id.clone(), mail.seq));
+    let id_and_seq = (!world.is_dry_run()).then(|| (mail.id.clone(), mail.seq));
     Ok(Done {
         status: 202,
         to_publish: accepted.to_publish,
         ..NewCopy {
             recipients: Some(recipients),
-            ..new_copy(named, mail.status)
+            ..copy_response(id_and_seq, mail.status)
         }
         .into()
     })
@@ -202,10 +220,15 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
 
 /// Finds the copy that an earlier request made with this deduplication key (`identity`). A mail's `idempotency_key`
 /// contains that key's hash.
-fn copy_with<'a>(identity: &Identity, first: &Original, copies: &'a [CopyRow], config: &Config) -> Option<&'a CopyRow> {
+fn find_earlier_copy<'a>(
+    identity: &Identity,
+    source_mail: &Original,
+    copies: &'a [CopyRow],
+    config: &Config,
+) -> Option<&'a CopyRow> {
     // The hashing secret may have been rotated, so try each one. A copy always has revision 0.
     config.keys.accepted().find_map(|secret| {
-        let key = business_key(secret, &first.family, identity, 0);
+        let key = business_key(secret, &source_mail.family, identity, 0);
         copies.iter().find(|copy| copy.idempotency_key.contains(&key))
     })
 }
@@ -215,30 +238,34 @@ fn copy_with<'a>(identity: &Identity, first: &Original, copies: &'a [CopyRow], c
 pub(crate) fn sendable<'a, W: World>(
     world: &W,
     config: &'a Config,
-    first: &Original,
+    source_mail: &Original,
     now: Millis,
 ) -> Result<(&'a Family, MailContent), Obstacle> {
-    if first.status.phase() == Phase::Open {
+    if source_mail.status.phase() == Phase::Open {
         return Err(WAITS);
     }
-    if first.status == Status::Unknown {
+    if source_mail.status == Status::Unknown {
         return Err(UNKNOWN);
     }
-    let content = MailContent::from_json(first.content.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
-    if first.not_after.is_some_and(|end| end <= now.get()) {
+    let content = MailContent::from_json(source_mail.content.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
+    if source_mail.not_after.is_some_and(|end| end <= now.get()) {
         return Err(TOO_LATE);
     }
-    let family = config.policy.family(&first.family).ok_or(NOT_SENDABLE)?;
+    let family = config.policy.family(&source_mail.family).ok_or(NOT_SENDABLE)?;
     // The configuration may have changed since the original was sent, so validate the mail as if its app submitted it
     // today. `shape` holds the family's rules for that app. Attachments (the empty slice) are not checked.
-    let of_app = first.app.as_deref().map(|app| config.for_app(app));
-    let families = Families::of(world, of_app.as_ref().unwrap_or(config));
+    let app_config = source_mail.app.as_deref().map(|app| config.for_app(app));
+    let families = Families::of(world, app_config.as_ref().unwrap_or(config));
     let shape = families.shape(family.name).ok_or(NOT_SENDABLE)?;
-    let fits = shape.has_template == first.template.is_some()
+    let is_valid = shape.has_template == source_mail.template.is_some()
         && !shape.is_forbidden
         && families.allows_sender(shape, &content.head)
         && families.invalid_data(shape, &content, &[]).is_none();
-    if fits { Ok((family, content)) } else { Err(NOT_SENDABLE) }
+    if is_valid {
+        Ok((family, content))
+    } else {
+        Err(NOT_SENDABLE)
+    }
 }
 
 /// Predicts which recipients of the copy will be left out because of a suppression or `ALLOWED_RECIPIENTS`.
@@ -251,54 +278,60 @@ async fn predict_recipients<W: World>(
 ) -> Result<Vec<CopyRecipient>, DatabaseError> {
     // Load the suppressions (part of `conditions`). A single recipient needs no query here, because `record_copy`
     // refuses the copy if they are suppressed.
-    let facts = if content.recipients.are_several() {
+    let loaded = if content.recipients.are_several() {
         Some(about(world.database(), &[id], config.program()).await?)
     } else {
         None
     };
-    let (mut all, mut suppressed) = (Vec::new(), Vec::new());
+    let (mut predictions, mut suppressed) = (Vec::new(), Vec::new());
     for (position, (_, address)) in content.recipients.iter().enumerate() {
         let hash = recipient_hash(&config.recipient_secret, address);
-        let suppression = facts
+        let suppression = loaded
             .as_ref()
             .and_then(|(mails, conditions)| conditions.suppression_of_one(&hash, mails.first()?, now));
         suppressed.extend(suppression.map(|_| position));
-        all.push(CopyRecipient {
+        predictions.push(CopyRecipient {
             recipient_hash: hash,
             left_out: true,
-            suppressed_for: suppression.map(|one| one.family.clone()),
+            suppressed_for: suppression.map(|entry| entry.family.clone()),
         });
     }
     // `select` returns `None` if the mail can go to nobody, and everybody then stays marked as left out.
     if let Some((_, left_out)) = content.recipients.select(&suppressed, config.allowed.as_ref()) {
-        for (position, one) in all.iter_mut().enumerate() {
-            one.left_out = left_out.contains(&position);
+        for (position, entry) in predictions.iter_mut().enumerate() {
+            entry.left_out = left_out.contains(&position);
         }
     }
-    Ok(all)
+    Ok(predictions)
 }
 
 /// Builds the mail request (*intent*) for the copy, as an app would have submitted it.
-fn intent(first: &Original, family: &Family, identity: Identity, mut content: MailContent, now: Millis) -> Intent {
+fn intent(
+    source_mail: &Original,
+    family: &Family,
+    identity: Identity,
+    mut content: MailContent,
+    now: Millis,
+) -> Intent {
     // Remove the original's Message-ID, because mailboxes discard a mail whose id they have already seen.
     content
         .head
         .headers
         .retain(|name, _| !name.eq_ignore_ascii_case(MESSAGE_ID));
     let window = Window {
-        opens: first.not_before.map(Millis::new).filter(|at| *at > now),
-        closes: first.not_after.map(Millis::new),
+        opens: source_mail.not_before.map(Millis::new).filter(|at| *at > now),
+        closes: source_mail.not_after.map(Millis::new),
     };
     Intent {
         family: family.name.to_owned(),
         // An app whose mail has a UUID may be unable to read any other id in its events.
-        prefix: if is_uuid(&first.id) { UUID } else { family.prefix }.to_owned(),
+        prefix: if is_uuid(&source_mail.id) { UUID } else { family.prefix }.to_owned(),
         identity,
         revision: 0,
         content,
         // These two only affect the fingerprint with which an app's repeated request is compared.
-        meant: None,
-        further: None,
+        fingerprint_body: None,
+        optional_members_json: None,
         emails_request: None,
         attachments: Vec::new(),
         not_before: window.opens,
@@ -315,17 +348,17 @@ fn intent(first: &Original, family: &Family, identity: Identity, mut content: Ma
 fn new_row<W: World>(
     world: &W,
     config: &Config,
-    first: &Original,
+    source_mail: &Original,
     intent: Intent,
     now: Millis,
 ) -> Result<NewIntent, DatabaseError> {
     let row = new_intents(world, config, &[intent], now).pop();
     let row = row.ok_or(DatabaseError::Shape)?;
-    let file_bytes = first
+    let file_bytes = source_mail
         .content_bytes
-        .saturating_sub(first.content.as_ref().map_or(0, String::len));
+        .saturating_sub(source_mail.content.as_ref().map_or(0, String::len));
     Ok(NewIntent {
-        app: first.app.clone(),
+        app: source_mail.app.clone(),
         content_bytes: row.content_bytes.saturating_add(file_bytes),
         // These rows link a mail to its one-time codes. `record_copy` copies them from the original.
         facts: Vec::new(),

@@ -9,14 +9,14 @@ use crate::http::responses::{Time, responses};
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
-use crate::mail::recipient_results::Reach;
+use crate::mail::recipient_results::RecipientResults;
 use crate::mail::sorting::StableSort;
 use crate::mail::status::{Phase, Status};
 use crate::mail::wait::Wait;
 use crate::ports::World;
 
 /// A step with its time in Unix ms.
-type Timed = (i64, TimelineStep);
+type TimedStep = (i64, TimelineStep);
 
 /// Responds with the timeline.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
@@ -28,11 +28,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timelin
 /// Merges a mail's attempts, state changes, provider events and events for the app into one chronological list.
 ///
 /// The sort is stable, and causes are added before their effects, so steps with the same time keep a logical order.
-pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
+pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
     // `story` is the mail's stored history, and `row` its own database row.
-    let (story, row) = (&course.story, &course.story.intent);
+    let (story, row) = (&history.story, &history.story.intent);
     let recorded = match &row.resend_of {
-        Some(first) => format!("An operator had the mail {first} sent again as this one."),
+        Some(original_id) => format!("An operator had the mail {original_id} sent again as this one."),
         None => "Sealpost recorded the mail.".to_owned(),
     };
     let mut steps = vec![step(row.created_at, "recorded", &recorded, None)];
@@ -44,16 +44,16 @@ pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
     // A mail can be configured to go out a second time if its first attempt got no clear response. That step gets the
     // time of the last attempt at the second provider.
     steps.extend(second_copy(row).map(|copy| {
-        let call = story.attempts.iter().rfind(|one| one.provider == copy.provider);
-        let at = call.map(|one| one.opened_at).or(row.settled_at);
+        let call = story.attempts.iter().rfind(|entry| entry.provider == copy.provider);
+        let at = call.map(|entry| entry.opened_at).or(row.settled_at);
         step(at.unwrap_or(row.updated_at), "second_copy", &copy.text, None)
     }));
-    steps.extend(states(story));
+    steps.extend(state_steps(story));
     // For a sent mail, add a step for each recipient who was left out. `reach` has the result for each recipient.
-    let each = course.reach.each().enumerate().filter(|_| row.status == Status::Sent);
-    let left_out = each.filter(|(_, one)| one.status == Status::Suppressed);
-    steps.extend(left_out.map(|(position, one)| {
-        let text = if one.is_limited {
+    let results = history.reach.each().enumerate().filter(|_| row.status == Status::Sent);
+    let left_out = results.filter(|(_, entry)| entry.status == Status::Suppressed);
+    steps.extend(left_out.map(|(position, entry)| {
+        let text = if entry.is_limited {
             "It was not sent to them, because they had reached the limit for this kind of mail."
         } else {
             "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them."
@@ -61,15 +61,15 @@ pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
         step(
             row.settled_at.unwrap_or(row.updated_at),
             "left_out",
-            &about(position, text),
+            &about_recipient(position, text),
             None,
         )
     }));
-    steps.extend(deliveries(story, &course.reach.left_out));
+    steps.extend(delivery_steps(story, &history.reach.left_out));
     // These rows are loaded newest first.
-    let app_events = course.app_events.iter().rev();
+    let app_events = history.app_events.iter().rev();
     steps.extend(app_events.filter_map(|event| app_event(event, story, config)));
-    steps.extend(course.copies.iter().map(|copy| {
+    steps.extend(history.copies.iter().map(|copy| {
         let text = format!("An operator had it sent again as {}.", copy.id);
         step(copy.created_at, "sent_again", &text, None)
     }));
@@ -85,27 +85,27 @@ pub(super) fn timeline(course: &TimelineData, config: &Config) -> Timeline {
         family: row.family.clone(),
         state: row.state.clone(),
         resend_of: row.resend_of.clone(),
-        sent_again_as: course.copies.iter().map(|copy| copy.id.clone()).collect(),
-        recipients: recipients(&course.reach),
+        sent_again_as: history.copies.iter().map(|copy| copy.id.clone()).collect(),
+        recipients: recipients(&history.reach),
         timeline,
     }
 }
 
 /// Lists each recipient's result. The list is empty if it would only repeat the state of the mail.
-fn recipients(reach: &Reach) -> Vec<RecipientState> {
-    let each = reach.each().filter(|_| reach.differs_by_recipient());
-    let shown = each.map(|one| RecipientState {
-        recipient_hash: one.hash.to_owned(),
+fn recipients(reach: &RecipientResults) -> Vec<RecipientState> {
+    let results = reach.each().filter(|_| reach.differs_by_recipient());
+    let entries = results.map(|recipient| RecipientState {
+        recipient_hash: recipient.hash.to_owned(),
         address: None,
-        state: one.state(),
-        left_out: one.is_left_out,
-        unclear: one.is_unclear,
+        state: recipient.state(),
+        left_out: recipient.is_left_out,
+        unclear: recipient.is_unclear,
     });
-    shown.collect()
+    entries.collect()
 }
 
 /// A sentence about the recipient at this position.
-fn about(position: usize, text: &str) -> String {
+fn about_recipient(position: usize, text: &str) -> String {
     format!("Recipient {}: {text}", position.saturating_add(1))
 }
 
@@ -115,14 +115,15 @@ fn about(position: usize, text: &str) -> String {
 /// `tokens` are the token hashes stored with the mail. They identify an app that has since been renamed.
 fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> Option<&'a AppEndpoint> {
     let is_renamed = config.producers.names().all(|name| Some(name) != app);
-    let is_its = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
-    let is_isolated = config.apps_kept_apart().iter().any(is_its);
-    let named = |name: &str| config.app_endpoints.iter().find(|endpoint| endpoint.name == name);
-    app.and_then(named).or_else(|| named("").filter(|_| !is_isolated))
+    let names_this_app = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
+    let is_isolated = config.isolated_app_names().iter().any(names_this_app);
+    let endpoint_named = |name: &str| config.app_endpoints.iter().find(|endpoint| endpoint.name == name);
+    app.and_then(endpoint_named)
+        .or_else(|| endpoint_named("").filter(|_| !is_isolated))
 }
 
-fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timed {
-    let shown = TimelineStep {
+fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> TimedStep {
+    let timeline_step = TimelineStep {
         at: time(at),
         step,
         text: text.to_owned(),
@@ -130,10 +131,10 @@ fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timed {
         outcome: None,
         provider: None,
     };
-    (at, shown)
+    (at, timeline_step)
 }
 
-fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
+fn failed_attempt(attempt: &AttemptRow) -> Option<TimedStep> {
     let text = match attempt.outcome? {
         Outcome::Accepted => return None,
         Outcome::Refused => "The provider refused an attempt to send it.",
@@ -147,22 +148,24 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
         }
     };
     let at = attempt.closed_at.unwrap_or(attempt.opened_at);
-    let (at, mut shown) = step(at, "attempt_failed", text, attempt.error.as_deref());
-    shown.provider.clone_from(&attempt.provider);
-    Some((at, shown))
+    let (at, mut timeline_step) = step(at, "attempt_failed", text, attempt.error.as_deref());
+    timeline_step.provider.clone_from(&attempt.provider);
+    Some((at, timeline_step))
 }
 
 /// The steps for the state changes that matter to a reader. If retention has deleted the history, the final state comes
 /// from the mail's row.
-fn states(story: &Story) -> Vec<Timed> {
+fn state_steps(story: &Story) -> Vec<TimedStep> {
     let row = &story.intent;
     // Going from `Retry` to `Retry` counts too, because the reason for waiting may have changed.
     let is_change = |from, to| from != Some(to) || to == Status::Retry;
     let changes = story
         .events
         .iter()
-        .filter(|one| is_change(one.from_status, one.to_status));
-    let mut changes: Vec<_> = changes.map(|one| (one.at, one.to_status, one.cause.as_str())).collect();
+        .filter(|change| is_change(change.from_status, change.to_status));
+    let mut changes: Vec<_> = changes
+        .map(|change| (change.at, change.to_status, change.cause.as_str()))
+        .collect();
     // `Phase::Open` means that the mail is still waiting or being sent.
     if row.status.phase() != Phase::Open && changes.last().is_none_or(|(_, to, _)| *to != row.status) {
         changes.push((row.settled_at.unwrap_or(row.updated_at), row.status, &row.cause));
@@ -170,9 +173,9 @@ fn states(story: &Story) -> Vec<Timed> {
     let steps = changes.into_iter().filter_map(|(at, status, cause)| {
         let is_open = status.phase() == Phase::Open;
         let name = if is_open { "waiting" } else { status.as_str() };
-        let (at, mut shown) = step(at, name, state_text(status, cause)?, Some(cause));
-        shown.provider = row.provider.clone().filter(|_| status == Status::Sent);
-        Some((at, shown))
+        let (at, mut timeline_step) = step(at, name, state_text(status, cause)?, Some(cause));
+        timeline_step.provider = row.provider.clone().filter(|_| status == Status::Sent);
+        Some((at, timeline_step))
     });
     steps.collect()
 }
@@ -214,28 +217,28 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 
 /// The steps for the provider's events. If retention has deleted them, their result comes from the mail's row.
 /// `left_out` has the positions of recipients who were not sent the mail.
-fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
+fn delivery_steps(story: &Story, left_out: &[usize]) -> Vec<TimedStep> {
     let row = &story.intent;
     let provider_events = story.provider_events.iter();
-    let mut reported: Vec<_> = provider_events
-        .map(|one| {
+    let mut events: Vec<_> = provider_events
+        .map(|event| {
             (
                 // The provider's clock may be ahead of ours, but an event cannot happen after it was received.
-                one.at.min(one.received_at),
-                one.event_type.as_str(),
-                one.detail.as_deref(),
-                Some(one),
+                event.at.min(event.received_at),
+                event.event_type.as_str(),
+                event.detail.as_deref(),
+                Some(event),
             )
         })
         .collect();
-    if let (true, Some(at), Some(delivery)) = (reported.is_empty(), row.delivery_at, &row.delivery) {
-        reported.push((at, delivery, row.delivery_detail.as_deref(), None));
+    if let (true, Some(at), Some(delivery)) = (events.is_empty(), row.delivery_at, &row.delivery) {
+        events.push((at, delivery, row.delivery_detail.as_deref(), None));
     }
-    let steps = reported
+    let steps = events
         .into_iter()
         .filter_map(|(at, event_type, detail, provider_event)| {
             let kind = EventKind::of(event_type)?;
-            let position = provider_event.and_then(|one| one.position);
+            let position = provider_event.and_then(|event| event.position);
             let text = match (kind, detail) {
                 (EventKind::Scheduled | EventKind::Sent, _) => return None,
                 (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
@@ -251,7 +254,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
                     "It bounced: the recipient's mail server refused it for good."
                 }
                 // `is_refusal`: the server certainly rejected the mail, which rules out an out-of-office reply.
-                (EventKind::Bounced, Some("transient")) if provider_event.is_some_and(|one| one.is_refusal) => {
+                (EventKind::Bounced, Some("transient")) if provider_event.is_some_and(|event| event.is_refusal) => {
                     "It bounced for a passing reason, such as a full mailbox."
                 }
                 (EventKind::Bounced, Some("transient")) => {
@@ -261,7 +264,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
                 (EventKind::Complained, _) => "The recipient marked it as spam.",
             };
             let text = match position {
-                Some(position) => about(position, text),
+                Some(position) => about_recipient(position, text),
                 None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
                 None => text.to_owned(),
             };
@@ -277,7 +280,7 @@ fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
 
 /// The step for an event reported to the app. It has the event's creation time, because the time of its webhook
 /// delivery is not stored.
-fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Timed> {
+fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<TimedStep> {
     // `word` is the stored state or provider event type, which is mapped to the event's public name.
     let name = AppEventType::of(&event.word, event.is_provider_event)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
@@ -301,9 +304,9 @@ fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Time
             format!("The event {name} is on its way to the app's endpoint."),
         ),
     };
-    let (at, mut shown) = step(event.at, "app_event", &text, Some(name));
-    shown.outcome = Some(outcome);
-    Some((at, shown))
+    let (at, mut timeline_step) = step(event.at, "app_event", &text, Some(name));
+    timeline_step.outcome = Some(outcome);
+    Some((at, timeline_step))
 }
 
 responses! {

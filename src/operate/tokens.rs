@@ -10,20 +10,20 @@ use crate::http::responses::responses;
 pub(crate) async fn list<W>(context: Context<'_, W>) -> Result<Tokens, Failure> {
     let config = context.config;
     // Leave out event handlers, which are called through a service binding instead of a webhook URL.
-    let addressed = config.app_endpoints.iter().filter(|one| !one.is_handler);
-    let endpoints = Vec::from_iter(addressed.map(|one| one.name.as_str()));
+    let webhooks = config.app_endpoints.iter().filter(|endpoint| !endpoint.is_handler);
+    let endpoints = Vec::from_iter(webhooks.map(|endpoint| endpoint.name.as_str()));
     Ok(listing(&config.producers, &config.apps, &endpoints, &config.operators))
 }
 
 /// Lets the `sealpost` command parse Worker settings locally, and get their tokens in this endpoint's format.
-pub fn parse_settings(given: &inspect::Given) -> serde_json::Value {
+pub fn parse_settings(given: &inspect::ToolSettings) -> serde_json::Value {
     inspect::parse(given, listing)
 }
 
 /// Builds the response. `endpoints` names the apps that have a webhook URL of their own.
-fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &Operators) -> Tokens {
+fn listing(app_tokens: &TokenList, apps: &[App], endpoints: &[&str], operators: &Operators) -> Tokens {
     // Builds one entry. `settings` pairs each setting that can refer to a token with whether it refers to this one.
-    let listed = |kind, token: &Token, rules, dropped, settings: &[(&'static str, bool)]| ListedToken {
+    let token_entry = |kind, token: &Token, rules, dropped, settings: &[(&'static str, bool)]| ListedToken {
         kind,
         name: token.name.clone(),
         hash: token.hash(),
@@ -38,22 +38,22 @@ fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &
             .collect(),
     };
     // These apps call the Worker through a Cloudflare service binding, and need no token.
-    let bound = producers.bound.iter().map(|name| {
+    let bound = app_tokens.bound.iter().map(|name| {
         let app = apps.iter().find(|app| app.name == *name);
         BoundApp {
             name: name.clone(),
             rules: app.map(|app| app.rules.clone()).unwrap_or_default(),
         }
     });
-    let apps = producers.all().iter().map(|token| {
+    let apps = app_tokens.all().iter().map(|token| {
         let app = apps.iter().find(|app| app.name == token.name);
         let has_endpoint = endpoints.contains(&token.name.as_str());
         let settings = [
             ("PRODUCER_RULES", app.is_some_and(|app| app.is_in_settings)),
             ("APP_WEBHOOK_URL", has_endpoint),
-            ("BINDING_APPS", producers.bound.contains(&token.name)),
+            ("BINDING_APPS", app_tokens.bound.contains(&token.name)),
         ];
-        listed(
+        token_entry(
             "app",
             token,
             app.map(|app| app.rules.clone()).unwrap_or_default(),
@@ -61,15 +61,15 @@ fn listing(producers: &TokenList, apps: &[App], endpoints: &[&str], operators: &
             &settings,
         )
     });
-    let of_operators = operators.tokens.all().iter().map(|token| {
+    let operator_entries = operators.tokens.all().iter().map(|token| {
         let rules = format!("role={}", operators.role_of(token).as_str());
         let is_named = operators.rule_of(&token.name).is_some();
-        listed("operator", token, rules, Vec::new(), &[("OPERATOR_RULES", is_named)])
+        token_entry("operator", token, rules, Vec::new(), &[("OPERATOR_RULES", is_named)])
     });
     Tokens {
-        items: apps.chain(of_operators).collect(),
+        items: apps.chain(operator_entries).collect(),
         bound: bound.collect(),
-        broken: [&producers.broken[..], &operators.tokens.broken].concat(),
+        broken: [&app_tokens.broken[..], &operators.tokens.broken].concat(),
     }
 }
 

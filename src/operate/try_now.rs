@@ -34,8 +34,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Wo
         ids,
         note: text,
     } = context.request.json_body()?;
-    let legal = |ids: &Vec<String>| (1..=IDS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
-    if !ids.as_ref().is_none_or(legal) {
+    let are_valid = |ids: &Vec<String>| (1..=IDS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
+    if !ids.as_ref().is_none_or(are_valid) {
         return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send 1 to 100 ids, or a family, or neither for everything that waits for its next try.",
@@ -43,9 +43,9 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Wo
     }
     let note = note(text)?;
     // The operator log records the filter, with only the number of ids.
-    let chosen_by = selection(json!({ "family": family, "ids": ids.as_ref().map(Vec::len) }));
+    let logged_filter = selection(json!({ "family": family, "ids": ids.as_ref().map(Vec::len) }));
     let attribution = Attribution {
-        selection: Some(&chosen_by),
+        selection: Some(&logged_filter),
         ..context.operator.attribution(note.as_deref(), world.clock().now())
     };
     let done = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;

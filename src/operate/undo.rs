@@ -39,7 +39,7 @@ pub(super) async fn retry_ended<W: World>(
     context: &Context<'_, W>,
     status: Status,
     arguments: &RetryArguments,
-    by: Attribution<'_>,
+    attribution: Attribution<'_>,
 ) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = *context;
     // Purging needs an admin, so undoing it does too, although `retry-dead` otherwise needs a lower role.
@@ -69,7 +69,7 @@ pub(super) async fn retry_ended<W: World>(
         recorded: (recorded_from, recorded_until),
         ended: (ended_from, ended_until),
     };
-    let chosen = next_ended(
+    let candidates = next_ended(
         world.database(),
         &ended,
         arguments.after.unwrap_or(0),
@@ -78,41 +78,44 @@ pub(super) async fn retry_ended<W: World>(
     .await?;
     // An empty first page may mean a misspelt family (kind of mail). A later page is just the end of the list.
     if arguments.after.is_none() {
-        refuse_unknown_family(config, family, chosen.len())?;
+        refuse_unknown_family(config, family, candidates.len())?;
     }
-    let shown = |at: Option<Millis>| at.map(|at| time(at.get()));
+    let format_time = |at: Option<Millis>| at.map(|at| time(at.get()));
     let selection = selection(json!({
-        "scope": arguments.scope, "family": family, "app": app, "recordedFrom": shown(recorded_from),
-        "recordedUntil": shown(recorded_until), "endedFrom": shown(ended_from), "endedUntil": shown(ended_until),
+        "scope": arguments.scope, "family": family, "app": app, "recordedFrom": format_time(recorded_from),
+        "recordedUntil": format_time(recorded_until), "endedFrom": format_time(ended_from), "endedUntil": format_time(ended_until),
     }));
-    let by = Attribution {
+    let attribution = Attribution {
         selection: Some(&selection),
-        ..by
+        ..attribution
     };
     // `stays` holds one of `REASONS` if the mail must not be retried.
     let ids = Vec::from_iter(
-        chosen
+        candidates
             .iter()
-            .filter(|one| one.stays.is_none())
-            .map(|one| one.id.as_str()),
+            .filter(|mail| mail.stays.is_none())
+            .map(|mail| mail.id.as_str()),
     );
     // The empty list means that none of these mails is known in advance to fail again.
-    let retried = retry(world, config, (&ids, status), &[], &by).await?;
-    let items = chosen
+    let retried = retry(world, config, (&ids, status), &[], &attribution).await?;
+    let items = candidates
         .iter()
-        .map(|one| match retried.iter().find(|row| row.id == one.id) {
+        .map(|mail| match retried.iter().find(|row| row.id == mail.id) {
             Some(row) => item(row),
             None => RetriedMail {
-                id: Some(one.id.clone()),
-                seq: Some(one.seq),
+                id: Some(mail.id.clone()),
+                seq: Some(mail.seq),
                 result: "stays",
-                why: REASONS.into_iter().find(|reason| one.stays.as_deref() == Some(reason)),
+                why: REASONS.into_iter().find(|reason| mail.stays.as_deref() == Some(reason)),
             },
         });
     Ok(RetriedMails {
         items: items.collect(),
         next: Some(OrNull(
-            chosen.last().filter(|_| chosen.len() == limit).map(|last| last.seq),
+            candidates
+                .last()
+                .filter(|_| candidates.len() == limit)
+                .map(|last| last.seq),
         )),
     })
 }

@@ -52,10 +52,10 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Paged<Unkn
     let page = Page::of(context.request)?;
     let after = page.after_seq().ok_or_else(query_invalid)?;
     let rows = unknown::unknown(context.world.database(), after, page.rows_max()).await?;
-    Ok(page.respond(&rows, |row| row.seq.to_string(), item))
+    Ok(page.respond(&rows, |row| row.seq.to_string(), describe_mail))
 }
 
-fn item(row: &UnknownRow) -> UnknownMail {
+fn describe_mail(row: &UnknownRow) -> UnknownMail {
     UnknownMail {
         id: row.id.clone(),
         seq: row.seq,
@@ -118,12 +118,12 @@ impl Verdict {
                 "Say in note why you think so, without personal data.",
             ));
         }
-        let fits = match (verdict.verdict, &verdict.message_id) {
+        let is_id_valid = match (verdict.verdict, &verdict.message_id) {
             (VerdictWord::Sent, Some(id)) => is_message_id(id),
             (VerdictWord::NotSent | VerdictWord::SendAgain, None) => true,
             (VerdictWord::Sent, None) | (VerdictWord::NotSent | VerdictWord::SendAgain, Some(_)) => false,
         };
-        if fits {
+        if is_id_valid {
             Ok(verdict)
         } else {
             Err(Response::problem(
@@ -148,14 +148,14 @@ async fn resolve<W: World>(
         ..attribution
     };
     let message_id = verdict.message_id.as_deref().unwrap_or_default();
-    let (judged, resend) = match verdict.verdict {
+    let (outcome, resend) = match verdict.verdict {
         VerdictWord::Sent => {
             let account = Account {
                 provider: config.providers.usual,
                 scope: &config.provider_scope,
             };
-            let judged = unknown::record_sent(database, id, message_id, &account, &attribution).await?;
-            (judged, None)
+            let outcome = unknown::record_sent(database, id, message_id, &account, &attribution).await?;
+            (outcome, None)
         }
         VerdictWord::NotSent => (unknown::record_not_sent(database, id, &attribution).await?, None),
         VerdictWord::SendAgain => {
@@ -164,8 +164,8 @@ async fn resolve<W: World>(
             let prefix = id.rsplit_once('_').map_or(UUID, |(prefix, _)| prefix);
             let new_id = outbox_id(prefix, attribution.now, world.random());
             // If this request fails to queue the new mail, the job that runs every minute queues it from this time on.
-            let relay_at = attribution.now.plus(config.timing.pending_grace);
-            unknown::record_send_again(database, id, &new_id, relay_at, &attribution).await?
+            let fallback_queue_at = attribution.now.plus(config.timing.pending_grace);
+            unknown::record_send_again(database, id, &new_id, fallback_queue_at, &attribution).await?
         }
     };
     let applied = if world.is_dry_run() {
@@ -173,9 +173,9 @@ async fn resolve<W: World>(
     } else {
         Applied::Now
     };
-    match judged {
-        VerdictResult::Done => Ok(done(id, verdict, resend, applied)),
-        VerdictResult::NotUnknown => settled_before(world, id, verdict).await,
+    match outcome {
+        VerdictResult::Done => Ok(verdict_response(id, verdict, resend, applied)),
+        VerdictResult::NotUnknown => respond_to_late_verdict(world, id, verdict).await,
         VerdictResult::MessageIdConflict => Err(Failure::refused(
             RefusalCode::MessageIdConflict,
             "Another row has this message id. Nothing was written.",
@@ -204,7 +204,7 @@ enum Applied {
 }
 
 /// The response to a verdict.
-fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -> Done<Resolved> {
+fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -> Done<Resolved> {
     let duplicate = applied == Applied::Before;
     let Some(resend) = resend.filter(|_| verdict.verdict == VerdictWord::SendAgain) else {
         let is_sent = verdict.verdict == VerdictWord::Sent;
@@ -246,17 +246,17 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -
 
 /// Handles a verdict on a mail that is already resolved or not unknown. A repeated verdict gets the same response, and
 /// any other is refused.
-async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
+async fn respond_to_late_verdict<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
     let (row, resend) = unknown::verdict_state(world.database(), id)
         .await?
         .ok_or_else(no_such_intent)?;
-    let same = match verdict.verdict {
+    let is_same_verdict = match verdict.verdict {
         VerdictWord::Sent => row.status == Status::Sent && row.provider_message_id == verdict.message_id,
         VerdictWord::NotSent => row.status == Status::Failed && row.cause == "verdict_not_sent",
         VerdictWord::SendAgain => resend.is_some(),
     };
-    if same {
-        Ok(done(id, verdict, resend, Applied::Before))
+    if is_same_verdict {
+        Ok(verdict_response(id, verdict, resend, Applied::Before))
     } else {
         Err(not_unknown(row.status, &row.cause))
     }
@@ -290,7 +290,7 @@ async fn look_up<W: World>(
     };
     let reports = look_up::look_up(world, config, &[id], &look_up_request).await?;
     if let Some(report) = reports.into_iter().next() {
-        let mut response = looked_up(&report);
+        let mut response = look_up_response(&report);
         if world.is_dry_run() {
             response.result = "not_asked";
             response.why = "A dry run does not call the provider, so it is not known yet whether it has this mail.";
@@ -305,7 +305,7 @@ async fn look_up<W: World>(
         return Err(not_unknown(row.status, &row.cause));
     }
     // The mail was proved sent earlier, in whatever way.
-    Ok(looked_up(&LookUpReport {
+    Ok(look_up_response(&LookUpReport {
         id: id.to_owned(),
         conclusion: LookUpResult::Sent,
         message_id: row.provider_message_id,
@@ -314,7 +314,7 @@ async fn look_up<W: World>(
     }))
 }
 
-fn looked_up(report: &LookUpReport) -> LookedUp {
+fn look_up_response(report: &LookUpReport) -> LookedUp {
     LookedUp {
         id: report.id.clone(),
         result: report.conclusion.code(),

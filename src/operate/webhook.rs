@@ -46,7 +46,7 @@ struct RetryArguments {
 /// `POST /v1/webhook/retry`
 pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEvents, Failure> {
     let arguments: RetryArguments = context.request.json_body()?;
-    let wrong = || {
+    let invalid_id = || {
         Response::problem(
             RefusalCode::SelectionInvalid,
             "Send the id of an event, which begins with evt_, or none for all events.",
@@ -55,7 +55,7 @@ pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEv
     let event = arguments
         .event
         .as_deref()
-        .map(|id| parse_event_id(id).ok_or_else(wrong));
+        .map(|id| parse_event_id(id).ok_or_else(invalid_id));
     let note = note(arguments.note.clone())?;
     let attribution = context
         .operator

@@ -18,7 +18,7 @@ use crate::db::publish::{Page, Reservation, Waiting};
 use crate::mail::facts::{Conditions, Mail};
 use crate::mail::route::route;
 use crate::mail::sorting::{Gather, StableSort};
-use crate::mail::time::rate_limit::{Buckets, Takes};
+use crate::mail::time::rate_limit::{Buckets, CallCost};
 use crate::mail::time::{Millis, whole_ms};
 
 /// The most bulk mails in flight, whatever the rate limit.
@@ -80,11 +80,11 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         .families()
         .map(|family| (family.name, route_of(family.name)))
         .gather();
-    let routed = |family: &str| routes.get(family).copied().unwrap_or_else(|| route_of(family));
-    let provider_of = |family: &str| routed(family).unwrap_or(config.providers.of_family(family));
+    let cached_route = |family: &str| routes.get(family).copied().unwrap_or_else(|| route_of(family));
+    let provider_of = |family: &str| cached_route(family).unwrap_or(config.providers.of_family(family));
     let interval_ms = |family: &str| config.timing_of(provider_of(family)).call_interval_ms();
     // The cost of one mail, in hundredths of a provider call.
-    let calls = |family: &str, goes_alone: bool| {
+    let call_cost = |family: &str, goes_alone: bool| {
         let is_batched = !goes_alone
             && config.policy.family(family).is_some_and(|family| family.batch)
             && config
@@ -98,24 +98,24 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
 
     // First, compute for how long each bucket is occupied by the mails in flight, which come as counts per group.
     let mut buckets = Buckets::default();
-    let mut taken = BTreeMap::<String, i64>::new();
+    let mut occupied_for = BTreeMap::<String, i64>::new();
     for mails in &page.admitted {
-        let mut take = |bucket: String, time: i64| {
-            let until = taken.entry(bucket).or_default();
+        let mut occupy = |bucket: String, time: i64| {
+            let until = occupied_for.entry(bucket).or_default();
             *until = until.saturating_add(mails.mails.saturating_mul(time));
         };
-        take(
+        occupy(
             provider_of(&mails.family).to_owned(),
-            interval_ms(&mails.family).saturating_mul(calls(&mails.family, mails.goes_alone)),
+            interval_ms(&mails.family).saturating_mul(call_cost(&mails.family, mails.goes_alone)),
         );
-        take(format!("family:{}", mails.family), family_cost(&mails.family));
+        occupy(format!("family:{}", mails.family), family_cost(&mails.family));
         if let Some(domain) = &mails.domain_hash {
-            take(format!("domain:{domain}"), domain_cost);
+            occupy(format!("domain:{domain}"), domain_cost);
         }
     }
     // Consumers may have reserved slots even further ahead. `page.full` lists the buckets that are not free now.
     for bucket in &page.full {
-        let until = taken.entry(bucket.name.clone()).or_default();
+        let until = occupied_for.entry(bucket.name.clone()).or_default();
         *until = (*until).max(
             bucket
                 .next_free_at
@@ -127,16 +127,16 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let waiting: Vec<&Waiting> = page
         .waiting
         .iter()
-        .filter(|mail| routed(&mail.family).is_some())
+        .filter(|mail| cached_route(&mail.family).is_some())
         .collect();
     let takes = waiting.iter().map(|mail| {
         let mut bucket = |name: String| {
-            let free_at = taken.get(&name).copied().unwrap_or(0);
+            let free_at = occupied_for.get(&name).copied().unwrap_or(0);
             buckets.named(name, free_at)
         };
         let provider = (
             bucket(provider_of(&mail.family).to_owned()),
-            interval_ms(&mail.family).saturating_mul(calls(&mail.family, mail.goes_alone)),
+            interval_ms(&mail.family).saturating_mul(call_cost(&mail.family, mail.goes_alone)),
         );
         let family = (bucket(format!("family:{}", mail.family)), family_cost(&mail.family));
         let domain = mail
@@ -146,29 +146,29 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         let all = [Some(provider), Some(family), domain].into_iter().flatten();
         all.filter(|(_, time)| *time > 0).collect()
     });
-    let takes: Vec<Takes> = takes.collect();
+    let takes: Vec<CallCost> = takes.collect();
     // Third, assign the slots, convert them to ms from now, and keep those that are near enough.
-    let moments = buckets.moments(&takes);
-    let mut next: Vec<(i64, &Waiting)> = moments
+    let start_times = buckets.start_times(&takes);
+    let mut scheduled: Vec<(i64, &Waiting)> = start_times
         .into_iter()
         .map(|at| at.div_euclid(BATCH_MAILS))
         .zip(waiting)
         .collect();
-    next.retain(|(wait, _)| *wait < admission_horizon_ms(timing));
-    next.order_by_key(|(wait, _)| *wait);
-    let unsettled: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
-    let capacity = ADMITTED_MAX.saturating_sub(unsettled).saturating_as::<usize>();
-    let waits_for_capacity = next.len() > capacity;
-    let reservations = next.into_iter().take(capacity.min(mails_max)).map(|(wait, mail)| {
+    scheduled.retain(|(wait, _)| *wait < admission_horizon_ms(timing));
+    scheduled.order_by_key(|(wait, _)| *wait);
+    let in_flight: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
+    let capacity = ADMITTED_MAX.saturating_sub(in_flight).saturating_as::<usize>();
+    let waits_for_capacity = scheduled.len() > capacity;
+    let reservations = scheduled.into_iter().take(capacity.min(mails_max)).map(|(wait, mail)| {
         let at = now.get().saturating_add(wait);
         // A cost of `BATCH_MAILS` is a whole call, so that mail is not batched.
-        let burst = match calls(&mail.family, mail.goes_alone) {
+        let burst = match call_cost(&mail.family, mail.goes_alone) {
             BATCH_MAILS => burst_ms(timing),
             _ => burst_ms(timing).min(BATCH_BURST_MS_MAX),
         };
         let burst = burst.max(1);
         // The message arrives one second before the start of the burst that contains its slot.
-        let comes_at = at
+        let arrives_at = at
             .div_euclid(burst)
             .saturating_mul(burst)
             .saturating_sub(1_000)
@@ -177,7 +177,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
             id: mail.id.clone(),
             publish_count: mail.publish_count,
             claim_count: mail.claim_count,
-            due_at: comes_at.max(mail.due_at),
+            due_at: arrives_at.max(mail.due_at),
             admitted: true,
             inline_send: InlineSend::None,
         }

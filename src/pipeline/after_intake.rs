@@ -16,7 +16,10 @@ use crate::ports::{Broker, World};
 pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
     let publication = publish_new(world, broker, config, mails);
     // The database is a Durable Object, and has agreed to do the inline send itself (`send_offered` below).
-    if world.database_object().is_some_and(|object| object.has_taken()) {
+    if world
+        .database_object()
+        .is_some_and(|object| object.has_accepted_offer())
+    {
         return publication.await;
     }
     // Mails whose inline send needs a retry get a second queue message.

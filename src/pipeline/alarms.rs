@@ -8,7 +8,7 @@
 use serde_json::{Value, json};
 
 use crate::config::Config;
-use crate::db::monitoring::alarms::{Posted, Raised, record_post};
+use crate::db::monitoring::alarms::{ActiveAlarm, Posted, record_post};
 use crate::mail::alarm::Alarm;
 use crate::mail::codes::LogCode;
 use crate::mail::rates::Tolerance;
@@ -21,7 +21,7 @@ use crate::provider::lowest_tolerance;
 const MESSAGE_CHARS_MAX: usize = 2_000;
 
 /// Logs the alarms that are new.
-pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
+pub(crate) fn log<W: World>(world: &W, alarms: &[ActiveAlarm]) {
     for alarm in alarms.iter().filter(|alarm| alarm.is_new) {
         let fields = [
             ("alarm", Field::Code(alarm.code.as_str())),
@@ -39,7 +39,7 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
 
 /// Posts the alarms to `ALARM_URL`, and records whether that succeeded. If the invocation has no subrequests left, the
 /// relay's next run posts them.
-pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, alarms: &[Raised]) {
+pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, alarms: &[ActiveAlarm]) {
     let Some(url) = config
         .alarm_url
         .as_deref()
@@ -65,7 +65,7 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
 ///
 /// Programs read `alarms`, Slack and Mattermost `text`, and Discord `content`. Google Chat and Teams need their own
 /// formats, and are recognised by the URL's path, since their hosts vary.
-fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
+fn body(url: &str, config: &Config, alarms: &[ActiveAlarm]) -> Value {
     let (environment, public_url) = (&config.sender.environment, config.public_url.as_deref());
     // The strictest bounce and complaint limits among the providers, for the alarms' advice to quote.
     let tolerance = lowest_tolerance(config.providers.in_use());
@@ -75,7 +75,7 @@ fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
         // Google Chat refuses every member that it does not know.
         return json!({ "text": text });
     }
-    let listed = |alarm: &Raised| {
+    let alarm_json = |alarm: &ActiveAlarm| {
         json!({
             "alarm": alarm.code,
             "figure": alarm.figure,
@@ -87,7 +87,7 @@ fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
     let mut body = json!({
         "source": "sealpost",
         "environment": environment,
-        "alarms": alarms.iter().map(listed).collect::<Vec<_>>(),
+        "alarms": alarms.iter().map(alarm_json).collect::<Vec<_>>(),
         "text": text,
         "content": text,
         "allowed_mentions": { "parse": [] },
@@ -112,8 +112,13 @@ fn body(url: &str, config: &Config, alarms: &[Raised]) -> Value {
 ///
 /// The message cannot contain an @-mention: it consists of our own texts and links, numbers, and the names of families,
 /// apps and the environment (letters, digits, `_` and `-`).
-fn message(environment: &str, public_url: Option<&str>, tolerance: Option<Tolerance>, alarms: &[Raised]) -> String {
-    let name = |alarm: &Raised| {
+fn message(
+    environment: &str,
+    public_url: Option<&str>,
+    tolerance: Option<Tolerance>,
+    alarms: &[ActiveAlarm],
+) -> String {
+    let name = |alarm: &ActiveAlarm| {
         if matches!(alarm.code, Alarm::RowsLate | Alarm::LetterboxLate) {
             format!("{} ({} min)", alarm.code.as_str(), alarm.figure / 60_000)
         } else {
@@ -143,7 +148,7 @@ mod tests {
     #[test]
     fn all_alarms_at_once_fit_into_one_chat_message_that_mentions_nobody() {
         // Every alarm, with long values in all the fields that its text may quote.
-        let alarms = Alarm::ALL.map(|code| Raised {
+        let alarms = Alarm::ALL.map(|code| ActiveAlarm {
             code,
             apps: None,
             figure: i64::MAX,

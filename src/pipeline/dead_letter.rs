@@ -33,14 +33,14 @@ pub async fn consume_dead_letters<W: World>(
     let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
     let now = world.clock().now();
     // Wait as long as after a first failed attempt.
-    let at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
-    match return_to_retry(world.database(), &ids, now, at).await {
-        Ok(known) => {
-            let fields = [("rows", Field::count(known.len()))];
+    let retry_at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
+    match return_to_retry(world.database(), &ids, now, retry_at).await {
+        Ok(existing_ids) => {
+            let fields = [("rows", Field::count(existing_ids.len()))];
             world.log().write(Level::Warn, LogCode::DeliveriesUsedUp, &fields);
             let mut orphans = Vec::new();
             for (id, indexes) in by_id {
-                if known.contains(&id) {
+                if existing_ids.contains(&id) {
                     batch.decide(&indexes, AckOrRetry::Acknowledge);
                 } else {
                     orphans.extend(indexes);

@@ -73,14 +73,14 @@ pub(crate) async fn write<W: World>(world: &W, intents: &[NewIntent]) -> Result<
 /// for the sweep.
 pub(crate) async fn delete_duplicates<W: World>(world: &W, intents: &[NewIntent], recorded: &[RecordedIntent]) {
     // An intent is a duplicate if its idempotency key led to a mail with another id.
-    let known = recorded.iter().filter(|row| row.by_key);
-    let duplicates = known.filter_map(|row| intents.get(row.position).filter(|intent| intent.id != row.id));
+    let matched_by_key = recorded.iter().filter(|row| row.by_key);
+    let duplicates = matched_by_key.filter_map(|row| intents.get(row.position).filter(|intent| intent.id != row.id));
     let keys: Vec<String> = duplicates.flat_map(objects).map(|(key, _)| key.clone()).collect();
     delete(world, &keys).await;
 }
 
 /// Deletes the given objects unless a row still refers to them. Returns false on an error.
-pub(crate) async fn delete_unnamed<W: World>(world: &W, keys: &[String]) -> bool {
+pub(crate) async fn delete_unreferenced<W: World>(world: &W, keys: &[String]) -> bool {
     keys.is_empty() || delete_if_unreferenced(world, keys, None).await
 }
 
@@ -92,8 +92,8 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     let prefix = format!("{}/", config.sender.environment);
     // List from the start first. If everything fits on one page, the saved position need not be read.
     let mut listed = store.list(&prefix, "", SWEEP_OBJECTS_MAX).await;
-    let has_pages = listed.as_ref().is_ok_and(|page| page.has_more);
-    if has_pages {
+    let has_several_pages = listed.as_ref().is_ok_and(|page| page.has_more);
+    if has_several_pages {
         let after = sweep_position(world.database()).await.unwrap_or_default();
         if !after.is_empty() {
             listed = store.list(&prefix, &after, SWEEP_OBJECTS_MAX).await;
@@ -102,9 +102,9 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     let Ok(page) = listed else {
         log_failure(world, "list");
         // Only reading the position has cost a subrequest. Requests to the store do not count towards that limit.
-        return subrequests.take(usize::from(has_pages));
+        return subrequests.take(usize::from(has_several_pages));
     };
-    let last = page
+    let next_position = page
         .objects
         .last()
         .filter(|_| page.has_more)
@@ -115,10 +115,15 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
         .into_iter()
         .filter(|object| object.written_at <= written_until);
     let keys: Vec<String> = old.map(|object| object.key).collect();
-    if !keys.is_empty() || has_pages {
+    if !keys.is_empty() || has_several_pages {
         subrequests.take(FILE_SWEEP);
         // After the last page the saved position is empty, so the next sweep starts over.
-        delete_if_unreferenced(world, &keys, has_pages.then(|| last.unwrap_or_default()).as_deref()).await;
+        delete_if_unreferenced(
+            world,
+            &keys,
+            has_several_pages.then(|| next_position.unwrap_or_default()).as_deref(),
+        )
+        .await;
     }
 }
 

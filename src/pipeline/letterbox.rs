@@ -17,7 +17,7 @@ use serde_json::Value;
 
 use crate::config::Config;
 use crate::db::intake::record::NewIntent;
-use crate::db::letterbox::{LetterboxRow, Refused, Understood, adopt, named, waiting};
+use crate::db::letterbox::{LetterboxRow, Refused, ValidRow, adopt, named, waiting};
 use crate::db::publish::Reservation;
 use crate::mail::codes::FieldCode;
 use crate::mail::codes::LogCode;
@@ -68,9 +68,9 @@ pub struct Adopted {
 pub async fn adopt_letterbox_rows<W: World>(
     world: &W,
     config: &Config,
-    which: RowSelection<'_>,
+    selection: RowSelection<'_>,
 ) -> Result<Adopted, DatabaseError> {
-    let letterbox_rows = match which {
+    let letterbox_rows = match selection {
         RowSelection::Waiting => waiting(world.database(), LETTERBOX_ROWS_MAX.saturating_as::<i64>()).await?,
         RowSelection::Named(ids) => named(world.database(), ids).await?,
     };
@@ -81,7 +81,7 @@ pub async fn adopt_letterbox_rows<W: World>(
     // Attachments stay in the database: a row has at most 4 MB, and an outage of the file store must not block later
     // rows.
     let families = Families::of(world, config).without_file_store();
-    let (mut intents, mut readable, mut refused) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut intents, mut parsed_row_ids, mut refused) = (Vec::new(), Vec::new(), Vec::new());
     // When the app wrote each row. A mail's default deadline counts from then.
     let mut asked_at = Vec::new();
     for letterbox_row in &letterbox_rows {
@@ -94,7 +94,7 @@ pub async fn adopt_letterbox_rows<W: World>(
                 } else {
                     now
                 });
-                readable.push(letterbox_row.id.as_str());
+                parsed_row_ids.push(letterbox_row.id.as_str());
             }
             Err(code) => refused.push(Refused {
                 letterbox_row: &letterbox_row.id,
@@ -104,18 +104,18 @@ pub async fn adopt_letterbox_rows<W: World>(
     }
     // Merge rows that are exact copies. Each valid row is paired with the position of its mail in `unique`.
     let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
-    let mut understood = Vec::with_capacity(intents.len());
+    let mut valid_rows = Vec::with_capacity(intents.len());
     let new = new_intents_without_store(world, config, &intents, &asked_at, now);
     let refusals = refusals(world, &intents, &new).await?;
-    for ((intent, letterbox_row), refusal) in new.into_iter().zip(readable).zip(refusals) {
+    for ((intent, letterbox_row), refusal) in new.into_iter().zip(parsed_row_ids).zip(refusals) {
         if let Some(code) = refusal.map(first_code) {
             refused.push(Refused { letterbox_row, code });
             continue;
         }
-        let known = unique
+        let same_key_position = unique
             .iter()
             .position(|other| other.idempotency_key == intent.idempotency_key);
-        let position = match known {
+        let position = match same_key_position {
             Some(position) => {
                 // A row with the same key but other content or another secret is left for the next page, which can
                 // compare it with the recorded mail.
@@ -130,13 +130,13 @@ pub async fn adopt_letterbox_rows<W: World>(
                 unique.len().saturating_sub(1)
             }
         };
-        understood.push(Understood {
+        valid_rows.push(ValidRow {
             letterbox_row,
             position,
         });
     }
     let Some((recorded, adopted)) =
-        adopt(world.database(), &letterbox_rows, &unique, &understood, &refused, now).await?
+        adopt(world.database(), &letterbox_rows, &unique, &valid_rows, &refused, now).await?
     else {
         // One of the rows has changed since it was read. The next adoption reads it again.
         return Ok(Adopted::default());
@@ -144,13 +144,13 @@ pub async fn adopt_letterbox_rows<W: World>(
     // Reuse the API's response builder to get the mails to publish. The copies are already merged, so `unique` is both
     // the full and the distinct list, and each intent is its own first occurrence.
     let first_of: Vec<usize> = (0..unique.len()).collect();
-    let done = build_response(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let response = build_response(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let fields = [
-        ("letters", Field::count(understood.len())),
+        ("letters", Field::count(valid_rows.len())),
         ("refused", Field::count(refused.len())),
     ];
-    let read = understood.iter().map(|letterbox_row| letterbox_row.letterbox_row);
-    let closed = read
+    let valid_row_ids = valid_rows.iter().map(|letterbox_row| letterbox_row.letterbox_row);
+    let closed = valid_row_ids
         .chain(refused.iter().map(|letterbox_row| letterbox_row.letterbox_row))
         .map(str::to_owned)
         .collect();
@@ -161,7 +161,7 @@ pub async fn adopt_letterbox_rows<W: World>(
         refused: refused.len(),
         adopted,
         closed,
-        to_publish: done.to_publish,
+        to_publish: response.to_publish,
     })
 }
 

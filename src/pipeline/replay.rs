@@ -18,7 +18,7 @@ use serde::Serialize;
 use crate::config::{Config, Owners};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
-use crate::db::replays::{Foreseen, Replay, foresee, record_replay};
+use crate::db::replays::{Replay, ReplayPrediction, predict_replay, record_replay};
 use crate::mail::codes::LogCode;
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{Fact, ReplayMode, ReplayRequest, Replayed, parse_replay};
@@ -27,8 +27,8 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
 use crate::pipeline::intake::{
-    Accepted, Families, Hashes, IntakeError, build_response, distinct_intents, first_positions, hashed, mark_as_bulk,
-    new_intents, refuse_unless_known,
+    Accepted, Families, Hashes, IntakeError, build_response, distinct_intents, first_positions, hash_recipients,
+    mark_as_bulk, new_intents, refuse_unless_duplicate,
 };
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -182,14 +182,14 @@ pub async fn replay<W: World>(
     let (mode, new) = match &replayed {
         Replayed::Intents(intents) => {
             let new = new_intents(world, config, intents, now);
-            refuse_unless_known(world, intents, &new).await?;
+            refuse_unless_duplicate(world, intents, &new).await?;
             (ReplayMode::Send, mark_as_bulk(new, now))
         }
-        Replayed::Facts(facts) => (ReplayMode::Backfill, new_facts(world, config, facts)),
+        Replayed::Facts(facts) => (ReplayMode::Backfill, backfill_rows(world, config, facts)),
     };
-    let work = Work::of(new, now);
+    let work = ReplayIntents::of(new, now);
     let responded = if dry_run {
-        let foreseen = foresee(world.database(), &work.unique, now).await?;
+        let foreseen = predict_replay(world.database(), &work.unique, now).await?;
         Responded::Forecast(Box::new(work.forecast(mode, &foreseen)))
     } else {
         Responded::Done(record(world, config, &work, &batch, mode).await?)
@@ -200,7 +200,7 @@ pub async fn replay<W: World>(
 async fn record<W: World>(
     world: &W,
     config: &Config,
-    work: &Work,
+    work: &ReplayIntents,
     batch: &str,
     mode: ReplayMode,
 ) -> Result<Done, IntakeError> {
@@ -224,7 +224,7 @@ async fn record<W: World>(
 }
 
 /// Builds the rows of a backfill. They are in the final state `external`, and have keys but no content.
-fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
+fn backfill_rows<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
     facts
         .iter()
@@ -234,7 +234,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
             let hashes = Hashes::of_key(config, &owners, &spaces, &fact.identity, fact.revision, &|_| {
                 String::new()
             });
-            let recipients = hashed(config, &fact.recipients);
+            let recipients = hash_recipients(config, &fact.recipients);
             let first = recipients
                 .first()
                 .map(|first| (first.hash.clone(), first.domain_hash.clone()));
@@ -267,7 +267,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 priority: PRIORITY_LAST,
                 bulk: false,
                 // The key for the provider, in the same format as for ordinary mails (`intake/rows.rs`).
-                idempotency_key: format!("sealpost-{}-0", hashes.minted().key),
+                idempotency_key: format!("sealpost-{}-0", hashes.current_key().key),
                 former: hashes.former,
                 status: Status::External,
                 cause: "backfilled",
@@ -291,7 +291,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
 }
 
 /// The intents of a request, and which of them repeat each other.
-struct Work {
+struct ReplayIntents {
     new: Vec<NewIntent>,
     /// For each intent, the position of the first identical one.
     first_of: Vec<usize>,
@@ -301,7 +301,7 @@ struct Work {
     now: Millis,
 }
 
-impl Work {
+impl ReplayIntents {
     fn of(new: Vec<NewIntent>, now: Millis) -> Self {
         let first_of = first_positions(&new);
         let unique = distinct_intents(&new, &first_of);
@@ -314,7 +314,7 @@ impl Work {
     }
 
     /// Returns the index in `unique` of the intent at `position`.
-    fn place(&self, position: usize) -> Option<usize> {
+    fn unique_index(&self, position: usize) -> Option<usize> {
         let first = self.new.get(*self.first_of.get(position)?)?;
         self.unique.iter().position(|other| other.id == first.id)
     }
@@ -324,8 +324,10 @@ impl Work {
         let Accepted { mails, to_publish } =
             build_response(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
         let items = mails.into_iter().enumerate().map(|(position, accepted_intent)| {
-            let place = self.place(position);
-            let is_changed = recorded.iter().any(|row| row.changed && Some(row.position) == place);
+            let unique_index = self.unique_index(position);
+            let is_changed = recorded
+                .iter()
+                .any(|row| row.changed && Some(row.position) == unique_index);
             let outcome = match (is_changed, accepted_intent.duplicate) {
                 (true, _) => Outcome::Changed,
                 (false, true) => Outcome::Known,
@@ -348,14 +350,14 @@ impl Work {
     }
 
     /// Counts the outcomes of a dry run. `foreseen` holds the database's prediction for each intent of `unique`.
-    fn forecast(&self, mode: ReplayMode, foreseen: &[Foreseen]) -> Forecast {
+    fn forecast(&self, mode: ReplayMode, foreseen: &[ReplayPrediction]) -> Forecast {
         let mut forecast = Forecast::default();
         // An app can give intents a `send_id` to merge them into one mail. These are the ones seen so far, each with
         // whether its mail would be recorded as already ended (no `relay_at`). Ended and live mails are not merged.
-        let mut named: Vec<(&str, bool)> = Vec::new();
+        let mut seen_send_ids: Vec<(&str, bool)> = Vec::new();
         for (position, intent) in self.new.iter().enumerate() {
-            let place = self.place(position);
-            let row = foreseen.iter().find(|row| Some(row.position) == place);
+            let unique_index = self.unique_index(position);
+            let row = foreseen.iter().find(|row| Some(row.position) == unique_index);
             let sample = Sample {
                 position,
                 id: row.and_then(|row| row.id.clone()),
@@ -363,14 +365,16 @@ impl Work {
             };
             // `again` marks an intent that is never inserted, for example because an earlier one has its key.
             let is_first = self.first_of.get(position) == Some(&position)
-                && place.and_then(|at| self.unique.get(at)).is_some_and(|own| !own.again);
+                && unique_index
+                    .and_then(|at| self.unique.get(at))
+                    .is_some_and(|distinct_intent| !distinct_intent.again);
             let name = intent.send_id.as_deref().map(|name| (name, intent.relay_at.is_none()));
             if row.is_some_and(|row| row.changed) {
                 forecast.changed.add(sample);
-            } else if sample.id.is_some() || !is_first || name.is_some_and(|name| named.contains(&name)) {
+            } else if sample.id.is_some() || !is_first || name.is_some_and(|name| seen_send_ids.contains(&name)) {
                 forecast.known.add(sample);
             } else {
-                named.extend(name);
+                seen_send_ids.extend(name);
                 if mode == ReplayMode::Send {
                     let closed = intent.not_after.is_some_and(|at| at <= self.now.get());
                     if closed || intent.status == Status::Expired {

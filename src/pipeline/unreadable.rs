@@ -23,7 +23,7 @@ const PROVIDER_EVENTS: &str = "receipts";
 /// Bytes of an event's id that are kept; the provider's have about 40.
 const EVENT_ID_BYTES_MAX: usize = 256;
 /// The most that JSON escaping can expand one byte: a control character becomes six, as in `\u0000`.
-const WRITTEN_BYTES_MAX: usize = 6;
+const ESCAPED_BYTES_MAX: usize = 6;
 /// Bytes of an entry beside its body: hash, codes, names and punctuation, rounded up.
 const ENTRY_BYTES: usize = 512;
 /// The size limit of one statement's argument. Without it, a batch of long bodies would be refused on every retry.
@@ -93,8 +93,10 @@ fn chunks(messages: &[ReceivedMessage], entries: &[(usize, &'static str)]) -> Ve
     let mut capacity = 0usize;
     for (index, reason) in entries {
         let body = messages.get(*index).and_then(|message| message.body.as_deref());
-        let kept = body.map_or(0, |body| body.len().min(BODY_BYTES_MAX));
-        let bytes = kept.saturating_mul(WRITTEN_BYTES_MAX).saturating_add(ENTRY_BYTES);
+        let stored_bytes = body.map_or(0, |body| body.len().min(BODY_BYTES_MAX));
+        let bytes = stored_bytes
+            .saturating_mul(ESCAPED_BYTES_MAX)
+            .saturating_add(ENTRY_BYTES);
         match (chunks.last_mut(), capacity.checked_sub(bytes)) {
             (Some(chunk), Some(left)) => {
                 chunk.push((*index, *reason));
@@ -151,11 +153,11 @@ pub(crate) async fn quarantine_provider_event<W: World>(
     let origin = event_id.get(..event_id.floor_char_boundary(EVENT_ID_BYTES_MAX));
     let entry = quarantined_body(PROVIDER_EVENTS, reason, origin.map(str::to_owned), &body);
     log_quarantined(world, reason);
-    let kept = quarantine(world.database(), &[entry], world.clock().now()).await;
-    if let Err(error) = &kept {
+    let result = quarantine(world.database(), &[entry], world.clock().now()).await;
+    if let Err(error) = &result {
         world.log().warn(LogCode::QuarantineFailed, error.code());
     }
-    kept
+    result
 }
 
 fn log_quarantined<W: World>(world: &W, reason: &'static str) {
@@ -179,13 +181,13 @@ fn quarantined_body(source: &'static str, reason: &'static str, origin: Option<S
     } else {
         BODY_BYTES_MAX
     };
-    let kept = body.floor_char_boundary(bytes_max);
+    let stored_bytes = body.floor_char_boundary(bytes_max);
     UnreadableInput {
         hash: hex::encode(hash.finalize()),
         source,
         reason,
         origin,
-        body: body.get(..kept).unwrap_or_default().to_owned(),
+        body: body.get(..stored_bytes).unwrap_or_default().to_owned(),
         body_bytes: body.len(),
     }
 }
@@ -223,19 +225,19 @@ mod tests {
     }
 
     #[test]
-    fn a_body_is_cut_between_characters_and_says_how_long_it_was() {
-        for (source, kept) in [
+    fn a_body_is_truncated_between_characters_and_keeps_its_original_length() {
+        for (source, limit) in [
             ("queue", BODY_BYTES_MAX),
             ("dead_letter_queue", BODY_BYTES_MAX),
             ("receipts", EVENT_BODY_BYTES_MAX),
         ] {
-            let whole = format!("x{}", "\u{e9}".repeat(kept));
+            let whole = format!("x{}", "\u{e9}".repeat(limit));
             let entry = quarantined_body(source, "event_unreadable", Some("msg_1".to_owned()), &whole);
             // The body is one byte followed by two-byte characters, so the limit falls inside a character, and the cut
             // comes one byte earlier.
             assert_eq!(
                 (entry.body.len(), entry.body_bytes),
-                (kept - 1, 2 * kept + 1),
+                (limit - 1, 2 * limit + 1),
                 "{source}"
             );
             assert_eq!(entry.origin.as_deref(), Some("msg_1"));

@@ -278,7 +278,7 @@ pub trait DatabaseObject {
     fn offer(&self, id: &str, is_urgent: bool);
 
     /// Whether the object has agreed to send that mail.
-    fn has_taken(&self) -> bool;
+    fn has_accepted_offer(&self) -> bool;
 
     /// How full it is, as of its last response.
     fn space(&self) -> SpaceReport;

@@ -73,14 +73,14 @@ pub(crate) enum Turn {
     /// Another member ran the transaction, with this outcome.
     Served(Rc<dyn Any>),
     /// The leader's heartbeat has stopped. Its transaction may have been committed, or may still commit.
-    Deserted,
+    LeaderLost,
 }
 
 #[derive(Default)]
 struct Group {
     calls: Vec<Call>,
     /// For each waiting member, the function that wakes it.
-    waits: Vec<Option<Box<dyn FnOnce()>>>,
+    wakers: Vec<Option<Box<dyn FnOnce()>>>,
     /// The leader's heartbeats; 0 until there is a leader.
     beats: u64,
     outcome: Option<Rc<dyn Any>>,
@@ -98,7 +98,10 @@ impl Group {
     }
 
     fn wake(&mut self) {
-        self.waits.iter_mut().filter_map(Option::take).for_each(|raise| raise());
+        self.wakers
+            .iter_mut()
+            .filter_map(Option::take)
+            .for_each(|raise| raise());
     }
 }
 
@@ -107,7 +110,7 @@ struct Lane {
     /// The group that accepts new members, and when it was opened.
     open: Option<(Rc<RefCell<Group>>, Millis)>,
     /// How many transactions have begun.
-    begun: u64,
+    transactions_started: u64,
     /// The open group is due at this time, or as soon as it has `expected` members.
     due_at: Millis,
     expected: usize,
@@ -146,7 +149,7 @@ impl Groups {
         }
         let place = joined.calls.len();
         joined.calls.push(call);
-        joined.waits.push(None);
+        joined.wakers.push(None);
         Some(Member {
             lane,
             group: Rc::clone(&group),
@@ -162,7 +165,7 @@ impl Groups {
             let lane = Rc::new(RefCell::new(Lane {
                 name: name.to_owned(),
                 open: None,
-                begun: 0,
+                transactions_started: 0,
                 due_at: now,
                 expected: 1,
             }));
@@ -190,41 +193,44 @@ impl Member {
     /// other await.
     pub(crate) async fn turn(&self, clock: &impl Clock) -> Turn {
         // The number of heartbeats before the last wait, if that wait ran out.
-        let mut waited_from = None;
+        let mut beats_at_timeout = None;
         loop {
             let (beats, wait) = {
                 let (group, lane) = (self.group.borrow(), self.lane.borrow());
                 // The last wait timed out, and there was no heartbeat during it.
-                let is_overdue = waited_from == Some(group.beats);
-                let left = lane.due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
+                let is_overdue = beats_at_timeout == Some(group.beats);
+                let until_due = lane.due_at.since(clock.now()).min(GATHER_IN_BACKGROUND);
                 match (&group.outcome, group.beats) {
                     (Some(outcome), _) => return Turn::Served(Rc::clone(outcome)),
                     // There is no leader yet (0 heartbeats). Lead if the group is due, and otherwise wait until it is.
                     (None, 0)
-                        if is_overdue || left.is_zero() || group.calls.len() >= lane.expected || group.is_full() =>
+                        if is_overdue
+                            || until_due.is_zero()
+                            || group.calls.len() >= lane.expected
+                            || group.is_full() =>
                     {
                         return Turn::Leads(group.calls.iter().map(|call| Rc::clone(&call.part)).collect());
                     }
-                    (None, 0) => (0, left),
+                    (None, 0) => (0, until_due),
                     // There is a leader. Keep waiting for as long as its heartbeats continue.
-                    (None, _) if is_overdue => return Turn::Deserted,
+                    (None, _) if is_overdue => return Turn::LeaderLost,
                     (None, beats) => (beats, SILENCE_MAX),
                 }
             };
             let Signal { raise, raised } = (self.signal)();
-            self.replace_wait(Some(raise));
+            self.replace_waker(Some(raise));
             select(raised, pin!(clock.sleep(wait))).await;
             // If our waker is still registered, nobody woke us and the wait timed out. Raise the signal ourselves then,
             // since one that is never raised leaks its memory.
-            waited_from = self.replace_wait(None).map(|raise| {
+            beats_at_timeout = self.replace_waker(None).map(|raise| {
                 raise();
                 beats
             });
         }
     }
 
-    fn replace_wait(&self, raise: Option<Box<dyn FnOnce()>>) -> Option<Box<dyn FnOnce()>> {
-        core::mem::replace(self.group.borrow_mut().waits.get_mut(self.place)?, raise)
+    fn replace_waker(&self, raise: Option<Box<dyn FnOnce()>>) -> Option<Box<dyn FnOnce()>> {
+        core::mem::replace(self.group.borrow_mut().wakers.get_mut(self.place)?, raise)
     }
 
     /// Closes the group, runs its transaction, and gives the outcome to all members.
@@ -234,8 +240,8 @@ impl Member {
             lane.open.take_if(|(open, _)| Rc::ptr_eq(open, &self.group));
             // Hold the next group back while this transaction runs. No number of members reaches `usize::MAX`.
             (lane.due_at, lane.expected) = (clock.now().plus(HOLD_MAX), usize::MAX);
-            lane.begun = lane.begun.wrapping_add(1);
-            lane.begun
+            lane.transactions_started = lane.transactions_started.wrapping_add(1);
+            lane.transactions_started
         };
         let members = self.group.borrow().calls.len();
         // This future never completes, so the `select` below always ends with the transaction.
@@ -253,7 +259,7 @@ impl Member {
         group.outcome = Some(Rc::clone(&outcome));
         group.wake();
         // Schedule the next group, unless a later transaction has already started.
-        if lane.begun == number {
+        if lane.transactions_started == number {
             let waiting = lane.open.as_ref().map_or(0, |(open, _)| {
                 open.borrow_mut().wake();
                 open.borrow().calls.len()

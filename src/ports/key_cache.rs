@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_are_given_for_their_own_address_and_not_for_long() {
+    fn keys_are_cached_for_one_url_until_they_expire() {
         let (cache, now) = (KeyCache::default(), Millis::new(0));
         cache.put("a".to_owned(), vec![Value::Null], now);
         // A hit, a miss for another URL, and a miss after the expiry.

@@ -63,7 +63,7 @@ pub enum Waiter {
     /// Another request of the same app.
     SameApp,
     /// Another app, or a consumer.
-    Stranger,
+    OtherApp,
 }
 
 /// A share, or a place in the line for one.
@@ -109,8 +109,8 @@ impl Ledger {
         self.entries
             .retain(|entry| now.since(entry.renewed_at) <= FORGOTTEN_AFTER);
         // The entry goes into the round after the app's latest one, or after the current round if that is later.
-        let own = self.alive(budget, now).filter(|(_, entry)| entry.app == app);
-        let round = own
+        let app_entries = self.alive(budget, now).filter(|(_, entry)| entry.app == app);
+        let round = app_entries
             .fold(self.round, |round, (_, entry)| round.max(entry.round))
             .saturating_add(1);
         let place = self.entries.partition_point(|entry| entry.round <= round);
@@ -131,27 +131,27 @@ impl Ledger {
     ///
     /// It must fit, and each earlier waiter must still fit once the entries ahead of that waiter are done. A small
     /// share can thus overtake a large one, but never delays it.
-    fn may_have(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
+    fn can_grant(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
         // Walk the line from its end, adding up our bytes and the granted shares. At each earlier waiter, the sum is
         // the memory that may still be in use when its turn comes.
-        let mut behind = bytes;
+        let mut bytes_in_use = bytes;
         for (at, entry) in self.alive(budget, now).rev() {
             if entry.waits_since.is_none() {
-                behind = behind.saturating_add(entry.bytes);
-            } else if at < place && !budget.fits(behind.saturating_add(entry.bytes)) {
+                bytes_in_use = bytes_in_use.saturating_add(entry.bytes);
+            } else if at < place && !budget.fits(bytes_in_use.saturating_add(entry.bytes)) {
                 return false;
             }
         }
-        budget.fits(behind)
+        budget.fits(bytes_in_use)
     }
 
     /// Joins the line or renews the place in it, and returns the entry if it is granted now.
     fn ask(&mut self, holder: u64, app: &str, budget: Budget, bytes: usize, now: Millis) -> Option<&mut Entry> {
         let bytes = bytes.min(budget.share_bytes_max());
-        let is_it = |entry: &Entry| (entry.holder, entry.budget, entry.bytes) == (holder, budget, bytes);
-        let known = self.entries.iter().position(is_it);
-        let place = known.unwrap_or_else(|| self.join(holder, app, budget, bytes, now));
-        let is_granted = self.may_have(place, budget, bytes, now);
+        let is_same_request = |entry: &Entry| (entry.holder, entry.budget, entry.bytes) == (holder, budget, bytes);
+        let existing_place = self.entries.iter().position(is_same_request);
+        let place = existing_place.unwrap_or_else(|| self.join(holder, app, budget, bytes, now));
+        let is_granted = self.can_grant(place, budget, bytes, now);
         let entry = self.entries.get_mut(place)?;
         // An entry that had expired starts its wait afresh.
         if !entry.is_alive(now) {
@@ -280,20 +280,20 @@ impl Holder {
         let ledger = self.memory.0.borrow();
         let alive = || ledger.alive(budget, now).map(|(_, entry)| entry);
         let granted = || alive().filter(|entry| entry.waits_since.is_none());
-        let Some(own) = granted().find(|entry| entry.holder == self.id) else {
+        let Some(our_share) = granted().find(|entry| entry.holder == self.id) else {
             return Waiter::Nobody;
         };
         let held: usize = granted()
             .map(|entry| entry.bytes)
-            .filter(|bytes| *bytes <= own.bytes)
+            .filter(|bytes| *bytes <= our_share.bytes)
             .sum();
         alive()
             .filter(|entry| entry.waits_since.is_some() && !budget.fits(held.saturating_add(entry.bytes)))
             .map(|entry| {
-                if entry.app == own.app {
+                if entry.app == our_share.app {
                     Waiter::SameApp
                 } else {
-                    Waiter::Stranger
+                    Waiter::OtherApp
                 }
             })
             .max()
@@ -331,7 +331,7 @@ mod tests {
     const NOW: Millis = Millis::new(0);
 
     /// Requests `mib` MiB of the budget for files, which has 24 MiB. Returns the holder, and whether it was granted.
-    fn asks(memory: &Memory, app: &str, mib: usize) -> (Holder, bool) {
+    fn request_share(memory: &Memory, app: &str, mib: usize) -> (Holder, bool) {
         let holder = memory.holder(app);
         let is_granted = holder.ask(Budget::Files, mib * MIB, NOW);
         (holder, is_granted)
@@ -340,13 +340,13 @@ mod tests {
     #[test]
     fn small_shares_overtake_a_large_waiter_without_delaying_it() {
         let memory = Memory::default();
-        let (first, _) = asks(&memory, "a", 10);
-        let (large, is_granted) = asks(&memory, "b", 20);
+        let (first, _) = request_share(&memory, "a", 10);
+        let (large, is_granted) = request_share(&memory, "b", 20);
         // The 20 MiB must wait for the first 10. Only 4 MiB fit beside them, so two small shares may overtake.
-        let small: Vec<_> = ["c", "d", "e", "f"].map(|app| asks(&memory, app, 2)).into();
+        let small: Vec<_> = ["c", "d", "e", "f"].map(|app| request_share(&memory, app, 2)).into();
         let granted: Vec<bool> = small.iter().map(|(_, is_granted)| *is_granted).collect();
         assert_eq!((is_granted, granted), (false, vec![true, true, false, false]));
-        assert_eq!(first.waiter(Budget::Files, NOW), Waiter::Stranger);
+        assert_eq!(first.waiter(Budget::Files, NOW), Waiter::OtherApp);
         assert_eq!(small[0].0.waiter(Budget::Files, NOW), Waiter::Nobody);
         drop(first);
         assert!(!small[2].0.ask(Budget::Files, 2 * MIB, NOW));
@@ -356,18 +356,18 @@ mod tests {
     #[test]
     fn a_consumer_keeps_its_turn_for_some_seconds() {
         let memory = Memory::default();
-        let (first, _) = asks(&memory, "a", 20);
+        let (first, _) = request_share(&memory, "a", 20);
         assert!(memory.share_for_consumer(20 * MIB, NOW).is_none());
         drop(first);
         // The memory is free, but the consumer is still ahead in the line. Its retry succeeds, and is dropped at once.
-        let (later, is_granted) = asks(&memory, "a", 20);
+        let (later, is_granted) = request_share(&memory, "a", 20);
         assert!(!is_granted);
         assert!(memory.share_for_consumer(20 * MIB, NOW).is_some());
         // Another consumer joins the line behind `later`, and never retries. Its place expires.
         assert!(memory.share_for_consumer(19 * MIB, NOW).is_none());
         assert!(later.ask(Budget::Files, 20 * MIB, NOW));
         drop(later);
-        let never_back = NOW.plus(SILENCE_MAX * 2);
-        assert!(memory.holder("a").ask(Budget::Files, 20 * MIB, never_back));
+        let after_expiry = NOW.plus(SILENCE_MAX * 2);
+        assert!(memory.holder("a").ask(Budget::Files, 20 * MIB, after_expiry));
     }
 }

@@ -3,7 +3,7 @@
 
 /// A request that is passed on. It has no `Debug`, because it holds a key and personal data.
 #[derive(Clone, Copy)]
-pub struct Passed<'a> {
+pub struct ProxyRequest<'a> {
     /// The method.
     pub method: &'a str,
     /// The full URL.
@@ -16,7 +16,7 @@ pub struct Passed<'a> {
 
 /// Resend's response.
 #[derive(Clone, Default)]
-pub struct Returned {
+pub struct ProxyResponse {
     /// The status.
     pub status: u16,
     /// The headers, with names in lower case.
@@ -29,14 +29,14 @@ pub struct Returned {
 pub trait Proxy {
     /// Makes exactly one request, bounded in time and size, and follows no redirect. `None` if no whole response came; the request may
     /// have had its effect all the same.
-    async fn pass(&self, request: Passed<'_>) -> Option<Returned>;
+    async fn pass(&self, request: ProxyRequest<'_>) -> Option<ProxyResponse>;
 }
 
 /// The default proxy, for which every request fails.
 pub(super) struct NoProxy;
 
 impl Proxy for NoProxy {
-    async fn pass(&self, _request: Passed<'_>) -> Option<Returned> {
+    async fn pass(&self, _request: ProxyRequest<'_>) -> Option<ProxyResponse> {
         None
     }
 }

@@ -8,7 +8,7 @@
 /// One transaction, call or post.
 pub(crate) const REQUEST: usize = 1;
 /// A transaction and one retry.
-pub(crate) const REPEATED: usize = 2;
+pub(crate) const REQUEST_WITH_RETRY: usize = 2;
 /// Recording a request's mails, queueing them up to twice, and starting the webhook.
 pub(crate) const INTAKE: usize = 12;
 /// A queue consumer's overhead beside provider calls: three transactions, their retries, and quarantining unreadable
@@ -28,7 +28,7 @@ pub(crate) const ADOPTION: usize = 4;
 pub(crate) const RECONCILIATION: usize = 2;
 /// The end of a relay run (a tick): read the queue's backlog, record the tick, post alarms, and reconcile a day or
 /// update the operator log.
-pub(crate) const TICK_END: usize = REQUEST + REPEATED + ALARMS + RECONCILIATION;
+pub(crate) const TICK_END: usize = REQUEST + REQUEST_WITH_RETRY + ALARMS + RECONCILIATION;
 /// The health checks of a tick: two transactions, and three calls for each of two providers.
 pub(crate) const HEALTH_CHECKS: usize = 8;
 /// Cleaning up the file store: read the saved position, and query which objects are unreferenced.
@@ -39,7 +39,7 @@ pub(crate) const LOOK_UP: usize = 4;
 pub(crate) const EVENT: usize = 3;
 /// The end of a webhook run: store the results, start the next run, and store the results of the posts that were still
 /// open.
-pub(crate) const WEBHOOK_END: usize = REPEATED + REQUEST + REPEATED;
+pub(crate) const WEBHOOK_END: usize = REQUEST_WITH_RETRY + REQUEST + REQUEST_WITH_RETRY;
 
 /// The counter of one invocation.
 #[derive(Debug)]

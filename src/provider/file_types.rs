@@ -43,7 +43,7 @@ const TYPES: [(&str, &str); 22] = [
 pub(super) fn type_of(file: &Attachment) -> &str {
     file.content_type
         .as_deref()
-        .unwrap_or_else(|| suggested_by(&file.file_name))
+        .unwrap_or_else(|| type_by_extension(&file.file_name))
 }
 
 /// Like `type_of`, but adds the detected charset to a text type that lacks one, if the file's bytes are in memory.
@@ -71,22 +71,22 @@ pub(super) fn charset_of(bytes: &Bytes) -> Option<&'static str> {
         _ => {}
     }
     // Validate as UTF-8. A character may span two chunks, so an incomplete one is carried over.
-    let mut left = Vec::new();
+    let mut unchecked = Vec::new();
     for piece in bytes.pieces() {
-        left.extend_from_slice(piece);
-        let valid = match str::from_utf8(&left) {
+        unchecked.extend_from_slice(piece);
+        let valid = match str::from_utf8(&unchecked) {
             Ok(text) => text.len(),
             // An error without a length means that the chunk ends within a character. Any other rules out UTF-8.
             Err(error) => error.error_len().is_none().then(|| error.valid_up_to())?,
         };
-        left.drain(..valid);
+        unchecked.drain(..valid);
     }
-    left.is_empty().then_some("utf-8")
+    unchecked.is_empty().then_some("utf-8")
 }
 
-fn suggested_by(file_name: &str) -> &'static str {
-    let (_, ending) = file_name.rsplit_once('.').unwrap_or_default();
-    let known = TYPES.iter().find(|(known, _)| known.eq_ignore_ascii_case(ending));
+fn type_by_extension(file_name: &str) -> &'static str {
+    let (_, extension) = file_name.rsplit_once('.').unwrap_or_default();
+    let known = TYPES.iter().find(|(known, _)| known.eq_ignore_ascii_case(extension));
     known.map_or(TYPE_DEFAULT, |(_, content_type)| content_type)
 }
 
@@ -95,9 +95,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_without_a_type_gets_that_of_its_ending() {
+    fn the_media_type_defaults_to_that_of_the_extension() {
         assert_eq!(
-            ["Invoice.2026.PDF", "pdf", "a.unknown"].map(suggested_by),
+            ["Invoice.2026.PDF", "pdf", "a.unknown"].map(type_by_extension),
             ["application/pdf", TYPE_DEFAULT, TYPE_DEFAULT]
         );
     }

@@ -38,7 +38,7 @@ impl Words {
     pub(super) fn of(text: &str) -> Self {
         let mut words = String::from(" ");
         for token in text.split_whitespace() {
-            let mut token = token.trim_matches(|found: char| !found.is_alphanumeric());
+            let mut token = token.trim_matches(|character: char| !character.is_alphanumeric());
             if token.parse::<Ipv4Addr>().is_ok() {
                 token = "ip";
             }
@@ -46,12 +46,12 @@ impl Words {
             // kept.
             let is_host = token.contains('.') && !token.contains(char::is_uppercase);
             if !is_host && !token.contains('@') && !token.contains("://") {
-                let parts = token.split(|found: char| !found.is_alphanumeric());
+                let parts = token.split(|character: char| !character.is_alphanumeric());
                 words.extend(parts.filter(|word| !word.is_empty()).flat_map(|word| [word, " "]));
             }
         }
-        let plain = |words: String, (idiom, replacement): (&str, &str)| words.replace(idiom, replacement);
-        Self(IDIOMS.into_iter().fold(words.to_ascii_lowercase(), plain))
+        let replace_idiom = |words: String, (idiom, replacement): (&str, &str)| words.replace(idiom, replacement);
+        Self(IDIOMS.into_iter().fold(words.to_ascii_lowercase(), replace_idiom))
     }
 
     /// Whether the text contains one of the `|`-separated phrases at the start of a word. A phrase with a trailing
@@ -61,8 +61,8 @@ impl Words {
     }
 
     /// Removes the words that start with one of the `|`-separated prefixes.
-    pub(super) fn without(&self, beginnings: &str) -> Self {
-        let stays = |word: &&str| !beginnings.split('|').any(|beginning| word.starts_with(beginning));
+    pub(super) fn without(&self, prefixes: &str) -> Self {
+        let stays = |word: &&str| !prefixes.split('|').any(|prefix| word.starts_with(prefix));
         Self(self.0.split_inclusive(' ').filter(stays).collect())
     }
 
@@ -72,18 +72,18 @@ impl Words {
     }
 
     /// Whether the text shows that the mail is too large.
-    pub(super) fn blame_the_size(&self) -> bool {
+    pub(super) fn blames_size(&self) -> bool {
         // "Message size limit exceeded" must not be mistaken for an exceeded account limit.
         self.contains_any(SIZE) && !self.without("limit|exceed").may_blame_our_account()
     }
 
     /// Whether the text shows a fault in the mail's size, content or fields.
-    pub(super) fn blame_the_mail(&self) -> bool {
+    pub(super) fn blames_mail(&self) -> bool {
         // "Spam" also appears when an account is suspended, in any language. So it counts only alone, or beside a word
         // about the message.
         let is_spam = self.0 == " spam "
             || (self.contains_any("spam ") && self.contains_any("message|mail |email |score|reject|like"));
-        self.blame_the_size() || ((is_spam || self.contains_any(CONTENT)) && !self.may_blame_our_account())
+        self.blames_size() || ((is_spam || self.contains_any(CONTENT)) && !self.may_blame_our_account())
     }
 }
 
@@ -95,9 +95,9 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_text_that_mentions_our_account_never_blames_the_mail(before in ".{0,40}", after in ".{0,40}", fault in "virus|spam|too large", us in "Account|sender's|IP|quota") {
-            let text = format!("{before} {fault} ({us}) {after}");
-            prop_assert!(Words::of(&fault).blame_the_mail() && !Words::of(&text).blame_the_mail());
+        fn a_text_that_mentions_our_account_never_blames_the_mail(before in ".{0,40}", after in ".{0,40}", fault in "virus|spam|too large", account_word in "Account|sender's|IP|quota") {
+            let text = format!("{before} {fault} ({account_word}) {after}");
+            prop_assert!(Words::of(&fault).blames_mail() && !Words::of(&text).blames_mail());
         }
 
         #[test]

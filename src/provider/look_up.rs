@@ -77,11 +77,11 @@ impl ProviderRecord {
     /// because another mail may share both. Use this only on a full record, since list entries have no tags.
     pub fn is_of(&self, outbox_id: &str, environment: &str) -> IsOurs {
         // Tag values are sent escaped, and `restore` unescapes them.
-        let named =
-            |tag: &Option<String>, wanted: &str| tag.as_deref().and_then(restore).is_some_and(|is| is == wanted);
+        let tag_equals =
+            |tag: &Option<String>, wanted: &str| tag.as_deref().and_then(restore).is_some_and(|value| value == wanted);
         let is_tagged = self.outbox_id.is_some() || self.environment.is_some();
         let is_ours = if is_tagged {
-            named(&self.outbox_id, outbox_id) && named(&self.environment, environment)
+            tag_equals(&self.outbox_id, outbox_id) && tag_equals(&self.environment, environment)
         } else {
             self.is_named(outbox_id, environment)
         };
@@ -104,9 +104,10 @@ impl ProviderRecord {
 
     /// Whether the record has this recipient and subject. Display names and the case of addresses are ignored.
     pub fn looks_like(&self, to: &str, subject: &str) -> bool {
-        let person = |text: &str| address::parse(text).map_or_else(|_| text.to_owned(), |parsed| parsed.hash_input());
-        let wanted = person(to);
+        let normalise =
+            |text: &str| address::parse(text).map_or_else(|_| text.to_owned(), |parsed| parsed.hash_input());
+        let wanted = normalise(to);
         self.subject.as_deref().map(str::trim) == Some(subject.trim())
-            && self.to.iter().any(|recipient| person(recipient) == wanted)
+            && self.to.iter().any(|recipient| normalise(recipient) == wanted)
     }
 }

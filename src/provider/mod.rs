@@ -143,7 +143,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Describes the call that sends a frozen request. Returns `None` if the body is not in this provider's format.
-    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
+    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
 
     /// Classifies the response for each mail in the request `body`. `batch_size` is `None` for a single mail.
     fn classify(
@@ -161,7 +161,7 @@ pub trait Provider: Debug + Sync {
 
     /// Extracts the provider's error text if it rejected a single mail or some of its recipients. The text may contain
     /// personal data. By default it is the `message` of a JSON body.
-    fn reply(&self, response: &CallResult) -> Option<String> {
+    fn error_text(&self, response: &CallResult) -> Option<String> {
         let CallResult::Response {
             status: 300..,
             body: Some(body),
@@ -213,7 +213,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Parses an event. `environment` is this deployment's, so that events of other environments are recognised.
-    fn event(&self, _body: &[u8], _environment: &str) -> Reading {
+    fn parse_event(&self, _body: &[u8], _environment: &str) -> Reading {
         Reading::NotAboutAMail
     }
 
@@ -233,12 +233,12 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Parses the response to a query for one mail.
-    fn mail(&self, _response: &CallResult, _now: Millis) -> LookUpResult<ProviderRecord> {
+    fn parse_record(&self, _response: &CallResult, _now: Millis) -> LookUpResult<ProviderRecord> {
         LookUpResult::NotNow
     }
 
     /// Parses the response to a query for a page of sent mails.
-    fn page(&self, _response: &CallResult, _now: Millis) -> LookUpResult<Page> {
+    fn parse_page(&self, _response: &CallResult, _now: Millis) -> LookUpResult<Page> {
         LookUpResult::NotNow
     }
 }
@@ -303,9 +303,9 @@ pub fn lowest_tolerance(names: impl Iterator<Item = &'static str>) -> Option<Tol
 /// format, or else Resend.
 pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
     // A provider's parser returns one of these two results for an event in another provider's format.
-    let foreign = [Reading::NotAboutAMail, Reading::NotUnderstood("receipt_unreadable")];
-    let is_its_own = |provider: &&dyn Provider| !foreign.contains(&provider.event(event, environment));
-    ALL.into_iter().find(is_its_own).unwrap_or(&resend::Resend)
+    let unrecognised = [Reading::NotAboutAMail, Reading::NotUnderstood("receipt_unreadable")];
+    let recognises_event = |provider: &&dyn Provider| !unrecognised.contains(&provider.parse_event(event, environment));
+    ALL.into_iter().find(recognises_event).unwrap_or(&resend::Resend)
 }
 
 /// The names of the providers that have no events about deliveries.

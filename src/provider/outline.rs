@@ -29,7 +29,7 @@ pub struct Outline<'a> {
 
 impl Outline<'_> {
     /// Returns an error for the first attachment given as a URL. Used by providers that cannot download attachments.
-    pub(super) fn file_to_fetch(&self) -> Option<FieldError> {
+    pub(super) fn reject_url_attachments(&self) -> Option<FieldError> {
         let index = self.attachments.iter().position(|file| file.content.url().is_some())?;
         Some(NO_PATH.at(&Pointer::default().field("attachments").index(index).field("path")))
     }

@@ -42,7 +42,7 @@ impl MailSummary {
 }
 
 /// Summarises a mail from its JSON members. Members that are missing or have another type are left empty.
-pub(super) fn of_members(mail: &Map<String, Json>) -> MailSummary {
+pub(super) fn summarize_members(mail: &Map<String, Json>) -> MailSummary {
     let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
     let headers = mail.get("headers").and_then(Json::as_object).into_iter().flatten();
     MailSummary {

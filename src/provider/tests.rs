@@ -23,9 +23,9 @@ const SETTINGS: [(&str, &str); 8] = [
     ("SMTP_URL", "smtps://user:s3cret@mail.example.com"),
 ];
 
-struct Table<'a>(&'a [(&'a str, &'a str)]);
+struct FixedSettings<'a>(&'a [(&'a str, &'a str)]);
 
-impl Settings for Table<'_> {
+impl Settings for FixedSettings<'_> {
     fn optional(&self, name: &str) -> Option<String> {
         let found = self.0.iter().find(|(other, _)| *other == name);
         found.map(|(_, value)| (*value).to_owned())
@@ -37,7 +37,7 @@ impl Settings for Table<'_> {
 }
 
 pub(super) fn access(provider: &dyn Provider) -> Access {
-    provider.access(&Table(&SETTINGS)).unwrap()
+    provider.access(&FixedSettings(&SETTINGS)).unwrap()
 }
 
 /// Encodes the test mail, which has one recipient each in `to`, `cc` and `bcc`. Its text has a line with only a dot,
@@ -57,11 +57,11 @@ fn frozen_with(provider: &dyn Provider, text: &str, attachments: &[Attachment]) 
     let stored =
         json!({ "v": 1, "to": { "email": "ada@example.net" }, "content": { "subject": "Grüße", "text": text } });
     let mut content = MailContent::from_json(&stored.to_string()).unwrap();
-    let one = |text| vec![crate::mail::message::address::parse(text).unwrap()];
+    let address_list = |text| vec![crate::mail::message::address::parse(text).unwrap()];
     let recipients = crate::mail::message::recipients::Recipients::new(
-        one("ada@example.net"),
-        one("bo@example.net"),
-        one("hidden@example.net"),
+        address_list("ada@example.net"),
+        address_list("bo@example.net"),
+        address_list("hidden@example.net"),
     );
     content.recipients = recipients.unwrap();
     let draft = Draft {
@@ -85,7 +85,7 @@ fn a_provider_is_found_by_name_and_reports_a_missing_setting() {
             format!("{}_PACE_PER_SECOND", provider.name().to_uppercase())
         );
         assert!(
-            matches!(provider.access(&Table(&[])), Err(BadSetting::Missing(_))),
+            matches!(provider.access(&FixedSettings(&[])), Err(BadSetting::Missing(_))),
             "{provider:?}"
         );
         assert!(!format!("{:?}", access(provider)).contains(SECRET));
@@ -138,7 +138,9 @@ fn a_stored_file_is_a_reference_in_a_request_that_can_be_sent() {
             batch: false,
         };
         assert!(
-            provider.sending(&access(provider), &request, Millis::new(0)).is_some(),
+            provider
+                .send_call(&access(provider), &request, Millis::new(0))
+                .is_some(),
             "{provider:?}"
         );
     }
@@ -153,10 +155,10 @@ fn a_response_that_is_lost_or_says_nothing_is_ambiguous() {
         body: body.map(|body| body.as_bytes().to_vec()),
     };
     let bodies = [None, Some(""), Some("{}"), Some("<html>")];
-    let silent = [200, 500, 502]
+    let uninformative = [200, 500, 502]
         .into_iter()
         .flat_map(|status| bodies.map(|body| response(status, body)));
-    for result in silent.chain([
+    for result in uninformative.chain([
         response(400, None),
         response(400, Some("<html>")),
         CallResult::TimedOut,

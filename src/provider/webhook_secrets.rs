@@ -54,7 +54,7 @@ impl WebhookSecrets {
         let keys: Option<Vec<_>> = setting
             .split(',')
             .take(WEBHOOK_SECRETS_MAX.saturating_add(1))
-            .map(|entry| key(entry.trim()))
+            .map(|entry| decode_key(entry.trim()))
             .collect();
         match keys {
             Some(keys) if keys.len() <= WEBHOOK_SECRETS_MAX => Self::Open(SigningKeys(keys)),
@@ -63,7 +63,7 @@ impl WebhookSecrets {
     }
 }
 
-fn key(entry: &str) -> Option<Hmac<Sha256>> {
+fn decode_key(entry: &str) -> Option<Hmac<Sha256>> {
     let bytes = STANDARD
         .decode(entry.strip_prefix(SECRET_PREFIX).unwrap_or(entry))
         .ok()?;

@@ -21,10 +21,10 @@ type Place = Vec<String>;
 pub(super) const ITEM: &str = "[]";
 
 /// Determines the error code and the path of the faulty value. `error` comes from the first, untraced rendering.
-pub(super) fn blame(trace: &Trace, error: &Error, again: Option<&Error>) -> InvalidData {
+pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) -> InvalidData {
     let error = innermost(error);
     // Sealpost's checks and filters attach a `Refusal` with the rejected value. The engine's own errors have none.
-    let refusal = again.map_or(error, innermost).source();
+    let refusal = traced_error.map_or(error, innermost).source();
     let refusal = refusal.and_then(|source| source.downcast_ref::<Refusal>());
     // The engine writes "`offer.name` is undefined".
     let missing = error.detail().filter(|detail| detail.contains("` is undefined"));
@@ -35,18 +35,22 @@ pub(super) fn blame(trace: &Trace, error: &Error, again: Option<&Error>) -> Inva
     let place = match refusal.map(|refusal| &refusal.value) {
         _ if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) => None,
         // A value was rejected. Find it in the data, or else the values that it was computed from.
-        Some(value) if !value.is_undefined() => origin(trace, value, if site.is_empty() { expression } else { site })
-            .or_else(|| among_operands(trace, expression, code))
-            .or_else(|| made_from(trace, value.as_str()?)),
+        Some(value) if !value.is_undefined() => {
+            path_of_value(trace, value, if site.is_empty() { expression } else { site })
+                .or_else(|| faulty_operand_path(trace, expression, code))
+                .or_else(|| source_string_path(trace, value.as_str()?))
+        }
         // `{% for a, b in list %}` failed on the item that was read last.
         None if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::place),
         // The engine failed on an operation, such as `"a" - 1`.
-        None if missing.is_none() => among_operands(trace, expression, code),
+        None if missing.is_none() => faulty_operand_path(trace, expression, code),
         // A value is missing. Use its name from the site, unless the engine names a different value.
         _ => {
-            let written = site.split(' ').next().unwrap_or_default();
-            let written = missing.filter(|missing| !written.contains(missing)).unwrap_or(written);
-            missing_value_path(trace, written).or_else(|| among_operands(trace, expression, code))
+            let source_name = site.split(' ').next().unwrap_or_default();
+            let source_name = missing
+                .filter(|missing| !source_name.contains(missing))
+                .unwrap_or(source_name);
+            missing_value_path(trace, source_name).or_else(|| faulty_operand_path(trace, expression, code))
         }
     };
     InvalidData {
@@ -104,18 +108,18 @@ fn is_named(look_up: &LookUp, text: &str) -> bool {
 
 /// Returns the path of a missing value. If the template prints `offer.name` and `offer` is missing, the path is still
 /// `offer.name`.
-fn missing_value_path(trace: &Trace, written: &str) -> Option<Place> {
+fn missing_value_path(trace: &Trace, source_name: &str) -> Option<Place> {
     let recent = || trace.look_ups.iter().rev();
-    let absent = recent().find(|look_up| look_up.found.is_undefined() && is_named(look_up, written));
+    let absent = recent().find(|look_up| look_up.found.is_undefined() && is_named(look_up, source_name));
     // Otherwise, the parent may be a string, number or null where the template expects an object.
-    let (holders, _) = written.rsplit_once('.').unwrap_or_default();
-    let flat = || {
-        let holder = recent().find(|look_up| look_up.key.is_number() || is_named(look_up, holders));
-        holder.filter(|look_up| !holders.is_empty() && look_up.found.kind() != ValueKind::Map)
+    let (parent_names, _) = source_name.rsplit_once('.').unwrap_or_default();
+    let non_object_parent = || {
+        let holder = recent().find(|look_up| look_up.key.is_number() || is_named(look_up, parent_names));
+        holder.filter(|look_up| !parent_names.is_empty() && look_up.found.kind() != ValueKind::Map)
     };
-    let look_up = absent.or_else(flat)?;
+    let look_up = absent.or_else(non_object_parent)?;
     let key = look_up.key.as_str();
-    let rest = written.split('.').skip_while(|name| Some(*name) != key).skip(1);
+    let rest = source_name.split('.').skip_while(|name| Some(*name) != key).skip(1);
     Some(look_up.place().into_iter().chain(rest.map(str::to_owned)).collect())
 }
 
@@ -123,7 +127,7 @@ fn missing_value_path(trace: &Trace, written: &str) -> Option<Place> {
 ///
 /// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest look-up
 /// whose key occurs in `names`.
-fn origin(trace: &Trace, value: &Value, names: &str) -> Option<Place> {
+fn path_of_value(trace: &Trace, value: &Value, names: &str) -> Option<Place> {
     if value.as_object().is_some() {
         return place_of_object(value);
     }
@@ -139,7 +143,7 @@ fn origin(trace: &Trace, value: &Value, names: &str) -> Option<Place> {
 }
 
 /// Returns the common path of the operands that may have made an expression fail.
-fn among_operands(trace: &Trace, expression: &str, code: RenderError) -> Option<Place> {
+fn faulty_operand_path(trace: &Trace, expression: &str, code: RenderError) -> Option<Place> {
     let mut operands: Vec<&Operand> = Vec::new();
     for operand in trace.operands.iter().rev() {
         // Older operands belong to another expression, or to an earlier iteration of a loop.
@@ -155,24 +159,24 @@ fn among_operands(trace: &Trace, expression: &str, code: RenderError) -> Option<
         return last.map(LookUp::place);
     };
     // For an invalid subject, the faulty operand is the one with a line break.
-    let fits = |operand: &Operand| match code == RenderError::SubjectInvalid {
+    let has_expected_type = |operand: &Operand| match code == RenderError::SubjectInvalid {
         true => Some(!operand.value.as_str().is_some_and(|text| text.contains(breaks_line))),
-        false => fits(operand),
+        false => has_expected_type(operand),
     };
     // Blame the operands of the wrong type; failing that, those whose expected type is unknown; failing that, a zero
     // divisor.
-    let has_misfit = operands.iter().any(|operand| fits(operand) == Some(false));
-    operands.retain(|operand| fits(operand) == has_misfit.then_some(false));
+    let has_misfit = operands.iter().any(|operand| has_expected_type(operand) == Some(false));
+    operands.retain(|operand| has_expected_type(operand) == has_misfit.then_some(false));
     if operands.is_empty() && last.value == Value::from(0) && expression.contains(['/', '%']) {
         operands.push(last);
     }
     let places = operands.iter().filter(|operand| !operand.value.is_undefined());
-    common_prefix(places.filter_map(|operand| origin(trace, &operand.value, &operand.site)))
+    common_prefix(places.filter_map(|operand| path_of_value(trace, &operand.value, &operand.site)))
 }
 
 /// Whether an operand has its expected type, or `None` if that is unknown. `#` means a number, `$` a number or numeric
 /// string, and `!` a value that its own filter validates.
-fn fits(operand: &Operand) -> Option<bool> {
+fn has_expected_type(operand: &Operand) -> Option<bool> {
     let is_number = operand.value.is_number();
     match operand.site.split(' ').nth(1)?.chars().next()? {
         '#' => Some(is_number),
@@ -183,16 +187,19 @@ fn fits(operand: &Operand) -> Option<bool> {
 }
 
 /// Returns the path of the string from which an earlier tag derived `made`, by arithmetic, trimming or changing case.
-fn made_from(trace: &Trace, made: &str) -> Option<Place> {
+fn source_string_path(trace: &Trace, made: &str) -> Option<Place> {
     let is_source = |operand: &&Operand| {
-        operand.value.as_str().is_some_and(|text| match fits(operand) {
-            // A string was used as a number: `"a" * 2` contains it, and `"a" * 0` is empty.
-            Some(false) => made.contains(text) || made.is_empty(),
-            Some(true) | None => made.trim().eq_ignore_ascii_case(text.trim()),
-        })
+        operand
+            .value
+            .as_str()
+            .is_some_and(|text| match has_expected_type(operand) {
+                // A string was used as a number: `"a" * 2` contains it, and `"a" * 0` is empty.
+                Some(false) => made.contains(text) || made.is_empty(),
+                Some(true) | None => made.trim().eq_ignore_ascii_case(text.trim()),
+            })
     };
     let mut sources = trace.operands.iter().rev().filter(is_source);
-    sources.find_map(|operand| origin(trace, &operand.value, ""))
+    sources.find_map(|operand| path_of_value(trace, &operand.value, ""))
 }
 
 /// Returns the longest common prefix of the paths.

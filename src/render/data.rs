@@ -25,7 +25,7 @@ use crate::render::marks::without_marks;
 ///
 /// `without_marks` replaces the characters that rendering reserves as internal markers.
 pub(super) fn value_of(json: &Json, tracer: Option<&Tracer>, path: &[String]) -> Value {
-    let below = |step: &dyn ToString, json| match tracer {
+    let convert_child = |step: &dyn ToString, json| match tracer {
         Some(_) => value_of(json, tracer, &[path, &[step.to_string()]].concat()),
         None => value_of(json, None, path),
     };
@@ -43,12 +43,12 @@ pub(super) fn value_of(json: &Json, tracer: Option<&Tracer>, path: &[String]) ->
         Json::Array(items) => items
             .iter()
             .enumerate()
-            .map(|(index, item)| below(&index, item))
+            .map(|(index, item)| convert_child(&index, item))
             .collect(),
         Json::Object(members) => {
             let members = members
                 .iter()
-                .map(|(name, member)| (without_marks(name).into_owned(), below(name, member)));
+                .map(|(name, member)| (without_marks(name).into_owned(), convert_child(name, member)));
             // `gather` is this project's `collect` for maps.
             Value::from_object(members.gather::<BTreeMap<_, _>>())
         }

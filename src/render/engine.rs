@@ -56,11 +56,11 @@ impl Object for FilterContext {
 
 impl FilterContext {
     pub(super) fn of(state: &State<'_, '_>) -> Result<Arc<Self>, Error> {
-        let setting = state
+        let filter_context = state
             .lookup(FILTER_CONTEXT)
-            .and_then(|setting| setting.downcast_object());
+            .and_then(|filter_context| filter_context.downcast_object());
         // `refuse` builds an error from a code, the faulty value and its name. No value is at fault here.
-        setting.ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))
+        filter_context.ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))
     }
 }
 

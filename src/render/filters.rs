@@ -24,9 +24,9 @@ type Check = fn(&Value, &str) -> Result<Value, Error>;
 ///
 /// `_seen` rejects nothing; it only lets the error report trace an optional value.
 pub(super) const CHECKS: [(&str, Check); 4] = [
-    ("_needed", needed),
-    ("_looped", looped),
-    ("_number", number),
+    ("_needed", require_present),
+    ("_looped", require_iterable),
+    ("_number", reject_numeric_string),
     ("_seen", |value, _| Ok(value.clone())),
 ];
 
@@ -42,7 +42,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
 }
 
 /// Rejects a missing or null value that would go into the mail.
-pub(super) fn needed(value: &Value, site: &str) -> Result<Value, Error> {
+pub(super) fn require_present(value: &Value, site: &str) -> Result<Value, Error> {
     if value.is_undefined() || value.is_none() {
         return Err(refuse(RenderError::DataIncomplete, value, site));
     }
@@ -50,17 +50,17 @@ pub(super) fn needed(value: &Value, site: &str) -> Result<Value, Error> {
 }
 
 /// Requires a loop's input to be a list or map. A string would be iterated character by character.
-fn looped(value: &Value, site: &str) -> Result<Value, Error> {
+fn require_iterable(value: &Value, site: &str) -> Result<Value, Error> {
     let list = value.as_object().map(|_| value.clone());
     list.ok_or_else(|| refuse(RenderError::DataInvalid, value, site))
 }
 
 /// Rejects a missing operand or a numeric string in arithmetic, where `"105" * 2` would give `105105`.
-fn number(value: &Value, site: &str) -> Result<Value, Error> {
+fn reject_numeric_string(value: &Value, site: &str) -> Result<Value, Error> {
     if value.as_str().is_some_and(|text| text.trim().parse::<f64>().is_ok()) {
         return Err(refuse(RenderError::DataInvalid, value, site));
     }
-    needed(value, site)
+    require_present(value, site)
 }
 
 pub(super) fn is_html(state: &State<'_, '_>) -> bool {
@@ -70,7 +70,7 @@ pub(super) fn is_html(state: &State<'_, '_>) -> bool {
 /// Returns a URL that is safe in `href`, and rejects anything else, such as `javascript:` or a relative path.
 fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
     let text = value.as_str().unwrap_or_default().trim();
-    let other = || {
+    let non_web_url = || {
         let url = Url::parse(text).ok().filter(|_| !text.contains(char::is_control))?;
         let is_allowed =
             LINK_SCHEMES.contains(&url.scheme()) || FilterContext::of(state).ok()?.link_schemes.contains(&url.scheme());
@@ -81,7 +81,7 @@ fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
         let url = url.as_str().replace(' ', space).replace('\'', "%27");
         (is_allowed && has_target && url.len() <= LINK_BYTES_MAX && url.bytes().all(is_legal_in_link)).then_some(url)
     };
-    let url = link_to(text).map(Cow::into_owned).or_else(other);
+    let url = normalise_web_url(text).map(Cow::into_owned).or_else(non_web_url);
     url.ok_or_else(|| refuse(RenderError::DataInvalid, value, ""))
 }
 
@@ -121,7 +121,7 @@ fn has_direction(text: &str) -> bool {
 ///
 /// It accepts what people copy: outer spaces, other scripts, quotation marks and an upper-case scheme. It refuses
 /// characters that could change the target.
-pub(crate) fn link_to(text: &str) -> Option<Cow<'_, str>> {
+pub(crate) fn normalise_web_url(text: &str) -> Option<Cow<'_, str>> {
     let text = text.trim();
     if is_plain_link(text) {
         return Some(text.into());
@@ -188,7 +188,7 @@ mod tests {
                 "https://a.example/%22x%22%20onclick=%3Cb%3E?q=%22y%22&r=%3Ci%3E",
             ),
         ] {
-            assert_eq!(link_to(text).as_deref(), Some(url), "{text:?}");
+            assert_eq!(normalise_web_url(text).as_deref(), Some(url), "{text:?}");
         }
         for wrong in [
             "",
@@ -201,7 +201,7 @@ mod tests {
             "https://a.example/\n/b",
             "https:\\\\a.example",
         ] {
-            assert_eq!(link_to(wrong), None, "{wrong:?}");
+            assert_eq!(normalise_web_url(wrong), None, "{wrong:?}");
         }
     }
 }

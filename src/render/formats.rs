@@ -35,43 +35,43 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
 }
 
 /// `total|money("EUR")`, or `cents|money("EUR", minor=true)`.
-fn money(state: &State<'_, '_>, value: &Value, currency: &Value, named: Kwargs) -> Result<String, Error> {
+fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs) -> Result<String, Error> {
     let is_code = |code: &&str| code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic());
     let code = currency.as_str().filter(is_code).ok_or_else(|| invalid(currency))?;
-    let mut options = options_of(&named)?;
+    let mut options = options_of(&kwargs)?;
     options.extend([
         ("style".to_owned(), json!("currency")),
         ("currency".to_owned(), json!(code)),
     ]);
     let mut amount = digits(value)?;
     let decimals = fraction_digits(code);
-    if options.remove("minor").is_some() && named.get::<&Value>("minor")?.is_true() {
+    if options.remove("minor").is_some() && kwargs.get::<&Value>("minor")?.is_true() {
         // Convert minor units without rounding errors: 1999 cents become the string `1999e-2`.
         amount = format!("{amount}e-{decimals}");
     }
     if !ROUNDING.iter().any(|name| options.contains_key(*name)) {
         // Use the currency's number of decimals, unless the template sets its own minimum.
-        let least = options.get("minimumFractionDigits").and_then(Json::as_u64);
-        if least.is_none() && WHOLE_UNITS.split(' ').any(|whole| whole.eq_ignore_ascii_case(code)) {
+        let min_decimals = options.get("minimumFractionDigits").and_then(Json::as_u64);
+        if min_decimals.is_none() && WHOLE_UNITS.split(' ').any(|whole| whole.eq_ignore_ascii_case(code)) {
             options.entry("trailingZeroDisplay").or_insert(json!("stripIfInteger"));
         }
         options.entry("minimumFractionDigits").or_insert(json!(decimals));
-        let most = least.unwrap_or_default().max(decimals as u64);
-        options.insert("maximumFractionDigits".to_owned(), json!(most));
+        let max_decimals = min_decimals.unwrap_or_default().max(decimals as u64);
+        options.insert("maximumFractionDigits".to_owned(), json!(max_decimals));
     }
-    call(state, Formatter::Number, &options.into(), &amount.into())
+    call_intl(state, Formatter::Number, &options.into(), &amount.into())
 }
 
 /// `count|number`, `weight|number(2)`, or `rate|number(style="percent")`.
-fn number(state: &State<'_, '_>, value: &Value, decimals: Option<u8>, named: Kwargs) -> Result<String, Error> {
-    let mut options = options_of(&named)?;
+fn number(state: &State<'_, '_>, value: &Value, decimals: Option<u8>, kwargs: Kwargs) -> Result<String, Error> {
+    let mut options = options_of(&kwargs)?;
     let bounds = ["minimumFractionDigits", "maximumFractionDigits"];
     options.extend(
         decimals
             .iter()
             .flat_map(|decimals| bounds.map(|name| (name.to_owned(), json!(decimals)))),
     );
-    call(state, Formatter::Number, &options.into(), &digits(value)?.into())
+    call_intl(state, Formatter::Number, &options.into(), &digits(value)?.into())
 }
 
 /// `count|plural(one="# item", other="# items")`, where `#` becomes the number. A `zero` form is used for 0 in every
@@ -80,10 +80,10 @@ fn plural(state: &State<'_, '_>, value: &Value, forms: Kwargs) -> Result<Value, 
     let amount = digits(value)?;
     let category = match amount.as_str() {
         "0" if forms.has("zero") => "zero".to_owned(),
-        _ => call(state, Formatter::Plural, &json!({}), &json!(amount))?,
+        _ => call_intl(state, Formatter::Plural, &json!({}), &json!(amount))?,
     };
     let form: &Value = forms.get(if forms.has(&category) { &category } else { "other" })?;
-    let count = call(state, Formatter::Number, &json!({}), &json!(amount))?;
+    let count = call_intl(state, Formatter::Number, &json!({}), &json!(amount))?;
     let text = form.to_string().replacen('#', &count, 1);
     Ok(if form.is_safe() {
         Value::from_safe_string(text)
@@ -106,27 +106,32 @@ fn digits(value: &Value) -> Result<String, Error> {
 }
 
 /// Converts a filter's named arguments into options for `Intl`. Anything but a string or integer becomes a boolean.
-pub(super) fn options_of(named: &Kwargs) -> Result<Map<String, Json>, Error> {
+pub(super) fn options_of(kwargs: &Kwargs) -> Result<Map<String, Json>, Error> {
     let option = |name: &str| {
-        let value: &Value = named.get(name)?;
+        let value: &Value = kwargs.get(name)?;
         let json = value
             .as_str()
             .map(Json::from)
             .or(value.as_i64().filter(|_| value.is_number()).map(Json::from));
         Ok((name.to_owned(), json.unwrap_or(Json::Bool(value.is_true()))))
     };
-    let options: Result<Vec<_>, Error> = named.args().map(option).collect();
+    let options: Result<Vec<_>, Error> = kwargs.args().map(option).collect();
     Ok(options?.into_iter().gather())
 }
 
 /// Calls `Intl` in the mail's language. A failure means that an option is invalid.
-pub(super) fn call(state: &State<'_, '_>, formatter: Formatter, options: &Json, value: &Json) -> Result<String, Error> {
+pub(super) fn call_intl(
+    state: &State<'_, '_>,
+    formatter: Formatter,
+    options: &Json,
+    value: &Json,
+) -> Result<String, Error> {
     state.consume_fuel(FUEL_PER_CALL)?;
-    let setting = FilterContext::of(state)?;
-    let intl = setting
+    let filter_context = FilterContext::of(state)?;
+    let intl = filter_context
         .intl
         .ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))?;
-    intl.format(formatter, &setting.lang, options, value)
+    intl.format(formatter, &filter_context.lang, options, value)
         .ok_or_else(|| ErrorKind::InvalidOperation.into())
 }
 

@@ -76,13 +76,13 @@ impl Style {
                 _ => is_zero,
             };
             let one = PROPERTIES.map(|known| (known == name).then_some(Declaration { hides, is_important }));
-            style.follow_with(Self(one));
+            style.apply_later_rule(Self(one));
         }
         style
     }
 
     /// Applies a later rule, which wins unless only the earlier one is `!important`.
-    fn follow_with(&mut self, later: Self) {
+    fn apply_later_rule(&mut self, later: Self) {
         self.merge(later, |old, new| new.is_important || !old.is_important);
     }
 
@@ -145,7 +145,7 @@ impl StyleSheet {
                     .filter(|selector| selector.contains('.'))
                 {
                     if self.0.len() < SELECTORS_MAX || self.0.contains_key(selector) {
-                        self.0.entry(selector.to_owned()).or_default().follow_with(style);
+                        self.0.entry(selector.to_owned()).or_default().apply_later_rule(style);
                     }
                 }
             }
@@ -164,21 +164,21 @@ impl StyleSheet {
                 }
             }
         }
-        style.follow_with(Style::parse(&attribute(tag, "style").unwrap_or_default()));
+        style.apply_later_rule(Style::parse(&attribute(tag, "style").unwrap_or_default()));
         let hides = |property: &str| style.hides_by(property) == Some(true);
         // An element with `opacity:0` and an animation other than `none` probably fades in.
         let is_animated = style.hides_by("animation") == Some(false);
         // Table elements (`table`, `tr`, `td`: names that start with `t`) grow with their content, whatever their
         // `height` and `width`.
-        let is_flat = |side: &str| hides(&format!("max-{side}")) || (hides(side) && !name.starts_with('t'));
-        let cuts = |axis: &str| style.hides_by(axis).unwrap_or(hides("overflow"));
+        let has_zero_size = |side: &str| hides(&format!("max-{side}")) || (hides(side) && !name.starts_with('t'));
+        let clips = |axis: &str| style.hides_by(axis).unwrap_or(hides("overflow"));
         if NEVER_SHOWN.contains(&tag.name.as_slice())
             || attribute(tag, "hidden").is_some()
             || hides("display")
             || hides("visibility")
             || (hides("opacity") && !is_animated)
-            || (is_flat("height") && cuts("overflow-y"))
-            || (is_flat("width") && cuts("overflow-x"))
+            || (has_zero_size("height") && clips("overflow-y"))
+            || (has_zero_size("width") && clips("overflow-x"))
         {
             Visibility::Nothing
         } else if hides("mso-hide") {

@@ -24,17 +24,17 @@ pub fn with_shown<'a>(
     // Search with and without percent-decoding, ignore case, and accept `cid:<id>` too.
     let spellings = [&*percent_decode_str(&text).decode_utf8_lossy(), &text]
         .map(|text| text.to_ascii_lowercase().replace("cid:<", "cid:"));
-    let is_named = move |id: &str| {
+    let is_referenced = move |id: &str| {
         let link = format!("cid:{}", id.to_ascii_lowercase());
         // The id must end there: `cid:logo2` does not refer to `logo`.
-        let goes_on = |next: char| next.is_ascii_alphanumeric() || "-_.@%".contains(next);
+        let continues_id = |next: char| next.is_ascii_alphanumeric() || "-_.@%".contains(next);
         spellings
             .iter()
             .flat_map(|text| text.split(&link).skip(1))
-            .any(|after| !after.starts_with(goes_on))
+            .any(|after| !after.starts_with(continues_id))
     };
     files.iter().enumerate().map(move |(at, file)| {
         let is_first = files.iter().take(at).all(|other| id_of(other) != id_of(file));
-        (file, is_first && id_of(file).is_some_and(&is_named))
+        (file, is_first && id_of(file).is_some_and(&is_referenced))
     })
 }

@@ -8,7 +8,7 @@ use minijinja_contrib::{filters as contributed, pycompat};
 use crate::render::blame::ITEM;
 use crate::render::data::{invalid_as, refuse};
 use crate::render::error::RenderError;
-use crate::render::filters::{escape, is_html, link_to, needed};
+use crate::render::filters::{escape, is_html, normalise_web_url, require_present};
 use crate::render::plain_text::without_tags;
 
 /// The widest that a text is padded to, in characters.
@@ -92,11 +92,11 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     }
     // minijinja skips a missing item, which would give a wrong total, so check the items first. The number is the
     // position of the `attribute` argument.
-    let whole = [
+    let aggregates = [
         ("sum", Value::from_function(built_in::sum), 0),
         ("join", Value::from_function(built_in::join), 1),
     ];
-    for (name, filter, position) in whole {
+    for (name, filter, position) in aggregates {
         engine.add_filter(
             name,
             move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
@@ -114,7 +114,7 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
                         let key = step.parse::<usize>().map_or_else(|_| Value::from(step), Value::from);
                         item = item.get_item(&key).unwrap_or_default();
                     }
-                    needed(&item, &site)?;
+                    require_present(&item, &site)?;
                     if takes_numbers && !matches!(item.kind(), ValueKind::Number | ValueKind::Bool) {
                         return Err(refuse(RenderError::DataInvalid, &item, &site));
                     }
@@ -128,8 +128,8 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
 /// The `default` filter. Unlike in Jinja, it also replaces null, which cannot be printed.
 fn default(value: &Value, other: Option<Value>, boolean: Option<bool>, named: Kwargs) -> Result<Value, Error> {
     let other = other.or(named.get("default_value")?);
-    let is_lax = boolean.or(named.get("boolean")?).unwrap_or_default();
-    let is_missing = value.is_undefined() || value.is_none() || (is_lax && !value.is_true());
+    let replaces_falsy = boolean.or(named.get("boolean")?).unwrap_or_default();
+    let is_missing = value.is_undefined() || value.is_none() || (replaces_falsy && !value.is_true());
     Ok(if is_missing {
         other.unwrap_or(Value::from(""))
     } else {
@@ -211,7 +211,7 @@ fn urlize(state: &State<'_, '_>, value: &Value, _options: Rest<ValueOrKwargs>) -
         } else {
             address.to_owned()
         };
-        match link_to(&url).zip(word.split_once(address)) {
+        match normalise_web_url(&url).zip(word.split_once(address)) {
             Some((url, (before, after))) => {
                 let [before, url, address, after] = [before, &url, address, after].map(as_html);
                 format!("{before}<a href=\"{url}\" rel=\"noopener\">{address}</a>{after}")

@@ -99,7 +99,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
     let MailContent {
         recipients,
         head: head @ Head {
-            headers: own_headers,
+            headers: app_headers,
             from: _,
             reply_to: _,
         },
@@ -141,7 +141,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         }
     };
     let (from, reply_to) = sender.mailboxes(draft.family, head);
-    let has_own_id = own_headers.keys().any(|name| name.eq_ignore_ascii_case(MESSAGE_ID));
+    let has_own_id = app_headers.keys().any(|name| name.eq_ignore_ascii_case(MESSAGE_ID));
     let message = Message {
         message_id: (sender.message_id && !has_own_id).then(|| message_id(draft.outbox_id, &sender.environment, &from)),
         from,
@@ -150,7 +150,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         subject,
         html,
         text,
-        headers: headers(own_headers, draft.unsubscribe),
+        headers: headers(app_headers, draft.unsubscribe),
         tags: tags::assemble(&sender.environment, draft.outbox_id, tags, *tag_spelling)
             .map_err(|_| RenderError::TagsInvalid)?,
         outbox_id: draft.outbox_id,
@@ -228,9 +228,13 @@ fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Resul
 
 /// Merges the app's headers with the unsubscribe headers. Ours win a conflict, which can arise if the family enabled
 /// `unsubscribe` after the mail was recorded.
-fn headers<'a>(own: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMap<&'a str, Cow<'a, str>> {
+fn headers<'a>(custom_headers: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMap<&'a str, Cow<'a, str>> {
     let mut all = BTreeMap::new();
-    all.extend(own.iter().map(|(name, value)| (name.as_str(), Cow::from(value))));
+    all.extend(
+        custom_headers
+            .iter()
+            .map(|(name, value)| (name.as_str(), Cow::from(value))),
+    );
     if let Some(link) = link {
         all.retain(|name: &&str, _| !UNSUBSCRIBE_HEADERS.iter().any(|ours| ours.eq_ignore_ascii_case(name)));
         // RFC 8058, section 3.1: with both headers, mail clients show a one-click unsubscribe button.
@@ -271,14 +275,14 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
     let addresses = recipients
         .iter()
         .flat_map(|(_, address)| [Some(&address.email), address.name.as_ref()]);
-    let broken = core::iter::once(from.as_str())
+    let has_line_break = core::iter::once(from.as_str())
         .chain(addresses.flatten().chain(reply_to).map(String::as_str))
         .chain(message_id.as_deref())
         .chain(named)
         .any(|line| line.contains(breaks_line));
     // A header's name ends at its colon: one inside would make the rest of the name its value.
     let is_name = |name: &&str| !name.is_empty() && !name.contains(':');
-    if broken || from.is_empty() || recipients.first().email.is_empty() || !headers.keys().all(is_name) {
+    if has_line_break || from.is_empty() || recipients.first().email.is_empty() || !headers.keys().all(is_name) {
         return Err(RenderError::HeaderInvalid);
     }
     Ok(())
@@ -288,12 +292,12 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
 fn check_attachments(attachments: &[Attachment]) -> Result<(), RenderError> {
     let mut lines = attachments
         .iter()
-        .flat_map(|one| {
+        .flat_map(|file| {
             [
-                Some(one.file_name.as_str()),
-                one.content_type.as_deref(),
-                one.content_id.as_deref(),
-                one.content.url(),
+                Some(file.file_name.as_str()),
+                file.content_type.as_deref(),
+                file.content_id.as_deref(),
+                file.content.url(),
             ]
         })
         .flatten();

@@ -8,7 +8,7 @@ use serde_json::{Map, Value as Json, json};
 use crate::mail::time::Millis;
 use crate::ports::intl::Formatter;
 use crate::render::engine::FilterContext;
-use crate::render::formats::{call, invalid, options_of};
+use crate::render::formats::{call_intl, invalid, options_of};
 
 /// A Unix time below this is in seconds: as milliseconds it would lie before 1974.
 const SECONDS_MAX: f64 = 1e11;
@@ -20,10 +20,10 @@ const STYLES: [&str; 2] = ["dateStyle", "timeStyle"];
 /// The options that name a main part of the date or of the time of day.
 const MAIN_PARTS: [&str; 6] = ["weekday", "year", "month", "day", "hour", "minute"];
 /// The options that add a component to a format instead of replacing the default format.
-const FURTHER_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondDigits", "timeZoneName"];
+const EXTRA_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondDigits", "timeZoneName"];
 
 /// 2033-04-05T06:07:00Z in Unix ms. Formatting this sample shows which components a style pads with zeros.
-const PROBE_MS: i64 = 1_996_294_020_000;
+const SAMPLE_MS: i64 = 1_996_294_020_000;
 
 pub(super) fn add_to(engine: &mut Environment<'static>) {
     for (name, defaults) in [
@@ -33,8 +33,8 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     ] {
         engine.add_filter(
             name,
-            move |state: &State<'_, '_>, value: &Value, style: Option<&str>, named: Kwargs| {
-                time(state, value, style, defaults, &named)
+            move |state: &State<'_, '_>, value: &Value, style: Option<&str>, kwargs: Kwargs| {
+                time(state, value, style, defaults, &kwargs)
             },
         );
     }
@@ -47,15 +47,15 @@ fn time(
     value: &Value,
     style: Option<&str>,
     defaults: [Option<&str>; 2],
-    named: &Kwargs,
+    kwargs: &Kwargs,
 ) -> Result<String, Error> {
     let at = unix_ms(value).filter(|(at, _)| at.abs() <= TIME_MS_MAX);
     let (at, is_instant) = at.ok_or_else(|| invalid(value))?;
-    let mut options = options_of(named)?;
-    let names = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
-    let has_parts = names(&MAIN_PARTS) || names(&FURTHER_PARTS);
+    let mut options = options_of(kwargs)?;
+    let has_any = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
+    let has_parts = has_any(&MAIN_PARTS) || has_any(&EXTRA_PARTS);
     // Options such as `year` replace the default style, but are added to a style that the template passes explicitly.
-    if style.is_some() || !(names(&MAIN_PARTS) || names(&STYLES)) {
+    if style.is_some() || !(has_any(&MAIN_PARTS) || has_any(&STYLES)) {
         let styles = match defaults {
             [None, time] => [None, style.or(time)],
             [date, time] => [style.or(date), time],
@@ -74,7 +74,7 @@ fn time(
         .unwrap_or(json!(FilterContext::of(state)?.time_zone));
     // A time without an offset was parsed as UTC, so formatting it in UTC prints it as written.
     options.insert("timeZone".to_owned(), if is_instant { zone } else { json!("UTC") });
-    call(state, Formatter::DateTime, &options.into(), &json!(at))
+    call_intl(state, Formatter::DateTime, &options.into(), &json!(at))
 }
 
 /// Expands `dateStyle` and `timeStyle` into component options, because `Intl` rejects a style combined with components.
@@ -84,29 +84,32 @@ fn time(
 fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> Result<(), Error> {
     for name in STYLES {
         let Some(style) = options.remove(name) else { continue };
-        let mut plain = Map::new();
-        plain.extend([
+        let mut sample_options = Map::new();
+        sample_options.extend([
             (name.to_owned(), style.clone()),
             ("timeZone".to_owned(), json!("UTC")),
             ("calendar".to_owned(), json!("gregory")),
             ("numberingSystem".to_owned(), json!("latn")),
         ]);
         for clock in ["hour12", "hourCycle"] {
-            plain.extend(options.get(clock).map(|value| (clock.to_owned(), value.clone())));
+            sample_options.extend(options.get(clock).map(|value| (clock.to_owned(), value.clone())));
         }
-        let probe = call(state, Formatter::DateTime, &plain.into(), &json!(PROBE_MS))?;
-        let digits = |padded: &str| if probe.contains(padded) { "2-digit" } else { "numeric" };
+        let sample = call_intl(state, Formatter::DateTime, &sample_options.into(), &json!(SAMPLE_MS))?;
+        let digits = |padded: &str| if sample.contains(padded) { "2-digit" } else { "numeric" };
         let style = style.as_str().ok_or(ErrorKind::InvalidOperation)?;
         let parts = if name == "dateStyle" {
             let month = match style {
                 "full" | "long" => "long",
                 // The sample is in April, so without a 4 the month is written as a name.
-                "medium" if !probe.contains('4') => "short",
+                "medium" if !sample.contains('4') => "short",
                 _ => digits("04"),
             };
             [
                 ("weekday", (style == "full").then_some("long")),
-                ("year", Some(if probe.contains("2033") { "numeric" } else { "2-digit" })),
+                (
+                    "year",
+                    Some(if sample.contains("2033") { "numeric" } else { "2-digit" }),
+                ),
                 ("month", Some(month)),
                 ("day", Some(digits("05"))),
             ]
@@ -148,8 +151,8 @@ fn unix_ms(value: &Value) -> Option<(f64, bool)> {
         ));
     };
     // Try the suffixes that complete RFC 3339: none, or the missing offset, seconds or time of day.
-    let mut completed = ["", "Z", ":00Z", "T00:00:00Z"].into_iter();
-    completed.find_map(|rest| {
+    let mut suffixes = ["", "Z", ":00Z", "T00:00:00Z"].into_iter();
+    suffixes.find_map(|rest| {
         Some((
             Millis::parse_rfc3339(&format!("{text}{rest}")).ok()?.get() as f64,
             rest.is_empty(),

@@ -10,7 +10,7 @@ use sealpost::mail::codes::{Cause, Codes, FieldCode, RefusalCode};
 use sealpost::mail::delivery::EventKind;
 use sealpost::mail::status::{Phase, Status};
 
-use crate::text::{read, renewed};
+use crate::text::{assert_generated, read};
 
 const SCHEMA: &str = "client/src/schema.ts";
 
@@ -18,8 +18,8 @@ const SCHEMA: &str = "client/src/schema.ts";
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs client::";
 
 #[test]
-fn the_client_knows_what_the_worker_knows() {
-    renewed(SCHEMA, &schema(), RENEW);
+fn the_client_schema_is_up_to_date() {
+    assert_generated(SCHEMA, &schema(), RENEW);
 }
 
 #[test]
@@ -54,26 +54,26 @@ fn schema() -> String {
     };
     let open = statuses(|phase| phase == Phase::Open);
     let settled = statuses(|phase| phase == Phase::Settled);
-    let asks = statuses(|phase| phase == Phase::NeedsOperator);
+    let needs_operator = statuses(|phase| phase == Phase::NeedsOperator);
     let mut delivery: Vec<String> = EventKind::ALL
         .iter()
         .map(|event_type| event_type.delivery().to_owned())
         .collect();
     delivery.dedup();
-    union(
+    append_union(
         &mut text,
         "OpenStatus",
         "States in which a mail is still under way.",
         open,
     );
-    union(&mut text, "SettledStatus", "States in which a mail has ended.", settled);
-    union(
+    append_union(&mut text, "SettledStatus", "States in which a mail has ended.", settled);
+    append_union(
         &mut text,
         "AskingStatus",
         "States in which a person has to decide.",
-        asks,
+        needs_operator,
     );
-    union(
+    append_union(
         &mut text,
         "Delivery",
         "What the provider reported about a mail after accepting it.",
@@ -81,33 +81,36 @@ fn schema() -> String {
     );
     let mut causes = [sorted(Cause::ALL), sorted(ProviderCode::ALL)].concat();
     causes.sort();
-    union(
+    append_union(
         &mut text,
         "Cause",
         "Why a mail is in its state: docs/states.md.",
         causes,
     );
     let refusals = sorted(RefusalCode::ALL);
-    union(
+    append_union(
         &mut text,
         "AnswerCode",
         "Codes of refused requests: docs/errors.md.",
         refusals,
     );
-    union(
+    append_union(
         &mut text,
         "FieldCode",
         "Codes of refused fields: docs/errors.md.",
         sorted(FieldCode::ALL),
     );
     let failures = RefusalCode::ALL.iter().filter(|code| code.status() >= 500);
-    let harmless: Vec<RefusalCode> = failures.copied().filter(|code| !code.may_have_written()).collect();
-    let harmless: Vec<String> = sorted(&harmless).iter().map(|code| format!("'{code}'")).collect();
+    let nothing_written: Vec<RefusalCode> = failures.copied().filter(|code| !code.may_have_written()).collect();
+    let nothing_written: Vec<String> = sorted(&nothing_written)
+        .iter()
+        .map(|code| format!("'{code}'"))
+        .collect();
     write!(
         text,
         "\n/** Failures of the service after which it is known that nothing was written. */\n\
          export const NOTHING_WRITTEN: readonly string[] = [{}];\n",
-        harmless.join(", ")
+        nothing_written.join(", ")
     )
     .unwrap();
     text
@@ -119,7 +122,7 @@ fn sorted<C: Codes>(codes: &[C]) -> Vec<String> {
 }
 
 /// Appends a TypeScript union type of string literals, with `about` as its doc comment.
-fn union(text: &mut String, name: &str, about: &str, words: Vec<String>) {
+fn append_union(text: &mut String, name: &str, about: &str, words: Vec<String>) {
     assert!(!words.is_empty(), "{name}");
     let words: String = words.iter().map(|word| format!("\n  | '{word}'")).collect();
     write!(text, "\n/** {about} */\nexport type {name} ={words};\n").unwrap();

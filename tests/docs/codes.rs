@@ -7,17 +7,17 @@ use sealpost::mail::codes::provider::ProviderCode;
 use sealpost::mail::codes::{Cause, CauseGroup, Codes, FieldCode, LogCode, RefusalCode, Trouble};
 use serde_json::json;
 
-use crate::text::{read, renewed};
+use crate::text::{assert_generated, read};
 
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs";
 
 /// Formats all codes of `C` as Markdown table rows. `middle` returns the optional cell between the codes and their
 /// description.
 fn rows<C: Codes>(middle: impl Fn(C) -> Option<String>) -> String {
-    some_rows(|_| true, middle)
+    filtered_rows(|_| true, middle)
 }
 
-fn some_rows<C: Codes>(belongs: impl Fn(C) -> bool, middle: impl Fn(C) -> Option<String>) -> String {
+fn filtered_rows<C: Codes>(belongs: impl Fn(C) -> bool, middle: impl Fn(C) -> Option<String>) -> String {
     let row = |(text, codes): &(&str, &[C])| {
         let names: Vec<String> = codes.iter().map(|code| format!("`{}`", code.code())).collect();
         let cells = [Some(names.join(", ")), middle(codes[0]), Some(text.trim().to_owned())];
@@ -41,7 +41,7 @@ fn assert_tables(name: &str, tables: &[(&str, String)]) {
         // A link to this same page is shortened to its anchor.
         document.replace_range(first..end, &rows.replace(&format!("]({name}#"), "](#"));
     }
-    renewed(&path, &document, RENEW);
+    assert_generated(&path, &document, RENEW);
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn refusals_and_field_errors() {
 }
 
 #[test]
-fn troubles_and_log_lines() {
+fn health_problems_and_log_lines_are_documented() {
     assert_tables(
         "monitoring.md",
         &[
@@ -71,15 +71,15 @@ fn troubles_and_log_lines() {
 
 #[test]
 fn causes() {
-    let of = |group| some_rows(|cause: Cause| cause.group() == group, |_| None);
+    let rows_of_group = |group| filtered_rows(|cause: Cause| cause.group() == group, |_| None);
     assert_tables(
         "states.md",
         &[
-            ("## Causes", of(CauseGroup::General)),
-            ("### Codes of unreadable mails", of(CauseGroup::Unreadable)),
+            ("## Causes", rows_of_group(CauseGroup::General)),
+            ("### Codes of unreadable mails", rows_of_group(CauseGroup::Unreadable)),
             (
                 "### Codes of attempts",
-                of(CauseGroup::Attempt) + &rows::<ProviderCode>(|_| None),
+                rows_of_group(CauseGroup::Attempt) + &rows::<ProviderCode>(|_| None),
             ),
         ],
     );
@@ -89,5 +89,5 @@ fn causes() {
 fn the_contract_tests_know_every_code() {
     let statuses = RefusalCode::ALL.iter().map(|code| (code.as_str(), code.status()));
     let codes = json!({ "refusals": statuses.collect::<BTreeMap<_, _>>(), "fields": FieldCode::ALL });
-    renewed("tests/docs/codes.json", &format!("{codes:#}\n"), RENEW);
+    assert_generated("tests/docs/codes.json", &format!("{codes:#}\n"), RENEW);
 }

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost_command::GROUPS;
 
-use crate::text::renewed;
+use crate::text::assert_generated;
 
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs";
 
@@ -32,5 +32,5 @@ fn the_page_lists_every_command() {
             writeln!(page, "- `{name}`{role}: {summary}.").unwrap();
         }
     }
-    renewed("docs/commands.md", &page, RENEW);
+    assert_generated("docs/commands.md", &page, RENEW);
 }

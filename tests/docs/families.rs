@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use sealpost::mail::family::families;
 
-use crate::text::{read, table, ticked, types};
+use crate::text::{in_backticks, read, table, types};
 
 /// The members of a family's `data` in the generated types: `name` where it is required, `name?` where it is not.
 fn data_members(family: &str) -> BTreeSet<String> {
@@ -30,9 +30,9 @@ fn every_family_and_its_fields_are_described() {
         let key: Vec<&str> = row[1].split('`').skip(1).step_by(2).collect();
         assert_eq!(key, family.key_fields, "{name}");
         if family.template.is_some() {
-            let required = ticked(&row[2]).into_iter().map(str::to_owned);
+            let required = in_backticks(&row[2]).into_iter().map(str::to_owned);
             // The cell may mention `secret`, which is a separate field of the request and not part of `data`.
-            let optional = ticked(&row[3]).into_iter().filter(|name| *name != "secret");
+            let optional = in_backticks(&row[3]).into_iter().filter(|name| *name != "secret");
             let described: BTreeSet<String> = required.chain(optional.map(|name| format!("{name}?"))).collect();
             assert_eq!(described, data_members(family.name), "{name}");
         }

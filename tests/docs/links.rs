@@ -106,14 +106,14 @@ fn each_reference_page_lists_all_its_sections() {
 #[test]
 fn every_folder_and_file_that_a_document_names_exists() {
     for name in documents() {
-        for word in crate::text::ticked(&read(&name)) {
+        for word in crate::text::in_backticks(&read(&name)) {
             let is_path = ["src/", "tests/", "scripts/", "docs/", "migrations/", "templates/"]
                 .iter()
                 .any(|folder| word.starts_with(folder));
-            let is_one = word.bytes().all(|b| b.is_ascii_alphanumeric() || b"/._-".contains(&b));
+            let is_literal_path = word.bytes().all(|b| b.is_ascii_alphanumeric() || b"/._-".contains(&b));
             // The template paths on this page are examples from a user's project.
             let is_example = name == "docs/templates.md" && word.starts_with("templates/");
-            if is_path && is_one && !is_example {
+            if is_path && is_literal_path && !is_example {
                 assert!(root().join(word).exists(), "{name}: there is no {word}");
             }
         }

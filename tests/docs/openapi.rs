@@ -10,7 +10,7 @@ use sealpost::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Method, Need, OPERATIONS, ORDER_ID, Operation};
 use serde_json::{Map, Value, json};
 
-use crate::text::renewed;
+use crate::text::assert_generated;
 
 const DOCUMENT: &str = "docs/openapi.json";
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs openapi::";
@@ -26,10 +26,10 @@ const NEVER_NULL: [(&str, &str); 4] = [
 ];
 
 #[test]
-fn the_document_says_what_the_endpoints_are() {
+fn the_openapi_document_is_up_to_date() {
     let mut wanted = serde_json::to_string_pretty(&document()).unwrap();
     wanted.push('\n');
-    renewed(DOCUMENT, &wanted, RENEW);
+    assert_generated(DOCUMENT, &wanted, RENEW);
 }
 
 pub(crate) fn document() -> Value {
@@ -43,11 +43,15 @@ pub(crate) fn document() -> Value {
     let mut add = |path: &str, method: Method, operation: Value| {
         let method = method.as_str().to_ascii_lowercase();
         let members = paths.entry(path).or_insert_with(|| json!({}));
-        let known = members.as_object_mut().unwrap().insert(method.clone(), operation);
-        assert!(known.is_none(), "{method} {path} is described twice");
+        let previous = members.as_object_mut().unwrap().insert(method.clone(), operation);
+        assert!(previous.is_none(), "{method} {path} is described twice");
     };
     for operation in OPERATIONS {
-        add(operation.path, operation.method, described(operation, &mut types));
+        add(
+            operation.path,
+            operation.method,
+            describe_operation(operation, &mut types),
+        );
     }
     // A route without a description is left out of the document.
     for route in ROUTES.iter().filter(|route| !route.about.is_empty()) {
@@ -55,7 +59,7 @@ pub(crate) fn document() -> Value {
         add(
             &route.path.replace("{provider}", "resend"),
             route.method,
-            described_route(route, &mut types),
+            describe_route(route, &mut types),
         );
     }
     json!({
@@ -149,7 +153,7 @@ fn responses(status: u16, bodies: &Bodies, schema: &Value, types: &mut Types) ->
 }
 
 /// Describes a route that is not an operator's operation, such as `/v1/intents` or a dashboard page.
-fn described_route(route: &Route, types: &mut Types) -> Value {
+fn describe_route(route: &Route, types: &mut Types) -> Value {
     // A path has at most one placeholder. `document` replaces `{provider}`, so that one is no parameter.
     let placeholder = route.path.split(['{', '}']).nth(1).filter(|name| *name != "provider");
     let in_path = placeholder.map(|name| (name, "path", true));
@@ -207,16 +211,16 @@ fn described_route(route: &Route, types: &mut Types) -> Value {
         "/mcp" => responses["202"] = json!({ "description": "A notification is taken; there is no body" }),
         _ => {}
     }
-    let mut described =
+    let mut entry =
         json!({ "summary": route.about, "parameters": parameters, "security": security, "responses": responses });
     if let Some(content) = request {
-        described["requestBody"] = json!({ "required": bodies.request.is_some(), "content": content });
+        entry["requestBody"] = json!({ "required": bodies.request.is_some(), "content": content });
     }
-    described
+    entry
 }
 
 /// Describes an operator's operation from its entry in the catalogue.
-fn described(operation: &Operation, types: &mut Types) -> Value {
+fn describe_operation(operation: &Operation, types: &mut Types) -> Value {
     let mut parameters = Vec::new();
     let mut schema = operation.schema();
     for argument in operation.arguments {
@@ -248,7 +252,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
         let mark = json!({ "const": true, "description": "Only in the response to a dry run." });
         response = json!({ "allOf": [response, { "type": "object", "properties": { DRY_RUN: mark } }] });
     }
-    let mut described = json!({
+    let mut entry = json!({
         "operationId": operation.name,
         "summary": operation.about,
         "parameters": parameters,
@@ -266,9 +270,9 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
         },
     });
     if operation.method == Method::Post {
-        described["requestBody"] = json!({ "required": true, "content": { JSON: { "schema": schema } } });
+        entry["requestBody"] = json!({ "required": true, "content": { JSON: { "schema": schema } } });
     }
-    described
+    entry
 }
 
 fn allow_null(schema: &mut Value) {

@@ -13,7 +13,7 @@ pub(crate) fn read(path: &str) -> String {
 
 /// Asserts that a generated file has the `wanted` text. With `SEALPOST_RENEW` set, writes the file first. `renew` is
 /// the command that the failure message suggests.
-pub(crate) fn renewed(path: &str, wanted: &str, renew: &str) {
+pub(crate) fn assert_generated(path: &str, wanted: &str, renew: &str) {
     if std::env::var_os("SEALPOST_RENEW").is_some() {
         std::fs::write(root().join(path), wanted).unwrap();
     }
@@ -80,7 +80,7 @@ pub(crate) fn table(document: &str, heading: &str) -> Vec<Vec<String>> {
 }
 
 /// Returns every piece of the text that is in backticks.
-pub(crate) fn ticked(text: &str) -> BTreeSet<&str> {
+pub(crate) fn in_backticks(text: &str) -> BTreeSet<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }
 

@@ -70,7 +70,7 @@ pub fn name() -> BoxedStrategy<String> {
 
 /// Generates a mailbox string in each supported form, sometimes with a stray character before or after it.
 pub fn text() -> impl Strategy<Value = String> {
-    let around = || {
+    let stray_character = || {
         let piece = prop::sample::select(vec![" ", "<", ">", "\"", ",", ";", "\r\n", "\t", "\\", "\u{a0}"]);
         prop_oneof![12 => Just(""), 1 => piece]
     };
@@ -83,7 +83,7 @@ pub fn text() -> impl Strategy<Value = String> {
         1 => (name(), email()).prop_map(|(name, email)| format!("\"{name}\"<{email}>")),
         1 => hostile::text(),
     ];
-    (around(), whole, around()).prop_map(|(before, whole, after)| format!("{before}{whole}{after}"))
+    (stray_character(), whole, stray_character()).prop_map(|(before, whole, after)| format!("{before}{whole}{after}"))
 }
 
 /// Asserts the invariants of every accepted address.

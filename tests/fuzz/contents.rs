@@ -14,7 +14,7 @@ use sealpost::mail::proof::identity::{Identity, KeyValue};
 use sealpost::mail::proof::keys::{Secret, business_key};
 use serde_json::{Value, json};
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile::{self, MARK};
 
 /// The member names that mutations may insert.
@@ -76,8 +76,8 @@ fn identity() -> impl Strategy<Value = Identity> {
 
 proptest! {
     #[test]
-    fn stored_content_round_trips_or_is_refused((content, changes) in (content(), changes(NAMES))) {
-        let text = String::from_utf8_lossy(&changed(&content, &changes)).into_owned();
+    fn stored_content_round_trips_or_is_refused((content, mutations) in (content(), mutations(NAMES))) {
+        let text = String::from_utf8_lossy(&apply_mutations(&content, &mutations)).into_owned();
         match MailContent::from_json(&text) {
             Ok(content) => {
                 let stored = content.to_json();

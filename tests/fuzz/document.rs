@@ -18,7 +18,7 @@ enum Node {
 
 /// One mutation. `at` selects a node in document order, or a byte offset, and wraps around at the end.
 #[derive(Clone, Debug)]
-pub enum Change {
+pub enum Mutation {
     /// Replaces a value.
     Replace { at: usize, token: String },
     /// Duplicates a member, with another value.
@@ -40,77 +40,77 @@ pub enum Change {
 }
 
 /// Generates up to three mutations. Inserted and renamed members mostly get one of `names`.
-pub fn changes(names: &'static [&'static str]) -> impl Strategy<Value = Vec<Change>> {
+pub fn mutations(names: &'static [&'static str]) -> impl Strategy<Value = Vec<Mutation>> {
     let name = || prop_oneof![3 => prop::sample::select(names).prop_map(str::to_owned), 1 => hostile::text()];
     let at = 0_usize..200;
     let change = prop_oneof![
-        8 => (at.clone(), hostile::token()).prop_map(|(at, token)| Change::Replace { at, token }),
-        2 => (at.clone(), hostile::token()).prop_map(|(at, token)| Change::Duplicate { at, token }),
-        3 => (at.clone(), name(), hostile::token()).prop_map(|(at, name, token)| Change::Insert { at, name, token }),
-        2 => at.clone().prop_map(|at| Change::Remove { at }),
-        2 => (at.clone(), name()).prop_map(|(at, name)| Change::Rename { at, name }),
-        1 => (at, 1_usize..140).prop_map(|(at, levels)| Change::Nest { at, levels }),
-        1 => (0_usize..4000).prop_map(|at| Change::Cut { at }),
-        1 => (0_usize..4000, prop::collection::vec(any::<u8>(), 1..4)).prop_map(|(at, bytes)| Change::Bytes { at, bytes }),
-        1 => Just(Change::ByteOrderMark),
+        8 => (at.clone(), hostile::token()).prop_map(|(at, token)| Mutation::Replace { at, token }),
+        2 => (at.clone(), hostile::token()).prop_map(|(at, token)| Mutation::Duplicate { at, token }),
+        3 => (at.clone(), name(), hostile::token()).prop_map(|(at, name, token)| Mutation::Insert { at, name, token }),
+        2 => at.clone().prop_map(|at| Mutation::Remove { at }),
+        2 => (at.clone(), name()).prop_map(|(at, name)| Mutation::Rename { at, name }),
+        1 => (at, 1_usize..140).prop_map(|(at, levels)| Mutation::Nest { at, levels }),
+        1 => (0_usize..4000).prop_map(|at| Mutation::Cut { at }),
+        1 => (0_usize..4000, prop::collection::vec(any::<u8>(), 1..4)).prop_map(|(at, bytes)| Mutation::Bytes { at, bytes }),
+        1 => Just(Mutation::ByteOrderMark),
     ];
     prop::collection::vec(change, 0..4)
 }
 
 /// Applies the mutations of nodes, serialises the document, and then applies the mutations of bytes.
-pub fn changed(document: &Value, changes: &[Change]) -> Vec<u8> {
+pub fn apply_mutations(document: &Value, mutations: &[Mutation]) -> Vec<u8> {
     let mut root = node(document);
-    for change in changes {
+    for change in mutations {
         change_nodes(&mut root, change);
     }
     let mut text = String::new();
     write(&mut text, &root);
     let mut bytes = text.into_bytes();
-    for change in changes {
+    for change in mutations {
         match change {
-            Change::Cut { at } => bytes.truncate(at % (bytes.len() + 1)),
-            Change::Bytes { at, bytes: more } => {
+            Mutation::Cut { at } => bytes.truncate(at % (bytes.len() + 1)),
+            Mutation::Bytes { at, bytes: more } => {
                 let at = at % (bytes.len() + 1);
                 bytes.splice(at..at, more.iter().copied());
             }
-            Change::ByteOrderMark => {
+            Mutation::ByteOrderMark => {
                 bytes.splice(0..0, *b"\xef\xbb\xbf");
             }
-            Change::Replace { .. }
-            | Change::Duplicate { .. }
-            | Change::Insert { .. }
-            | Change::Remove { .. }
-            | Change::Rename { .. }
-            | Change::Nest { .. } => {}
+            Mutation::Replace { .. }
+            | Mutation::Duplicate { .. }
+            | Mutation::Insert { .. }
+            | Mutation::Remove { .. }
+            | Mutation::Rename { .. }
+            | Mutation::Nest { .. } => {}
         }
     }
     bytes
 }
 
-fn change_nodes(root: &mut Node, change: &Change) {
+fn change_nodes(root: &mut Node, change: &Mutation) {
     match change {
-        Change::Replace { at, token } => {
+        Mutation::Replace { at, token } => {
             *nth(root, *at) = Node::Token(token.clone());
         }
-        Change::Nest { at, levels } => {
+        Mutation::Nest { at, levels } => {
             let place = nth(root, *at);
             for _ in 0..*levels {
                 *place = Node::List(vec![place.clone()]);
             }
         }
-        Change::Duplicate { at, token } => {
+        Mutation::Duplicate { at, token } => {
             if let Node::Object(members) = nth_of(root, *at, is_object)
                 && let Some((name, _)) = members.get(*at % members.len().max(1)).cloned()
             {
                 members.push((name, Node::Token(token.clone())));
             }
         }
-        Change::Insert { at, name, token } => {
+        Mutation::Insert { at, name, token } => {
             if let Node::Object(members) = nth_of(root, *at, is_object) {
                 members.push((name.clone(), Node::Token(token.clone())));
             }
         }
-        Change::Remove { at } => match nth_of(root, *at, |node| !matches!(node, Node::Token(_))) {
+        Mutation::Remove { at } => match nth_of(root, *at, |node| !matches!(node, Node::Token(_))) {
             Node::Object(members) if !members.is_empty() => {
                 members.remove(at % members.len());
             }
@@ -119,7 +119,7 @@ fn change_nodes(root: &mut Node, change: &Change) {
             }
             Node::Object(_) | Node::List(_) | Node::Token(_) => {}
         },
-        Change::Rename { at, name } => {
+        Mutation::Rename { at, name } => {
             if let Node::Object(members) = nth_of(root, *at, is_object)
                 && !members.is_empty()
             {
@@ -127,7 +127,7 @@ fn change_nodes(root: &mut Node, change: &Change) {
                 members[at].0.clone_from(name);
             }
         }
-        Change::Cut { .. } | Change::Bytes { .. } | Change::ByteOrderMark => {}
+        Mutation::Cut { .. } | Mutation::Bytes { .. } | Mutation::ByteOrderMark => {}
     }
 }
 

@@ -14,7 +14,7 @@ use sealpost::mail::message::unsubscribe;
 use sealpost::ports::database::{DatabaseError, Guard, Rows};
 use serde_json::json;
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile::{self, MARK};
 use crate::world::{StubDatabase, block_on, with_database};
 
@@ -102,7 +102,7 @@ fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
         "family": "notice", "idempotencyKey": "n0", "to": { "email": "a@b.example" }, "content": { "subject": "s", "text": "t" },
     }]});
     prop_oneof![
-        4 => changes(NAMES).prop_map(move |changes| Some(changed(&good, &changes))),
+        4 => mutations(NAMES).prop_map(move |mutations| Some(apply_mutations(&good, &mutations))),
         1 => hostile::text().prop_map(|text| Some(text.into_bytes())),
         1 => Just(None),
     ]
@@ -207,9 +207,9 @@ proptest! {
             }
         }
         // A caller without a valid token learns only whether the endpoint exists.
-        let known = authorization.as_deref().and_then(|header| header.split_once(' '))
+        let has_valid_token = authorization.as_deref().and_then(|header| header.split_once(' '))
             .is_some_and(|(scheme, token)| scheme.eq_ignore_ascii_case("bearer") && token.trim() == "producer");
-        if !known && path != "/health" {
+        if !has_valid_token && path != "/health" {
             prop_assert!([401, 404, 405].contains(&response.status), "{}", response.status);
         }
     }
@@ -220,9 +220,9 @@ proptest! {
         content_type in content_type(), body in body(), stub_database in stub_database(),
     ) {
         let (world, config) = (with_database(stub_database), config());
-        let foreign = format!("/v1/unsubscribe/{token}");
-        let ours = format!("/v1/unsubscribe/{}", unsubscribe::token(&config.recipient_secret, "ann_0123456789"));
-        for path in [&foreign, &ours] {
+        let invalid_link = format!("/v1/unsubscribe/{token}");
+        let valid_link = format!("/v1/unsubscribe/{}", unsubscribe::token(&config.recipient_secret, "ann_0123456789"));
+        for path in [&invalid_link, &valid_link] {
             let request = Request {
                 method: &method, path, content_type: content_type.as_deref(), body: body.as_deref(),
                 ..Request::default()
@@ -230,7 +230,7 @@ proptest! {
             let response = block_on(respond(&world, &config, &request));
             let page = &String::from_utf8(response.bytes()).unwrap();
             prop_assert!(!page.contains(MARK) && !text_without_paths(&response).contains(MARK) && !world.logs.take().contains(MARK));
-            if token.contains('/') && path == &foreign {
+            if token.contains('/') && path == &invalid_link {
                 prop_assert_eq!(response.status, 404);
             } else if !["GET", "HEAD", "POST"].contains(&method.as_str()) {
                 prop_assert_eq!(response.status, 405);
@@ -238,7 +238,7 @@ proptest! {
                 prop_assert_eq!(response.content_type, "text/html; charset=utf-8");
                 // With a valid token, `GET` only shows a form. `POST` unsubscribes, so its status depends on the
                 // database.
-                let expected: &[u16] = match (path == &ours, method.as_str()) {
+                let expected: &[u16] = match (path == &valid_link, method.as_str()) {
                     (false, _) => &[404],
                     (true, "GET" | "HEAD") => &[200],
                     (true, _) => &[200, 404, 503],

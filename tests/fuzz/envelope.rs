@@ -5,19 +5,19 @@ use sealpost::mail::envelope::{BODY_BYTES_MAX, Envelope, EnvelopeError, KIND, NO
 use sealpost::mail::id::{OUTBOX_ID_BYTES_MAX, is_outbox_id};
 use serde_json::json;
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile::{self, MARK};
 
 /// The member names that mutations may insert.
 const NAMES: &[&str] = &["kind", "version", "outboxId", "telemetry"];
 
 pub fn body() -> impl Strategy<Value = Option<String>> {
-    let mutated = changes(NAMES).prop_map(|changes| {
+    let mutated = mutations(NAMES).prop_map(|mutations| {
         let envelope = json!({
             "kind": KIND, "version": VERSION, "outboxId": "inv_0123456789",
             "telemetry": { "traceparent": "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01" },
         });
-        String::from_utf8_lossy(&changed(&envelope, &changes)).into_owned()
+        String::from_utf8_lossy(&apply_mutations(&envelope, &mutations)).into_owned()
     });
     prop_oneof![
         8 => mutated.prop_map(Some),

@@ -19,7 +19,7 @@ use sealpost::provider::response::ProviderResponse;
 use sealpost::provider::retry_after;
 use sealpost::render::template::render;
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::{contents, envelope, hrana, intents, responses, settings, templates, times, webhooks};
 
 /// The number of inputs that each parser gets.
@@ -48,8 +48,13 @@ fn envelopes() {
 
 #[test]
 fn requests() {
-    assert_mixed_results(changes(intents::NAMES), |changes| {
-        parse_intents(&changed(&intents::request(), &changes), &[], &intents::families()).is_ok()
+    assert_mixed_results(mutations(intents::NAMES), |mutations| {
+        parse_intents(
+            &apply_mutations(&intents::request(), &mutations),
+            &[],
+            &intents::families(),
+        )
+        .is_ok()
     });
 }
 
@@ -104,17 +109,20 @@ fn responses_of_the_database() {
 
 #[test]
 fn stored_contents() {
-    assert_mixed_results((contents::content(), changes(contents::NAMES)), |(content, changes)| {
-        MailContent::from_json(&String::from_utf8_lossy(&changed(&content, &changes))).is_ok()
-    });
+    assert_mixed_results(
+        (contents::content(), mutations(contents::NAMES)),
+        |(content, mutations)| {
+            MailContent::from_json(&String::from_utf8_lossy(&apply_mutations(&content, &mutations))).is_ok()
+        },
+    );
 }
 
 #[test]
 fn template_data() {
     assert_mixed_results(
-        (templates::template(), changes(templates::NAMES)),
-        |(template, changes)| {
-            sealpost::mail::json::read(&changed(&templates::full(), &changes))
+        (templates::template(), mutations(templates::NAMES)),
+        |(template, mutations)| {
+            sealpost::mail::json::read(&apply_mutations(&templates::complete_data(), &mutations))
                 .is_ok_and(|data| render(template, &data).is_ok())
         },
     );
@@ -137,9 +145,9 @@ fn configured_addresses_and_tokens() {
 fn events() {
     // Some bodies must parse as an event about a mail, and some as one that could concern several recipients.
     assert_mixed_results(webhooks::body(), |body| {
-        matches!(Resend.event(&body, "production"), Reading::About(_))
+        matches!(Resend.parse_event(&body, "production"), Reading::About(_))
     });
-    assert_mixed_results(webhooks::body(), |body| match Resend.event(&body, "production") {
+    assert_mixed_results(webhooks::body(), |body| match Resend.parse_event(&body, "production") {
         Reading::About(provider_event) => matches!(provider_event.named, Named::Several),
         Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_) => false,
     });

@@ -11,7 +11,7 @@ use sealpost::ports::database::{Database as _, DatabaseError, Statement, Transac
 use sealpost_testkit::{CannedTransport, TestClock};
 use serde_json::{Value, json};
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile::{self, MARK};
 use crate::world::block_on;
 
@@ -160,10 +160,10 @@ fn proves_commit(body: &[u8], count: usize) -> bool {
 }
 
 /// A transport that returns this response once, and then fails as disconnected.
-fn once(status: u16, body: Vec<u8>) -> CannedTransport {
+fn transport_replying_once(status: u16, body: Vec<u8>) -> CannedTransport {
     // Spare replies, for a client that retries or closes the stream.
-    let nobody = vec![Err(TransportError::Disconnected); 2];
-    CannedTransport::of([vec![Ok(Reply { status, body })], nobody].concat())
+    let disconnections = vec![Err(TransportError::Disconnected); 2];
+    CannedTransport::of([vec![Ok(Reply { status, body })], disconnections].concat())
 }
 
 /// Generates a number of statements, and a mutated response to such a transaction.
@@ -171,8 +171,8 @@ pub fn count_and_response() -> impl Strategy<Value = (usize, Vec<u8>)> {
     (0_usize..4).prop_flat_map(|count| {
         // Sometimes the response has the wrong number of steps.
         let other = prop_oneof![6 => Just(count), 1 => 0_usize..5];
-        (Just(count), other.prop_flat_map(response_of), changes(NAMES))
-            .prop_map(|(count, response, changes)| (count, changed(&response, &changes)))
+        (Just(count), other.prop_flat_map(response_of), mutations(NAMES))
+            .prop_map(|(count, response, mutations)| (count, apply_mutations(&response, &mutations)))
     })
 }
 
@@ -202,12 +202,12 @@ proptest! {
     }
 
     #[test]
-    fn a_script_succeeds_only_with_a_sequence_response(changes in changes(NAMES), status in prop_oneof![6 => Just(200_u16), 1 => any::<u16>()]) {
+    fn a_script_succeeds_only_with_a_sequence_response(mutations in mutations(NAMES), status in prop_oneof![6 => Just(200_u16), 1 => any::<u16>()]) {
         let good = json!({ "baton": null, "base_url": null, "results": [
             { "type": "ok", "response": { "type": "sequence" } }, { "type": "ok", "response": { "type": "close" } },
         ]});
-        let body = changed(&good, &changes);
-        let transport = once(status, body.clone());
+        let body = apply_mutations(&good, &mutations);
+        let transport = transport_replying_once(status, body.clone());
         let database = Hrana::new(&transport, TestClock::new());
         let outcome = block_on(database.run_script("BEGIN; COMMIT;"));
         if outcome.is_ok() {
@@ -220,7 +220,7 @@ proptest! {
 
     #[test]
     fn a_write_that_may_not_be_repeated_is_sent_once_whatever_comes_back((count, body) in count_and_response(), status in prop_oneof![4 => Just(200_u16), 1 => any::<u16>()]) {
-        let transport = once(status, body.clone());
+        let transport = transport_replying_once(status, body.clone());
         let statements = (0..count).map(|_| Statement::new("SELECT 1", vec![Sql::Null])).collect();
         let database = Hrana::new(&transport, TestClock::new());
         let outcome = block_on(database.run(Transaction::write(statements)));
@@ -241,54 +241,65 @@ proptest! {
 
 /// The response to a transaction whose only statement ran, and whose `COMMIT` has `error` instead of a result.
 /// `rolled_back` is the result of `ROLLBACK`.
-fn commit_ended(error: Value, rolled_back: Value) -> Vec<u8> {
-    let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
+fn failed_commit_response(error: Value, rolled_back: Value) -> Vec<u8> {
+    let empty_result = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
     let response = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {
-        "step_results": [done, done, null, rolled_back], "step_errors": [null, null, error, null],
+        "step_results": [empty_result, empty_result, null, rolled_back], "step_errors": [null, null, error, null],
     }}}]});
     response.to_string().into_bytes()
 }
 
 #[test]
 fn a_failed_commit_is_undone_for_certain_only_by_a_constraint_or_a_rollback() {
-    let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
+    let empty_result = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
     let code = |code: &str| json!({ "message": "no", "code": code });
-    let decided = |error| Err(WireError::Database(error));
+    let database_error = |error| Err(WireError::Database(error));
     // Each case is the error of `COMMIT`, the result of `ROLLBACK` (null if it did not run), and the expected outcome.
     for (error, rolled_back, outcome) in [
         (
             code("SQLITE_CONSTRAINT_FOREIGNKEY"),
             json!(null),
-            decided(DatabaseError::Constraint { guard: None }),
+            database_error(DatabaseError::Constraint { guard: None }),
         ),
         (
             code("SQLITE_CONSTRAINT"),
-            done.clone(),
-            decided(DatabaseError::Constraint { guard: None }),
+            empty_result.clone(),
+            database_error(DatabaseError::Constraint { guard: None }),
         ),
         (
             code("SQLITE_IOERR"),
-            done.clone(),
-            decided(DatabaseError::Failed { guard: None }),
+            empty_result.clone(),
+            database_error(DatabaseError::Failed { guard: None }),
         ),
-        (code("SQLITE_IOERR"), json!(null), decided(DatabaseError::Ambiguous)),
-        (code("PROXY_ERROR"), json!(null), decided(DatabaseError::Ambiguous)),
+        (
+            code("SQLITE_IOERR"),
+            json!(null),
+            database_error(DatabaseError::Ambiguous),
+        ),
+        (
+            code("PROXY_ERROR"),
+            json!(null),
+            database_error(DatabaseError::Ambiguous),
+        ),
         (
             json!({ "message": "no" }),
             json!(null),
-            decided(DatabaseError::Ambiguous),
+            database_error(DatabaseError::Ambiguous),
         ),
-        (json!(null), done, decided(DatabaseError::Ambiguous)),
+        (json!(null), empty_result, database_error(DatabaseError::Ambiguous)),
     ] {
-        assert_eq!(read_response(&commit_ended(error, rolled_back), 1).outcome, outcome);
+        assert_eq!(
+            read_response(&failed_commit_response(error, rolled_back), 1).outcome,
+            outcome
+        );
     }
 }
 
 #[test]
 fn a_rollback_error_is_not_mistaken_for_a_commit_error() {
-    let done = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
+    let empty_result = json!({ "cols": [], "rows": [], "affected_row_count": 0 });
     let response = json!({ "results": [{ "type": "ok", "response": { "type": "batch", "result": {
-        "step_results": [done, done, null, null], "step_errors": [null, null, null, { "message": "no", "code": "SQLITE_CONSTRAINT" }],
+        "step_results": [empty_result, empty_result, null, null], "step_errors": [null, null, null, { "message": "no", "code": "SQLITE_CONSTRAINT" }],
     }}}]});
     let outcome = read_response(response.to_string().as_bytes(), 1).outcome;
     assert_eq!(outcome, Err(WireError::Database(DatabaseError::Ambiguous)));
@@ -306,7 +317,7 @@ fn a_response_of_another_type_leaves_a_script_ambiguous() {
         let body = json!({ "results": [{ "type": "ok", "response": response }] })
             .to_string()
             .into_bytes();
-        let transport = once(200, body);
+        let transport = transport_replying_once(200, body);
         let database = Hrana::new(&transport, TestClock::new());
         let outcome = block_on(database.run_script("BEGIN; COMMIT;"));
         assert_eq!(outcome, Err(DatabaseError::Ambiguous), "{response}");

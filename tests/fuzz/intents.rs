@@ -20,7 +20,7 @@ use sealpost::provider::resend::Resend;
 use sealpost::render::{Draft, Sender};
 use serde_json::{Value, json};
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile::{self, MARK};
 
 /// The member names that mutations may insert.
@@ -257,8 +257,8 @@ fn large() -> impl Strategy<Value = Value> {
 
 proptest! {
     #[test]
-    fn a_mutated_request_is_valid_or_gets_field_errors(changes in changes(NAMES)) {
-        let body = changed(&request(), &changes);
+    fn a_mutated_request_is_valid_or_gets_field_errors(mutations in mutations(NAMES)) {
+        let body = apply_mutations(&request(), &mutations);
         match parse_intents(&body, &[], &families()) {
             Ok(intents) => assert_valid(&intents)?,
             Err(problem) => assert_no_echo(&problem)?,
@@ -266,12 +266,12 @@ proptest! {
     }
 
     #[test]
-    fn errors_never_echo_values(changes in changes(NAMES), member in prop::sample::select(NAMES), at in 0_usize..2) {
+    fn errors_never_echo_values(mutations in mutations(NAMES), member in prop::sample::select(NAMES), at in 0_usize..2) {
         // Errors may echo field names, so the marker must occur only in values. If a mutation uses it as a name, that
         // name is replaced or the case is skipped.
         let mut request = request();
         request["intents"][at][member] = json!(format!("a{MARK}\n"));
-        let body = String::from_utf8_lossy(&changed(&request, &changes)).replace(&format!("\"{MARK}\":"), "\"x\":");
+        let body = String::from_utf8_lossy(&apply_mutations(&request, &mutations)).replace(&format!("\"{MARK}\":"), "\"x\":");
         if let Err(problem) = parse_intents(body.as_bytes(), &[], &families())
             && !body.contains(&format!("{MARK}\\n\":")) && !body.contains(&format!("{MARK}{MARK}\":"))
         {
@@ -280,9 +280,9 @@ proptest! {
     }
 
     #[test]
-    fn the_same_request_has_the_same_keys_and_contents(changes in changes(NAMES)) {
+    fn the_same_request_has_the_same_keys_and_contents(mutations in mutations(NAMES)) {
         let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
-        let body = changed(&request(), &changes);
+        let body = apply_mutations(&request(), &mutations);
         if let Ok(intents) = parse_intents(&body, &[], &families()) {
             // The same request with different whitespace and member order.
             let other = serde_json::to_string_pretty(&json::read(&body).unwrap()).unwrap();
@@ -300,8 +300,8 @@ proptest! {
     }
 
     #[test]
-    fn accepted_json_round_trips_through_its_canonical_form(changes in changes(NAMES)) {
-        let body = changed(&request(), &changes);
+    fn accepted_json_round_trips_through_its_canonical_form(mutations in mutations(NAMES)) {
+        let body = apply_mutations(&request(), &mutations);
         if let Ok(value) = json::read(&body) {
             let text = canonical(&value);
             prop_assert_eq!(&json::read(text.as_bytes()).unwrap(), &value, "{}", text);

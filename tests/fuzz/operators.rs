@@ -10,7 +10,7 @@ use sealpost::http::Request;
 use sealpost::ports::database::DatabaseError;
 use serde_json::json;
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::endpoints::{SETTINGS, stub_database};
 use crate::hostile::{self, MARK};
 use crate::world::{StubDatabase, block_on, with_database};
@@ -127,7 +127,7 @@ fn body() -> impl Strategy<Value = Vec<u8>> {
     ]);
     prop_oneof![
         1 => good.clone().prop_map(|good| good.to_string().into_bytes()),
-        4 => (good, changes(NAMES)).prop_map(|(good, changes)| changed(&good, &changes)),
+        4 => (good, mutations(NAMES)).prop_map(|(good, mutations)| apply_mutations(&good, &mutations)),
         1 => hostile::text().prop_map(String::into_bytes),
     ]
 }

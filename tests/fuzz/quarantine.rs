@@ -12,7 +12,7 @@ use sealpost::pipeline::dead_letter::consume_dead_letters;
 use sealpost::ports::database::{Database, DatabaseError, Statement, Transaction};
 use serde_json::json;
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::endpoints::config;
 use crate::hostile::{self, MARK};
 use crate::world::{StubDatabase, block_on, with_database, with_engine};
@@ -22,9 +22,9 @@ const KEPT_BYTES_MAX: usize = 16 * 1024;
 
 fn body() -> impl Strategy<Value = Option<String>> {
     prop_oneof![
-        2 => changes(&["kind", "version", "outboxId"]).prop_map(|changes| {
+        2 => mutations(&["kind", "version", "outboxId"]).prop_map(|mutations| {
             let envelope = json!({ "kind": KIND, "version": 1, "outboxId": "inv_0123456789" });
-            Some(String::from_utf8_lossy(&changed(&envelope, &changes)).into_owned())
+            Some(String::from_utf8_lossy(&apply_mutations(&envelope, &mutations)).into_owned())
         }),
         4 => hostile::text().prop_map(Some),
         1 => (KEPT_BYTES_MAX - 5..KEPT_BYTES_MAX + 5, prop::sample::select(vec!["\u{1}", "\"", "\u{e9}", "\u{1f600}", "\0"]))
@@ -46,7 +46,7 @@ fn sql(database: &impl Database, sql: &'static str) -> Vec<Vec<Sql>> {
 }
 
 /// Returns the stored text and the original size of each quarantined message.
-fn kept(database: &impl Database) -> Vec<(String, usize)> {
+fn quarantined_bodies(database: &impl Database) -> Vec<(String, usize)> {
     let rows = sql(database, "SELECT body, body_bytes FROM parking ORDER BY rowid");
     rows.into_iter()
         .map(|row| match (&row[0], &row[1]) {
@@ -57,7 +57,7 @@ fn kept(database: &impl Database) -> Vec<(String, usize)> {
 }
 
 /// The prefix of a text that the quarantine stores.
-fn beginning(text: &str) -> &str {
+fn stored_prefix(text: &str) -> &str {
     &text[..text.floor_char_boundary(KEPT_BYTES_MAX)]
 }
 
@@ -65,9 +65,9 @@ fn beginning(text: &str) -> &str {
 fn unreadable_messages_are_quarantined_and_acknowledged() {
     let world = with_engine();
     let config = config();
-    proptest!(|(deliveries in deliveries(), dead in any::<bool>())| {
+    proptest!(|(deliveries in deliveries(), from_dead_letter_queue in any::<bool>())| {
         sql(world.database(), "DELETE FROM parking");
-        let decisions = if dead {
+        let decisions = if from_dead_letter_queue {
             block_on(consume_dead_letters(&world, &config, &deliveries))
         } else {
             block_on(consume(&world, &config, &deliveries))
@@ -78,13 +78,13 @@ fn unreadable_messages_are_quarantined_and_acknowledged() {
         prop_assert!(!world.logs.take().contains(MARK));
         // Drop the recorded requests, which would otherwise pile up over all cases.
         world.transport.take_requests();
-        let kept = kept(world.database());
-        for (body, bytes) in &kept {
+        let quarantined_bodies = quarantined_bodies(world.database());
+        for (body, bytes) in &quarantined_bodies {
             prop_assert!(body.len() <= KEPT_BYTES_MAX && body.len() <= *bytes);
         }
         for delivery in &deliveries {
             let body = delivery.body.as_deref().unwrap_or_default();
-            prop_assert!(kept.iter().any(|(text, bytes)| text == beginning(body) && *bytes == body.len()), "{body:?}");
+            prop_assert!(quarantined_bodies.iter().any(|(text, bytes)| text == stored_prefix(body) && *bytes == body.len()), "{body:?}");
         }
     });
 }
@@ -102,16 +102,16 @@ fn a_full_batch_of_the_longest_bodies_is_kept() {
             .collect();
         let decisions = block_on(consume(&world, &config(), &deliveries));
         assert_eq!(decisions, vec![AckOrRetry::Acknowledge; 100], "{piece:?}");
-        assert_eq!(kept(world.database()).len(), 100 * (round + 1));
+        assert_eq!(quarantined_bodies(world.database()).len(), 100 * (round + 1));
     }
 }
 
 proptest! {
     #[test]
-    fn a_message_that_cannot_be_quarantined_is_retried(deliveries in deliveries(), dead in any::<bool>()) {
+    fn a_message_that_cannot_be_quarantined_is_retried(deliveries in deliveries(), from_dead_letter_queue in any::<bool>()) {
         let world = with_database(StubDatabase(Err(DatabaseError::Busy)));
         let config = config();
-        let decisions = if dead {
+        let decisions = if from_dead_letter_queue {
             block_on(consume_dead_letters(&world, &config, &deliveries))
         } else {
             block_on(consume(&world, &config, &deliveries))
@@ -138,5 +138,5 @@ fn a_message_for_a_missing_mail_is_quarantined() {
         block_on(consume(&world, &config(), &deliveries)),
         [AckOrRetry::Acknowledge]
     );
-    assert_eq!(kept(world.database()), [(body.clone(), body.len())]);
+    assert_eq!(quarantined_bodies(world.database()), [(body.clone(), body.len())]);
 }

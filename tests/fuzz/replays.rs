@@ -15,7 +15,7 @@ use sealpost::mail::problem::FIELD_ERRORS_MAX;
 use sealpost::ports::database::DatabaseError;
 use serde_json::{Value, json};
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::endpoints::config;
 use crate::hostile::MARK;
 use crate::intents::families;
@@ -53,9 +53,9 @@ fn request(mode: &str) -> Value {
 proptest! {
     #[test]
     fn a_replay_is_within_the_limits_or_refused_without_echoing_it(
-        mode in prop::sample::select(vec!["send", "backfill"]), changes in changes(NAMES),
+        mode in prop::sample::select(vec!["send", "backfill"]), mutations in mutations(NAMES),
     ) {
-        let body = changed(&request(mode), &changes);
+        let body = apply_mutations(&request(mode), &mutations);
         match parse_replay(&body, &[], &families()) {
             Ok(replay) => {
                 let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
@@ -91,7 +91,7 @@ proptest! {
 
     #[test]
     fn a_failed_replay_queues_nothing_and_logs_no_input(
-        changes in changes(NAMES),
+        mutations in mutations(NAMES),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Constraint { guard: None }]),
     ) {
         let world = with_database(StubDatabase(Err(error)));
@@ -99,7 +99,7 @@ proptest! {
         // The sample invitation fits only the test's own mail definitions. Replace it, so that the request can reach
         // the database.
         document["intents"][0] = json!({ "family": "notice", "idempotencyKey": "n0", "to": "a@b.example", "content": { "subject": "s", "text": "t" } });
-        let body = changed(&document, &changes);
+        let body = apply_mutations(&document, &mutations);
         let request = Request {
             method: "POST", path: "/v1/replays", authorization: Some("Bearer producer"), content_type: Some("application/json"),
             body: Some(&body), ..Request::default()

@@ -13,7 +13,7 @@ use sealpost::provider::response::ProviderResponse;
 use sealpost::provider::retry_after::{RETRY_AFTER_CAP, RETRY_AFTER_FLOOR};
 use serde_json::{Value, json};
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile;
 
 /// The member names that mutations may insert.
@@ -67,7 +67,7 @@ fn document() -> impl Strategy<Value = Value> {
 
 fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
     prop_oneof![
-        8 => (document(), changes(NAMES)).prop_map(|(document, changes)| Some(changed(&document, &changes))),
+        8 => (document(), mutations(NAMES)).prop_map(|(document, mutations)| Some(apply_mutations(&document, &mutations))),
         1 => hostile::text().prop_map(|text| Some(text.into_bytes())),
         1 => prop::collection::vec(any::<u8>(), 0..80).prop_map(Some),
         1 => Just(Some(b"<html><body>502 Bad Gateway</body></html>".to_vec())),
@@ -81,16 +81,20 @@ fn body() -> impl Strategy<Value = Option<Vec<u8>>> {
 pub fn response() -> impl Strategy<Value = (u16, Option<String>, Option<Vec<u8>>)> {
     let status = prop_oneof![3 => Just(200_u16), 1 => 200_u16..300, 2 => prop::sample::select(vec![400_u16, 403, 409, 413, 422, 429]), 4 => 300_u16..600, 1 => any::<u16>()];
     let retry_after = prop::option::of(prop_oneof!["[0-9]{1,30}", hostile::text()]);
-    let fitting = (document(), status.clone(), changes(NAMES)).prop_map(|(document, status, changes)| {
-        let status = if document.get("id").is_some() { 200 } else { status };
-        (status, Some(changed(&document, &changes)))
-    });
+    let with_matching_status =
+        (document(), status.clone(), mutations(NAMES)).prop_map(|(document, status, mutations)| {
+            let status = if document.get("id").is_some() { 200 } else { status };
+            (status, Some(apply_mutations(&document, &mutations)))
+        });
     let any = (status, body());
     let refusal = hostile::text().prop_map(|message| {
         let error = json!({ "name": "invalid_attachment", "message": message });
         (422, Some(error.to_string().into_bytes()))
     });
-    (prop_oneof![4 => fitting, 2 => any, 1 => refusal], retry_after)
+    (
+        prop_oneof![4 => with_matching_status, 2 => any, 1 => refusal],
+        retry_after,
+    )
         .prop_map(|((status, body), retry_after)| (status, retry_after, body))
 }
 
@@ -110,7 +114,7 @@ fn has_usable_id(body: Option<&[u8]>) -> bool {
         })
 }
 
-fn is_wait(wait: Duration) -> bool {
+fn is_valid_wait(wait: Duration) -> bool {
     (RETRY_AFTER_FLOOR..=RETRY_AFTER_CAP).contains(&wait)
 }
 
@@ -130,12 +134,12 @@ proptest! {
             ProviderResponse::Refused { .. } | ProviderResponse::Unexplained { .. } | ProviderResponse::Misconfigured { .. } => prop_assert!((300..=499).contains(&status)),
             ProviderResponse::Malformed { .. } => prop_assert!(status == 400 || status == 422),
             ProviderResponse::Declined { .. } => prop_assert_eq!(status, 451),
-            ProviderResponse::Throttled { wait, .. } => prop_assert!(status == 429 && is_wait(*wait)),
-            ProviderResponse::InProgress { wait } => prop_assert!(status == 409 && is_wait(*wait)),
+            ProviderResponse::Throttled { wait, .. } => prop_assert!(status == 429 && is_valid_wait(*wait)),
+            ProviderResponse::InProgress { wait } => prop_assert!(status == 409 && is_valid_wait(*wait)),
             // This class means an outage that certainly accepted nothing, which no response of Resend proves.
             ProviderResponse::Unavailable { .. } => prop_assert!(false, "over HTTP nothing proves that"),
             ProviderResponse::PayloadConflict => prop_assert_eq!(status, 409),
-            ProviderResponse::Ambiguous { wait, .. } => prop_assert!(wait.is_none_or(is_wait)),
+            ProviderResponse::Ambiguous { wait, .. } => prop_assert!(wait.is_none_or(is_valid_wait)),
         }
         // A 5xx or a 2xx without an id may have been accepted, whatever is in it.
         if !(300..=499).contains(&status) && !accepts {

@@ -141,9 +141,9 @@ pub fn tokens() -> impl Strategy<Value = String> {
 }
 
 /// Reads the default settings with these overrides.
-pub fn read(changes: &BTreeMap<&'static str, String>) -> Result<Config, sealpost::config::SettingError> {
+pub fn read(overrides: &BTreeMap<&'static str, String>) -> Result<Config, sealpost::config::SettingError> {
     Config::read(&|name: &str| {
-        changes.get(name).cloned().or_else(|| {
+        overrides.get(name).cloned().or_else(|| {
             DEFAULTS
                 .iter()
                 .find(|(other, _)| *other == name)
@@ -182,9 +182,9 @@ proptest! {
 
     #[test]
     fn accepted_settings_are_valid_and_errors_reveal_no_value(
-        changes in prop::collection::btree_map(name(), value(), 0..4),
+        overrides in prop::collection::btree_map(name(), value(), 0..4),
     ) {
-        match read(&changes) {
+        match read(&overrides) {
             Ok(config) => {
                 assert_valid_url(config.database_url.as_deref().unwrap_or_default())?;
                 assert_valid_url(&config.credentials.providers["resend"].url)?;
@@ -194,10 +194,10 @@ proptest! {
                 prop_assert!(sealpost::mail::message::tags::clean(&config.sender.environment).is_ok());
                 let debug = format!("{config:?}");
                 for secret in ["KEY_SECRETS", "RECIPIENT_SECRET", "PRODUCER_TOKENS", "OPERATOR_TOKENS", "RESEND_API_KEY", "RESEND_READ_KEY", "DATABASE_TOKEN", "WEBHOOK_SECRETS"] {
-                    let value = changes.get(secret).map(|value| value.trim()).unwrap_or_default();
+                    let value = overrides.get(secret).map(|value| value.trim()).unwrap_or_default();
                     // `Debug` must not show a secret. Short values may occur in it by chance, and so may a value that
                     // another setting shares.
-                    let occurs_elsewhere = changes.iter().any(|(name, other)| *name != secret && other.contains(value));
+                    let occurs_elsewhere = overrides.iter().any(|(name, other)| *name != secret && other.contains(value));
                     prop_assert!(value.len() < 20 || occurs_elsewhere || !debug.contains(value));
                 }
             }

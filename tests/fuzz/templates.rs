@@ -14,7 +14,7 @@ use sealpost::render::template::{CONTENT_BYTES_MAX, SUBJECT_BYTES_MAX};
 use sealpost::render::{Draft, RenderError, Sender};
 use serde_json::{Value, json};
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile;
 
 /// The fields of all built-in templates.
@@ -53,7 +53,7 @@ pub const NAMES: &[&str] = &[
 ];
 
 /// Data that fills every template.
-pub fn full() -> Value {
+pub fn complete_data() -> Value {
     let mut data = serde_json::Map::new();
     for name in NAMES {
         let value = match *name {
@@ -72,14 +72,14 @@ pub fn template() -> impl Strategy<Value = &'static str> {
 }
 
 /// Counts the angle brackets. Only the template may produce them, so the counts must not depend on a value.
-fn markup(html: &str) -> (usize, usize) {
+fn count_angle_brackets(html: &str) -> (usize, usize) {
     (html.matches('<').count(), html.matches('>').count())
 }
 
 proptest! {
     #[test]
-    fn rendered_content_is_complete_and_within_the_limits(template in template(), changes in changes(NAMES)) {
-        let Ok(data) = json::read(&changed(&full(), &changes)) else { return Ok(()) };
+    fn rendered_content_is_complete_and_within_the_limits(template in template(), mutations in mutations(NAMES)) {
+        let Ok(data) = json::read(&apply_mutations(&complete_data(), &mutations)) else { return Ok(()) };
         match render(template, &data) {
             Ok(content) => {
                 prop_assert!(content.subject.len() + content.html.len() + content.text.len() <= CONTENT_BYTES_MAX);
@@ -101,13 +101,13 @@ proptest! {
 
     #[test]
     fn a_value_is_text_and_never_markup(template in template(), name in prop::sample::select(NAMES), value in hostile::text()) {
-        let mut plain = full();
-        let mut data = full();
+        let mut plain = complete_data();
+        let mut data = complete_data();
         // The baseline is the same value without HTML's special characters, so that both have the same line breaks.
         plain[name] = json!(value.replace(['<', '>', '&', '"', '\''], "x"));
         data[name] = json!(value);
         if let (Ok(plain), Ok(content)) = (render(template, &plain), render(template, &data)) {
-            prop_assert_eq!(markup(&content.html), markup(&plain.html));
+            prop_assert_eq!(count_angle_brackets(&content.html), count_angle_brackets(&plain.html));
             prop_assert_eq!(content.html.matches('"').count(), plain.html.matches('"').count());
         }
     }
@@ -119,7 +119,7 @@ proptest! {
         "https://[a-z]{1,5}[ -~]{0,30}",
         (2_000_usize..2_100).prop_map(|length| format!("https://{}", "a".repeat(length))),
     ]) {
-        let mut data = full();
+        let mut data = complete_data();
         data["acceptUrl"] = json!(value);
         match render("invitation", &data) {
             Ok(content) => {
@@ -138,12 +138,12 @@ proptest! {
 
     #[test]
     fn a_request_is_bounded_and_holds_one_recipient(
-        template in template(), changes in changes(NAMES), to in hostile::text(), subject in hostile::text(),
+        template in template(), mutations in mutations(NAMES), to in hostile::text(), subject in hostile::text(),
         headers in prop::collection::btree_map(hostile::text(), hostile::text(), 0..3),
         tags in prop::collection::btree_map(hostile::text(), hostile::text(), 0..3),
         ready in any::<bool>(),
     ) {
-        let Ok(Value::Object(data)) = json::read(&changed(&full(), &changes)) else { return Ok(()) };
+        let Ok(Value::Object(data)) = json::read(&apply_mutations(&complete_data(), &mutations)) else { return Ok(()) };
         let sender = Sender { from: "Us <us@b.example>".to_owned(), reply_to: None, environment: "test".to_owned(), message_id: true, company: "Us".to_owned() };
         let stored = json!({ "v": 1, "to": { "email": to }, "content": { "subject": subject, "text": "Hi" } });
         let mut content = MailContent::from_json(&stored.to_string()).unwrap();
@@ -178,6 +178,6 @@ fn data_contains(data: &Value, text: &str) -> bool {
 fn every_template_is_filled_by_the_full_data() {
     for family in families() {
         let Some(template) = family.template else { continue };
-        assert!(render(template, &full()).is_ok(), "{template}");
+        assert!(render(template, &complete_data()).is_ok(), "{template}");
     }
 }

@@ -71,7 +71,7 @@ pub fn time_text() -> impl Strategy<Value = String> {
 
 /// Whether the text has the syntax of RFC 3339, section 5.6. A space for the `T`, and offsets such as `+01` that
 /// databases print, are allowed too.
-fn is_time(text: &str) -> bool {
+fn has_time_syntax(text: &str) -> bool {
     // Replace every digit with 0, so that the text can be compared with fixed patterns.
     let shape: String = text
         .chars()
@@ -112,12 +112,12 @@ proptest! {
     fn an_accepted_time_names_an_instant_and_reads_back(text in prop_oneof![6 => time_text(), 1 => hostile::text()]) {
         match Millis::parse_rfc3339(&text) {
             Ok(at) => {
-                prop_assert!(is_time(&text), "{text} is accepted");
+                prop_assert!(has_time_syntax(&text), "{text} is accepted");
                 prop_assert!(at.get() >= 0);
                 prop_assert_eq!(Millis::parse_rfc3339(&at.to_string()), Ok(at));
             }
             // This error must not be reported for a time that has an offset.
-            Err(TimeError::WithoutOffset) => prop_assert!(!is_time(&text), "{text} has an offset"),
+            Err(TimeError::WithoutOffset) => prop_assert!(!has_time_syntax(&text), "{text} has an offset"),
             Err(TimeError::OutOfRange | TimeError::Invalid) => {}
         }
     }

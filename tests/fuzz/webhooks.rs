@@ -23,7 +23,7 @@ use sealpost_provider_model::model::{Call, Model, Next, Settings};
 use sealpost_provider_model::webhook::sign;
 use serde_json::{Map, Value, json};
 
-use crate::document::{changed, changes};
+use crate::document::{apply_mutations, mutations};
 use crate::hostile;
 
 /// The member names that mutations may insert.
@@ -93,7 +93,7 @@ fn kind() -> impl Strategy<Value = (&'static str, EventKind)> {
 }
 
 fn provider_event(event: &Value) -> DeliveryEvent {
-    match Resend.event(event.to_string().as_bytes(), ENVIRONMENT) {
+    match Resend.parse_event(event.to_string().as_bytes(), ENVIRONMENT) {
         Reading::About(provider_event) => provider_event,
         other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
             panic!("{event} is {other:?}")
@@ -114,11 +114,11 @@ pub fn body() -> impl Strategy<Value = Vec<u8>> {
         json!({ "type": "Transient", "message": "ba@acme.test" }),
         json!({ "type": "Undetermined", "diagnosticCode": ["a@acme.test", "b@acme.test"] }),
     ]);
-    let mutated = (kind(), to, detail, changes(NAMES)).prop_map(|((kind, _), to, detail, changes)| {
+    let mutated = (kind(), to, detail, mutations(NAMES)).prop_map(|((kind, _), to, detail, mutations)| {
         let extra = json!({ "to": to, "bounce": detail, "complaint": detail });
-        changed(
+        apply_mutations(
             &event(kind, &["a@acme.test"], extra.as_object().unwrap().clone()),
-            &changes,
+            &mutations,
         )
     });
     prop_oneof![
@@ -175,7 +175,7 @@ impl Signed {
 }
 
 /// The text with one visible character changed into another.
-fn one_changed(text: &str, at: Index, by: u8) -> String {
+fn change_one_character(text: &str, at: Index, by: u8) -> String {
     let mut bytes = text.as_bytes().to_vec();
     let at = at.index(bytes.len());
     let old = bytes[at];
@@ -211,29 +211,29 @@ proptest! {
     #[test]
     fn one_changed_byte_invalidates_the_signature(signed in signed(), at in any::<Index>(), by in 1_u8..94, bits in 1_u8..=255) {
         let now = signed.at_ms();
-        let refused = |changed: &Signed| changed.verify(&signed.secret, now).is_err();
-        let mut changed = signed.clone();
-        changed.id = one_changed(&signed.id, at, by);
-        prop_assert!(refused(&changed), "{:?}", changed.id);
-        let mut changed = signed.clone();
-        changed.timestamp = one_changed(&signed.timestamp, at, by);
-        prop_assert!(refused(&changed), "{}", changed.timestamp);
-        let mut changed = signed.clone();
-        changed.signature = one_changed(&signed.signature, at, by);
-        prop_assert!(refused(&changed), "{}", changed.signature);
-        let mut changed = signed.clone();
-        if changed.body.is_empty() {
-            changed.body.push(bits);
+        let refused = |tampered: &Signed| tampered.verify(&signed.secret, now).is_err();
+        let mut tampered = signed.clone();
+        tampered.id = change_one_character(&signed.id, at, by);
+        prop_assert!(refused(&tampered), "{:?}", tampered.id);
+        let mut tampered = signed.clone();
+        tampered.timestamp = change_one_character(&signed.timestamp, at, by);
+        prop_assert!(refused(&tampered), "{}", tampered.timestamp);
+        let mut tampered = signed.clone();
+        tampered.signature = change_one_character(&signed.signature, at, by);
+        prop_assert!(refused(&tampered), "{}", tampered.signature);
+        let mut tampered = signed.clone();
+        if tampered.body.is_empty() {
+            tampered.body.push(bits);
         } else {
-            let at = at.index(changed.body.len());
-            changed.body[at] ^= bits;
+            let at = at.index(tampered.body.len());
+            tampered.body[at] ^= bits;
         }
-        prop_assert!(refused(&changed), "{:?}", changed.body);
+        prop_assert!(refused(&tampered), "{:?}", tampered.body);
         // Moving a byte from the timestamp into the body must also invalidate the signature.
-        let mut changed = signed.clone();
-        let last = changed.timestamp.pop().unwrap();
-        changed.body.splice(0..0, [b'.', u8::try_from(last).unwrap()]);
-        prop_assert!(refused(&changed));
+        let mut tampered = signed.clone();
+        let last = tampered.timestamp.pop().unwrap();
+        tampered.body.splice(0..0, [b'.', u8::try_from(last).unwrap()]);
+        prop_assert!(refused(&tampered));
     }
 
     #[test]
@@ -287,7 +287,7 @@ proptest! {
     ) {
         let plain = event(kind, &["a@acme.test"], Map::new());
         let expected = provider_event(&plain);
-        let mut around = plain;
+        let mut extended_event = plain;
         for (place, name, token) in members {
             // Skip values that are invalid JSON, or close to the parser's depth limit.
             let depth = token.bytes().filter(|byte| matches!(byte, b'[' | b'{')).count();
@@ -298,21 +298,21 @@ proptest! {
             // No member that Sealpost reads begins with `x`.
             let name = format!("x{name}");
             match place {
-                0 => around[name] = value,
-                1 => around["data"][name] = value,
-                _ => around["data"]["tags"][name] = value,
+                0 => extended_event[name] = value,
+                1 => extended_event["data"][name] = value,
+                _ => extended_event["data"]["tags"][name] = value,
             }
         }
         // Sealpost does not depend on these documented members either.
         for name in ["broadcast_id", "template_id", "subject", "from"] {
-            around["data"][name] = Value::Null;
+            extended_event["data"][name] = Value::Null;
         }
-        prop_assert_eq!(provider_event(&around), expected);
+        prop_assert_eq!(provider_event(&extended_event), expected);
     }
 
     #[test]
     fn a_parsed_event_is_valid_and_its_recipient_is_never_guessed(body in body()) {
-        match Resend.event(&body, ENVIRONMENT) {
+        match Resend.parse_event(&body, ENVIRONMENT) {
             Reading::About(provider_event) => {
                                 prop_assert!(is_message_id(&provider_event.message_id));
                 prop_assert!(provider_event.tagged_id.as_deref().is_none_or(is_outbox_id));

@@ -74,7 +74,7 @@ fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
 }
 
 /// Returns the MIME message that SES would receive for a frozen body. No call is made.
-fn sent((body, files): (String, Vec<Bytes>)) -> String {
+fn assemble_mime((body, files): (String, Vec<Bytes>)) -> String {
     let mut access = Access {
         url: "https://ses.example".to_owned(),
         ..Access::default()
@@ -88,7 +88,7 @@ fn sent((body, files): (String, Vec<Bytes>)) -> String {
         idempotency_key: "key",
         batch: false,
     };
-    let Some(Call::Post { pieces, .. }) = Ses.sending(&access, &request, Millis::new(0)) else {
+    let Some(Call::Post { pieces, .. }) = Ses.send_call(&access, &request, Millis::new(0)) else {
         panic!("the body cannot be sent")
     };
     let call: Json = serde_json::from_str(&String::from_iter(pieces)).unwrap();
@@ -125,7 +125,7 @@ fn pythons_strict_parser_finds_no_defect_and_reads_what_was_given() {
     };
     let mails = Vec::from_iter(corpus.lines().map(|line| {
         let mut mail: Json = serde_json::from_str(line).unwrap();
-        mail["mime"] = sent(frozen(&Ses, &mail)).into();
+        mail["mime"] = assemble_mime(frozen(&Ses, &mail)).into();
         mail.to_string()
     }));
     let faults = python("strict.py", &mails.join("\n")).unwrap();
@@ -168,7 +168,7 @@ fn json_in_a_header_is_encoded_as_a_whole() {
     let headers = json!({ "X-Data": r#"{"a": "ü"}"# });
     let mail = json!({ "content": { "subject": "s", "text": "t", "headers": headers }, "files": [] });
     // The base64 of the entire header value.
-    assert!(sent(frozen(&Ses, &mail)).contains("?eyJhIjogIsO8In0=?=\r\n"));
+    assert!(assemble_mime(frozen(&Ses, &mail)).contains("?eyJhIjogIsO8In0=?=\r\n"));
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn at_cloudflare_a_text_file_names_its_charset() {
 fn mime_with_text_in_all_fields(text: &str) -> String {
     let file = json!({ "given": { "filename": text, "content": "aGk=" } });
     let content = json!({ "subject": text, "text": "t", "headers": { "X-A": text } });
-    sent(frozen(
+    assemble_mime(frozen(
         &Ses,
         &json!({ "name": text, "content": content, "files": [file] }),
     ))
@@ -244,17 +244,17 @@ fn a_subject_or_a_name_is_encoded_as_a_whole() {
 }
 
 /// Each entry has a body as a release froze it, its stored files, and the message that this release sent for it.
-fn released() -> Vec<Json> {
+fn released_requests() -> Vec<Json> {
     serde_json::from_str(include_str!("frozen.json")).unwrap()
 }
 
 #[test]
 fn a_frozen_request_keeps_its_bytes() {
-    for entry in released() {
+    for entry in released_requests() {
         let files = entry["files"].as_array().unwrap().iter();
         let files = files.map(|file| file.as_str().unwrap().as_bytes().into());
         assert_eq!(
-            sent((entry["body"].as_str().unwrap().to_owned(), files.collect())),
+            assemble_mime((entry["body"].as_str().unwrap().to_owned(), files.collect())),
             entry["mime"]
         );
     }
@@ -272,7 +272,7 @@ fn the_added_headers_are_read_from_any_frozen_request() {
                 .contains(&header)
         );
     }
-    for entry in released() {
+    for entry in released_requests() {
         let mut headers = Ses.summarize(entry["body"].as_str().unwrap()).remove(0).headers;
         headers.retain(|(name, _)| name != "Message-ID");
         assert_eq!(headers, core::slice::from_ref(&header));
@@ -287,7 +287,7 @@ proptest! {
     #[test]
     fn any_value_is_one_header_in_short_lines_of_ascii(value in r#"([<>()",\\@:. aü🎉]|[<>()", ü]|=\?|\?=|=\?a\?[qb]\?|=\?a\?q\?b\?=| {1000}|x{970}){0,12}[aü>)"]"#) {
         let headers = json!({ "List-Id": value, "Message-ID": value, "X-A": value });
-        let mime = sent(frozen(&Ses, &json!({ "content": { "subject": "s", "text": "t", "headers": headers } })));
+        let mime = assemble_mime(frozen(&Ses, &json!({ "content": { "subject": "s", "text": "t", "headers": headers } })));
         let lines = Vec::from_iter(mime.split_once("\r\nMIME-Version").unwrap().0.split("\r\n"));
         prop_assert!(lines.iter().all(|line| line.is_ascii() && line.len() <= 998 && !line.trim().is_empty()));
         // The three headers above, plus Date, From, To, Reply-To and Subject.

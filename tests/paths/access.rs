@@ -72,8 +72,8 @@ async fn a_large_body_is_read_only_from_an_authorised_caller() {
         };
         BodyReader::new(&world.config, &request).text_bytes_max()
     };
-    let mails = body_limit("/v1/intents", Some(APP));
-    assert!(mails > 4_000_000, "{mails}");
+    let mail_body_limit = body_limit("/v1/intents", Some(APP));
+    assert!(mail_body_limit > 4_000_000, "{mail_body_limit}");
     // Without the right token, or on an unknown path, no byte is read.
     for (path, token) in [
         ("/v1/intents", None),
@@ -91,6 +91,6 @@ async fn a_large_body_is_read_only_from_an_authorised_caller() {
         ("/v1/pauses", Some(OPERATOR)),
         ("/dashboard", None),
     ] {
-        assert!((1..mails / 8).contains(&body_limit(path, token)), "{path}");
+        assert!((1..mail_body_limit / 8).contains(&body_limit(path, token)), "{path}");
     }
 }

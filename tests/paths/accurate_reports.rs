@@ -8,14 +8,14 @@ use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
 use crate::message::{message, send};
-use crate::recipients::{to_four, went_to};
-use crate::send_again::{again, sent_again};
+use crate::recipients::{mail_to_four_recipients, recipient_initials};
+use crate::send_again::{request_copy, send_copy_and_deliver};
 
 #[tokio::test]
 async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
     let mut world = TestWorld::with(config_with(&[("PERSONAL_DATA", "shown")])).await;
     // The mail has `a` and `b` in `to`, `c` in `cc`, and `d` in `bcc`.
-    let id = send(&world, to_four("k")).await;
+    let id = send(&world, mail_to_four_recipients("k")).await;
     world.suppress("a@one.example.com").await;
     let (mut browser, url) = (Browser::sign_in(&world).await, format!("/dashboard/send_again?id={id}"));
     let page = browser.open(&url).await;
@@ -37,14 +37,14 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
     browser.submit("Send the mail again", &[]).await;
     world.deliver().await;
     // Each entry has the initials of one mail's recipients, as `to/cc/bcc`.
-    assert_eq!(went_to(&world), ["ab/c/d", "b/c/d", "a//"]);
+    assert_eq!(recipient_initials(&world), ["ab/c/d", "b/c/d", "a//"]);
 
     let log = operator_get(&world, "/v1/audit?which=changes&limit=3").await.body;
     let actions = [0, 1, 2].map(|at| log["items"][at]["action"].as_str().unwrap());
     assert_eq!(actions, ["mail_sent_again", "suppression_lifted", "mail_sent_again"]);
 
     // A hash that belongs to none of the mail's recipients is refused.
-    let stranger = again(&world, &id, json!({ "recipientHash": "0" })).await;
+    let stranger = request_copy(&world, &id, json!({ "recipientHash": "0" })).await;
     assert_eq!(refusal(&stranger).1, "order_invalid");
     // Each row has the only allowed address, and whether a, b, c and d are left out. Without a `to`, nobody gets it.
     for (allowed, left_out) in [
@@ -52,7 +52,7 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
         ("c@two.example.com", [true; 4]),
     ] {
         world.config = config_with(&[("ALLOWED_RECIPIENTS", allowed)]);
-        let copy = again(&world, &id, json!({ "dryRun": true })).await.body;
+        let copy = request_copy(&world, &id, json!({ "dryRun": true })).await.body;
         assert_eq!(
             [0, 1, 2, 3].map(|at| copy["recipients"][at]["leftOut"] == true),
             left_out
@@ -64,15 +64,15 @@ async fn sending_again_shows_who_is_left_out_and_can_target_one_recipient() {
 #[tokio::test]
 async fn a_sensitive_mail_goes_only_to_an_address_as_its_app_wrote_it() {
     let mut world = TestWorld::new().await;
-    let id = send(&world, to_four("k")).await;
+    let id = send(&world, mail_to_four_recipients("k")).await;
     world.config.policy = policy_with(|family| family.sensitive = true);
     assert_eq!(message(&world, &id).await["sendAgain"]["toAnotherAddress"], false);
     for to in ["eve@example.com", "a+x@one.example.com"] {
-        let refused = again(&world, &id, json!({ "to": to })).await;
+        let refused = request_copy(&world, &id, json!({ "to": to })).await;
         assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
     }
-    sent_again(&world, &id, json!({ "to": "Eve <A@one.example.com>" })).await;
-    assert_eq!(went_to(&world), ["ab/c/d", "a//"]);
+    send_copy_and_deliver(&world, &id, json!({ "to": "Eve <A@one.example.com>" })).await;
+    assert_eq!(recipient_initials(&world), ["ab/c/d", "a//"]);
 }
 
 #[tokio::test]
@@ -133,7 +133,7 @@ async fn a_mail_in_doubt_is_explained_as_possibly_sent_whatever_it_waits_for() {
     // The provider accepts the mail but its response is lost, which leaves the mail "in doubt".
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
-    let says_so = async |why: &str| {
+    let assert_explained_as_possibly_sent = async |why: &str| {
         let explained = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
         let text = explained["text"].as_str().unwrap();
         assert!(
@@ -143,10 +143,10 @@ async fn a_mail_in_doubt_is_explained_as_possibly_sent_whatever_it_waits_for() {
         let mut browser = Browser::sign_in(&world).await;
         assert!(browser.open(&format!("/dashboard/mail/{id}")).await.contains(text));
     };
-    says_so("waits_for_try").await;
+    assert_explained_as_possibly_sent("waits_for_try").await;
     world.pause("notice", HOUR).await;
-    says_so("paused").await;
+    assert_explained_as_possibly_sent("paused").await;
     world.clock.advance(2 * HOUR);
     world.suppress("n0@example.com").await;
-    says_so("stopped").await;
+    assert_explained_as_possibly_sent("stopped").await;
 }

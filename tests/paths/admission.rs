@@ -66,9 +66,16 @@ async fn families_are_admitted_by_priority_and_within_their_own_rate_limit() {
     bulk(&world, "renewal_notice", "r", 50).await;
     assert_eq!(world.tick().await.published, 118);
     let messages = world.broker.take();
-    let of = |prefix: &str| messages.iter().filter(|message| message.body.contains(prefix)).count();
+    let count_with_prefix = |prefix: &str| messages.iter().filter(|message| message.body.contains(prefix)).count();
     // Count by the prefix of the ids: two minutes of renewal notices, all announcements, and campaigns for the rest.
-    assert_eq!([of("rnw_"), of("ann_"), of("cmp_")], [20, 50, 48]);
+    assert_eq!(
+        [
+            count_with_prefix("rnw_"),
+            count_with_prefix("ann_"),
+            count_with_prefix("cmp_")
+        ],
+        [20, 50, 48]
+    );
     // The queue messages are delayed into bursts, which are half of `PACE_WAIT_MS` apart.
     let mut delays: Vec<u64> = messages
         .iter()
@@ -114,7 +121,7 @@ async fn a_tick_waits_for_capacity_when_too_many_bulk_mails_are_queued() {
         "the tick gives up waiting within two minutes"
     );
     // The 10,000 copied rows disappear while the next tick is waiting.
-    let leave = async {
+    let free_capacity = async {
         world.clock.sleep(Duration::from_secs(5)).await;
         world
             .sql(
@@ -123,6 +130,6 @@ async fn a_tick_waits_for_capacity_when_too_many_bulk_mails_are_queued() {
             )
             .await;
     };
-    let (tick, ()) = tokio::join!(world.tick(), leave);
+    let (tick, ()) = tokio::join!(world.tick(), free_capacity);
     assert_eq!(tick.published, 1);
 }

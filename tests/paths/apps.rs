@@ -39,7 +39,7 @@ async fn an_isolated_app_can_access_only_its_own_mails() {
     let world = TestWorld::with(config(ISOLATED)).await;
     let id = record(&world, SHOP, notice_with_key("k")).await;
     let (mail_path, cancel) = (format!("/v1/intents/{id}"), format!("/v1/intents/{id}/cancel"));
-    let listed = async |token| {
+    let count_listed = async |token| {
         world.get(&format!("/v1/intents?ids={id}"), token).await.body["intents"]
             .as_array()
             .unwrap()
@@ -54,7 +54,14 @@ async fn an_isolated_app_can_access_only_its_own_mails() {
         refusal(&world.post("/v1/wake", BLOG, &json!({ "ids": [id] })).await),
         (403, "not_allowed")
     );
-    assert_eq!([listed(BLOG).await, listed(SHOP).await, listed(ADMIN).await], [0, 1, 1]);
+    assert_eq!(
+        [
+            count_listed(BLOG).await,
+            count_listed(SHOP).await,
+            count_listed(ADMIN).await
+        ],
+        [0, 1, 1]
+    );
     assert_eq!(world.get(&mail_path, ADMIN).await.body["app"], "shop");
     assert_eq!(world.post(&cancel, SHOP, &json!({})).await.body["canceled"], true);
 }

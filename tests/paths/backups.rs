@@ -15,7 +15,7 @@ use sealpost_testkit::{
 use serde_json::{Value, json};
 
 /// Runs the step `name` for the backup with this id, and returns the response's body.
-async fn step(world: &TestWorld, name: &str, backup: &str) -> Value {
+async fn run_step(world: &TestWorld, name: &str, backup: &str) -> Value {
     let response = operator_post(
         world,
         &format!("/v1/backup/{name}"),
@@ -26,7 +26,7 @@ async fn step(world: &TestWorld, name: &str, backup: &str) -> Value {
 }
 
 #[tokio::test]
-async fn a_backup_has_every_table_with_its_key_after_those_that_it_refers_to() {
+async fn the_backup_lists_every_table_with_its_primary_key_after_its_parent_tables() {
     let world = TestWorld::new().await;
     // For each table: its name, primary key, parent tables, and how many columns are neither text nor integer.
     let all = "SELECT s.name, (SELECT group_concat(name) FROM (SELECT name FROM pragma_table_info(s.name) WHERE pk ORDER BY pk)),
@@ -36,16 +36,18 @@ async fn a_backup_has_every_table_with_its_key_after_those_that_it_refers_to() {
         AND name NOT IN ('guards', 'outbox_backup', 'outbox_changes', 'schema_migrations', 'sqlite_sequence')";
     let rows = world.sql(all, vec![]).await;
     assert_eq!(rows.len(), TABLES.len(), "add the table to src/db/backup/tables.rs");
-    let place = |name: &str| TABLES.iter().position(|table| table.name == name).unwrap();
+    let position_of = |name: &str| TABLES.iter().position(|table| table.name == name).unwrap();
     for row in rows {
         let [name, key, parents, other_types] = [0, 1, 2, 3].map(|at| text(&row[at]));
         assert_eq!(
-            (TABLES[place(&name)].key, other_types.as_str()),
+            (TABLES[position_of(&name)].key, other_types.as_str()),
             (key.as_str(), "0"),
             "{name}"
         );
         assert!(
-            parents.split_terminator(',').all(|parent| place(parent) < place(&name)),
+            parents
+                .split_terminator(',')
+                .all(|parent| position_of(parent) < position_of(&name)),
             "{name}"
         );
     }
@@ -55,15 +57,18 @@ async fn a_backup_has_every_table_with_its_key_after_those_that_it_refers_to() {
 async fn a_backup_ends_when_another_begins_or_nobody_reads_it() {
     let world = TestWorld::new().await;
     for backup in ["bkp_first", "bkp_second"] {
-        step(&world, "begin", backup).await;
+        run_step(&world, "begin", backup).await;
     }
-    assert_eq!(step(&world, "changes", "bkp_first").await["code"], "backup_replaced");
+    assert_eq!(
+        run_step(&world, "changes", "bkp_first").await["code"],
+        "backup_replaced"
+    );
     // The cron job ends a backup that nobody has read for an hour. Each read restarts the hour.
     for (minutes, is_running) in [(59, true), (59, true), (61, false)] {
         world.clock.advance(Duration::from_secs(minutes * 60));
         world.tick().await;
         assert_eq!(
-            step(&world, "changes", "bkp_second").await["code"].is_null(),
+            run_step(&world, "changes", "bkp_second").await["code"].is_null(),
             is_running
         );
     }
@@ -88,15 +93,15 @@ async fn a_closed_database_refuses_requests_and_letterbox_rows() {
             .is_ok()
     };
     for name in ["begin", "close"] {
-        step(&world, name, "bkp_closing").await;
+        run_step(&world, name, "bkp_closing").await;
     }
     assert!(!write("while-closed").await);
-    let intents = json!({ "intents": [mail("notice", "ada")] });
+    let intents = json!({ "intents": [intent_for("notice", "ada")] });
     let refused = world.post("/v1/intents", APP, &intents).await;
     assert_eq!(refusal(&refused), (503, "schema_mismatch"));
     assert!(refused.body["detail"].to_string().contains("is closed"));
     assert_eq!(world.tick().await.stopped_by, Some("database_closed"));
-    step(&world, "reopen", "").await;
+    run_step(&world, "reopen", "").await;
     assert!(write("once-reopened").await);
 }
 
@@ -107,7 +112,7 @@ async fn a_letterbox_row_with_invalid_utf8_is_backed_up_whole() {
         "INSERT INTO letterbox (id, intent, created_at) VALUES ('not-utf8', CAST(x'7bff7d' AS TEXT), 1)";
     let statement = Statement::new(letterbox_row, vec![]);
     world.database().run(Transaction::write(vec![statement])).await.unwrap();
-    step(&world, "begin", "bkp_letters").await;
+    run_step(&world, "begin", "bkp_letters").await;
     let page = json!({ "backup": "bkp_letters", "table": "letterbox", "limit": 10 });
     let page = operator_post(&world, "/v1/backup/page", &page).await.body;
     let columns = "SELECT json_group_array(name) FROM pragma_table_info('letterbox')";
@@ -120,7 +125,7 @@ async fn a_letterbox_row_with_invalid_utf8_is_backed_up_whole() {
 async fn only_a_saved_backup_counts_as_the_last() {
     let world = TestWorld::new().await;
     for is_saved in [false, true] {
-        step(&world, "begin", "bkp_nightly").await;
+        run_step(&world, "begin", "bkp_nightly").await;
         ok(operator_post(
             &world,
             "/v1/backup/end",
@@ -128,17 +133,17 @@ async fn only_a_saved_backup_counts_as_the_last() {
         )
         .await);
         let at = is_saved.then(|| world.clock.now().get());
-        assert_eq!(step(&world, "state", "").await["lastBackupAt"], json!(at));
+        assert_eq!(run_step(&world, "state", "").await["lastBackupAt"], json!(at));
     }
 }
 
-fn mail(family: &str, name: &str) -> Value {
+fn intent_for(family: &str, name: &str) -> Value {
     let mut intent = notice_to(name, format!("{name}@example.com"));
     intent["family"] = json!(family);
     intent
 }
 
-async fn state_of(world: &TestWorld, intent: Value) -> String {
+async fn send_and_get_status(world: &TestWorld, intent: Value) -> String {
     let id = world.record(&[intent]).await.remove(0);
     world.run_for(MINUTE, MINUTE).await;
     world.status(&id).await
@@ -146,7 +151,7 @@ async fn state_of(world: &TestWorld, intent: Value) -> String {
 
 /// Takes a backup, and returns for each table the request that inserts its rows again.
 async fn snapshot(world: &TestWorld) -> Vec<Value> {
-    step(world, "begin", "bkp_nightly").await;
+    run_step(world, "begin", "bkp_nightly").await;
     let mut tables = Vec::new();
     for table in TABLES {
         let mut given = json!({ "backup": "bkp_nightly", "table": table.name, "limit": 100 });
@@ -154,27 +159,27 @@ async fn snapshot(world: &TestWorld) -> Vec<Value> {
         (given["columns"], given["rows"]) = (page[0].clone(), page.as_array().unwrap()[1..].into());
         tables.push(given);
     }
-    step(world, "end", "bkp_nightly").await;
+    run_step(world, "end", "bkp_nightly").await;
     tables
 }
 
 /// Closes the database and restores the snapshot over it. The snapshot counts as outdated, so sending is paused.
 async fn restore(world: &TestWorld, tables: &[Value]) {
     for name in ["begin", "close"] {
-        step(world, name, "bkp_present").await;
+        run_step(world, name, "bkp_present").await;
     }
-    step(world, "begin-restore", "bkp_nightly").await;
+    run_step(world, "begin-restore", "bkp_nightly").await;
     // Clear child tables before their parents, and collect the row counts that `finish` verifies.
-    let mut last = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {} });
+    let mut finish_body = json!({ "backup": "bkp_nightly", "counts": {}, "sequences": {} });
     for table in tables.iter().rev() {
         ok(operator_post(world, "/v1/backup/clear", table).await);
-        last["counts"][table["table"].as_str().unwrap()] = table["rows"].as_array().unwrap().len().into();
+        finish_body["counts"][table["table"].as_str().unwrap()] = table["rows"].as_array().unwrap().len().into();
     }
     for table in tables.iter().filter(|table| table["rows"] != json!([])) {
         ok(operator_post(world, "/v1/backup/insert", table).await);
     }
     // `finish` works in portions, and returns `isOpen` after the last.
-    while ok(operator_post(world, "/v1/backup/finish", &last).await)["isOpen"].is_null() {}
+    while ok(operator_post(world, "/v1/backup/finish", &finish_body).await)["isOpen"].is_null() {}
 }
 
 async fn pause(world: &TestWorld, scope: &str) {
@@ -187,7 +192,7 @@ async fn pause(world: &TestWorld, scope: &str) {
     .await);
 }
 
-async fn lift(world: &TestWorld) {
+async fn lift_pause_and_run(world: &TestWorld) {
     ok(operator_post(world, "/v1/pauses/*/lift", &json!({})).await);
     world.run_for(2 * MINUTE, MINUTE).await;
 }
@@ -207,9 +212,9 @@ async fn a_restore_keeps_the_newer_of_two_suppressions() {
     // Restore the same backup over both databases. The strings are the expected states of a new mail to each address.
     for (world, back, since) in [(&world, "sent", "suppressed"), (&former, "suppressed", "sent")] {
         restore(world, &backup).await;
-        lift(world).await;
-        assert_eq!(state_of(world, mail("notice", "back")).await, back);
-        assert_eq!(state_of(world, mail("notice", "since")).await, since);
+        lift_pause_and_run(world).await;
+        assert_eq!(send_and_get_status(world, intent_for("notice", "back")).await, back);
+        assert_eq!(send_and_get_status(world, intent_for("notice", "since")).await, since);
     }
     // The history of `world` keeps both suppressions and the lift.
     assert_eq!(
@@ -222,12 +227,12 @@ async fn a_restore_keeps_the_newer_of_two_suppressions() {
 async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
     let world = TestWorld::new().await;
     let backup = snapshot(&world).await;
-    let mails = [mail("announcement", "leaves"), mail("notice", "complains")];
+    let mails = [intent_for("announcement", "leaves"), intent_for("notice", "complains")];
     for intent in &mails {
-        assert_eq!(state_of(&world, intent.clone()).await, "sent");
+        assert_eq!(send_and_get_status(&world, intent.clone()).await, "sent");
     }
     restore(&world, &backup).await;
-    lift(&world).await;
+    lift_pause_and_run(&world).await;
     // Click the announcement's unsubscribe link, although the restore has removed that mail.
     let header = world.mailer.messages()[0]["headers"]["List-Unsubscribe"].clone();
     let link = header.as_str().unwrap().trim_matches(['<', '>']);
@@ -247,9 +252,12 @@ async fn the_link_and_the_complaint_of_a_mail_that_the_backup_lacks_count() {
     let bounce = json!({ "bounce": { "type": "Permanent" } });
     post_provider_event(&world, "unclear", &message_ids(&world)[0], "email.bounced", bounce).await;
     for intent in mails {
-        assert_eq!(state_of(&world, intent).await, "suppressed");
+        assert_eq!(send_and_get_status(&world, intent).await, "suppressed");
     }
-    assert_eq!(state_of(&world, mail("notice", "leaves")).await, "sent");
+    assert_eq!(
+        send_and_get_status(&world, intent_for("notice", "leaves")).await,
+        "sent"
+    );
 }
 
 async fn with_urgent_notices() -> TestWorld {
@@ -266,8 +274,8 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
     let world = with_urgent_notices().await;
     pause(&world, "report").await;
     restore(&world, &snapshot(&world).await).await;
-    let held = world.record(&[mail("announcement", "held")]).await.remove(0);
-    assert_eq!(state_of(&world, mail("notice", "code")).await, "sent");
+    let held = world.record(&[intent_for("announcement", "held")]).await.remove(0);
+    assert_eq!(send_and_get_status(&world, intent_for("notice", "code")).await, "sent");
     assert!(
         operator_get(&world, "/health").await.body["troubles"]
             .to_string()
@@ -276,10 +284,13 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
 
     // An operator's own pause of all mail stops urgent mail too. It and the restore's pause need one lift each.
     pause(&world, "*").await;
-    assert_eq!(state_of(&world, mail("notice", "stopped")).await, "retry");
-    lift(&world).await;
+    assert_eq!(
+        send_and_get_status(&world, intent_for("notice", "stopped")).await,
+        "retry"
+    );
+    lift_pause_and_run(&world).await;
     assert_eq!(world.mailer.accepted(), 2, "that lift was for the later pause");
-    lift(&world).await;
+    lift_pause_and_run(&world).await;
     assert_eq!(world.status(&held).await, "sent");
     let left = items(&world, "/v1/pauses").await;
     assert_eq!(
@@ -291,12 +302,12 @@ async fn new_urgent_mail_flows_after_a_restore_and_every_other_pause_still_works
 #[tokio::test]
 async fn a_scheduled_urgent_mail_of_the_backup_waits_for_the_lift() {
     let world = with_urgent_notices().await;
-    let mut reminder = mail("notice", "reminded");
+    let mut reminder = intent_for("notice", "reminded");
     reminder["notBefore"] = world.clock.now().plus(10 * MINUTE).to_string().into();
     world.record(&[reminder]).await;
     restore(&world, &snapshot(&world).await).await;
     world.run_for(12 * MINUTE, MINUTE).await;
     assert_eq!(world.mailer.accepted(), 0);
-    lift(&world).await;
+    lift_pause_and_run(&world).await;
     assert_eq!(world.mailer.accepted(), 1);
 }

@@ -26,7 +26,7 @@ fn mail(contact: &str) -> Json {
 }
 
 /// Records these mails, and runs the relay (the cron job), which queues them. Returns their ids.
-async fn admitted(world: &TestWorld, mails: &[Json]) -> Vec<String> {
+async fn record_and_queue(world: &TestWorld, mails: &[Json]) -> Vec<String> {
     let ids = world.record(mails).await;
     world.tick().await;
     ids
@@ -35,7 +35,7 @@ async fn admitted(world: &TestWorld, mails: &[Json]) -> Vec<String> {
 /// Queues a campaign to `count` recipients, named `c0`, `c1` and so on. Returns the mails' ids.
 pub async fn campaign(world: &TestWorld, count: usize) -> Vec<String> {
     let mails: Vec<Json> = (0..count).map(|number| mail(&format!("c{number}"))).collect();
-    admitted(world, &mails).await
+    record_and_queue(world, &mails).await
 }
 
 /// Delivers the messages of these mails.
@@ -73,7 +73,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     let world = without_quiet_hours(&[("SUBREQUEST_BUDGET", "50")]).await;
     let mut mails: Vec<Json> = (0..95).map(|number| mail(&format!("c{number}"))).collect();
     mails.extend((0..5).map(|number| notice_with_key(&format!("n{number}"))));
-    let ids = admitted(&world, &mails).await;
+    let ids = record_and_queue(&world, &mails).await;
     // Count the database round trips of the delivery alone.
     world.transport.take_requests();
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 100]);
@@ -95,10 +95,10 @@ async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
     for mail in &mut mails[1..] {
         mail["content"]["text"] = json!("x".repeat(sealpost::provider::BATCH_BYTES_MAX / 6));
     }
-    let alone = admitted(&world, &mails[..1]).await;
+    let alone = record_and_queue(&world, &mails[..1]).await;
     world.deliver().await;
     assert_eq!(world.mailer.paths(), ["/emails"]);
-    let ids = admitted(&world, &mails[1..]).await;
+    let ids = record_and_queue(&world, &mails[1..]).await;
     world.deliver().await;
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 6]);
@@ -108,7 +108,7 @@ async fn an_oversized_batch_is_split_and_a_single_mail_is_not_batched() {
 }
 
 /// A batch of five that was accepted, and whose response was lost.
-async fn in_doubt() -> (TestWorld, Vec<String>) {
+async fn world_with_batch_in_doubt() -> (TestWorld, Vec<String>) {
     let world = without_quiet_hours(&[]).await;
     let ids = campaign(&world, 5).await;
     world.mailer.fault("accept_then_drop", 1);
@@ -118,7 +118,7 @@ async fn in_doubt() -> (TestWorld, Vec<String>) {
 }
 
 /// Posts the provider event that reports the mail to `contact` as delivered.
-async fn delivered(world: &TestWorld, contact: &str) {
+async fn report_delivery(world: &TestWorld, contact: &str) {
     let message_id = {
         let model = world.mailer.model.borrow();
         let mut sent = model.ledger().sent().iter().rev();
@@ -138,10 +138,10 @@ async fn delivered(world: &TestWorld, contact: &str) {
 #[tokio::test]
 async fn one_message_repeats_a_whole_batch_in_doubt_with_the_same_bytes() {
     for one_is_sent in [false, true] {
-        let (world, ids) = in_doubt().await;
+        let (world, ids) = world_with_batch_in_doubt().await;
         if one_is_sent {
             // Suppressing a recipient who already has the mail does not stop the retry, which sends nothing new.
-            delivered(&world, "c2").await;
+            report_delivery(&world, "c2").await;
             world.suppress("c2@example.com").await;
         }
         assert_eq!(
@@ -170,7 +170,7 @@ async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_event
         ("one is suppressed", "batch_stopped", 1),
         ("the repetition is refused", "", 2),
     ] {
-        let (world, ids) = in_doubt().await;
+        let (world, ids) = world_with_batch_in_doubt().await;
         match cause {
             "provider_window_closed" => world.clock.advance(25 * HOUR),
             "batch_stopped" => world.suppress("c1@example.com").await,
@@ -184,7 +184,7 @@ async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_event
         world.run_for(HOUR, 10 * MINUTE).await;
         assert_eq!(world.mailer.calls(), calls, "{what}");
         for contact in ["c0", "c1", "c2", "c3", "c4"] {
-            delivered(&world, contact).await;
+            report_delivery(&world, contact).await;
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 5], "{what}");
         assert_message_ids_match(&world, &ids, 5).await;
@@ -194,7 +194,7 @@ async fn a_batch_in_doubt_that_cannot_be_retried_is_unknown_until_provider_event
 #[tokio::test]
 async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
     // The response for three mails has too few ids, a null id, or the same id twice.
-    for (response, then) in [
+    for (response, expected_statuses) in [
         (json!([{ "id": "x1" }, { "id": "x2" }]), ["retry", "retry", "retry"]),
         (
             json!([{ "id": "x1" }, { "id": null }, { "id": "x3" }]),
@@ -209,7 +209,7 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
         let ids = campaign(&world, 3).await;
         world.mailer.responses.borrow_mut().push_back(batch_response(&response));
         world.deliver().await;
-        assert_eq!(world.statuses(&ids).await, then, "{response}");
+        assert_eq!(world.statuses(&ids).await, expected_statuses, "{response}");
         world.clock.advance(MINUTE);
         deliver(&world, &ids).await;
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{response}");
@@ -230,7 +230,7 @@ async fn a_response_marks_only_mails_with_a_unique_message_id_as_sent() {
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "sent"]);
     assert_eq!(world.state(&ids[1]).await.1, "message_id_conflict");
-    delivered(&world, "c1").await;
+    report_delivery(&world, "c1").await;
     assert_eq!(world.statuses(&[first, ids[1].clone()]).await, ["sent"; 2]);
 }
 
@@ -248,7 +248,7 @@ async fn an_unaccepted_batch_is_rebuilt_without_its_suppressed_and_expired_mails
     let mut world = without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2", "c3", "c4"].map(mail);
     mails[2]["notAfter"] = json!(world.clock.now().plus(3 * MINUTE).to_string());
-    let ids = admitted(&world, &mails).await;
+    let ids = record_and_queue(&world, &mails).await;
     world.suppress("c0@example.com").await;
     world.mailer.fault("rate_limit", 1);
     world.deliver().await;
@@ -334,7 +334,7 @@ async fn one_mail_of_a_paused_batch_expires_without_affecting_the_others() {
     let world = without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2"].map(mail);
     mails[1]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
-    let ids = admitted(&world, &mails).await;
+    let ids = record_and_queue(&world, &mails).await;
     world.mailer.fault("daily_quota", 1);
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 3]);
@@ -349,7 +349,7 @@ async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
         let world = without_quiet_hours(&[]).await;
         let mut mails = ["c0", "c1", "c2"].map(mail);
         mails[1]["content"]["from"] = json!("Other <post@other.example>");
-        let ids = admitted(&world, &mails).await;
+        let ids = record_and_queue(&world, &mails).await;
         // The provider refuses every call (`-1`) that contains the second mail.
         let rule = json!({ "kind": refused, "count": -1, "match": { "to": "c1@" } });
         world.mailer.rule(&rule);
@@ -364,21 +364,21 @@ async fn a_refused_batch_is_split_and_only_the_offending_mail_fails() {
 }
 
 /// Records a mail for each zone and has them handed to the queue.
-async fn to_zones(world: &TestWorld, zones: &[&str]) -> Vec<String> {
+async fn queue_mails_to_zones(world: &TestWorld, zones: &[&str]) -> Vec<String> {
     let to_zone = |(number, zone): (usize, &&str)| {
         let mut mail = mail(&format!("c{number}"));
         mail["timeZone"] = json!(zone);
         mail
     };
     let mails: Vec<Json> = zones.iter().enumerate().map(to_zone).collect();
-    admitted(world, &mails).await
+    record_and_queue(world, &mails).await
 }
 
 /// At midnight UTC it is seven in the evening in New York and nine in the morning in Tokyo.
 #[tokio::test]
 async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     let world = TestWorld::new().await;
-    let ids = to_zones(
+    let ids = queue_mails_to_zones(
         &world,
         &[
             "America/New_York",
@@ -397,9 +397,9 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     assert_eq!(world.mailer.calls(), 2);
     // London's clock is that of UTC until the next day, and then an hour ahead.
     let world = TestWorld::new().await;
-    let eve = Millis::parse_rfc3339("2026-03-28T12:00:00Z").expect("a time");
-    world.clock.advance(eve.since(world.clock.now()));
-    to_zones(&world, &["UTC", "Europe/London", "UTC", "Europe/London"]).await;
+    let day_before_dst = Millis::parse_rfc3339("2026-03-28T12:00:00Z").expect("a time");
+    world.clock.advance(day_before_dst.since(world.clock.now()));
+    queue_mails_to_zones(&world, &["UTC", "Europe/London", "UTC", "Europe/London"]).await;
     world.deliver().await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (4, 2));
 }
@@ -413,7 +413,7 @@ async fn a_retried_batch_respects_the_quiet_hours_of_every_recipient() {
         ("accept_then_drop", ["retry"; 3], "unknown", 3),
     ] {
         let mut world = without_quiet_hours(&[]).await;
-        let ids = to_zones(&world, &["America/New_York", "Europe/London", "Asia/Tokyo"]).await;
+        let ids = queue_mails_to_zones(&world, &["America/New_York", "Europe/London", "Asia/Tokyo"]).await;
         world.mailer.fault(fault, 1);
         world.deliver().await;
         world.config = config_with(&[]);

@@ -10,10 +10,10 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
-use crate::deployments::{deployed, ids, mails, requests, submit_all};
+use crate::deployments::{config_with_shop, ids, mail_count, requests, submit_all};
 
 /// Sends a request through the binding as `app`. The request also has an admin's token, which must be ignored.
-async fn bound(world: &TestWorld, app: &str, method: &str, path: &str, body: &Json) -> Response {
+async fn call_through_binding(world: &TestWorld, app: &str, method: &str, path: &str, body: &Json) -> Response {
     let body = body.to_string();
     let request = Request {
         method,
@@ -29,7 +29,7 @@ async fn bound(world: &TestWorld, app: &str, method: &str, path: &str, body: &Js
 }
 
 async fn send(world: &TestWorld, app: &str, key: &str) -> Response {
-    bound(
+    call_through_binding(
         world,
         app,
         "POST",
@@ -70,24 +70,26 @@ async fn a_bound_app_can_call_only_the_endpoints_for_apps() {
     let world = TestWorld::with(config_with(&settings)).await;
     world.tick().await;
     // A bound app gets the same `/health` response as an anonymous caller.
-    let health = bound(&world, "shop", "GET", "/health", &Json::Null).await;
+    let health = call_through_binding(&world, "shop", "GET", "/health", &Json::Null).await;
     assert_eq!(
         (health.status, health.body),
         (200, world.get("/health", None).await.body)
     );
-    let routes = ROUTES.iter().filter(|one| one.path != "/health");
-    let routes = routes.map(|one| {
+    let routes = ROUTES.iter().filter(|entry| entry.path != "/health");
+    let routes = routes.map(|entry| {
         (
-            one.method,
-            one.path,
-            matches!(one.access, Access::Producer | Access::Form),
+            entry.method,
+            entry.path,
+            matches!(entry.access, Access::Producer | Access::Form),
         )
     });
-    let operations = OPERATIONS.iter().map(|one| (one.method, one.path, one.for_apps));
-    for (method, path, is_open) in routes.chain(operations) {
+    let operations = OPERATIONS
+        .iter()
+        .map(|entry| (entry.method, entry.path, entry.for_apps));
+    for (method, path, is_for_apps) in routes.chain(operations) {
         let path = path.replace("{provider}", "resend");
-        let response = bound(&world, "shop", method.as_str(), &path, &json!({})).await;
-        assert_eq!(response.status != 403, is_open, "{path}: {}", response.body);
+        let response = call_through_binding(&world, "shop", method.as_str(), &path, &json!({})).await;
+        assert_eq!(response.status != 403, is_for_apps, "{path}: {}", response.body);
     }
 }
 
@@ -101,9 +103,9 @@ async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_bi
             ("mails=own", "mails=own"),
             ("mails=own", "per_day=99"),
         ] {
-            let mut world = TestWorld::with(deployed(name, before)).await;
+            let mut world = TestWorld::with(config_with_shop(name, before)).await;
             // Submit mails through every endpoint with the token, and note their ids and their number.
-            let (first, count) = (submit_all(&world).await, mails(&world).await);
+            let (first, count) = (submit_all(&world).await, mail_count(&world).await);
             let app = world.config.producers.all()[0].name.clone();
             let rules = format!("{app}: {after}");
             world.config = config_with(&[
@@ -112,10 +114,10 @@ async fn a_request_made_with_a_token_is_a_duplicate_when_repeated_through_the_bi
                 ("PRODUCER_RULES", &rules),
             ]);
             for ((path, body), first) in requests().iter().zip(first) {
-                let again = bound(&world, &app, "POST", path, body).await;
+                let again = call_through_binding(&world, &app, "POST", path, body).await;
                 assert_eq!(ids(&again.body), first, "{path}, {before} to {rules}");
             }
-            assert_eq!(mails(&world).await, count);
+            assert_eq!(mail_count(&world).await, count);
         }
     }
 }
@@ -165,7 +167,7 @@ async fn events_that_wait_for_a_webhook_go_to_the_handler_that_replaces_it() {
             world.clock.advance(MINUTE);
             let posted = world.run_webhook().await;
             assert_eq!(
-                Vec::from_iter(posted.iter().map(|one| one.binding.as_deref())),
+                Vec::from_iter(posted.iter().map(|entry| entry.binding.as_deref())),
                 [Some("APP_EVENTS")]
             );
             assert_eq!(items(&world, "/v1/webhook/undelivered").await.len(), waiting);

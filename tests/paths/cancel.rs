@@ -28,8 +28,8 @@ async fn a_cancel_reports_the_resulting_state_and_stops_further_attempts() {
     }
     ids.extend(world.record(&[notice_with_key("waits")]).await);
     let (path, before) = (format!("/v1/intents/{}/cancel", ids[4]), world.status(&ids[4]).await);
-    let tried = world.post(&path, APP, &json!({ "dryRun": true })).await;
-    assert_eq!((tried.status, &tried.body["dryRun"]), (200, &json!(true)));
+    let dry_run = world.post(&path, APP, &json!({ "dryRun": true })).await;
+    assert_eq!((dry_run.status, &dry_run.body["dryRun"]), (200, &json!(true)));
     assert_eq!(world.status(&ids[4]).await, before);
     // A repeated cancel must get the same response. Columns: the mail, and the response's `canceled` and `status`.
     for _ in 0..2 {
@@ -82,7 +82,7 @@ async fn a_cancel_also_stops_the_copy_that_an_operator_requested() {
     let id = unknown_mail(&world).await;
     let verdict = json!({ "verdict": "send_again", "note": "the recipient has nothing" });
     let response = operator_post(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await;
-    let again = response.body["id"].as_str().unwrap().to_owned();
+    let copy_id = response.body["id"].as_str().unwrap().to_owned();
     let response = world.cancel(&id).await;
     let reported = (&response.body["canceled"], &response.body["status"]);
     assert_eq!(
@@ -92,7 +92,7 @@ async fn a_cancel_also_stops_the_copy_that_an_operator_requested() {
     );
     world.deliver().await;
     world.run_for(60 * MINUTE, 10 * MINUTE).await;
-    assert_eq!(world.statuses(&[id, again]).await, ["unknown", "canceled"]);
+    assert_eq!(world.statuses(&[id, copy_id]).await, ["unknown", "canceled"]);
     assert_eq!(world.mailer.calls(), 1);
 }
 
@@ -102,9 +102,9 @@ async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
     // These mails became dead letters because their family was not configured. It is again, so they would be retried.
     let ids = pipeline_dead_letters(&mut world, 3).await;
     // Discard one by its id and one by a selection. `/v1/parking` is the quarantine, which lists such dead letters.
-    let one = format!("/v1/parking/row-{}/discard", ids[0]);
+    let discard_path = format!("/v1/parking/row-{}/discard", ids[0]);
     assert_eq!(
-        operator_post(&world, &one, &json!({ "note": "not needed" }))
+        operator_post(&world, &discard_path, &json!({ "note": "not needed" }))
             .await
             .status,
         200
@@ -117,10 +117,10 @@ async fn a_discarded_dead_letter_is_sent_by_no_later_version() {
     world.clock.advance(1_440 * MINUTE);
     world.run_for(10 * MINUTE, MINUTE).await;
     // The other two dead letters have the same timestamp, so either may have been discarded.
-    let mut ends = world.statuses(&ids).await;
-    assert_eq!(ends.remove(0), "canceled");
-    ends.sort_unstable();
-    assert_eq!(ends, ["canceled", "sent"]);
+    let mut final_statuses = world.statuses(&ids).await;
+    assert_eq!(final_statuses.remove(0), "canceled");
+    final_statuses.sort_unstable();
+    assert_eq!(final_statuses, ["canceled", "sent"]);
 }
 
 #[tokio::test]

@@ -36,8 +36,8 @@ async fn after_a_crash_the_same_request_is_retried_once_the_claim_expires() {
     assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&id).await, "sent");
     assert_eq!((world.mailer.calls(), world.mailer.accepted()), (2, 1));
-    let seen = world.mailer.hashes_by_key();
-    assert!(seen.len() == 1 && seen.values().all(|bodies| bodies[0] == bodies[1]));
+    let body_hashes = world.mailer.hashes_by_key();
+    assert!(body_hashes.len() == 1 && body_hashes.values().all(|bodies| bodies[0] == bodies[1]));
 }
 
 #[tokio::test]
@@ -46,7 +46,7 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
         .into_iter()
         .enumerate()
     {
-        for wire in [
+        for fault in [
             DatabaseFault::LoseResponse,
             DatabaseFault::GatewayAfterCommit,
             DatabaseFault::Truncate,
@@ -57,36 +57,36 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
             for _ in 0..step {
                 world.transport.next(DatabaseFault::Pass);
             }
-            world.transport.next(wire.clone());
-            assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge], "{name}, {wire:?}");
+            world.transport.next(fault.clone());
+            assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge], "{name}, {fault:?}");
             let intent = world.intent(&id).await;
             assert_eq!((&intent["status"], &intent["claimCount"]), (&json!("sent"), &json!(1)));
-            assert_eq!(world.mailer.calls(), 1, "{name}, {wire:?}");
+            assert_eq!(world.mailer.calls(), 1, "{name}, {fault:?}");
         }
     }
     // The first two transactions succeed, but all three attempts to write the result fail.
-    for wire in [DatabaseFault::LoseResponse, DatabaseFault::Refuse] {
+    for fault in [DatabaseFault::LoseResponse, DatabaseFault::Refuse] {
         let world = TestWorld::new().await;
         let id = world.notices(1).await.remove(0);
-        for wire in [
+        for fault in [
             DatabaseFault::Pass,
             DatabaseFault::Pass,
-            wire.clone(),
-            wire.clone(),
-            wire.clone(),
+            fault.clone(),
+            fault.clone(),
+            fault.clone(),
         ] {
-            world.transport.next(wire);
+            world.transport.next(fault);
         }
         let decisions = world.deliver().await;
         assert!(
             matches!(decisions[0], AckOrRetry::Retry { .. }),
-            "{wire:?}: {decisions:?}"
+            "{fault:?}: {decisions:?}"
         );
         world.clock.advance(LEASE + 2 * SECOND);
         assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
         // This is the first message id that the fake provider assigns.
         let first = json!("00000000-0000-4000-8000-000000000001");
-        assert_eq!(world.intent(&id).await["providerMessageId"], first, "{wire:?}");
+        assert_eq!(world.intent(&id).await["providerMessageId"], first, "{fault:?}");
         assert_eq!(world.mailer.accepted(), 1);
     }
 }
@@ -96,19 +96,19 @@ async fn a_lost_response_of_the_database_makes_no_second_call() {
 async fn an_unreadable_queue_message_is_quarantined_and_delays_no_mail() {
     let world = TestWorld::new().await;
     let ids = world.notices(2).await;
-    let strange = ["null", "text", r#"{"v":99,"id":"x"}"#];
+    let unreadable_bodies = ["null", "text", r#"{"v":99,"id":"x"}"#];
     let mut bodies = vec![envelope(&ids[0])];
-    bodies.extend(strange.map(str::to_owned));
+    bodies.extend(unreadable_bodies.map(str::to_owned));
     bodies.extend([envelope("ntc_nobodyknowsthisone"), envelope(&ids[1])]);
     // On the first delivery, all three attempts to quarantine the messages fail.
     for _ in 0..3 {
         world.transport.next(DatabaseFault::Refuse);
     }
-    let (ready, again) = (AckOrRetry::Acknowledge, AckOrRetry::Retry { delay_seconds: 5 });
+    let (ack, retry) = (AckOrRetry::Acknowledge, AckOrRetry::Retry { delay_seconds: 5 });
     let decisions = world.deliver_bodies(&bodies).await;
-    assert_eq!(decisions, [ready, again, again, again, ready, ready]);
+    assert_eq!(decisions, [ack, retry, retry, retry, ack, ack]);
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
-    assert_eq!(world.deliver_bodies(&bodies).await, [ready; 6]);
+    assert_eq!(world.deliver_bodies(&bodies).await, [ack; 6]);
     assert_eq!(world.mailer.calls(), 2);
     let quarantined = all_pages(&world, "/v1/parking", 100).await;
     // The fourth entry is the message for a mail that does not exist.

@@ -43,13 +43,13 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
 #[tokio::test]
 async fn a_mail_whose_response_was_lost_is_unknown_at_once_until_an_event_proves_it() {
     let world = with_provider("cloudflare").await;
-    let same_words = |key: &str| {
+    let identical_mail = |key: &str| {
         let mut mail = notice_with_key(key);
         mail["to"] = json!("ada@example.com");
         mail["content"]["subject"] = json!("Your receipt");
         mail
     };
-    let ids = world.record(&[same_words("a"), same_words("b")]).await;
+    let ids = world.record(&[identical_mail("a"), identical_mail("b")]).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&ids[0]]).await;
     assert_eq!(world.status(&ids[0]).await, "unknown");
@@ -77,8 +77,8 @@ async fn an_event_that_may_belong_to_a_running_call_is_redelivered() {
     let world = with_provider("cloudflare").await;
     let id = world.notices(1).await.remove(0);
     // The consumer crashes just after the provider accepts, so the call still seems to be running.
-    let dies = sealpost_testkit::crash_when(|| world.mailer.accepted() == 1, world.deliver());
-    assert_eq!(dies.await, None);
+    let crash = sealpost_testkit::crash_when(|| world.mailer.accepted() == 1, world.deliver());
+    assert_eq!(crash.await, None);
     let message = message_ids(&world).remove(0);
     let again = AckOrRetry::Retry { delay_seconds: 60 };
     assert_eq!(queue_provider_event(&world, &message, "email.delivered").await, again);
@@ -109,7 +109,7 @@ async fn a_family_with_its_own_provider_is_unaffected_when_another_provider_fail
 }
 
 #[tokio::test]
-async fn a_mail_stays_with_the_provider_that_it_was_frozen_for() {
+async fn a_possibly_accepted_mail_is_retried_with_its_original_provider() {
     let mut world = with_provider("resend").await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
@@ -141,25 +141,28 @@ async fn an_unsupported_header_is_refused_at_intake() {
 
 #[tokio::test]
 async fn headers_that_together_exceed_the_limits_are_refused_by_the_api_and_the_letterbox() {
-    let many = |names: &[String], value: &dyn Fn(&str) -> String| -> Json {
+    let build_headers = |names: &[String], value: &dyn Fn(&str) -> String| -> Json {
         names.iter().map(|name| (name.clone(), value(name))).collect()
     };
-    let long = many(
+    let oversized_headers = build_headers(
         &(10..30).map(|number| format!("X-{number}")).collect::<Vec<_>>(),
         &|_| "a".repeat(990),
     );
-    let listed = "Archived-At Comments Expires Importance In-Reply-To Keywords List-Archive List-Help List-Id List-Owner List-Post \
+    let too_many_headers = "Archived-At Comments Expires Importance In-Reply-To Keywords List-Archive List-Help List-Id List-Owner List-Post \
         List-Subscribe Organization Precedence Priority References Reply-By Require-Recipient-Valid-Since Sensitivity";
-    let listed = many(&listed.split(' ').map(str::to_owned).collect::<Vec<_>>(), &|name| {
-        match name {
-            "Precedence" => "bulk",
-            "Sensitivity" => "private",
-            _ => "normal",
-        }
-        .to_owned()
-    });
+    let too_many_headers = build_headers(
+        &too_many_headers.split(' ').map(str::to_owned).collect::<Vec<_>>(),
+        &|name| {
+            match name {
+                "Precedence" => "bulk",
+                "Sensitivity" => "private",
+                _ => "normal",
+            }
+            .to_owned()
+        },
+    );
     // The first set is too large and the second has too many headers. `name` is the first header over the limit.
-    for (headers, name) in [(long, "X-25"), (listed, "Sensitivity")] {
+    for (headers, name) in [(oversized_headers, "X-25"), (too_many_headers, "Sensitivity")] {
         let world = with_provider("resend, announcement:cloudflare").await;
         let mut mail = notice_with_key("a");
         mail["content"]["headers"] = headers;

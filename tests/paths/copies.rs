@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::send_again::{again, mentions, retry, run_to_the_end, sent_again};
+use crate::send_again::{request_copy, retry_dead_letter, run_half_an_hour, send_copy_and_deliver, sent_mails_contain};
 use sealpost_testkit::{
     APP, TestWorld, config_without_family, notice_with_key, operator_post, pipeline_dead_letters, refusal,
 };
@@ -19,13 +19,13 @@ fn to(name: &str) -> Json {
     json!({ "to": format!("{name}@example.com") })
 }
 
-async fn dead_letter() -> (TestWorld, String) {
+async fn world_with_dead_letter() -> (TestWorld, String) {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
     (world, id)
 }
 
-async fn dead_letter_for_two() -> (TestWorld, String) {
+async fn world_with_dead_letter_for_two() -> (TestWorld, String) {
     let mut world = TestWorld::new().await;
     let mut intent = notice_with_key("n0");
     intent["to"] = json!(["ada@example.com", "bo@example.com"]);
@@ -36,15 +36,15 @@ async fn dead_letter_for_two() -> (TestWorld, String) {
 
 /// Turns the queued notices into dead letters, by consuming them with settings that lack their family.
 async fn dead_letter_queued_notices(world: &mut TestWorld) {
-    let known = world.config.clone();
-    world.config = config_without_family("notice", &known);
+    let original_config = world.config.clone();
+    world.config = config_without_family("notice", &original_config);
     world.deliver().await;
-    world.config = known;
+    world.config = original_config;
 }
 
 /// Sends the mail again and makes the copy a dead letter. Returns the copy's id.
 async fn dead_copy(world: &mut TestWorld, id: &str, arguments: Json) -> String {
-    let copy = again(world, id, arguments).await.body["id"].take();
+    let copy = request_copy(world, id, arguments).await.body["id"].take();
     dead_letter_queued_notices(world).await;
     let copy = copy.as_str().unwrap();
     assert_eq!(world.status(copy).await, "dead_letter");
@@ -54,7 +54,7 @@ async fn dead_copy(world: &mut TestWorld, id: &str, arguments: Json) -> String {
 /// Sends the mail again and has the provider refuse the copy. Returns the copy's id.
 async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
     world.mailer.fault("refuse", 1);
-    let copy = sent_again(world, id, arguments).await;
+    let copy = send_copy_and_deliver(world, id, arguments).await;
     assert_eq!(world.status(&copy).await, "failed");
     copy
 }
@@ -81,14 +81,14 @@ async fn later_event_types(world: &TestWorld) -> Vec<Json> {
 #[tokio::test]
 async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
     for operator_canceled_original in [false, true] {
-        let (world, id) = dead_letter().await;
-        let copy = again(&world, &id, json!({})).await.body["id"].take();
+        let (world, id) = world_with_dead_letter().await;
+        let copy = request_copy(&world, &id, json!({})).await.body["id"].take();
         reopen_as_dead_letter(&world).await;
         if operator_canceled_original {
             operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
         }
         assert_eq!(world.cancel(&id).await.body["canceled"], true);
-        run_to_the_end(&world).await;
+        run_half_an_hour(&world).await;
         assert_eq!(world.status(copy.as_str().unwrap()).await, "canceled");
         assert_eq!(world.mailer.accepted(), 0);
     }
@@ -96,8 +96,8 @@ async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
 
 #[tokio::test]
 async fn a_cancel_reports_the_sent_copy_that_an_earlier_version_made() {
-    let (world, id) = dead_letter().await;
-    sent_again(&world, &id, json!({})).await;
+    let (world, id) = world_with_dead_letter().await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
     reopen_as_dead_letter(&world).await;
     for _ in ["at first", "repeated"] {
         let response = world.cancel(&id).await.body;
@@ -109,14 +109,14 @@ async fn a_cancel_reports_the_sent_copy_that_an_earlier_version_made() {
 #[tokio::test]
 async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() {
     for is_canceled in [false, true] {
-        let (world, id) = dead_letter().await;
+        let (world, id) = world_with_dead_letter().await;
         failed_copy(&world, &id, json!({})).await;
         reopen_as_dead_letter(&world).await;
         if is_canceled {
             assert_eq!(world.cancel(&id).await.body["canceled"], true);
             assert_eq!(status_for_app(&world, &id).await, "canceled");
         } else {
-            sent_again(&world, &id, json!({})).await;
+            send_copy_and_deliver(&world, &id, json!({})).await;
         }
         assert!(later_event_types(&world).await.contains(&json!("email.failed")));
     }
@@ -124,23 +124,23 @@ async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() 
 
 #[tokio::test]
 async fn of_two_copies_that_an_earlier_version_made_for_one_person_one_goes_out() {
-    let (mut world, id) = dead_letter().await;
+    let (mut world, id) = world_with_dead_letter().await;
     let first = dead_copy(&mut world, &id, json!({})).await;
     // Release 0.3.0 did not check for an existing copy. Imitate that by unlinking the first while making the second.
     let link = "UPDATE outbox SET copy_of = nullif(?2, '') WHERE id = ?1";
     world.sql(link, vec![first.clone().into(), "".into()]).await;
-    sent_again(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
     world.sql(link, vec![first.clone().into(), id.clone().into()]).await;
     reopen_as_dead_letter(&world).await;
-    assert_eq!(retry(&world, &first).await, "canceled");
-    run_to_the_end(&world).await;
+    assert_eq!(retry_dead_letter(&world, &first).await, "canceled");
+    run_half_an_hour(&world).await;
     assert_eq!(world.mailer.accepted(), 1);
 }
 
 #[tokio::test]
 async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
-    let (world, id) = dead_letter_for_two().await;
-    sent_again(&world, &id, to("ada")).await;
+    let (world, id) = world_with_dead_letter_for_two().await;
+    send_copy_and_deliver(&world, &id, to("ada")).await;
     failed_copy(&world, &id, to("bo")).await;
     failed_copy(&world, &id, to("eve")).await;
     assert_eq!(later_event_types(&world).await, ["email.sent"]);
@@ -149,33 +149,33 @@ async fn a_mail_that_went_to_one_of_its_recipients_stays_sent() {
 #[tokio::test]
 async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_for_a_person() {
     for covers_all in [false, true] {
-        let (world, id) = dead_letter_for_two().await;
-        sent_again(&world, &id, if covers_all { json!({}) } else { to("ada") }).await;
+        let (world, id) = world_with_dead_letter_for_two().await;
+        send_copy_and_deliver(&world, &id, if covers_all { json!({}) } else { to("ada") }).await;
         reopen_as_dead_letter(&world).await;
         if covers_all {
-            assert_eq!(retry(&world, &id).await, "canceled");
+            assert_eq!(retry_dead_letter(&world, &id).await, "canceled");
             continue;
         }
         // Only Ada got a copy. A retry would mail her twice and a cancel would leave Bo out, so an operator must
         // decide.
-        assert_eq!(retry(&world, &id).await, "still_unreadable");
-        run_to_the_end(&world).await;
+        assert_eq!(retry_dead_letter(&world, &id).await, "still_unreadable");
+        run_half_an_hour(&world).await;
         let events = world.intent(&id).await["events"].take();
-        run_to_the_end(&world).await;
+        run_half_an_hour(&world).await;
         assert_eq!(world.intent(&id).await["events"], events, "it is left alone");
         assert_eq!(status_for_app(&world, &id).await, "sent");
         assert_eq!(world.state(&id).await.1, "partly_sent_again");
-        sent_again(&world, &id, to("bo")).await;
+        send_copy_and_deliver(&world, &id, to("bo")).await;
         // Each array has an entry for each sent mail: the first went to Ada only, and the second to Bo only.
-        assert_eq!(mentions(&world, "ada@example.com"), [true, false]);
-        assert_eq!(mentions(&world, "bo@example.com"), [false, true]);
+        assert_eq!(sent_mails_contain(&world, "ada@example.com"), [true, false]);
+        assert_eq!(sent_mails_contain(&world, "bo@example.com"), [false, true]);
     }
 }
 
 #[tokio::test]
 async fn the_app_gets_no_failure_event_if_another_copy_was_sent() {
-    let (mut world, id) = dead_letter().await;
-    sent_again(&world, &id, json!({})).await;
+    let (mut world, id) = world_with_dead_letter().await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
     failed_copy(&world, &id, to("eve")).await;
     let dead = dead_copy(&mut world, &id, to("typo")).await;
     failed_copy(&world, &dead, to("bob")).await;
@@ -184,7 +184,7 @@ async fn the_app_gets_no_failure_event_if_another_copy_was_sent() {
 
 #[tokio::test]
 async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
-    let (mut world, id) = dead_letter().await;
+    let (mut world, id) = world_with_dead_letter().await;
     let dead = dead_copy(&mut world, &id, json!({})).await;
     failed_copy(&world, &id, to("eve")).await;
     // The first copy is a dead letter and may still go out, so the second copy's failure is not reported.
@@ -194,7 +194,7 @@ async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
         later_event_types(&world).await,
         ["sealpost.dead_letter", "email.failed"]
     );
-    sent_again(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
     assert_eq!(
         later_event_types(&world).await,
         ["sealpost.dead_letter", "email.failed", "email.sent"]
@@ -203,7 +203,7 @@ async fn the_app_gets_a_lasting_failure_event_once_every_copy_has_failed() {
 
 #[tokio::test]
 async fn canceling_an_open_copy_succeeds_although_a_later_copy_failed() {
-    let (mut world, id) = dead_letter().await;
+    let (mut world, id) = world_with_dead_letter().await;
     let first = dead_copy(&mut world, &id, json!({})).await;
     failed_copy(&world, &id, to("eve")).await;
     for _ in ["at first", "repeated"] {
@@ -216,18 +216,18 @@ async fn canceling_an_open_copy_succeeds_although_a_later_copy_failed() {
 #[tokio::test]
 async fn a_copy_that_did_not_go_out_is_not_sent_to_somebody_who_has_another() {
     for is_dead in [true, false] {
-        let (mut world, id) = dead_letter().await;
+        let (mut world, id) = world_with_dead_letter().await;
         let mistyped = match is_dead {
             true => dead_copy(&mut world, &id, to("typo")).await,
             false => failed_copy(&world, &id, to("typo")).await,
         };
-        let sent = sent_again(&world, &id, json!({})).await;
+        let sent = send_copy_and_deliver(&world, &id, json!({})).await;
         // The original recipient has just been sent a copy, so the mistyped one cannot be redirected to them.
-        let second = again(&world, &mistyped, to("n0")).await;
+        let second = request_copy(&world, &mistyped, to("n0")).await;
         assert_eq!(refusal(&second), (409, "already_sent_again"));
         // A deliberate second mail is still possible, by copying the copy that was sent.
         let more = dead_copy(&mut world, &sent, json!({})).await;
-        sent_again(&world, &more, json!({})).await;
-        assert_eq!(mentions(&world, "n0@example.com"), [true, true]);
+        send_copy_and_deliver(&world, &more, json!({})).await;
+        assert_eq!(sent_mails_contain(&world, "n0@example.com"), [true, true]);
     }
 }

@@ -19,8 +19,8 @@ const CLAIM_OVER: Duration = Duration::from_secs(302);
 /// more request before those.
 async fn crash_after(world: &TestWorld, ids: &[&str], requests: usize) {
     let before = world.transport.executed();
-    let died = || world.transport.executed() >= before + requests;
-    assert!(crash_when(died, world.deliver_ids(ids)).await.is_none());
+    let should_crash = || world.transport.executed() >= before + requests;
+    assert!(crash_when(should_crash, world.deliver_ids(ids)).await.is_none());
 }
 
 #[tokio::test]
@@ -50,21 +50,21 @@ async fn a_mail_that_always_crashes_its_consumer_ends_with_an_alarm() {
 async fn a_mail_that_crashes_its_consumer_affects_the_others_only_once() {
     let world = TestWorld::new().await;
     let ids = world.notices(11).await;
-    let together = Cell::new(true);
+    let is_first_batch = Cell::new(true);
     // The consumer crashes once with the whole batch, and then whenever it stores the provider request of `ids[4]`.
-    let kills = || {
+    let crash_condition = || {
         let requests = world.transport.bodies();
         // Only the database request that stores a provider request has a `sha256` member.
         let is_written = |request: &&String| request.contains(&ids[4]) && request.contains("sha256\\\":");
         let alone = requests.iter().skip(1).any(|request| is_written(&request));
         // `take` resets the flag, so the whole batch crashes only once.
-        alone || (!requests.is_empty() && together.take())
+        alone || (!requests.is_empty() && is_first_batch.take())
     };
     for _ in 0..15 {
         world.clock.advance(CLAIM_OVER);
         world.tick().await;
         world.transport.take_requests();
-        world.crash_in_batch_when(kills, MINUTE).await;
+        world.crash_in_batch_when(crash_condition, MINUTE).await;
     }
     assert_eq!(world.state(&ids[4]).await.1, "claims_exhausted");
     assert_eq!((world.count("sent").await, world.mailer.calls()), (10, 10));
@@ -132,8 +132,8 @@ async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;
     world.notices(12).await;
     // Crash during the second round of five calls.
-    let died = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
-    assert!(died.is_none());
+    let should_crash = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
+    assert!(should_crash.is_none());
     world.run_for(60 * MINUTE, 10 * MINUTE).await;
     let (sent, unknown) = (world.count("sent").await, world.count("unknown").await);
     assert!(

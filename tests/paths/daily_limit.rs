@@ -41,14 +41,14 @@ pub async fn submit(world: &TestWorld, app: &str, keys: Range<u32>) -> Vec<Strin
 }
 
 /// Records a mail of the shop whose `field` (`notBefore` or `notAfter`) is `time` from now.
-async fn timed(world: &TestWorld, field: &str, time: Duration) -> String {
+async fn record_with_time(world: &TestWorld, field: &str, time: Duration) -> String {
     let mut mail = notice_with_key(field);
     mail[field] = json!(world.clock.now().plus(time).to_string());
     record(world, "shop", &[mail]).await.remove(0)
 }
 
 /// Advances the clock, runs the relay and the queue once, and returns the total that the provider has accepted.
-async fn sent_after(world: &TestWorld, time: Duration) -> usize {
+async fn total_sent_after(world: &TestWorld, time: Duration) -> usize {
     world.run_queue_for(time, time).await;
     world.mailer.accepted()
 }
@@ -66,11 +66,11 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     let ids = submit(&world, "shop", 4..15).await;
     submit(&world, "blog", 0..1).await;
     // Five mails of the shop and one of the blog.
-    assert_eq!(sent_after(&world, MINUTE).await, 6);
+    assert_eq!(total_sent_after(&world, MINUTE).await, 6);
 
     let receipt = &world.submit("Bearer shop", &[notice_with_key("late")]).await.body["intents"][0];
     assert_eq!([&receipt["status"], &receipt["cause"]], ["retry", "app_limit"]);
-    let expiring = timed(&world, "notAfter", HOUR).await;
+    let expiring = record_with_time(&world, "notAfter", HOUR).await;
     let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
     assert_eq!(
         json!([explained["why"], explained["may"]]),
@@ -85,7 +85,7 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     world.pause("*", HOUR).await;
     world.lift("*").await;
     assert_eq!((world.tick().await.published, world.broker.len()), (0, 0));
-    assert_eq!(sent_after(&world, 2 * HOUR).await, 6);
+    assert_eq!(total_sent_after(&world, 2 * HOUR).await, 6);
     assert_eq!(world.status(&expiring).await, "expired");
     assert_eq!(items(&world, "/v1/alarms").await[1]["alarm"], "app_limit");
     assert_eq!(world.logs.alarms().len(), 2);
@@ -99,9 +99,9 @@ async fn mails_over_the_limit_wait_outside_the_queue_and_are_reported() {
     world.config = config("shop: per_day=7");
     world.run_queue_for(2 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids[..4]).await, ["sent", "sent", "sent", "retry"]);
-    assert_eq!(sent_after(&world, DAY).await, 15);
+    assert_eq!(total_sent_after(&world, DAY).await, 15);
     world.config = config("");
-    assert_eq!(sent_after(&world, MINUTE).await, 17);
+    assert_eq!(total_sent_after(&world, MINUTE).await, 17);
     assert!(!world.logs.text().contains("rows_late"));
 }
 
@@ -111,8 +111,8 @@ async fn quota_reserved_by_a_claimed_or_released_mail_is_not_granted_twice() {
     let ids = submit(&world, "shop", 0..9).await;
     // Another consumer claims (leases) a mail, which reserves one of the day's two places until that claim expires.
     world.claim(&[&ids[8]], "another").await;
-    assert_eq!(sent_after(&world, SECOND).await, 1);
-    assert_eq!(sent_after(&world, HOUR).await, 2);
+    assert_eq!(total_sent_after(&world, SECOND).await, 1);
+    assert_eq!(total_sent_after(&world, HOUR).await, 2);
     // The next mail has the highest priority. Tomorrow's first tick queues it and one other, which reserves the quota.
     world.config.policy = policy_with(|family| family.priority = 0);
     let first = submit(&world, "shop", 9..10).await.remove(0);
@@ -126,7 +126,7 @@ async fn quota_reserved_by_a_claimed_or_released_mail_is_not_granted_twice() {
 #[tokio::test]
 async fn each_recipient_counts_on_the_day_of_sending_and_a_suppressed_one_never() {
     let world = TestWorld::with(config("shop: per_day=3")).await;
-    let scheduled = timed(&world, "notBefore", DAY + HOUR).await;
+    let scheduled = record_with_time(&world, "notBefore", DAY + HOUR).await;
     world.clock.advance(DAY);
     world.suppress("x@example.com").await;
     let mails = [
@@ -184,7 +184,7 @@ async fn held_mails_that_were_already_counted_use_no_more_quota() {
     world.run_queue_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.count("retry").await, 3);
     world.config = config("shop: per_day=2");
-    assert_eq!(sent_after(&world, MINUTE).await, 2);
+    assert_eq!(total_sent_after(&world, MINUTE).await, 2);
 }
 
 #[tokio::test]
@@ -210,9 +210,9 @@ async fn the_count_and_the_held_mails_follow_a_new_name_and_a_new_token() {
     for (tokens, app) in [(renamed, "store"), (rotated, "shop")] {
         let mut world = TestWorld::with(config("shop: per_day=2")).await;
         submit(&world, "shop", 0..5).await;
-        assert_eq!(sent_after(&world, MINUTE).await, 2);
+        assert_eq!(total_sent_after(&world, MINUTE).await, 2);
         world.config = with_tokens(&tokens, &format!("{app}: per_day=3"));
-        assert_eq!(sent_after(&world, MINUTE).await, 3);
+        assert_eq!(total_sent_after(&world, MINUTE).await, 3);
         assert_eq!(purge(&world, app).await["purged"], 2);
     }
 }
@@ -227,8 +227,8 @@ async fn purge(world: &TestWorld, app: &str) -> Json {
 async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
     let mut world = TestWorld::with(config("shop: per_day=1")).await;
     submit(&world, "shop", 0..3).await;
-    timed(&world, "notBefore", DAY).await;
-    assert_eq!(sent_after(&world, MINUTE).await, 1);
+    record_with_time(&world, "notBefore", DAY).await;
+    assert_eq!(total_sent_after(&world, MINUTE).await, 1);
     let blog = tokens_of(&["blog"]);
     // A placeholder keeps the app's name and the first 8 digits of its hash, but matches no token.
     let placeholder = format!("{}{}{}", &tokens_of(&["shop"])[..13], "0".repeat(32), "a".repeat(24));
@@ -241,13 +241,13 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
         (&blog, ""),
     ] {
         world.config = with_tokens(tokens, rules);
-        assert_eq!(sent_after(&world, DAY).await, 1, "{tokens} {rules}");
+        assert_eq!(total_sent_after(&world, DAY).await, 1, "{tokens} {rules}");
     }
     submit(&world, "blog", 0..1).await;
     assert_eq!(purge(&world, "").await["code"], "selection_invalid");
     assert!(purge(&world, "shp").await["warning"].is_string());
     assert_eq!(purge(&world, "shop").await["purged"], 3);
-    assert_eq!(sent_after(&world, MINUTE).await, 2);
+    assert_eq!(total_sent_after(&world, MINUTE).await, 2);
     assert!(items(&world, "/v1/alarms").await.is_empty());
 }
 
@@ -281,12 +281,12 @@ async fn released_bulk_mails_that_are_paused_leave_their_quota_to_others() {
     world.pause("notice", DAY).await;
     // The two notices are released, but their family (kind of mail) is paused.
     world.config.daily_limits = config("shop: per_day=2").daily_limits;
-    assert_eq!(sent_after(&world, MINUTE).await, 0);
+    assert_eq!(total_sent_after(&world, MINUTE).await, 0);
     // Hold a mail of another family too, and then release it. The paused notices must not have used the quota.
     world.config.daily_limits[0].per_day = 0;
     ok(world.post("/emails", "Bearer shop", &crate::emails::email("ada")).await);
     world.config.daily_limits[0].per_day = 2;
-    assert_eq!(sent_after(&world, MINUTE).await, 1);
+    assert_eq!(total_sent_after(&world, MINUTE).await, 1);
 }
 
 #[tokio::test]
@@ -315,9 +315,9 @@ async fn the_rows_read_do_not_grow_with_the_number_of_held_mails() {
         let before = world.transport.rows_read();
         submit(&world, "shop", 2..3).await;
         submit(&world, "blog", 0..1).await;
-        assert_eq!(sent_after(&world, MINUTE).await, 2);
+        assert_eq!(total_sent_after(&world, MINUTE).await, 2);
         world.config = config("shop: per_day=2");
-        assert_eq!(sent_after(&world, MINUTE).await, 3);
+        assert_eq!(total_sent_after(&world, MINUTE).await, 3);
         costs.push(world.transport.rows_read() - before);
     }
     // Ten times the mails may cost at most 10% more.

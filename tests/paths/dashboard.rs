@@ -12,7 +12,7 @@ use serde_json::{Value as Json, json};
 use crate::browser::{Browser, attributes};
 
 /// The action and the note of each entry of the operator log, oldest first.
-pub async fn logged(world: &TestWorld) -> Vec<Json> {
+pub async fn audit_entries(world: &TestWorld) -> Vec<Json> {
     let log = operator_get(world, "/v1/audit?first=oldest").await.body;
     let entries = log["items"].as_array().unwrap().iter();
     entries.map(|entry| json!([entry["action"], entry["note"]])).collect()
@@ -37,11 +37,11 @@ pub async fn world_with_problems() -> TestWorld {
     world.clock.advance(25 * 60 * MINUTE);
     world.tick().await;
     // A mail that cannot be sent because its family (kind of mail) is not configured.
-    let known = world.config.clone();
+    let original_config = world.config.clone();
     world.record(&named(&["dead"])).await;
-    world.config = config_without_family("notice", &known);
+    world.config = config_without_family("notice", &original_config);
     world.deliver().await;
-    world.config = known;
+    world.config = original_config;
     // A provider outage, a queued mail, a pause, and a failing webhook.
     world.record(&named(&["failing"])).await;
     world.mailer.fault("service_unavailable", 1);
@@ -114,25 +114,25 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
 async fn markup_in_every_field_of_a_mail_stays_text() {
     let world = TestWorld::new().await;
     // Each field gets a tag with its own name, such as `<x-subject>`, which must appear only escaped.
-    let marked = |field: &str| format!("'><x-{field}>&amp;");
-    let mailbox = |field: &str| json!({ "email": format!("o'{field}&amp@example.com"), "name": marked(field) });
+    let with_markup = |field: &str| format!("'><x-{field}>&amp;");
+    let mailbox = |field: &str| json!({ "email": format!("o'{field}&amp@example.com"), "name": with_markup(field) });
     let mail = json!({
         "family": "report",
-        "key": { "reportId": marked("key"), "period": "1", "readerId": "1" },
+        "key": { "reportId": with_markup("key"), "period": "1", "readerId": "1" },
         "to": mailbox("to"), "cc": [mailbox("cc")], "bcc": [mailbox("bcc")],
         "content": {
-            "subject": format!("\"{}", marked("subject")), "text": format!("</pre>{}", marked("text")),
-            "html": format!("\"></iframe>{}", marked("html")), "from": mailbox("from"), "replyTo": mailbox("reply"),
+            "subject": format!("\"{}", with_markup("subject")), "text": format!("</pre>{}", with_markup("text")),
+            "html": format!("\"></iframe>{}", with_markup("html")), "from": mailbox("from"), "replyTo": mailbox("reply"),
         },
-        "attachments": [file(&format!("{}.pdf", marked("file")), 10)],
+        "attachments": [file(&format!("{}.pdf", with_markup("file")), 10)],
     });
     let id = world.record(&[mail]).await.remove(0);
     world.deliver().await;
-    post_event(&world, "e1", &marked("event")).await;
+    post_event(&world, "e1", &with_markup("event")).await;
     let mut browser = Browser::sign_in(&world).await;
     browser.open(&format!("/dashboard/mail/{id}")).await;
     let mut pages = browser
-        .submit("Show the mail", &[("note", &marked("note"))])
+        .submit("Show the mail", &[("note", &with_markup("note"))])
         .await
         .to_owned();
     for link in [
@@ -146,7 +146,7 @@ async fn markup_in_every_field_of_a_mail_stays_text() {
     ] {
         pages += browser.click(link).await;
     }
-    let query: String = form_urlencoded::byte_serialize(format!("\"{}", marked("query")).as_bytes()).collect();
+    let query: String = form_urlencoded::byte_serialize(format!("\"{}", with_markup("query")).as_bytes()).collect();
     pages += browser
         .open(&format!("/dashboard/mails?q={query}&family={query}"))
         .await;
@@ -176,7 +176,7 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
         let page = browser.submit("Search", &[("q", text)]).await;
         assert!(page.contains(&id) && !is_personal(page), "{text}");
     }
-    assert!(logged(&world).await.is_empty());
+    assert!(audit_entries(&world).await.is_empty());
 
     let list = browser.url.clone();
     let page = browser
@@ -186,7 +186,7 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
     assert_eq!(browser.url, list);
     assert!(browser.click("<bdi>Subject of n0</bdi>").await.contains("Good news."));
     let views = ["mails_revealed", "message_revealed"].map(|action| json!([action, "ticket 7"]));
-    assert_eq!(logged(&world).await, views);
+    assert_eq!(audit_entries(&world).await, views);
 
     // A second session opens the same URL and copies the cookie that reveals personal data. The cookie must not work
     // there.
@@ -290,7 +290,10 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
             .contains("3 mails were canceled")
     );
     // The log has one entry for each of the three mails.
-    assert_eq!(logged(&world).await, [(); 3].map(|()| json!(["purged", "a mistake"])));
+    assert_eq!(
+        audit_entries(&world).await,
+        [(); 3].map(|()| json!(["purged", "a mistake"]))
+    );
     assert!(
         !browser
             .open("/dashboard/purge")
@@ -303,7 +306,10 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
 async fn the_page_of_a_mail_shows_the_state_of_each_recipient() {
     let world = TestWorld::new().await;
     world.suppress("d@three.example.com").await;
-    let id = world.record(&[crate::recipients::to_four("1")]).await.remove(0);
+    let id = world
+        .record(&[crate::recipients::mail_to_four_recipients("1")])
+        .await
+        .remove(0);
     world.deliver().await;
     for (name, kind) in [("a", "email.delivered"), ("b", "email.bounced")] {
         let to = json!({ "to": [format!("{name}@one.example.com")] });

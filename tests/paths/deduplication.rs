@@ -47,7 +47,7 @@ async fn replay(world: &TestWorld, body: &Json) -> Json {
 }
 
 /// Switches the family `notice` to `mode`.
-fn in_mode(world: &mut TestWorld, mode: Mode) {
+fn set_notice_mode(world: &mut TestWorld, mode: Mode) {
     world.config.policy = policy_with(|family| {
         if family.name == "notice" {
             family.mode = mode;
@@ -58,7 +58,7 @@ fn in_mode(world: &mut TestWorld, mode: Mode) {
 #[tokio::test]
 async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
     // Columns: the state of the first mail, and the revision whose link the second mail must contain.
-    for (first_mail, code) in [
+    for (first_mail, link_revision) in [
         ("sent", 0),
         ("retry", 0),
         ("dead_letter", 0),
@@ -67,7 +67,7 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
         ("suppressed", 1),
     ] {
         let mut world = TestWorld::new().await;
-        let usual = world.config.clone();
+        let original_config = world.config.clone();
         let first = send(&world, &renewal(0, "ada@example.com")).await;
         let id = first["id"].as_str().expect("an id");
         match first_mail {
@@ -75,13 +75,13 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
             "failed" => world.mailer.fault("refuse", 1),
             "canceled" => assert_eq!(world.cancel(id).await.status, 200),
             "suppressed" => world.suppress("ada@example.com").await,
-            "dead_letter" => world.config = config_without_family("renewal_notice", &usual),
+            "dead_letter" => world.config = config_without_family("renewal_notice", &original_config),
             _ => {}
         }
         world.deliver_ids(&[id]).await;
         assert_eq!(world.status(id).await, first_mail);
         // Undo the set-up, so that the revisions can go out.
-        world.config = usual;
+        world.config = original_config;
         operator_post(
             &world,
             "/v1/suppressions/lift",
@@ -95,17 +95,17 @@ async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
         for mail in [&second, &other] {
             world.deliver_ids(&[mail["id"].as_str().expect("an id")]).await;
         }
-        let said = if code == 0 { "reused" } else { "stored" };
+        let expected_secret = if link_revision == 0 { "reused" } else { "stored" };
         assert_eq!(
             (&second["secret"], &other["secret"]),
-            (&json!(said), &json!("stored")),
+            (&json!(expected_secret), &json!("stored")),
             "{first_mail}"
         );
         let mails = world.mailer.mails();
         let [.., to_ada, to_bob] = mails.as_slice() else {
             panic!("{mails:?}")
         };
-        assert!(to_ada.contains(&link(code)), "{first_mail}: {to_ada}");
+        assert!(to_ada.contains(&link(link_revision)), "{first_mail}: {to_ada}");
         assert!(to_bob.contains(&link(2)), "another recipient gets a link of their own");
     }
 }
@@ -120,7 +120,7 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
         intent
     });
     // Returns for each intent what made it a duplicate: its `key`, its `id`, or nothing (`new`).
-    let ask = async || {
+    let submit_both = async || {
         let response = world.submit(APP, &intents).await;
         [0, 1].map(|at| {
             response.body["intents"][at]["duplicateOf"]
@@ -130,17 +130,17 @@ async fn a_response_reports_whether_the_key_or_the_id_made_an_intent_a_duplicate
         })
     };
     world.transport.next(DatabaseFault::LoseResponse);
-    assert_eq!(ask().await, ["new", "id"]);
-    assert_eq!(ask().await, ["key", "id"]);
+    assert_eq!(submit_both().await, ["new", "id"]);
+    assert_eq!(submit_both().await, ["key", "id"]);
     world.deliver().await;
     assert_eq!(
-        ask().await,
+        submit_both().await,
         ["key", "new"],
         "the first mail is sent, so its id blocks nothing"
     );
     world.deliver().await;
     assert_eq!(
-        (ask().await, world.mailer.accepted()),
+        (submit_both().await, world.mailer.accepted()),
         (["key".to_owned(), "key".to_owned()], 2)
     );
 }
@@ -164,14 +164,14 @@ async fn a_replay_matches_the_forecast_of_its_dry_run() {
     ];
     let mut body = json!({ "batch": "outage", "intents": intents, "dryRun": true });
     let before = world.dump_database().await;
-    let foretold = replay(&world, &body).await["forecast"].clone();
+    let forecast = replay(&world, &body).await["forecast"].clone();
     assert!(world.dump_database().await == before, "nothing is written");
     body["dryRun"] = json!(false);
     world.transport.next(DatabaseFault::LoseResponse);
     let done = replay(&world, &body).await;
-    let kept = operator_get(&world, "/v1/replays/outage").await.body["modes"][0].clone();
+    let stored_counts = operator_get(&world, "/v1/replays/outage").await.body["modes"][0].clone();
     for (name, count) in [("new", 2), ("known", 2), ("changed", 1)] {
-        let counts = [&foretold[name]["count"], &done[name], &kept[name]];
+        let counts = [&forecast[name]["count"], &done[name], &stored_counts[name]];
         assert_eq!(
             counts,
             [&json!(count); 3],
@@ -232,7 +232,7 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
         let ids = world.notices(2).await;
         world.mailer.fault("service_unavailable", 1);
         world.deliver_ids(&[&ids[0]]).await;
-        in_mode(&mut world, mode);
+        set_notice_mode(&mut world, mode);
         let meanwhile = world.record(&[notice_with_key("meanwhile")]).await.remove(0);
         world.run_for(24 * HOUR, 2 * HOUR).await;
         assert_eq!(world.mailer.calls(), 1, "{mode:?}");
@@ -241,7 +241,7 @@ async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
             "unknown",
             "it may have gone out, and the provider has forgotten its idempotency key"
         );
-        in_mode(&mut world, Mode::Live);
+        set_notice_mode(&mut world, Mode::Live);
         world.run_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&ids[1]).await, "sent", "{mode:?}");
         assert_eq!(world.status(&meanwhile).await, recorded_meanwhile);

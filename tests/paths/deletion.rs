@@ -12,7 +12,7 @@ use serde_json::{Value as Json, json};
 
 pub const SETTINGS: &[(&str, &str)] = &[("DELETE_AFTER_DAYS", "10")];
 
-async fn deleting() -> TestWorld {
+async fn world_with_deletion() -> TestWorld {
     TestWorld::with(config_with(SETTINGS)).await
 }
 
@@ -25,7 +25,7 @@ async fn mail_count(world: &TestWorld) -> i64 {
 }
 
 /// Advances the clock by `days`, runs the relay once, and asserts that its clean-up succeeded.
-async fn after_days(world: &TestWorld, days: u32) {
+async fn advance_days_and_tick(world: &TestWorld, days: u32) {
     world.run_for(days * DAY, days * DAY).await;
     assert_eq!(world.logs.count("prune_failed"), 0);
 }
@@ -103,7 +103,7 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
     let world = TestWorld::new().await;
     let ids = world.notices(1).await;
     world.deliver().await;
-    after_days(&world, 4_000).await;
+    advance_days_and_tick(&world, 4_000).await;
     // The same request still finds the same mail.
     assert_eq!(world.notices(1).await, ids);
     // The schema has only the table itself, without the index that deletion needs.
@@ -123,13 +123,13 @@ async fn nothing_is_deleted_or_indexed_without_the_setting() {
 
 #[tokio::test]
 async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_number() {
-    let world = deleting().await;
+    let world = world_with_deletion().await;
     let first = world.notices(1).await;
     world.deliver().await;
-    after_days(&world, 9).await;
+    advance_days_and_tick(&world, 9).await;
     assert_eq!(world.notices(1).await, first);
     let last_event = query_integer(&world, "SELECT max(seq) FROM events").await;
-    after_days(&world, 1).await;
+    advance_days_and_tick(&world, 1).await;
     assert!(!world.dump_database().await.iter().any(|row| row.contains(&first[0])));
     assert_eq!(world.deliver_ids(&[&first[0]]).await, [AckOrRetry::Acknowledge]);
     // The app's event feed starts after the deleted events.
@@ -154,13 +154,13 @@ async fn a_request_repeated_after_deletion_is_a_new_mail_and_reuses_no_sequence_
 
 #[tokio::test]
 async fn the_reconciliation_distinguishes_a_lost_row_from_a_deleted_one() {
-    let world = deleting().await;
+    let world = world_with_deletion().await;
     world.notices(3).await;
     world.deliver().await;
-    after_days(&world, 10).await;
+    advance_days_and_tick(&world, 10).await;
     // Three mails have been deleted. Record two more, and remove the first of them as if by accident.
     world.lose_row(&world.notices(2).await[0]).await;
-    after_days(&world, 2).await;
+    advance_days_and_tick(&world, 2).await;
     let day = items(&world, "/v1/reconciliation").await.remove(0);
     assert_eq!(json!([day["recorded"], day["missing"]]), json!([5, 1]));
     let found = ok(operator_get(&world, &format!("/v1/reconciliation/{}", day["day"].as_str().unwrap())).await);
@@ -186,7 +186,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
             world.sql("UPDATE outbox SET standalone_request = NULL", vec![]).await;
         }
         world.config = config_with(SETTINGS);
-        after_days(&world, 400).await;
+        advance_days_and_tick(&world, 400).await;
         assert_eq!(
             (
                 mail_count(&world).await,
@@ -221,17 +221,17 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
         ]))
         .await;
         send(&world, notice_with_key("n0")).await;
-        after_days(&world, 10).await;
+        advance_days_and_tick(&world, 10).await;
         // This mail's outcome is unknown, and it has the deleted mail's recipient and subject.
-        let alike = unknown_mails(&world, 1).await.remove(0);
+        let similar_mail = unknown_mails(&world, 1).await.remove(0);
         let deleted = message_ids(&world).remove(0);
         if provider == "resend" {
             post_provider_event(&world, "late", &deleted, "email.complained", json!({})).await;
         } else {
             queue_provider_event(&world, &deleted, "email.complained").await;
         }
-        after_days(&world, 400).await;
-        assert_eq!(world.status(&alike).await, "unknown", "{provider}");
+        advance_days_and_tick(&world, 400).await;
+        assert_eq!(world.status(&similar_mail).await, "unknown", "{provider}");
         assert_eq!(
             send(&world, notice_to("next", "n0@example.com")).await,
             "suppressed",
@@ -242,7 +242,7 @@ async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
 
 #[tokio::test]
 async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
-    let world = deleting().await;
+    let world = world_with_deletion().await;
     // These must stay: unknown mails, mails that were sent again and their copies, one whose scheduled time or deadline
     // is still ahead, one that could not be sent, and those that invitations, pledges and applications refer to.
     let unknown = unknown_mails(&world, 2).await;
@@ -282,12 +282,15 @@ async fn mails_that_are_still_needed_stay_and_hold_up_no_other() {
         assert_eq!(world.post(&format!("/v1/flows/{flow}"), APP, &body).await.status, 202);
     }
     world.run_for(MINUTE, MINUTE).await;
-    assert_eq!(crate::send_again::again(&world, &ids[2], json!({})).await.status, 202);
+    assert_eq!(
+        crate::send_again::request_copy(&world, &ids[2], json!({})).await.status,
+        202
+    );
     let needed = mail_count(&world).await;
     send(&world, notice_with_key("plain")).await;
-    after_days(&world, 20).await;
+    advance_days_and_tick(&world, 20).await;
     assert_eq!(mail_count(&world).await, needed);
-    after_days(&world, 20).await;
+    advance_days_and_tick(&world, 20).await;
     assert_eq!(
         mail_count(&world).await,
         needed - 1,
@@ -302,16 +305,16 @@ async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_ba
     // Start the webhook before the mail exists. Its event is then left unposted for 20 days.
     world.run_webhook().await;
     send(&world, notice_with_key("one")).await;
-    after_days(&world, 20).await;
+    advance_days_and_tick(&world, 20).await;
     assert_eq!(world.run_webhook().await.len(), 1);
     post_provider_event(&world, "late", &message_ids(&world)[0], "email.opened", json!({})).await;
     assert_eq!(world.run_webhook().await.len(), 1);
-    after_days(&world, 6).await;
+    advance_days_and_tick(&world, 6).await;
     // Pretend that a backup is reading the database. 9e12 is a time far in the future.
     world
         .sql("UPDATE outbox_backup SET reading = 'b', read_at = 9e12", vec![])
         .await;
-    after_days(&world, 2).await;
+    advance_days_and_tick(&world, 2).await;
     assert_eq!(mail_count(&world).await, 1);
     world.sql("UPDATE outbox_backup SET reading = NULL", vec![]).await;
     world.run_for(HOUR, HOUR).await;
@@ -358,7 +361,7 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
 
 #[tokio::test]
 async fn a_restore_makes_the_index_before_the_first_key() {
-    let world = deleting().await;
+    let world = world_with_deletion().await;
     let keys = json!({ "backup": "bkp_large", "table": "intent_keys", "columns": ["key"], "rows": [] });
     for step in ["begin-restore", "insert"] {
         ok(operator_post(&world, &format!("/v1/backup/{step}"), &keys).await);

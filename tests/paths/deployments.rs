@@ -23,7 +23,7 @@ const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-valid
 
 /// Returns settings in which the shop's token has this name (or none) and these rules. A second app, the blog, has no
 /// rules.
-pub fn deployed(name: Option<&str>, rules: &str) -> Config {
+pub fn config_with_shop(name: Option<&str>, rules: &str) -> Config {
     let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
     let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
     // A token without a name is called by the first 8 digits of its hash. Empty rules leave a trailing space, tested
@@ -110,7 +110,7 @@ async fn record(world: &TestWorld, token: &str, intent: &Json) -> String {
         .remove(0)
 }
 
-pub async fn mails(world: &TestWorld) -> usize {
+pub async fn mail_count(world: &TestWorld) -> usize {
     world.sql("SELECT id FROM outbox", Vec::new()).await.len()
 }
 
@@ -128,7 +128,7 @@ async fn for_each_owner_change(test: impl AsyncFn(TestWorld, Config, String)) {
         [(shop, own), (store, "")],
         [(shop, own), (None, own)],
     ] {
-        let [before, after] = change.map(|(name, rules)| deployed(name, rules));
+        let [before, after] = change.map(|(name, rules)| config_with_shop(name, rules));
         test(TestWorld::with(before).await, after, format!("{change:?}")).await;
     }
 }
@@ -142,7 +142,7 @@ async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() 
         let reminded = ask(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
         // The seventh request is the invitation. Its reminder adds two mails, one for each colleague.
         assert_eq!(reminded[1], first[6][1], "a reminder has the same link, {case}");
-        assert_eq!(mails(&world).await, 12 + 2, "{case}");
+        assert_eq!(mail_count(&world).await, 12 + 2, "{case}");
     })
     .await;
 }
@@ -172,7 +172,7 @@ async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner
 
 #[tokio::test]
 async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it() {
-    let shop = || deployed(Some("shop"), "");
+    let shop = || config_with_shop(Some("shop"), "");
     let families = [
         "notice",
         "report",
@@ -192,8 +192,8 @@ async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it(
     let mut world = TestWorld::with(shop()).await;
     let first = submit_all(&world).await;
     for after in [
-        deployed(Some("shop"), "families=announcement"),
-        deployed(Some("shop"), "mails=own senders=other.example"),
+        config_with_shop(Some("shop"), "families=announcement"),
+        config_with_shop(Some("shop"), "mails=own senders=other.example"),
         config_with(&[
             ("PRODUCER_TOKENS", &tokens),
             ("PROVIDER", "cloudflare"),
@@ -210,15 +210,15 @@ async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it(
         world.config = after;
         assert_eq!(submit_all(&world).await, first);
     }
-    assert_eq!(mails(&world).await, 12);
+    assert_eq!(mail_count(&world).await, 12);
 }
 
 #[tokio::test]
 async fn a_forbidden_family_is_still_refused_for_a_new_key_or_another_apps_key() {
-    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    let mut world = TestWorld::with(config_with_shop(Some("shop"), "")).await;
     record(&world, SHOP, &notice_with_key("own")).await;
     record(&world, BLOG, &notice_with_key("blogs")).await;
-    world.config = deployed(Some("shop"), "families=report");
+    world.config = config_with_shop(Some("shop"), "families=report");
     let mut guess = notice_with_key("blogs");
     guess["content"]["text"] = json!("A guess.");
     for other in [notice_with_key("new"), guess] {
@@ -232,16 +232,16 @@ async fn a_forbidden_family_is_still_refused_for_a_new_key_or_another_apps_key()
         assert_eq!(refusal(&response), (403, "not_allowed"));
         assert_eq!(response.body["errors"][0]["path"], "/intents/1/family");
     }
-    assert_eq!(mails(&world).await, 2);
+    assert_eq!(mail_count(&world).await, 2);
 }
 
 #[tokio::test]
 async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
-    let mut world = TestWorld::with(deployed(None, "")).await;
+    let mut world = TestWorld::with(config_with_shop(None, "")).await;
     let mut later = email("ada");
     later["scheduled_at"] = json!("in 1 hour");
     let id = ask(&world, SHOP, "/emails", &later).await.remove(0);
-    world.config = deployed(Some("shop"), "mails=own");
+    world.config = config_with_shop(Some("shop"), "mails=own");
     for path in [format!("/emails/{id}"), format!("/v1/intents/{id}")] {
         assert_eq!(world.get(&path, SHOP).await.status, 200, "{path}");
     }
@@ -257,9 +257,9 @@ async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
 async fn events_of_a_renamed_isolated_app_reach_no_other_app() {
     // `events` is how many of the shop's events the blog and the common webhook get.
     for (rules, events) in [("mails=own", 0), ("", 1)] {
-        let mut world = TestWorld::with(deployed(Some("shop"), rules)).await;
+        let mut world = TestWorld::with(config_with_shop(Some("shop"), rules)).await;
         let id = record(&world, SHOP, &notice_with_key("k")).await;
-        world.config = deployed(Some("store"), rules);
+        world.config = config_with_shop(Some("store"), rules);
         world.config.app_endpoints = crate::webhook::config().app_endpoints;
         world.deliver().await;
         let feed = world.get("/v1/events", BLOG).await.body;
@@ -272,7 +272,9 @@ async fn events_of_a_renamed_isolated_app_reach_no_other_app() {
 
 #[tokio::test]
 async fn files_are_recognised_after_their_store_is_gone() {
-    let mut world = TestWorld::with(deployed(Some("shop"), "")).await.with_file_store();
+    let mut world = TestWorld::with(config_with_shop(Some("shop"), ""))
+        .await
+        .with_file_store();
     let intents: Json = ["a", "b"]
         .map(|run| report(run, json!([file("a.txt", 1_600_000)])))
         .into();
@@ -284,7 +286,7 @@ async fn files_are_recognised_after_their_store_is_gone() {
 
 #[tokio::test]
 async fn a_letterbox_row_that_repeats_a_mail_is_adopted_though_its_family_is_gone() {
-    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    let mut world = TestWorld::with(config_with_shop(Some("shop"), "")).await;
     let id = record(&world, SHOP, &notice_with_key("k")).await;
     world.config = config_without_family("notice", &world.config);
     for key in ["k", "new"] {
@@ -315,7 +317,7 @@ async fn a_form_creates_one_mail_whoever_posts_it() {
     };
     // `None` is a visitor's browser, which has no token.
     for senders in [[None, Some(SHOP), Some(BLOG)], [Some(SHOP), None, Some(BLOG)]] {
-        let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
+        let world = TestWorld::with(config_with_shop(Some("shop"), "mails=own")).await;
         for authorization in senders {
             assert!(
                 world
@@ -328,13 +330,13 @@ async fn a_form_creates_one_mail_whoever_posts_it() {
                     < 300
             );
         }
-        assert_eq!(mails(&world).await, 1);
+        assert_eq!(mail_count(&world).await, 1);
     }
 }
 
 #[tokio::test]
 async fn an_app_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
-    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    let mut world = TestWorld::with(config_with_shop(Some("shop"), "")).await;
     let shared = record(&world, BLOG, &notice_with_key("shared")).await;
     assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
     // While this mail waits, its `id` makes an intent with another key a duplicate.
@@ -342,7 +344,7 @@ async fn an_app_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
     named["id"] = json!("digest");
     let digest = record(&world, SHOP, &named).await;
 
-    world.config = deployed(Some("shop"), "mails=own");
+    world.config = config_with_shop(Some("shop"), "mails=own");
     assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
     named["idempotencyKey"] = json!("second");
     assert_eq!(record(&world, SHOP, &named).await, digest);
@@ -351,15 +353,15 @@ async fn an_app_gets_the_same_ids_after_isolation_is_turned_on_or_off() {
     other["content"]["text"] = json!("The blog's news.");
     let of_blog = record(&world, BLOG, &other).await;
 
-    world.config = deployed(Some("shop"), "");
+    world.config = config_with_shop(Some("shop"), "");
     assert_eq!(record(&world, SHOP, &notice_with_key("both")).await, of_shop);
     assert_eq!(record(&world, BLOG, &other).await, of_blog);
-    assert_eq!(mails(&world).await, 4);
+    assert_eq!(mail_count(&world).await, 4);
 }
 
 #[tokio::test]
 async fn an_isolated_apps_correction_does_not_cancel_another_apps_notice() {
-    let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
+    let world = TestWorld::with(config_with_shop(Some("shop"), "mails=own")).await;
     let submit_notice = async |token, revision| {
         ask(
             &world,
@@ -376,7 +378,7 @@ async fn an_isolated_apps_correction_does_not_cancel_another_apps_notice() {
 
 #[tokio::test]
 async fn an_isolated_app_shares_no_mail_with_the_letterbox_or_a_form() {
-    let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
+    let world = TestWorld::with(config_with_shop(Some("shop"), "mails=own")).await;
     let receipt = |revision: u32, name: &str| {
         json!({
             "family": "pledge_receipt", "key": { "pledgeId": "form-0001-0001" }, "revision": revision, "id": "digest",
@@ -389,12 +391,12 @@ async fn an_isolated_app_shares_no_mail_with_the_letterbox_or_a_form() {
     world.tick().await;
     record(&world, SHOP, &receipt(0, "Bob")).await;
     ask(&world, BLOG, "/v1/flows/pledges", &pledge()).await;
-    assert_eq!(mails(&world).await, 3);
+    assert_eq!(mail_count(&world).await, 3);
 }
 
 #[tokio::test]
 async fn the_mails_of_an_app_with_a_new_name_do_not_become_anothers() {
-    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    let mut world = TestWorld::with(config_with_shop(Some("shop"), "")).await;
     let ask_as = async |world: &TestWorld, token| {
         ask(world, token, "/v1/flows/invitations", &invitation(0)).await;
         record(world, token, &notice_with_key("k")).await;
@@ -404,7 +406,7 @@ async fn the_mails_of_an_app_with_a_new_name_do_not_become_anothers() {
     world.config = config_with(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", "blog: mails=own")]);
     ask_as(&world, BLOG).await;
     // Each app has its own two invitations and one notice.
-    assert_eq!(mails(&world).await, 6);
+    assert_eq!(mail_count(&world).await, 6);
 }
 
 /// Three mails to one person, from these domains.
@@ -428,7 +430,7 @@ fn refused_indexes(response: &Response) -> Vec<u64> {
 async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowed_later() {
     let senders = |domains: &str| {
         let domains: Vec<_> = domains.chars().map(|domain| format!("{domain}.example")).collect();
-        deployed(Some("shop"), &format!("senders={}", domains.join(",")))
+        config_with_shop(Some("shop"), &format!("senders={}", domains.join(",")))
     };
     // A permissive batch accepts its valid mails and lists the others. Each letter stands for an allowed domain.
     for (before, refused) in [("bc", vec![0]), ("b", vec![0, 2]), ("ab", vec![2]), ("abc", vec![])] {
@@ -447,7 +449,7 @@ async fn a_permissive_batch_gets_its_first_response_whichever_senders_are_allowe
                 "{before}, {after}"
             );
         }
-        assert_eq!(mails(&world).await, before.len());
+        assert_eq!(mail_count(&world).await, before.len());
         // A different batch under the same idempotency key is a conflict.
         world.config = senders("abc");
         let other = json!([from_three_domains()[0]]);

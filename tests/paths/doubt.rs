@@ -16,7 +16,7 @@ fn window_closed() -> (String, String) {
 }
 
 /// Creates `count` mails that the provider accepted but whose responses were lost.
-async fn in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
+async fn create_mails_in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
     let ids = world.notices(count).await;
     world.mailer.fault("accept_then_drop", i64::try_from(count).unwrap());
     world.deliver().await;
@@ -27,7 +27,7 @@ async fn in_doubt(world: &TestWorld, count: usize) -> Vec<String> {
 #[tokio::test]
 async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
     let world = TestWorld::new().await;
-    let ids = in_doubt(&world, 3).await;
+    let ids = create_mails_in_doubt(&world, 3).await;
     world.clock.advance(25 * HOUR);
     // The first mail comes back through the queue, the second through the dead-letter queue, the third through the
     // relay.
@@ -66,16 +66,16 @@ async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_cl
 #[tokio::test]
 async fn the_window_starts_at_the_first_attempt_and_is_checked_just_before_the_call() {
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
-    let ids = in_doubt(&world, 2).await;
+    let ids = create_mails_in_doubt(&world, 2).await;
     // A consumer crashes after opening an attempt and before the call. That attempt must not extend the window.
     world.clock.advance(22 * HOUR);
     let before = world.transport.executed();
-    let died = crash_when(
+    let result = crash_when(
         || world.transport.executed() == before + 2,
         world.deliver_ids(&[&ids[0]]),
     )
     .await;
-    assert_eq!(died, None);
+    assert_eq!(result, None);
     // The second mail is claimed 20 s before the window closes, but the rate limit delays its call by 25 s.
     world.clock.advance(HOUR - 20 * SECOND);
     world.exhaust_rate_limit_for(25 * SECOND).await;
@@ -100,17 +100,17 @@ async fn without_idempotency_keys_a_mail_in_doubt_is_not_retried() {
     assert_eq!(world.logs.count("outcome_unknown"), 1);
     // The lost response paused sending. After 10 s, one mail may test whether the provider responds again.
     world.clock.advance(10 * SECOND);
-    let dead = world.record(&[notice_with_key("dead")]).await.remove(0);
+    let crashed = world.record(&[notice_with_key("dead")]).await.remove(0);
     assert_eq!(crash_when(|| world.mailer.accepted() == 2, world.deliver()).await, None);
     world.run_for(HOUR, 5 * MINUTE).await;
-    assert_eq!(world.state(&dead).await, window_closed());
+    assert_eq!(world.state(&crashed).await, window_closed());
     assert_eq!(world.mailer.calls(), 2);
 }
 
 #[tokio::test]
 async fn a_refused_retry_of_a_mail_in_doubt_makes_it_unknown_instead_of_failed() {
     let world = TestWorld::new().await;
-    let ids = in_doubt(&world, 3).await;
+    let ids = create_mails_in_doubt(&world, 3).await;
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
         world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
     }

@@ -22,11 +22,11 @@ pub const SETTINGS: &[(&str, &str)] = &[
 
 /// Returns a world that falls back from Resend to Cloudflare. Notices are urgent in it, and reports are not.
 async fn world(settings: &[(&str, &str)]) -> TestWorld {
-    world_with(settings, false).await
+    world_with_at_least_once(settings, false).await
 }
 
 /// Like `world`, and sets `at_least_once` for every family.
-async fn world_with(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
+async fn world_with_at_least_once(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
     let config = config_with(&[settings, SETTINGS].concat());
     let policy = policy_with(|family| (family.urgent, family.at_least_once) = (family.name == "notice", at_least_once));
     let timing = config.timing.for_families(policy);
@@ -39,7 +39,7 @@ async fn world_with(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld
 }
 
 /// Makes every call to `provider` fail, until `world.mailer.outages` is cleared.
-fn fail(world: &TestWorld, provider: &'static str, fault: &'static str) {
+fn start_outage(world: &TestWorld, provider: &'static str, fault: &'static str) {
     world.mailer.outages.borrow_mut().insert(provider, fault);
 }
 
@@ -48,7 +48,7 @@ async fn send_urgent(world: &TestWorld, key: &str) -> String {
     world.record(&[notice_with_key(key)]).await.remove(0)
 }
 
-fn ordinary(key: &str) -> Json {
+fn ordinary_mail(key: &str) -> Json {
     report(key, Json::Null)
 }
 
@@ -70,7 +70,7 @@ async fn column(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
 async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
     for fault in ["invalid_key", "daily_quota", "unverified_domain"] {
         let world = world(&[]).await;
-        fail(&world, "resend", fault);
+        start_outage(&world, "resend", fault);
         let id = send_urgent(&world, "a").await;
         assert_eq!(world.state(&id).await, state("retry", "provider_down"), "{fault}");
         world.run_without_ticks(2 * SECOND).await;
@@ -87,7 +87,7 @@ async fn a_declined_mail_goes_through_the_fallback_within_seconds() {
 #[tokio::test]
 async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() {
     let world = world(&[]).await;
-    fail(&world, "resend", "accept_then_drop");
+    start_outage(&world, "resend", "accept_then_drop");
     let (first, second) = (send_urgent(&world, "a").await, send_urgent(&world, "b").await);
     assert_eq!(status_and_provider(&world, &second).await, sent_by("cloudflare"));
     world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
@@ -110,7 +110,7 @@ async fn a_mail_in_doubt_stays_with_its_provider_and_its_retry_ends_the_pause() 
 #[tokio::test]
 async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     let world = world(&[]).await;
-    fail(&world, "resend", "invalid_key");
+    start_outage(&world, "resend", "invalid_key");
     send_urgent(&world, "a").await;
     world.run_queue_for(40 * MINUTE, MINUTE).await;
     let id = send_urgent(&world, "b").await;
@@ -123,8 +123,8 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
 
 #[tokio::test]
 async fn one_good_response_among_errors_ends_no_pause() {
-    let world = world_with(&[], true).await;
-    fail(&world, "resend", "service_unavailable");
+    let world = world_with_at_least_once(&[], true).await;
+    start_outage(&world, "resend", "service_unavailable");
     send_urgent(&world, "a").await;
     world.run_without_ticks(MINUTE).await;
     world.tick().await;
@@ -148,7 +148,7 @@ async fn one_good_response_among_errors_ends_no_pause() {
 async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
     // `minutes` is roughly how long it takes until an urgent mail may be the probe.
     for (fault, minutes) in [("daily_quota", 7), ("accept_then_drop", 30)] {
-        let world = world_with(&[], true).await;
+        let world = world_with_at_least_once(&[], true).await;
         world.mailer.fault(fault, 1);
         send_urgent(&world, "a").await;
         world.run_queue_for((minutes - 2) * MINUTE, MINUTE).await;
@@ -184,9 +184,9 @@ async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
 #[tokio::test]
 async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_one_probe() {
     let world = world(&[]).await;
-    fail(&world, "resend", "daily_quota");
-    fail(&world, "cloudflare", "daily_quota");
-    let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
+    start_outage(&world, "resend", "daily_quota");
+    start_outage(&world, "cloudflare", "daily_quota");
+    let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(5 * SECOND).await;
     let before = world.mailer.calls();
     // The lift wakes three mails and leaves none waiting.
@@ -200,7 +200,7 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
 async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
     // Columns: the fault of the fallback's call, and how many copies the providers accept in total.
     for (fault, copies) in [("accept_then_drop", 2), ("refuse", 1)] {
-        let world = world_with(&[], true).await;
+        let world = world_with_at_least_once(&[], true).await;
         world.mailer.fault("accept_then_drop", 1);
         let id = send_urgent(&world, "a").await;
         assert_eq!(world.state(&id).await, state("retry", "second_copy"));
@@ -216,33 +216,33 @@ async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
 /// An app with little traffic sends an urgent mail every three minutes. `--nocapture` prints each mail's delay.
 #[tokio::test]
 async fn only_the_first_urgent_mail_is_delayed_in_a_half_hour_outage() {
-    for [own, fallback] in [["resend", "cloudflare"], ["cloudflare", "resend"]] {
+    for [primary, fallback] in [["resend", "cloudflare"], ["cloudflare", "resend"]] {
         for (fault, responded_after_ms) in [("unverified_domain", 0), ("service_unavailable", 0), ("stall", 10_000)] {
-            let world = world_with(&[("PROVIDER", own), ("FALLBACK_PROVIDER", fallback)], true).await;
-            fail(&world, own, fault);
+            let world = world_with_at_least_once(&[("PROVIDER", primary), ("FALLBACK_PROVIDER", fallback)], true).await;
+            start_outage(&world, primary, fault);
             for number in 0..10 {
                 let id = send_urgent(&world, &format!("code{number}")).await;
                 world.run_without_ticks(5 * SECOND).await;
                 assert_eq!(
                     status_and_provider(&world, &id).await,
                     sent_by(fallback),
-                    "{own} {fault} {number}"
+                    "{primary} {fault} {number}"
                 );
                 world.run_queue_for(3 * MINUTE, MINUTE).await;
             }
-            let waits = waits_of_codes(&world).await;
-            println!("{own}, {fault}: {waits:?} ms");
+            let waits = urgent_mail_delays(&world).await;
+            println!("{primary}, {fault}: {waits:?} ms");
             // The other nine take only the 20 ms of the fake provider's call.
             assert!(
                 waits[0] < responded_after_ms + 5_000 && waits[1..] == [20; 9],
-                "{own} {fault} {waits:?}"
+                "{primary} {fault} {waits:?}"
             );
         }
     }
 }
 
 /// Returns the milliseconds from recording each urgent mail to its outcome.
-async fn waits_of_codes(world: &TestWorld) -> Vec<i64> {
+async fn urgent_mail_delays(world: &TestWorld) -> Vec<i64> {
     let waits = "SELECT settled_at - created_at FROM outbox WHERE family = 'notice' ORDER BY seq";
     let rows = world.sql(waits, vec![]).await;
     rows.iter().map(|row| sealpost_testkit::integer(&row[0])).collect()
@@ -281,12 +281,14 @@ async fn an_operator_can_end_the_pause_of_a_provider() {
 #[tokio::test]
 async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
     let world = world(&[]).await;
-    fail(&world, "resend", "invalid_key");
-    fail(&world, "cloudflare", "refuse");
+    start_outage(&world, "resend", "invalid_key");
+    start_outage(&world, "cloudflare", "refuse");
     // Cloudflare does not support this header, so only the other mail causes a call to it (`/binding`).
-    let mut strange = notice_with_key("header");
-    strange["content"]["headers"] = json!({ "Disposition": "b" });
-    let ids = world.record(&[notice_with_key("refused"), strange]).await;
+    let mut with_unsupported_header = notice_with_key("header");
+    with_unsupported_header["content"]["headers"] = json!({ "Disposition": "b" });
+    let ids = world
+        .record(&[notice_with_key("refused"), with_unsupported_header])
+        .await;
     world.run_without_ticks(30 * SECOND).await;
     for id in &ids {
         assert_eq!(world.state(id).await, state("retry", "provider_down"));
@@ -305,8 +307,8 @@ async fn a_mail_that_the_fallback_cannot_send_waits_for_its_own_provider() {
 #[tokio::test]
 async fn where_both_are_down_mails_wait_for_the_first_that_works() {
     let world = world(&[]).await;
-    fail(&world, "resend", "daily_quota");
-    fail(&world, "cloudflare", "unverified_domain");
+    start_outage(&world, "resend", "daily_quota");
+    start_outage(&world, "cloudflare", "unverified_domain");
     let id = send_urgent(&world, "a").await;
     world.run_queue_for(30 * SECOND, 5 * SECOND).await;
     assert_eq!(
@@ -325,9 +327,9 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
     world.mailer.fault("invalid_key", 1);
     send_urgent(&world, "a").await;
     world.run_without_ticks(3 * MINUTE).await;
-    fail(&world, "resend", "stall");
+    start_outage(&world, "resend", "stall");
     let start = world.clock.now();
-    let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
+    let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.deliver_all_due().await;
     // The first mail is the probe, and times out. The others go through the fallback at once.
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
@@ -344,7 +346,7 @@ async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
     world.mailer.fault("invalid_key", 1);
     send_urgent(&world, "a").await;
     world.run_without_ticks(185 * SECOND).await;
-    let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
+    let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "retry"]);
     world.run_queue_for(90 * SECOND, 10 * SECOND).await;
@@ -358,11 +360,11 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
     // After a 503, Resend may have accepted the first code, so that code must wait for Resend.
     for (fault, codes_that_stay) in [("service_unavailable", 1), ("invalid_key", 0)] {
         let world = world(&[("PACE_PER_SECOND", "8")]).await;
-        fail(&world, "resend", fault);
+        start_outage(&world, "resend", fault);
         let (start, mut codes) = (world.clock.now(), Vec::new());
         for step in 0..100 {
             codes.push(send_urgent(&world, &format!("code{step}")).await);
-            let mails = Vec::from_iter((0..10).map(|number| ordinary(&format!("r{step}-{number}"))));
+            let mails = Vec::from_iter((0..10).map(|number| ordinary_mail(&format!("r{step}-{number}"))));
             world.record(&mails).await;
             if step % 10 == 0 {
                 world.tick().await;
@@ -374,29 +376,29 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
                 .await;
             world.clock.advance(next.since(world.clock.now()));
         }
-        let in_time = world.count("sent").await;
+        let sent_during_outage = world.count("sent").await;
         world.mailer.outages.take();
         world.run_queue_for(20 * MINUTE, MINUTE).await;
-        let people: BTreeSet<String> = world
+        let distinct_mails: BTreeSet<String> = world
             .mailer
             .messages()
             .iter()
             .map(|mail| format!("{}{}", mail["subject"], mail["headers"]))
             .collect();
         assert_eq!(
-            (world.count("sent").await, world.mailer.accepted(), people.len()),
+            (world.count("sent").await, world.mailer.accepted(), distinct_mails.len()),
             (1_100, 1_100, 1_100)
         );
-        let waits = waits_of_codes(&world).await;
-        println!("{fault}: {in_time} mails went out during the outage; the codes after {waits:?} ms");
+        let waits = urgent_mail_delays(&world).await;
+        println!("{fault}: {sent_during_outage} mails went out during the outage; the codes after {waits:?} ms");
         assert_eq!(
             waits.iter().filter(|ms| **ms > 10_000).count(),
             codes_that_stay,
             "{waits:?}"
         );
         // Nearly all of the 1,100 mails went out before the outage ended.
-        assert!(in_time > 1_070, "{in_time}");
-        let last = world.record(&[ordinary("last")]).await.remove(0);
+        assert!(sent_during_outage > 1_070, "{sent_during_outage}");
+        let last = world.record(&[ordinary_mail("last")]).await.remove(0);
         world.deliver_all_due().await;
         assert_eq!(status_and_provider(&world, &last).await, sent_by("resend"));
     }
@@ -406,8 +408,8 @@ async fn every_mail_is_sent_once_despite_a_ten_minute_outage_under_load() {
 async fn each_provider_can_have_a_rate_limit_of_its_own() {
     let world = world(&[("PACE_PER_SECOND", "8"), ("CLOUDFLARE_PACE_PER_SECOND", "2")]).await;
     world.clock.wake_in_order();
-    fail(&world, "resend", "invalid_key");
-    world.record(&["a", "b", "c", "d"].map(ordinary)).await;
+    start_outage(&world, "resend", "invalid_key");
+    world.record(&["a", "b", "c", "d"].map(ordinary_mail)).await;
     world.run_without_ticks(10 * SECOND).await;
     let sends = world.mailer.sends();
     let times = Vec::from_iter(

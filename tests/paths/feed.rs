@@ -10,7 +10,7 @@ use sealpost_testkit::{
 use serde_json::{Value as Json, json};
 
 /// Reads the feed from the cursor `after` to its end, in pages of `limit`. Returns the events and the last cursor.
-async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec<Json>, String) {
+async fn read_feed(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec<Json>, String) {
     let (mut events, mut after) = (Vec::new(), after.to_owned());
     loop {
         let response = world
@@ -30,7 +30,7 @@ async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec
 
 /// Returns every event in the feed.
 async fn all(world: &TestWorld) -> Vec<Json> {
-    read(world, APP, "", 100).await.0
+    read_feed(world, APP, "", 100).await.0
 }
 
 fn types(events: &[Json]) -> Vec<&str> {
@@ -133,7 +133,7 @@ async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
     world.suppress("eve@example.com").await;
     world.clock.advance(Duration::from_secs(61));
     world.deliver().await;
-    let (events, end) = read(&world, APP, "", 100).await;
+    let (events, end) = read_feed(&world, APP, "", 100).await;
     let mut found = types(&events);
     found.sort_unstable();
     assert_eq!(
@@ -147,7 +147,10 @@ async fn outcomes_that_resend_lacks_have_event_types_of_their_own() {
     );
     // The recipient clicks the mail's unsubscribe link.
     click(&world, &ids[0]).await;
-    assert_eq!(types(&read(&world, APP, &end, 100).await.0), ["sealpost.unsubscribed"]);
+    assert_eq!(
+        types(&read_feed(&world, APP, &end, 100).await.0),
+        ["sealpost.unsubscribed"]
+    );
 }
 
 #[tokio::test]
@@ -187,11 +190,11 @@ async fn the_feed_stores_nothing_until_its_first_read_which_includes_earlier_eve
 #[tokio::test]
 async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() {
     let world = TestWorld::new().await;
-    let (_, first) = read(&world, APP, "", 1).await;
+    let (_, first) = read_feed(&world, APP, "", 1).await;
     let ids = world.notices(5).await;
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
-    let (events, end) = read(&world, APP, &first, 2).await;
+    let (events, end) = read_feed(&world, APP, &first, 2).await;
     assert_eq!((events.len(), &events), (6, &all(&world).await));
     assert!(
         ids.iter()
@@ -207,7 +210,7 @@ async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() 
     for wrong in ["x", "-1", "99999"] {
         assert_eq!(refusal(&ask(wrong).await), (422, "query_invalid"), "{wrong}");
     }
-    assert_eq!(types(&read(&world, APP, &end, 2).await.0), ["email.opened"]);
+    assert_eq!(types(&read_feed(&world, APP, &end, 2).await.0), ["email.opened"]);
     assert_eq!(types(&all(&world).await), ["email.opened"]);
     world.clock.advance(7 * DAY);
     world.tick().await;
@@ -231,7 +234,7 @@ async fn an_isolated_app_reads_only_its_own_events_and_no_other_app_reads_them()
     }
     world.deliver().await;
     for app in ["shop", "blog"] {
-        let (events, _) = read(&world, &format!("Bearer {app}"), "", 1).await;
+        let (events, _) = read_feed(&world, &format!("Bearer {app}"), "", 1).await;
         let to: Vec<&Json> = events.iter().map(|event| &event["data"]["to"][0]).collect();
         assert_eq!(to, [&json!(format!("{app}@example.com"))]);
     }
@@ -257,7 +260,7 @@ async fn a_token_with_families_reads_only_their_events_whatever_lies_between() {
         world.finish(&response).await;
         world.deliver().await;
     }
-    let (events, _) = read(&world, "Bearer shop", "", 1).await;
+    let (events, _) = read_feed(&world, "Bearer shop", "", 1).await;
     let to: Vec<&Json> = events.iter().map(|event| &event["data"]["to"][0]).collect();
     assert_eq!(to, ["ada@example.com", "eve@example.com"]);
 }

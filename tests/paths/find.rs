@@ -9,7 +9,7 @@ pub async fn find(world: &TestWorld, arguments: Json) -> Json {
 }
 
 /// Returns the ids on the first page of results for the query `q`.
-pub async fn found(world: &TestWorld, q: &str) -> Vec<String> {
+pub async fn found_ids(world: &TestWorld, q: &str) -> Vec<String> {
     let page = find(world, json!({ "q": q })).await;
     let items = page["items"].as_array().unwrap().iter();
     items.map(|item| item["id"].as_str().unwrap().to_owned()).collect()
@@ -62,7 +62,7 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
                 world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
             }
             assert_eq!(
-                found(&world, q).await,
+                found_ids(&world, q).await,
                 Vec::from_iter(wanted.iter().map(|at| ids[*at].clone())),
                 "{q}"
             );
@@ -80,21 +80,23 @@ async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_sear
 async fn a_templates_subject_is_searchable_but_a_secret_is_not() {
     let world = TestWorld::new().await;
     // This template's subject names the plan "Tea", and the mail's secret link contains "s3cr3t".
-    let mut own_subject = crate::message::with_link();
+    let mut own_subject = crate::message::mail_with_secret_link();
     (own_subject["subject"], own_subject["idempotencyKey"]) = (json!("Your code is S3CR3T"), json!("own"));
-    let ids = world.record(&[crate::message::with_link(), own_subject]).await;
-    assert_eq!(found(&world, "TEA").await, ids[..1]);
-    assert_eq!(found(&world, "your code").await, ids[1..]);
-    assert_eq!(found(&world, "s3c").await, [] as [String; 0]);
+    let ids = world
+        .record(&[crate::message::mail_with_secret_link(), own_subject])
+        .await;
+    assert_eq!(found_ids(&world, "TEA").await, ids[..1]);
+    assert_eq!(found_ids(&world, "your code").await, ids[1..]);
+    assert_eq!(found_ids(&world, "s3c").await, [] as [String; 0]);
 
     // Without the template, the subject cannot be rendered for the search.
     world
         .sql("UPDATE outbox SET search_text = NULL, template = 'gone'", vec![])
         .await;
-    assert_eq!(found(&world, "TEA").await, [] as [String; 0]);
+    assert_eq!(found_ids(&world, "TEA").await, [] as [String; 0]);
     world.sql("UPDATE outbox SET template = 'renewal_notice'", vec![]).await;
     assert_eq!(
-        found(&world, "TEA").await,
+        found_ids(&world, "TEA").await,
         ids[..1],
         "the incomplete search text must not have been stored"
     );
@@ -105,7 +107,7 @@ async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
     let world = TestWorld::new().await;
     let ids = world.record(&[mail("ada@example.com", "Hello")]).await;
     world.deliver().await;
-    assert_eq!(found(&world, "hell").await, ids);
+    assert_eq!(found_ids(&world, "hell").await, ids);
     let log = operator_get(&world, "/v1/audit").await.body;
     assert_eq!(log["items"][0]["action"], "mails_searched");
     assert!(!log.to_string().contains("hell"));
@@ -118,7 +120,7 @@ async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
     assert_eq!(items(&world, "/v1/audit").await.len(), 1);
     world.clock.advance(400 * DAY);
     world.tick().await;
-    assert_eq!(found(&world, "hell").await, [] as [String; 0]);
+    assert_eq!(found_ids(&world, "hell").await, [] as [String; 0]);
 }
 
 #[tokio::test]
@@ -143,7 +145,7 @@ async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing(
         (&json!(oldest), &Json::Null)
     );
     assert_eq!(
-        found(&world, "hello").await,
+        found_ids(&world, "hello").await,
         [oldest.as_str()],
         "the texts are stored now"
     );

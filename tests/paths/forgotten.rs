@@ -9,13 +9,13 @@
 use sealpost_testkit::{DAY, Request, TestWorld, operator_post};
 use serde_json::{Value as Json, json};
 
-use crate::deployments::{BLOG, SHOP, ask, deployed, invitation, mails, pledge, submit_all};
+use crate::deployments::{BLOG, SHOP, ask, config_with_shop, invitation, mail_count, pledge, submit_all};
 use crate::flows::PAGE;
 
 const INVITATIONS: &str = "/v1/flows/invitations";
 const DEMO_REQUESTS: &str = "/v1/flows/demo-requests";
 const PLEDGES: &str = "/v1/flows/pledges";
-const OWN: &str = "mails=own";
+const ISOLATED: &str = "mails=own";
 
 /// Lets an hour pass so that waiting mails go out, and then erases Ada's data.
 async fn forget_ada(world: &TestWorld) {
@@ -49,20 +49,20 @@ async fn a_repeated_request_gets_the_same_ids_after_isolation_is_turned_on_or_of
     let shop = Some("shop");
     // Each row has the token's name and rules before and after the erasure.
     for change in [
-        [(shop, ""), (shop, OWN)],
-        [(shop, OWN), (shop, "")],
-        [(None, ""), (shop, OWN)],
-        [(None, OWN), (shop, OWN)],
-        [(shop, ""), (Some("store"), OWN)],
+        [(shop, ""), (shop, ISOLATED)],
+        [(shop, ISOLATED), (shop, "")],
+        [(None, ""), (shop, ISOLATED)],
+        [(None, ISOLATED), (shop, ISOLATED)],
+        [(shop, ""), (Some("store"), ISOLATED)],
     ] {
-        let [before, after] = change.map(|(name, rules)| deployed(name, rules));
+        let [before, after] = change.map(|(name, rules)| config_with_shop(name, rules));
         let mut world = TestWorld::with(before).await;
         // Submit 12 mails, through every endpoint.
         let first = submit_all(&world).await;
         forget_ada(&world).await;
         world.config = after;
         assert_eq!(submit_all(&world).await, first, "{change:?}");
-        assert_eq!(mails(&world).await, 12, "{change:?}");
+        assert_eq!(mail_count(&world).await, 12, "{change:?}");
     }
 }
 
@@ -70,10 +70,10 @@ async fn a_repeated_request_gets_the_same_ids_after_isolation_is_turned_on_or_of
 async fn a_reminder_after_isolation_leads_to_no_second_invitation() {
     // The numbers are revisions: 0 is the invitation and 1 its reminder.
     for (first, then) in [(0, 1), (1, 1)] {
-        let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+        let mut world = TestWorld::with(config_with_shop(Some("shop"), "")).await;
         let ids = ask(&world, SHOP, INVITATIONS, &invitation(first)).await;
         forget_ada(&world).await;
-        world.config = deployed(Some("shop"), OWN);
+        world.config = config_with_shop(Some("shop"), ISOLATED);
         ask(&world, SHOP, INVITATIONS, &invitation(then)).await;
         assert_eq!(ask(&world, SHOP, INVITATIONS, &invitation(first)).await, ids);
     }
@@ -86,33 +86,33 @@ async fn a_form_is_a_duplicate_whether_a_browser_or_an_app_repeats_it() {
         (DEMO_REQUESTS, demo_request("ada@example.com"), 2),
     ] {
         for [first, second] in [[None, Some(SHOP)], [Some(SHOP), None]] {
-            let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
+            let world = TestWorld::with(config_with_shop(Some("shop"), ISOLATED)).await;
             post(&world, first, path, &form).await;
             forget_ada(&world).await;
             post(&world, second, path, &form).await;
-            assert_eq!(mails(&world).await, expected_mails, "{path}, first {first:?}");
+            assert_eq!(mail_count(&world).await, expected_mails, "{path}, first {first:?}");
         }
     }
 }
 
 #[tokio::test]
 async fn the_team_is_notified_of_another_persons_form_that_reuses_a_forgotten_id() {
-    let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
+    let world = TestWorld::with(config_with_shop(Some("shop"), ISOLATED)).await;
     post(&world, None, DEMO_REQUESTS, &demo_request("ada@example.com")).await;
     forget_ada(&world).await;
     post(&world, Some(SHOP), DEMO_REQUESTS, &demo_request("bo@example.com")).await;
-    assert_eq!(mails(&world).await, 4);
+    assert_eq!(mail_count(&world).await, 4);
 }
 
 #[tokio::test]
 async fn an_isolated_app_shares_no_forgotten_mail_with_another() {
     for tokens in [[BLOG, SHOP], [SHOP, BLOG]] {
-        let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
+        let world = TestWorld::with(config_with_shop(Some("shop"), ISOLATED)).await;
         for token in tokens {
             ask(&world, token, INVITATIONS, &invitation(0)).await;
             ask(&world, token, PLEDGES, &pledge()).await;
             forget_ada(&world).await;
         }
-        assert_eq!(mails(&world).await, 6, "{tokens:?}");
+        assert_eq!(mail_count(&world).await, 6, "{tokens:?}");
     }
 }

@@ -41,16 +41,16 @@ async fn assert_within_a_quarter(world: &TestWorld) {
 async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
     let (world, ..) = world_with_sent_mail().await;
     // Build a large database: 100,000 old mails, 5,000 suppressions, and a day with 200 new mails.
-    let differ = "'id', 'idempotency_key', 'provider_message_id'";
-    copy_rows(&world, "outbox", differ, 100_000).await;
+    let unique_columns = "'id', 'idempotency_key', 'provider_message_id'";
+    copy_rows(&world, "outbox", unique_columns, 100_000).await;
     // The copies stand for mails whose events the ticks have counted long ago.
     world.sql("DELETE FROM events", vec![]).await;
     let suppress = "INSERT INTO suppressions (recipient_hash, family, reason, created_at) \
         SELECT id, '*', 'bounced', 1 FROM outbox LIMIT 5000";
     world.sql(suppress, vec![]).await;
-    let hundred = |name: &str| Vec::from_iter((0..100).map(|n| notice_with_key(&format!("{name}{n}"))));
+    let hundred_mails = |name: &str| Vec::from_iter((0..100).map(|n| notice_with_key(&format!("{name}{n}"))));
     for name in ["a", "b"] {
-        world.record(&hundred(name)).await;
+        world.record(&hundred_mails(name)).await;
     }
     world.run_for(24 * 60 * MINUTE, 10 * MINUTE).await;
     assert_eq!(world.mailer.accepted(), 201);
@@ -58,7 +58,7 @@ async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
 
     // Measure again with 300 overdue mails, and then with 1,000 scheduled ones as well.
     for name in ["c", "d", "e"] {
-        world.record(&hundred(name)).await;
+        world.record(&hundred_mails(name)).await;
     }
     world.broker.take();
     world.clock.advance(5 * MINUTE);
@@ -66,7 +66,7 @@ async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
     assert_within_a_quarter(&world).await;
 
     for round in 0..10 {
-        let mut scheduled = hundred(&format!("s{round}-"));
+        let mut scheduled = hundred_mails(&format!("s{round}-"));
         for mail in &mut scheduled {
             mail["notBefore"] = json!(world.clock.now().plus(600 * MINUTE).to_string());
         }

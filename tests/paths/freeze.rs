@@ -32,9 +32,13 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
     world.run_queue_for(120 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
     // Each idempotency key was always sent with the same body.
-    let seen = world.mailer.hashes_by_key();
-    assert_eq!(seen.len(), 3);
-    assert!(seen.values().all(|bodies| bodies.iter().all(|body| *body == bodies[0])));
+    let body_hashes = world.mailer.hashes_by_key();
+    assert_eq!(body_hashes.len(), 3);
+    assert!(
+        body_hashes
+            .values()
+            .all(|bodies| bodies.iter().all(|body| *body == bodies[0]))
+    );
     let model = world.mailer.model.borrow();
     // Only the mail recorded after the change has the new sender.
     for sent in model.ledger().sent() {
@@ -56,20 +60,26 @@ async fn changed_settings_affect_new_mails_but_not_frozen_requests() {
 async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     let expired = state("expired", "window_missed");
     // The test clock starts at 2026-01-01T00:00:00Z.
-    let late = |closes: &str| {
+    let mail_with_deadline = |deadline: &str| {
         let mut intent = notice_with_key("late");
-        intent["notAfter"] = closes.into();
+        intent["notAfter"] = deadline.into();
         intent
     };
     // The rate limit delays the call until after the deadline.
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
-    let id = world.record(&[late("2026-01-01T00:00:10Z")]).await.remove(0);
+    let id = world
+        .record(&[mail_with_deadline("2026-01-01T00:00:10Z")])
+        .await
+        .remove(0);
     world.exhaust_rate_limit_for(15 * SECOND).await;
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!((world.state(&id).await, world.mailer.calls()), (expired.clone(), 0));
     // The deadline passes between two attempts.
     let world = TestWorld::new().await;
-    let id = world.record(&[late("2026-01-01T00:01:00Z")]).await.remove(0);
+    let id = world
+        .record(&[mail_with_deadline("2026-01-01T00:01:00Z")])
+        .await
+        .remove(0);
     world.mailer.fault("rate_limit", -1);
     world.run_queue_for(120 * SECOND, 5 * SECOND).await;
     assert_eq!(world.state(&id).await, expired);

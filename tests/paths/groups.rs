@@ -55,9 +55,9 @@ async fn twenty_requests_share_the_transactions_of_each_step() {
         assert_eq!(world.transport.take_requests(), 2);
     }
     // Each bounce and suppression must belong to the right mail. The bounce's text was set to its message id above.
-    let own = "SELECT o.delivery FROM outbox o JOIN suppressions s ON s.outbox_id = o.id
+    let matched_bounces = "SELECT o.delivery FROM outbox o JOIN suppressions s ON s.outbox_id = o.id
         JOIN receipts r ON r.outbox_id = o.id AND r.news = 'bounced' AND r.details ->> 'message' = o.provider_message_id";
-    let rows = world.sql(own, vec![]).await;
+    let rows = world.sql(matched_bounces, vec![]).await;
     assert_eq!(Vec::from_iter(rows.iter().map(|row| text(&row[0]))), ["bounced"; 20]);
 }
 

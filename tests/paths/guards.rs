@@ -41,21 +41,21 @@ async fn send_code(world: &TestWorld, key: &str) -> String {
 }
 
 /// Sends a code to each of `people` addresses, all of which the SMTP server refuses.
-async fn junk(world: &TestWorld, people: usize) {
+async fn send_junk(world: &TestWorld, people: usize) {
     for number in 0..people {
         refuses(world, 1);
         send_code(world, &format!("junk{number}")).await;
     }
 }
 
-async fn explained(world: &TestWorld, id: &str) -> Json {
+async fn explain(world: &TestWorld, id: &str) -> Json {
     operator_get(world, &format!("/v1/explain/{id}")).await.body
 }
 
 #[tokio::test]
 async fn a_good_code_after_junk_goes_out_at_once_and_ends_the_pause() {
     let world = world(smtp::SETTINGS).await;
-    junk(&world, 15).await;
+    send_junk(&world, 15).await;
     assert_eq!(items(&world, "/v1/pauses").await.len(), 1);
     // The SMTP server accepts the next mail, with a 250 at the end of the dialogue.
     script_dialogue(&world, "End", 250, &[]);
@@ -67,7 +67,7 @@ async fn a_good_code_after_junk_goes_out_at_once_and_ends_the_pause() {
 async fn an_operators_pause_holds_even_urgent_mails_until_it_is_lifted() {
     for scope in ["notice", "*"] {
         let world = world(smtp::SETTINGS).await;
-        junk(&world, 3).await;
+        send_junk(&world, 3).await;
         world.pause(scope, 20 * SECOND).await;
         let id = send_code(&world, "good").await;
         assert_eq!(world.state(&id).await, state("retry", "paused"));
@@ -168,7 +168,7 @@ async fn submit(world: &TestWorld, mails: &[Json]) -> String {
     response["intents"][0]["id"].as_str().unwrap().to_owned()
 }
 
-async fn shop(rules: &str) -> TestWorld {
+async fn world_with_shop_rules(rules: &str) -> TestWorld {
     world(&[("PRODUCER_TOKENS", &tokens_of(&["shop"])), ("PRODUCER_RULES", rules)]).await
 }
 
@@ -176,7 +176,7 @@ async fn shop(rules: &str) -> TestWorld {
 async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
     // Of the 20 mails a day, bulk mails may use 16 and ordinary mails 18. Urgent mails may use the rest.
     for (is_bulk, share) in [(true, 16), (false, 18)] {
-        let mut world = shop("shop: per_day=20").await;
+        let mut world = world_with_shop_rules("shop: per_day=20").await;
         world.config.policy = policy_with(|family| {
             (family.urgent, family.bulk) = (family.name == "notice", is_bulk && family.name == "report")
         });
@@ -202,7 +202,7 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
                 json!(["urgent_mail_held"])
             );
             world.run_queue_for(HOUR, HOUR).await;
-            let explanation = explained(&world, &id).await;
+            let explanation = explain(&world, &id).await;
             assert_eq!([&explanation["why"], &explanation["heldBy"]], ["expired", "app_limit"]);
             assert!(explanation["advice"].as_str().unwrap().contains("daily limit"));
             world.clock.advance(DAY);
@@ -212,7 +212,7 @@ async fn a_mailing_leaves_part_of_each_days_quota_for_urgent_mails() {
 
 #[tokio::test]
 async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
-    let mut world = shop("shop: per_day=0").await;
+    let mut world = world_with_shop_rules("shop: per_day=0").await;
     world.config.policy = policy_with(|family| (family.priority, family.bulk) = (5, family.name == "report"));
     submit(
         &world,
@@ -228,7 +228,7 @@ async fn a_held_receipt_does_not_wait_behind_a_newsletter() {
 
 #[tokio::test]
 async fn yesterdays_urgent_mails_leave_quota_for_todays() {
-    let world = shop("shop: per_day=10").await;
+    let world = world_with_shop_rules("shop: per_day=10").await;
     submit(
         &world,
         &Vec::from_iter((0..30).map(|key| notice_with_key(&format!("c{key}")))),
@@ -245,7 +245,7 @@ async fn yesterdays_urgent_mails_leave_quota_for_todays() {
 
 #[tokio::test]
 async fn a_code_does_not_wait_for_a_tick_when_another_claim_has_reserved_the_quota() {
-    let world = shop("shop: per_day=1").await;
+    let world = world_with_shop_rules("shop: per_day=1").await;
     // Another consumer claims (leases) a report, which reserves the day's only place.
     world
         .claim(&[&submit(&world, &[report("a", Json::Null)]).await], "another")
@@ -268,7 +268,7 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
     let mailing = bulk(&world, "campaign", "c", 200).await;
     assert_eq!(world.tick().await.published, 0);
     for id in [&id, &mailing[0]] {
-        let explanation = explained(&world, id).await;
+        let explanation = explain(&world, id).await;
         assert_eq!(
             json!([explanation["why"], explanation["pausedFor"], explanation["may"]]),
             json!(["paused", "provider:resend", ["lift_pause", "cancel"]])

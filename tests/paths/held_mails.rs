@@ -53,15 +53,15 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
 async fn a_held_mail_ends_at_its_deadline_even_if_the_pause_lasts_longer() {
     let mut world = TestWorld::new().await;
     // After a 503 this mail may have been accepted, so it can be retried only while the provider remembers its key.
-    let doubtful = world.notices(1).await.remove(0);
+    let maybe_accepted = world.notices(1).await.remove(0);
     world.mailer.fault("service_unavailable", 1);
     world.deliver().await;
     // Two more mails have a deadline. One is stopped by a pause, and one because its family (kind of mail) is on hold.
-    let closes = world.clock.now().plus(2 * HOUR).to_string();
+    let deadline = world.clock.now().plus(2 * HOUR).to_string();
     let mut intents = ["paused", "held"].map(notice_with_key);
     intents[1]["family"] = json!("report");
     for intent in &mut intents {
-        intent["notAfter"] = json!(closes);
+        intent["notAfter"] = json!(deadline);
     }
     let ids = world.record(&intents).await;
     world.pause("notice", 90 * DAY).await;
@@ -77,9 +77,12 @@ async fn a_held_mail_ends_at_its_deadline_even_if_the_pause_lasts_longer() {
     for id in &ids {
         assert_eq!(world.state(id).await, state("expired", "window_missed"));
     }
-    assert_eq!(world.state(&doubtful).await, state("retry", "paused"));
+    assert_eq!(world.state(&maybe_accepted).await, state("retry", "paused"));
     world.run_queue_for(21 * HOUR, HOUR).await;
-    assert_eq!(world.state(&doubtful).await, state("unknown", "provider_window_closed"));
+    assert_eq!(
+        world.state(&maybe_accepted).await,
+        state("unknown", "provider_window_closed")
+    );
     assert_eq!(world.mailer.calls(), 1);
 }
 

@@ -20,7 +20,7 @@ fn http(status: u16, body: impl ToString) -> Result<Reply, TransportError> {
 }
 
 /// Returns the result of a step that succeeded.
-fn done() -> Json {
+fn step_ok() -> Json {
     json!({ "cols": [], "rows": [], "affected_row_count": 0, "last_insert_rowid": null })
 }
 
@@ -34,7 +34,7 @@ fn batch(results: Vec<Json>, errors: Vec<Json>) -> Json {
 
 /// The response to a transaction of one statement that was committed.
 fn committed() -> Json {
-    batch(vec![done(), done(), done(), Json::Null], vec![Json::Null; 4])
+    batch(vec![step_ok(), step_ok(), step_ok(), Json::Null], vec![Json::Null; 4])
 }
 
 /// The response to a transaction of one statement in which `step` failed with `code`.
@@ -43,7 +43,9 @@ fn failed_at(step: usize, code: &str) -> Json {
 }
 
 fn failed_with(step: usize, code: &str, message: &str) -> Json {
-    let results = (0..4).map(|at| if at < step { done() } else { Json::Null }).collect();
+    let results = (0..4)
+        .map(|at| if at < step { step_ok() } else { Json::Null })
+        .collect();
     let errors = (0..4)
         .map(|at| match at == step {
             true => json!({ "message": message, "code": code }),
@@ -54,7 +56,7 @@ fn failed_with(step: usize, code: &str, message: &str) -> Json {
 }
 
 /// The response to a request that failed as a whole, without results for its steps.
-fn refused_whole(code: &str) -> Json {
+fn request_error(code: &str) -> Json {
     json!({ "baton": null, "base_url": null, "results": [
         { "type": "error", "error": { "message": "no", "code": code } } ]})
 }
@@ -78,7 +80,7 @@ fn lost_responses() -> Vec<Result<Reply, TransportError>> {
         http(200, &committed().to_string()[..60]),
         http(200, "<html>hello</html>"),
         http(200, json!({ "baton": null, "results": [] })),
-        http(200, refused_whole("STREAM_EXPIRED")),
+        http(200, request_error("STREAM_EXPIRED")),
     ]
 }
 
@@ -113,7 +115,7 @@ async fn only_reads_and_repeatable_writes_are_retried_after_a_lost_response() {
 
 #[tokio::test]
 async fn a_refused_retry_leaves_the_first_attempt_ambiguous() {
-    for refusal in [http(200, refused_whole("SQLITE_FULL")), http(429, ""), http(401, "")] {
+    for refusal in [http(200, request_error("SQLITE_FULL")), http(429, ""), http(401, "")] {
         let script = CannedTransport::of([vec![Err(TransportError::TimedOut)], vec![refusal; 5]].concat());
         let result = run(&script, Transaction::repeatable_write(one_statement())).await;
         assert_eq!(result, Err(DatabaseError::Ambiguous));
@@ -147,7 +149,7 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
         (http(200, failed_at(1, "TRANSACTION_TIMEOUT")), busy, 1),
         // A quota that is used up lets BEGIN pass and refuses the first write.
         (http(200, failed_at(1, "BLOCKED")), refused, 1),
-        (http(200, refused_whole("SQLITE_FULL")), DatabaseError::Full, 1),
+        (http(200, request_error("SQLITE_FULL")), DatabaseError::Full, 1),
         (http(200, failed_at(1, "SQLITE_FULL")), DatabaseError::Full, 1),
         // If `COMMIT` itself fails in this way, the outcome is ambiguous.
         (http(200, failed_at(2, "SQLITE_FULL")), DatabaseError::Ambiguous, 1),
@@ -186,25 +188,28 @@ async fn status_200_with_a_failed_or_malformed_body_is_an_error() {
         (
             "a step error",
             batch(
-                vec![done(), null(), null(), null()],
+                vec![step_ok(), null(), null(), null()],
                 vec![null(), unique.clone(), null(), null()],
             ),
         ),
         ("a failed COMMIT", failed_at(2, "SQLITE_CONSTRAINT")),
-        ("fewer results than steps", batch(vec![done(), done()], vec![null(); 4])),
+        (
+            "fewer results than steps",
+            batch(vec![step_ok(), step_ok()], vec![null(); 4]),
+        ),
         (
             "fewer errors than steps",
-            batch(vec![done(), done(), done(), null()], vec![null(); 2]),
+            batch(vec![step_ok(), step_ok(), step_ok(), null()], vec![null(); 2]),
         ),
         (
             "no result of COMMIT",
-            batch(vec![done(), done(), null(), null()], vec![null(); 4]),
+            batch(vec![step_ok(), step_ok(), null(), null()], vec![null(); 4]),
         ),
         (
             "a statement without its result",
-            batch(vec![done(), null(), done(), null()], vec![null(); 4]),
+            batch(vec![step_ok(), null(), step_ok(), null()], vec![null(); 4]),
         ),
-        ("an error of the whole batch", refused_whole("SQL_PARSE_ERROR")),
+        ("an error of the whole batch", request_error("SQL_PARSE_ERROR")),
         (
             "an error without a code",
             json!({ "results": [{ "type": "error", "error": { "message": "no" } }] }),
@@ -226,11 +231,11 @@ async fn status_200_with_a_failed_or_malformed_body_is_an_error() {
 
 #[tokio::test]
 async fn a_stream_that_the_server_kept_is_closed_at_the_address_it_named() {
-    for (kept_by, base_url) in [
+    for (open_stream_response, base_url) in [
         (committed(), json!("http://127.0.0.1:9")),
         (failed_at(1, "SQLITE_CONSTRAINT"), Json::Null),
     ] {
-        let mut response = kept_by;
+        let mut response = open_stream_response;
         response["baton"] = json!("b1");
         response["base_url"] = base_url.clone();
         // A baton means that the server kept the stream open. The request that closes it may fail without harm.

@@ -20,25 +20,25 @@ fn outcome(response: &Response) -> (u16, Option<&str>, Option<bool>) {
 async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
     let world = TestWorld::new().await;
     // Each of these faults loses the database's response after the commit.
-    let wires = [
+    let faults = [
         DatabaseFault::LoseResponse,
         DatabaseFault::GatewayAfterCommit,
         DatabaseFault::Truncate,
     ];
-    for (number, wire) in wires.into_iter().enumerate() {
+    for (number, fault) in faults.into_iter().enumerate() {
         let fact = [notice_with_key(&format!("n{number}"))];
-        world.transport.next(wire.clone());
+        world.transport.next(fault.clone());
         let first = world.submit(APP, &fact).await;
         assert_eq!(
             outcome(&first),
             (202, None, Some(false)),
-            "{wire:?}: the retried transaction must not report its own mail as a duplicate"
+            "{fault:?}: the retried transaction must not report its own mail as a duplicate"
         );
         let second = world.submit(APP, &fact).await;
-        assert_eq!(outcome(&second), (202, None, Some(true)), "{wire:?}");
+        assert_eq!(outcome(&second), (202, None, Some(true)), "{fault:?}");
         assert_eq!(
             first.body["intents"][0]["id"], second.body["intents"][0]["id"],
-            "{wire:?}"
+            "{fault:?}"
         );
     }
     assert_eq!(world.broker.len(), 3, "only the first request publishes");
@@ -49,14 +49,14 @@ async fn a_lost_response_and_a_repetition_make_one_mail_under_one_id() {
 #[tokio::test]
 async fn a_fact_is_one_mail_however_its_key_is_spelled() {
     let world = TestWorld::new().await;
-    let with = |name: &str| {
+    let intent_with = |name: &str| {
         json!({ "family": "invitation", "key": { "invitationId": name }, "to": "ada@example.com",
             "data": { "inviterName": "Grace", "programme": "Tea", "acceptUrl": "https://example.com/" } })
     };
     for (first, again) in [("A-1 ", "A-1"), ("B-1", " B-1"), ("K\u{f6}ln", "Ko\u{308}ln")] {
         let [one, other] = [
-            world.submit(APP, &[with(first)]).await,
-            world.submit(APP, &[with(again)]).await,
+            world.submit(APP, &[intent_with(first)]).await,
+            world.submit(APP, &[intent_with(again)]).await,
         ];
         assert_eq!(
             (outcome(&one), outcome(&other)),
@@ -65,14 +65,14 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
         assert_eq!(one.body["intents"][0]["id"], other.body["intents"][0]["id"]);
     }
     // In one request, too.
-    let both = world.submit(APP, &[with("C-1"), with("C-1 ")]).await;
+    let both = world.submit(APP, &[intent_with("C-1"), intent_with("C-1 ")]).await;
     assert_eq!(both.body["intents"][0]["id"], both.body["intents"][1]["id"]);
     // Imitate an older release, which stored only the caller's spelling, by deleting the normalised key.
-    let old = world.submit(APP, &[with("D-1 ")]).await;
+    let old = world.submit(APP, &[intent_with("D-1 ")]).await;
     let id = old.body["intents"][0]["id"].as_str().unwrap();
-    let usual = "DELETE FROM intent_keys WHERE outbox_id = ?1 AND 'sealpost-' || key || '-0' = (SELECT idempotency_key FROM outbox WHERE id = ?1)";
-    world.sql(usual, vec![id.into()]).await;
-    let again = world.submit(APP, &[with("D-1 ")]).await;
+    let delete_normalised_key = "DELETE FROM intent_keys WHERE outbox_id = ?1 AND 'sealpost-' || key || '-0' = (SELECT idempotency_key FROM outbox WHERE id = ?1)";
+    world.sql(delete_normalised_key, vec![id.into()]).await;
+    let again = world.submit(APP, &[intent_with("D-1 ")]).await;
     assert_eq!(
         (outcome(&again), &again.body["intents"][0]["id"]),
         ((202, None, Some(true)), &json!(id))
@@ -84,7 +84,7 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
 #[tokio::test]
 async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
     let world = TestWorld::new().await;
-    let with = |data: Json| {
+    let intent_with = |data: Json| {
         let mut all = json!({ "donorName": "Ada", "amount": "EUR 5", "beneficiary": "The museum", "pledgedOn": "1 May", "reference": "r" });
         all.as_object_mut().unwrap().extend(data.as_object().unwrap().clone());
         json!({ "family": "pledge_receipt", "key": { "pledgeId": "p" }, "to": "p@example.com", "data": all })
@@ -106,7 +106,7 @@ async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
             "subject_invalid",
         ),
     ] {
-        let response = world.submit(APP, &[notice_with_key("good"), with(data)]).await;
+        let response = world.submit(APP, &[notice_with_key("good"), intent_with(data)]).await;
         let error = &response.body["errors"][0];
         assert_eq!(
             (response.status, &error["path"], &error["code"]),
@@ -117,18 +117,18 @@ async fn invalid_template_data_is_refused_with_the_path_of_the_value() {
     assert_eq!(world.count("pending").await, 0, "nothing was written");
 
     // A known key outranks a validation error, because the template may have changed since the mail was recorded.
-    let fact = with(json!({}));
+    let fact = intent_with(json!({}));
     assert_eq!(outcome(&world.submit(APP, &[fact]).await), (202, None, Some(false)));
-    let less = with(json!({ "amount": null }));
+    let incomplete = intent_with(json!({ "amount": null }));
     let known = (409, Some("key_known_with_other_meaning"), None);
-    assert_eq!(outcome(&world.submit(APP, &[less]).await), known);
+    assert_eq!(outcome(&world.submit(APP, &[incomplete]).await), known);
 }
 
 #[tokio::test]
 async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_retry() {
     let world = TestWorld::new().await;
     let busy = DatabaseFault::RespondWith(429, "too many".to_owned());
-    for (key, wire, code, says, known) in [
+    for (key, fault, code, expected_detail, was_written) in [
         (
             "n0",
             DatabaseFault::LoseResponse,
@@ -138,19 +138,19 @@ async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_re
         ),
         ("n1", busy, "database_busy", "Nothing was written", false),
     ] {
-        world.transport.always(Some(wire));
+        world.transport.always(Some(fault));
         let response = world.submit(APP, &[notice_with_key(key)]).await;
         world.transport.always(None);
         assert_eq!(outcome(&response), (503, Some(code), None));
         assert!(
-            response.body["detail"].as_str().unwrap().contains(says),
+            response.body["detail"].as_str().unwrap().contains(expected_detail),
             "{}",
             response.body
         );
         assert!(response.headers.iter().any(|(name, _)| *name == "retry-after"));
         assert_eq!(
             outcome(&world.submit(APP, &[notice_with_key(key)]).await),
-            (202, None, Some(known))
+            (202, None, Some(was_written))
         );
     }
     // The first mail was recorded but never queued, so the relay queues it.
@@ -208,8 +208,8 @@ type Case = (&'static str, fn(&mut Json), (u16, Option<bool>));
 
 const DUPLICATE: (u16, Option<bool>) = (202, Some(true));
 /// The key is the same but the content differs, which is a conflict.
-const OTHER_FINGERPRINT: (u16, Option<bool>) = (409, None);
-const OTHER_FACT: (u16, Option<bool>) = (202, Some(false));
+const CONFLICT: (u16, Option<bool>) = (409, None);
+const NEW_MAIL: (u16, Option<bool>) = (202, Some(false));
 
 #[tokio::test]
 async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
@@ -223,34 +223,26 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
         (
             "recipient",
             |it| it["to"]["email"] = json!("other@example.com"),
-            OTHER_FINGERPRINT,
+            CONFLICT,
         ),
-        ("name", |it| it["to"]["name"] = json!("Bob"), OTHER_FINGERPRINT),
-        (
-            "subject",
-            |it| it["content"]["subject"] = json!("Another"),
-            OTHER_FINGERPRINT,
-        ),
+        ("name", |it| it["to"]["name"] = json!("Bob"), CONFLICT),
+        ("subject", |it| it["content"]["subject"] = json!("Another"), CONFLICT),
         (
             "html",
             |it| it["content"]["html"] = json!("<p>Good news.</p>"),
-            OTHER_FINGERPRINT,
+            CONFLICT,
         ),
-        ("tags", |it| it["tags"] = json!({ "a": "b" }), OTHER_FINGERPRINT),
-        (
-            "window",
-            |it| it["notAfter"] = json!("2027-01-01T00:00:00Z"),
-            OTHER_FINGERPRINT,
-        ),
-        ("revision", |it| it["revision"] = json!(1), OTHER_FACT),
-        ("family", |it| it["family"] = json!("announcement"), OTHER_FACT),
+        ("tags", |it| it["tags"] = json!({ "a": "b" }), CONFLICT),
+        ("window", |it| it["notAfter"] = json!("2027-01-01T00:00:00Z"), CONFLICT),
+        ("revision", |it| it["revision"] = json!(1), NEW_MAIL),
+        ("family", |it| it["family"] = json!("announcement"), NEW_MAIL),
         (
             "a key of fields",
             |it| {
                 it.as_object_mut().unwrap().remove("idempotencyKey");
                 it["key"] = json!({ "reference": "n0" });
             },
-            OTHER_FACT,
+            NEW_MAIL,
         ),
     ];
     let with_files: &[Case] = &[
@@ -258,30 +250,30 @@ async fn a_changed_intent_is_a_duplicate_a_conflict_or_a_new_mail() {
         (
             "file name",
             |it| it["attachments"][0]["filename"] = json!("month.pdf"),
-            OTHER_FINGERPRINT,
+            CONFLICT,
         ),
         (
             "content type",
             |it| it["attachments"][1]["contentType"] = json!("text/csv"),
-            OTHER_FINGERPRINT,
+            CONFLICT,
         ),
         (
             "content",
             |it| it["attachments"][1]["content"] = json!("QUJE"),
-            OTHER_FINGERPRINT,
+            CONFLICT,
         ),
         (
             "order of files",
             |it| it["attachments"].as_array_mut().unwrap().reverse(),
-            OTHER_FINGERPRINT,
+            CONFLICT,
         ),
         (
             "no files",
             |it| drop(it.as_object_mut().unwrap().remove("attachments")),
-            OTHER_FINGERPRINT,
+            CONFLICT,
         ),
-        ("a number in the key", |it| it["key"]["period"] = json!(7), OTHER_FACT),
-        ("its digits as text", |it| it["key"]["period"] = json!("7"), OTHER_FACT),
+        ("a number in the key", |it| it["key"]["period"] = json!(7), NEW_MAIL),
+        ("its digits as text", |it| it["key"]["period"] = json!("7"), NEW_MAIL),
     ];
     let files = json!([file("week.pdf", 100), file("notes.pdf", 10)]);
     let world = TestWorld::new().await;

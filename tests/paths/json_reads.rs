@@ -89,7 +89,7 @@ impl<'a> Tokens<'a> {
         })
     }
 
-    fn after(&self, at: usize, wanted: &[&str]) -> Option<usize> {
+    fn seek_after(&self, at: usize, wanted: &[&str]) -> Option<usize> {
         self.seek(at + 1..self.0.len(), wanted)
     }
 
@@ -97,7 +97,7 @@ impl<'a> Tokens<'a> {
     fn arguments(&self, name: usize) -> Option<Vec<Range<usize>>> {
         let (mut arguments, mut at) = (Vec::new(), name + 1);
         while self.get(at) != ")" {
-            let end = self.after(at, &[",", ")"])?;
+            let end = self.seek_after(at, &[",", ")"])?;
             arguments.push(at + 1..end);
             at = end;
         }
@@ -108,8 +108,12 @@ impl<'a> Tokens<'a> {
     fn reads_at(&self, at: usize) -> Option<Vec<Path>> {
         let arguments_per_path = match self.get(at).to_lowercase().as_str() {
             // The right side of an arrow is an expression in parentheses, a function call, or a single token.
-            "->" | "->>" if self.get(at + 1) == "(" => return Some(vec![self.source(self.after(at + 1, &[")"])?)?]),
-            "->" | "->>" if self.get(at + 2) == "(" => return Some(vec![self.source(self.after(at + 2, &[")"])?)?]),
+            "->" | "->>" if self.get(at + 1) == "(" => {
+                return Some(vec![self.source(self.seek_after(at + 1, &[")"])?)?]);
+            }
+            "->" | "->>" if self.get(at + 2) == "(" => {
+                return Some(vec![self.source(self.seek_after(at + 2, &[")"])?)?]);
+            }
             "->" | "->>" => return Some(vec![self.source(at + 1)?]),
             // A search for a member's name in the text: instr(body, '"secret":').
             text if text.starts_with('\'') && text.contains("\":") => {
@@ -147,8 +151,9 @@ impl<'a> Tokens<'a> {
             }
             // A key or an index that comes from a row. Any other string or a parameter could hide a member's name.
             computed => {
-                let names_nothing = |token: &&str| *token == "'$.'" || !token.starts_with(['\'', '"', ':', '?']);
-                computed.iter().all(names_nothing).then(|| "/*".to_owned())
+                let is_free_of_member_names =
+                    |token: &&str| *token == "'$.'" || !token.starts_with(['\'', '"', ':', '?']);
+                computed.iter().all(is_free_of_member_names).then(|| "/*".to_owned())
             }
         }
     }
@@ -180,12 +185,14 @@ impl<'a> Tokens<'a> {
     /// wins.
     fn column(&self, at: usize) -> Option<Path> {
         let (alias, column) = self.get(at).split_once('.').unwrap_or(("", self.get(at)));
-        let has_it = |table: &usize| match (alias, self.get(*table)) {
+        let provides_column = |table: &usize| match (alias, self.get(*table)) {
             ("", name) => STORED.contains(&(name, column)) || self.column_of(*table, column).is_some(),
             (_, name) => name == alias || self.alias(*table) == Some(alias),
         };
         let tables = (1..self.0.len()).filter(|table| self.is_table(*table));
-        let visible = tables.filter(has_it).filter(|table| self.query(*table).contains(&at));
+        let visible = tables
+            .filter(provides_column)
+            .filter(|table| self.query(*table).contains(&at));
         let table = visible.min_by_key(|table| self.query(*table).len())?;
         match self.get(table) {
             name if STORED.contains(&(name, column)) => Some(format!("{name}.{column}")),
@@ -215,7 +222,7 @@ impl<'a> Tokens<'a> {
             }
         };
         // Find the column in the select list, as `expression AS column` or by itself.
-        let selected = open + 1..self.after(open, &["FROM", ")"])?;
+        let selected = open + 1..self.seek_after(open, &["FROM", ")"])?;
         let at = self.seek(selected, &[column])?;
         let end = if self.get(at - 1) == "AS" { at - 2 } else { at };
         [",", "FROM"].contains(&self.get(at + 1)).then_some(end)
@@ -234,8 +241,8 @@ impl<'a> Tokens<'a> {
     /// Returns the token after the table reference and an optional `AS`, which is its alias if it has one.
     fn alias(&self, table: usize) -> Option<&str> {
         let end = match self.get(table) {
-            "json_each" => self.after(table + 1, &[")"])?,
-            "(" => self.after(table, &[")"])?,
+            "json_each" => self.seek_after(table + 1, &[")"])?,
+            "(" => self.seek_after(table, &[")"])?,
             _ => table,
         };
         Some(self.get(end + 1 + usize::from(self.get(end + 1) == "AS")))
@@ -244,7 +251,7 @@ impl<'a> Tokens<'a> {
     /// Returns the token range of the innermost query that contains `at`.
     fn query(&self, at: usize) -> Range<usize> {
         let start = self.seek((0..at).rev(), &["(", "UNION", "EXCEPT", "INTERSECT", ";"]);
-        let end = self.after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
+        let end = self.seek_after(at - 1, &[")", "UNION", "EXCEPT", "INTERSECT", ";"]);
         start.unwrap_or(0)..end.unwrap_or(self.0.len())
     }
 }

@@ -33,14 +33,14 @@ fn response(status: u16, body: &Json) -> CallResult {
 }
 
 /// A page of the provider's list with one mail to this recipient.
-fn page(id: &str, to: &str) -> Json {
+fn list_page(id: &str, to: &str) -> Json {
     json!({ "has_more": false, "data": [{ "id": id, "to": [to], "subject": "Subject of n0",
         "created_at": "2026-01-01 00:00:00+00" }] })
 }
 
 /// Returns the provider's details of message `id`, tagged with Sealpost's mail id and environment.
-fn tagged(id: &str, row: &str, environment: &str) -> Json {
-    json!({ "id": id, "tags": [{ "name": "sealpost_id", "value": row }, { "name": "sealpost_env", "value": environment }] })
+fn message_details(id: &str, mail_id: &str, environment: &str) -> Json {
+    json!({ "id": id, "tags": [{ "name": "sealpost_id", "value": mail_id }, { "name": "sealpost_env", "value": environment }] })
 }
 
 #[tokio::test]
@@ -67,14 +67,14 @@ async fn a_mail_found_at_the_provider_becomes_sent_without_another_send() {
 async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
     let world = TestWorld::new().await;
     let ids = unknown_mails(&world, 1).await;
-    let row = ids[0].as_str();
-    let found = page("m1", "n0@example.com");
+    let mail_id = ids[0].as_str();
+    let found = list_page("m1", "n0@example.com");
     let garbled = CallResult::Response {
         status: 200,
         headers: Vec::new(),
         body: Some(b"<html>".to_vec()),
     };
-    let of_another = json!([{ "id": "m0" }]);
+    let incomplete_entries = json!([{ "id": "m0" }]);
     // Columns: a label, the provider's responses (the list, then a candidate's details), and the expected result.
     let cases: Vec<(&str, Vec<CallResult>, &str)> = vec![
         (
@@ -84,17 +84,23 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         ),
         (
             "a mail to another",
-            vec![response(200, &page("m1", "n1@example.com"))],
+            vec![response(200, &list_page("m1", "n1@example.com"))],
             "not_found",
         ),
         (
             "another row's tag",
-            vec![response(200, &found), response(200, &tagged("m1", "ntc_other", "test"))],
+            vec![
+                response(200, &found),
+                response(200, &message_details("m1", "ntc_other", "test")),
+            ],
             "not_found",
         ),
         (
             "another environment",
-            vec![response(200, &found), response(200, &tagged("m1", row, "staging"))],
+            vec![
+                response(200, &found),
+                response(200, &message_details("m1", mail_id, "staging")),
+            ],
             "not_found",
         ),
         (
@@ -104,7 +110,10 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         ),
         (
             "another id than asked for",
-            vec![response(200, &found), response(200, &tagged("m2", row, "test"))],
+            vec![
+                response(200, &found),
+                response(200, &message_details("m2", mail_id, "test")),
+            ],
             "not_conclusive",
         ),
         (
@@ -114,7 +123,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         ),
         (
             "an entry that cannot be read",
-            vec![response(200, &json!({ "data": of_another, "has_more": false }))],
+            vec![response(200, &json!({ "data": incomplete_entries, "has_more": false }))],
             "not_conclusive",
         ),
         (
@@ -122,7 +131,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
             vec![
                 response(
                     200,
-                    &json!({ "data": page("m1", "x@y.example")["data"], "has_more": true })
+                    &json!({ "data": list_page("m1", "x@y.example")["data"], "has_more": true })
                 );
                 5
             ],
@@ -145,10 +154,10 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
     for (what, responses, expected) in cases {
         let calls = look_up_calls(&world) + responses.len();
         world.mailer.look_up_results.borrow_mut().extend(responses);
-        let looked_up = look_up(&world, row).await;
+        let looked_up = look_up(&world, mail_id).await;
         assert_eq!(looked_up.body["result"], expected, "{what}: {}", looked_up.body);
         assert_eq!(look_up_calls(&world), calls, "{what}");
-        assert_eq!(world.status(row).await, "unknown", "{what}");
+        assert_eq!(world.status(mail_id).await, "unknown", "{what}");
         let shown = format!("{} {}", looked_up.body, world.logs.text());
         assert!(
             !shown.contains('@') && !shown.contains("Subject"),
@@ -156,7 +165,7 @@ async fn a_look_up_without_an_exact_match_leaves_the_mail_unknown() {
         );
     }
     assert_eq!(
-        look_up(&world, row).await.body["result"],
+        look_up(&world, mail_id).await.body["result"],
         "sent",
         "the provider's real responses prove the mail sent"
     );

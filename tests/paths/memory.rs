@@ -18,7 +18,7 @@ use crate::emails::email;
 const MIB: usize = 1024 * 1024;
 /// A size in bytes that is just large enough to need a reservation.
 const LARGE: usize = 300_000;
-const NOW: Duration = Duration::ZERO;
+const NO_DELAY: Duration = Duration::ZERO;
 const TOO_SLOW: (u16, &str) = (503, "upload_too_slow");
 
 async fn world() -> TestWorld {
@@ -39,11 +39,11 @@ fn with_html(app: &'static str, bytes: usize) -> Upload {
 }
 
 /// Makes an upload declare `length` as its `Content-Length`, and stall 1,000 bytes before its end.
-fn stalled(sending: Upload, length: Option<usize>) -> Upload {
+fn stalled(request: Upload, length: Option<usize>) -> Upload {
     Upload {
         length,
-        start: sending.body.len() - 1_000,
-        ..sending
+        start: request.body.len() - 1_000,
+        ..request
     }
 }
 
@@ -53,10 +53,10 @@ pub fn stalled_file() -> Upload {
 }
 
 /// Removes `Content-Length`, so that the upload must reserve the largest share.
-fn chunked(sending: Upload) -> Upload {
+fn chunked(request: Upload) -> Upload {
     Upload {
         length: None,
-        ..sending
+        ..request
     }
 }
 
@@ -66,23 +66,27 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
         per_second: 1,
         ..stalled_file()
     };
-    let of_text = stalled(with_html("shop", LARGE), None);
+    let stalled_html = stalled(with_html("shop", LARGE), None);
     // Each pair is a slow upload, and one that needs its share. The slow one is refused after 2 s.
     let cases = [
         (stalled_file(), chunked(with_file("blog", LARGE))),
         (trickling, chunked(with_file("shop", LARGE))),
         (chunked(stalled_file()), chunked(with_file("blog", LARGE))),
-        (of_text, chunked(with_html("blog", LARGE))),
+        (stalled_html, chunked(with_html("blog", LARGE))),
     ];
     let world = world().await;
     for (slow, victim) in &cases {
-        let ((lost, after), (won, waited)) = join(world.upload(NOW, slow), world.upload(SECOND / 10, victim)).await;
-        assert_eq!((refusal(&lost), after, won.status), (TOO_SLOW, 2 * SECOND, 200));
-        assert!(lost.headers.contains(&("retry-after", "5".to_owned())) && waited <= 2 * SECOND);
+        let ((stalled_response, elapsed), (victim_response, waited)) =
+            join(world.upload(NO_DELAY, slow), world.upload(SECOND / 10, victim)).await;
+        assert_eq!(
+            (refusal(&stalled_response), elapsed, victim_response.status),
+            (TOO_SLOW, 2 * SECOND, 200)
+        );
+        assert!(stalled_response.headers.contains(&("retry-after", "5".to_owned())) && waited <= 2 * SECOND);
     }
     // Without a competitor, it is tolerated for 10 s.
-    let (alone, after) = world.upload(NOW, &stalled_file()).await;
-    assert_eq!((refusal(&alone), after), (TOO_SLOW, 10 * SECOND));
+    let (alone, elapsed) = world.upload(NO_DELAY, &stalled_file()).await;
+    assert_eq!((refusal(&alone), elapsed), (TOO_SLOW, 10 * SECOND));
 
     // The four competitors were recorded, and three of them have a file.
     let files = world.files().keys().len();
@@ -100,7 +104,7 @@ async fn many_stalled_uploads_that_are_repeated_at_once_cost_another_app_one_tur
     let (slow, victim) = (stalled_file(), chunked(with_file("blog", LARGE)));
     let stalls = join_all((0..6).map(async |_| {
         loop {
-            world.upload(NOW, &slow).await;
+            world.upload(NO_DELAY, &slow).await;
         }
     }));
     let victims = async {
@@ -129,7 +133,7 @@ async fn a_slow_upload_succeeds_unless_another_app_needs_its_memory() {
         (chunked(with_file("blog", LARGE)), 503),
     ];
     for (other, status) in others {
-        let ((slow, _), (other, _)) = join(world.upload(NOW, &slow), world.upload(12 * SECOND, &other)).await;
+        let ((slow, _), (other, _)) = join(world.upload(NO_DELAY, &slow), world.upload(12 * SECOND, &other)).await;
         assert_eq!((slow.status, other.status), (status, 200));
     }
 }
@@ -138,13 +142,13 @@ async fn a_slow_upload_succeeds_unless_another_app_needs_its_memory() {
 async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
     let world = world().await;
     let slow = stalled_file();
-    let mut ended = Box::pin(world.upload(NOW, &slow));
+    let mut ended = Box::pin(world.upload(NO_DELAY, &slow));
     select(ended.as_mut(), Box::pin(world.clock.sleep(SECOND))).await;
     // The platform ends an invocation without running its destructors.
     std::mem::forget(ended);
     world.clock.forget_sleepers();
     // A share that is not renewed expires within five seconds.
-    let (response, waited) = world.upload(NOW, &chunked(with_file("blog", LARGE))).await;
+    let (response, waited) = world.upload(NO_DELAY, &chunked(with_file("blog", LARGE))).await;
     assert!(
         response.status == 200 && (4..=5).contains(&waited.as_secs()),
         "{waited:?}"
@@ -157,23 +161,23 @@ async fn a_request_that_gets_no_memory_is_refused_with_503_and_health_reports_it
     // The shop reserves all memory for files. `holding` below keeps renewing that reservation.
     let holder = world.memory.as_ref().unwrap().holder("shop");
     assert!(holder.ask(Budget::Files, usize::MAX, world.clock.now()));
-    let is_short = async || {
+    let reports_shortage = async || {
         let health = world.get("/health", None).await.body;
         health["troubles"].as_array().unwrap().contains(&json!("memory_short"))
     };
-    let looks = async {
-        assert!(!is_short().await);
+    let check_health = async {
+        assert!(!reports_shortage().await);
         world.clock.sleep(11 * SECOND).await;
-        assert!(is_short().await);
+        assert!(reports_shortage().await);
     };
     let victim = chunked(with_file("blog", LARGE));
-    let both = join(world.upload(NOW, &victim), looks);
+    let both = join(world.upload(NO_DELAY, &victim), check_health);
     let ((response, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
     assert_eq!((refusal(&response), waited), ((503, "worker_busy"), 60 * SECOND));
     // The shortage stays reported for a minute after the refusal.
-    assert!(is_short().await);
+    assert!(reports_shortage().await);
     world.clock.advance(61 * SECOND);
-    assert!(!is_short().await);
+    assert!(!reports_shortage().await);
 }
 
 #[tokio::test]
@@ -189,10 +193,10 @@ async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
         stalled(with_html("shop", LARGE), Some(4_400_000)),
     ];
     let plain = [with_html("blog", LARGE), with_html("blog", 2 * MIB)];
-    let slow = join_all(slow.iter().map(|sending| world.upload(NOW, sending)));
+    let slow = join_all(slow.iter().map(|request| world.upload(NO_DELAY, request)));
     let (_, responses) = join(slow, join_all(plain.iter().map(|one| world.upload(SECOND / 10, one)))).await;
     for (response, waited) in responses {
-        assert_eq!((response.status, waited), (200, NOW));
+        assert_eq!((response.status, waited), (200, NO_DELAY));
     }
 }
 
@@ -200,12 +204,12 @@ async fn a_request_without_files_does_not_wait_for_stalled_uploads() {
 async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() {
     let world = world().await;
     let mut ids = Vec::new();
-    for sending in [
+    for request in [
         with_file("blog", LARGE),
         with_file("blog", LARGE),
         with_html("blog", LARGE),
     ] {
-        ids.push(id_of(&world.upload(NOW, &sending).await.0));
+        ids.push(id_of(&world.upload(NO_DELAY, &request).await.0));
     }
     // Pretend that the first mail has 18 MB of files, too much to be claimed together with the second.
     let larger = "UPDATE attachments SET body = json_set(body, '$.stored.bytes', 18000000) WHERE outbox_id = ?1";
@@ -231,20 +235,24 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
         }
         assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
     };
-    let ((lost, _), (later, waited), ()) =
-        join3(world.upload(NOW, &slow), world.upload(SECOND, &later), mail_comes_back).await;
-    assert_eq!((refusal(&lost), later.status), (TOO_SLOW, 200));
+    let ((stalled_response, _), (later, waited), ()) = join3(
+        world.upload(NO_DELAY, &slow),
+        world.upload(SECOND, &later),
+        mail_comes_back,
+    )
+    .await;
+    assert_eq!((refusal(&stalled_response), later.status), (TOO_SLOW, 200));
     assert!(waited > SECOND, "{waited:?}");
 }
 
 #[tokio::test]
 async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
     let world = world().await;
-    let with_files = id_of(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
+    let with_files = id_of(&world.upload(NO_DELAY, &with_file("blog", LARGE)).await.0);
     world.files().get_latency.set(5 * SECOND);
     // Reading files may delay the other mails by a second at first. That limit doubles each time, to 8 s in the fourth.
     for _ in 0..4 {
-        let plain = id_of(&world.upload(NOW, &with_html("blog", 10)).await.0);
+        let plain = id_of(&world.upload(NO_DELAY, &with_html("blog", 10)).await.0);
         world.deliver_ids(&[&with_files, &plain]).await;
         world.clock.advance(60 * SECOND);
     }
@@ -254,8 +262,8 @@ async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
 #[tokio::test]
 async fn a_store_that_hangs_keeps_the_other_mails_of_a_batch_for_a_second() {
     let world = world().await;
-    let with_files = id_of(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
-    let plain = id_of(&world.upload(NOW, &with_html("blog", 10)).await.0);
+    let with_files = id_of(&world.upload(NO_DELAY, &with_file("blog", LARGE)).await.0);
+    let plain = id_of(&world.upload(NO_DELAY, &with_html("blog", 10)).await.0);
     world.files().get_latency.set(30 * SECOND);
     let began = world.clock.now();
     world.deliver_ids(&[&with_files, &plain]).await;

@@ -13,7 +13,7 @@ pub async fn message(world: &TestWorld, id: &str) -> Json {
 }
 
 /// Returns a templated mail with a secret one-time link. The same link also appears in its ordinary data.
-pub fn with_link() -> Json {
+pub fn mail_with_secret_link() -> Json {
     let link = "https://example.com/cancel?a=1&token=s3cr3t";
     json!({
         "family": "renewal_notice", "idempotencyKey": "renewal", "to": "ada@example.com",
@@ -79,10 +79,13 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
 #[tokio::test]
 async fn a_template_is_rendered_as_it_was_sent_but_for_its_secrets_and_says_if_it_has_changed() {
     let world = TestWorld::new().await;
-    let id = send(&world, with_link()).await;
+    let id = send(&world, mail_with_secret_link()).await;
     let mail = message(&world, &id).await;
     assert!(!mail.to_string().contains("s3cr3t"), "{mail}");
-    let link = with_link()["secret"]["cancelUrl"].as_str().unwrap().to_owned();
+    let link = mail_with_secret_link()["secret"]["cancelUrl"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let [subject, text] = ["subject", "text"].map(|name| mail[name].as_str().unwrap());
     assert_eq!(
         world.mailer.mails()[0].replace(&link, "https://hidden.invalid/"),

@@ -11,7 +11,7 @@ use sealpost_testkit::{
 
 type Database = Hrana<EngineTransport, TestClock>;
 
-async fn empty() -> (Database, EngineTransport, TestClock) {
+async fn empty_database() -> (Database, EngineTransport, TestClock) {
     let clock = TestClock::new();
     let transport = EngineTransport::new();
     (Hrana::new(transport.clone(), clock.clone()), transport, clock)
@@ -30,7 +30,7 @@ async fn schema(database: &Database) -> Vec<String> {
 }
 
 /// Returns the number of migrations recorded as applied.
-async fn recorded(database: &Database) -> usize {
+async fn applied_count(database: &Database) -> usize {
     column(database, "SELECT version FROM schema_migrations").await.len()
 }
 
@@ -58,18 +58,18 @@ async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converg
     assert!(first.len() > 2, "a script is split into its statements");
     for (at, migration) in MIGRATIONS.iter().enumerate() {
         let list = statements(migration.script);
-        let (database, _, clock) = empty().await;
+        let (database, _, clock) = empty_database().await;
         let earlier = migrate(&database, &MIGRATIONS[..at], clock.now()).await;
         earlier.expect("what came before");
-        let before = (schema(&database).await, recorded(&database).await);
+        let before = (schema(&database).await, applied_count(&database).await);
         // Insert a failing statement near the start, in the middle, and at the end.
         for after in [1, list.len() / 2, list.len()] {
             let (done, rest) = list.split_at(after);
             let script = format!("{}SELECT broken FROM nowhere;\n{}", done.concat(), rest.concat()).leak();
-            let spoilt = Migration { script, ..*migration };
-            let result = migrate(&database, &[spoilt], clock.now()).await;
+            let broken_migration = Migration { script, ..*migration };
+            let result = migrate(&database, &[broken_migration], clock.now()).await;
             assert!(matches!(result, Err(MigrateError::Failed { .. })), "{result:?}");
-            let left = (schema(&database).await, recorded(&database).await);
+            let left = (schema(&database).await, applied_count(&database).await);
             assert_eq!(left, before, "{} after {after}", migration.name);
         }
         let result = migrate(&database, MIGRATIONS, clock.now())
@@ -86,29 +86,32 @@ async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converg
 async fn each_migration_is_applied_once_however_its_response_is_lost_or_who_runs_at_the_same_time() {
     let busy =
         r#"{"baton":null,"results":[{"type":"error","error":{"message":"database is locked","code":"SQLITE_BUSY"}}]}"#;
-    for wire in [
+    for fault in [
         DatabaseFault::LoseResponse,
         DatabaseFault::GatewayAfterCommit,
         DatabaseFault::Truncate,
         DatabaseFault::RespondWith(200, busy.to_owned()),
     ] {
-        let (database, transport, clock) = empty().await;
+        let (database, transport, clock) = empty_database().await;
         // The fault hits the first script, which the database protocol calls a `sequence`.
-        transport.next_with("\"sequence\"", wire);
+        transport.next_with("\"sequence\"", fault);
         migrate(&database, MIGRATIONS, clock.now()).await.expect("applied");
-        assert_eq!(recorded(&database).await, MIGRATIONS.len());
+        assert_eq!(applied_count(&database).await, MIGRATIONS.len());
         let again = migrate(&database, MIGRATIONS, clock.now()).await.expect("again");
         assert_eq!(again.applied.len(), 0);
     }
     // Two clients migrate the same database concurrently.
-    let (one, transport, clock) = empty().await;
+    let (one, transport, clock) = empty_database().await;
     let other = Hrana::new(transport, clock.clone());
     let (first, second) = tokio::join!(
         migrate(&one, MIGRATIONS, clock.now()),
         migrate(&other, MIGRATIONS, clock.now())
     );
     let applied = first.expect("one runner").applied.len() + second.expect("the other runner").applied.len();
-    assert_eq!((applied, recorded(&one).await), (MIGRATIONS.len(), MIGRATIONS.len()));
+    assert_eq!(
+        (applied, applied_count(&one).await),
+        (MIGRATIONS.len(), MIGRATIONS.len())
+    );
     // A migration whose script differs from the applied one is refused.
     let other_history = Migration {
         script: "CREATE TABLE other (a);",
@@ -193,9 +196,10 @@ async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_n
             continue;
         }
         // Work resumes on a schema that is one version newer but declares itself compatible with this Worker.
-        let fits = "INSERT INTO schema_migrations VALUES (?1, 'x', 'x', 1, 1), (?1 + 1, 'next', 'x', 1, 1)";
+        let compatible_history =
+            "INSERT INTO schema_migrations VALUES (?1, 'x', 'x', 1, 1), (?1 + 1, 'next', 'x', 1, 1)";
         world.sql("DELETE FROM schema_migrations", vec![]).await;
-        world.sql(fits, vec![SCHEMA_VERSION.into()]).await;
+        world.sql(compatible_history, vec![SCHEMA_VERSION.into()]).await;
         world.deliver_ids(&[&id]).await;
         assert_eq!(world.status(&id).await, "sent", "{why}");
     }

@@ -138,21 +138,24 @@ async fn a_missing_queue_raises_an_alarm_at_once_and_a_short_pause_raises_none()
 async fn an_alarm_is_raised_again_when_its_count_doubles() {
     let world = TestWorld::new().await;
     // Delivers unreadable queue messages, which are quarantined. Returns how often an alarm has been raised.
-    let arrive = async |from: usize, to: usize| {
+    let deliver_unreadable = async |from: usize, to: usize| {
         let bodies: Vec<String> = (from..to).map(|n| format!("what {n}?")).collect();
         world.deliver_bodies(&bodies).await;
         world.clock.advance(MINUTE);
         world.tick().await;
         world.logs.count("alarm_raised")
     };
-    assert_eq!(arrive(0, 10).await, 1);
-    assert_eq!(arrive(10, 19).await, 1, "more of the same");
-    assert_eq!(arrive(19, 20).await, 2, "twice as many");
+    assert_eq!(deliver_unreadable(0, 10).await, 1);
+    assert_eq!(deliver_unreadable(10, 19).await, 1, "more of the same");
+    assert_eq!(deliver_unreadable(19, 20).await, 2, "twice as many");
     // Discarding 15 of the 20 lowers the baseline to 5, so five more double the count again.
-    let decided = json!({ "source": "queue", "limit": 15, "note": "a test" });
-    assert_eq!(operator_post(&world, "/v1/parking/discard", &decided).await.status, 200);
-    assert_eq!(arrive(20, 20).await, 2);
-    assert_eq!(arrive(20, 25).await, 3);
+    let selection = json!({ "source": "queue", "limit": 15, "note": "a test" });
+    assert_eq!(
+        operator_post(&world, "/v1/parking/discard", &selection).await.status,
+        200
+    );
+    assert_eq!(deliver_unreadable(20, 20).await, 2);
+    assert_eq!(deliver_unreadable(20, 25).await, 3);
 }
 
 #[tokio::test]
@@ -201,7 +204,7 @@ async fn a_queue_that_refuses_for_long_is_an_alarm_and_one_refusal_is_none() {
 /// The provider accepts the mail and later reports that it failed. The mail stays `sent`, so nobody would notice
 /// without an alarm.
 #[tokio::test]
-async fn mails_that_the_provider_took_and_dropped_are_an_alarm_for_a_day() {
+async fn mails_that_the_provider_accepted_and_dropped_raise_an_alarm_for_a_day() {
     let (world, _, message_id) = world_with_sent_mail().await;
     post_provider_event(&world, "evt_1", &message_id, "email.failed", json!({})).await;
     world.tick().await;
@@ -247,7 +250,7 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
     post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
     world.clock.advance(3 * HOUR);
     // Makes this many rows vanish, lets a day pass, and returns whether the alarm about missing rows is raised.
-    let lost = async |mails: i64| {
+    let alarms_after_losing = async |mails: i64| {
         world.lose_mails(mails).await;
         world.clock.advance(DAY);
         world.tick().await;
@@ -255,7 +258,7 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
         world.tick().await;
         alarms(&world).await.contains(&"rows_missing".to_owned())
     };
-    assert!(!lost(0).await);
+    assert!(!alarms_after_losing(0).await);
     let day = items(&world, "/v1/reconciliation").await.remove(0);
     // `notHeardOf` counts sent mails without any provider event.
     let reported = ["missing", "sent", "notHeardOf"].map(|name| day[name].as_i64());
@@ -265,8 +268,8 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
     );
     assert_eq!(items(&world, "/v1/undelivered").await[0]["id"], json!(silent));
 
-    assert!(lost(1).await);
-    assert!(lost(0).await, "it does not end by itself");
+    assert!(alarms_after_losing(1).await);
+    assert!(alarms_after_losing(0).await, "it does not end by itself");
     let accept = json!({ "note": "removed by hand" });
     assert_eq!(
         operator_post(&world, "/v1/reconciliation/2026-01-03/accept", &accept)
@@ -274,6 +277,6 @@ async fn each_day_is_counted_and_mails_that_were_lost_are_an_alarm_until_a_perso
             .body["accepted"],
         1
     );
-    assert!(!lost(0).await);
-    assert!(lost(1).await, "a further loss raises the alarm again");
+    assert!(!alarms_after_losing(0).await);
+    assert!(alarms_after_losing(1).await, "a further loss raises the alarm again");
 }

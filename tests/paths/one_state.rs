@@ -7,7 +7,7 @@
 
 use serde_json::{Value as Json, json};
 
-use crate::send_again::{again, run_to_the_end, sent_again};
+use crate::send_again::{request_copy, run_half_an_hour, send_copy_and_deliver};
 use sealpost_testkit::{
     APP, TestWorld, id_of, message_ids, ok, operator_get, operator_post, post_provider_event, resolve, unknown_mail,
 };
@@ -34,7 +34,7 @@ async fn event_types(world: &TestWorld, id: &str) -> Vec<Json> {
 }
 
 /// Returns a world, the id of an unknown mail, and the id of its resend, which is still queued.
-async fn resent() -> (TestWorld, String, String) {
+async fn world_with_resend() -> (TestWorld, String, String) {
     let world = TestWorld::new().await;
     let id = unknown_mail(&world).await;
     assert_eq!(event_types(&world, &id).await, ["sealpost.unknown"]);
@@ -45,8 +45,8 @@ async fn resent() -> (TestWorld, String, String) {
 
 #[tokio::test]
 async fn an_unknown_mail_is_sent_once_its_resend_is() {
-    let (world, id, resend) = resent().await;
-    run_to_the_end(&world).await;
+    let (world, id, resend) = world_with_resend().await;
+    run_half_an_hour(&world).await;
     assert_eq!(agreed_status(&world, &id).await, "sent");
     assert_eq!(world.intent(&id).await["stateOf"], resend);
     // An event about the original arrives too. It must not cause a second `email.sent`.
@@ -61,7 +61,7 @@ async fn an_unknown_mail_is_sent_once_its_resend_is() {
 #[tokio::test]
 async fn an_unknown_mail_stays_unknown_if_its_resend_does_not_go_out() {
     for end in ["failed", "suppressed", "expired", "canceled"] {
-        let (world, id, resend) = resent().await;
+        let (world, id, resend) = world_with_resend().await;
         match end {
             "failed" => world.mailer.fault("refuse", 1),
             "suppressed" => world.suppress("n0@example.com").await,
@@ -80,16 +80,16 @@ async fn an_unknown_mail_stays_unknown_if_its_resend_does_not_go_out() {
 
 #[tokio::test]
 async fn a_proved_mail_stays_sent_when_its_resend_ends_and_a_further_copy_is_a_second_mail() {
-    let (world, id, resend) = resent().await;
+    let (world, id, resend) = world_with_resend().await;
     post_provider_event(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!(world.status(&resend).await, "canceled");
     assert_eq!(agreed_status(&world, &id).await, "sent");
     assert_eq!(
         event_types(&world, &id).await,
         ["sealpost.unknown", "email.sent", "email.delivered"]
     );
-    sent_again(&world, &resend, json!({})).await;
+    send_copy_and_deliver(&world, &resend, json!({})).await;
     assert_eq!(world.mailer.accepted(), 2);
 }
 
@@ -100,14 +100,14 @@ async fn a_cancel_stops_the_copy_of_a_mail_that_had_ended() {
         let id = world.notices(1).await.remove(0);
         // A purge cancels all waiting mails.
         ok(operator_post(&world, "/v1/queues/main/purge", &json!({ "note": "wrong" })).await);
-        again(&world, &id, json!({})).await;
+        request_copy(&world, &id, json!({})).await;
         assert_eq!(agreed_status(&world, &id).await, "enqueued");
         let response = match is_by_app {
             true => world.cancel(&id).await,
             false => operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await,
         };
         assert_eq!(response.body["canceled"], true);
-        run_to_the_end(&world).await;
+        run_half_an_hour(&world).await;
         assert_eq!(
             (agreed_status(&world, &id).await, world.mailer.accepted()),
             (json!("canceled"), 0)
@@ -121,7 +121,7 @@ async fn a_copy_to_a_corrected_address_reports_under_the_original_id_and_both_ar
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("refuse", 1);
     world.deliver().await;
-    sent_again(&world, &id, json!({ "to": "right@example.com" })).await;
+    send_copy_and_deliver(&world, &id, json!({ "to": "right@example.com" })).await;
     assert_eq!(event_types(&world, &id).await, ["email.failed", "email.sent"]);
     let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": "n0@example.com" })).await);
     assert_eq!(found["items"][0]["state"], "failed", "nothing went to that address");

@@ -90,12 +90,12 @@ async fn a_dry_run_changes_nothing() {
         ("/v1/pauses/report/lift".to_owned(), json!({})),
         (format!("/v1/reconciliation/{day}/accept"), json!({})),
     ] {
-        let mut tried = body;
-        tried["dryRun"] = json!(true);
+        let mut dry_run = body;
+        dry_run["dryRun"] = json!(true);
         if !path.ends_with("look-up") {
-            tried["note"] = json!("a try");
+            dry_run["note"] = json!("a try");
         }
-        let response = operator_post(&world, &path, &tried).await;
+        let response = operator_post(&world, &path, &dry_run).await;
         assert_eq!(
             (response.status, &response.body["dryRun"]),
             (200, &json!(true)),
@@ -103,8 +103,11 @@ async fn a_dry_run_changes_nothing() {
             response.body
         );
         let after = world.dump_database().await;
-        let left: Vec<&String> = after.symmetric_difference(&before).collect();
-        assert!(left.is_empty() && world.broker.len() == 0, "{path} left {left:?}");
+        let differences: Vec<&String> = after.symmetric_difference(&before).collect();
+        assert!(
+            differences.is_empty() && world.broker.len() == 0,
+            "{path} left {differences:?}"
+        );
     }
 }
 
@@ -283,16 +286,16 @@ async fn an_explanation_says_what_will_happen() {
     let world = TestWorld::new().await;
     let ids = world.notices(2).await;
     let explain = async |id: &str| {
-        let said = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
-        ["why", "stop", "until"].map(|name| said[name].as_str().unwrap_or("-").to_owned())
+        let explanation = operator_get(&world, &format!("/v1/explain/{id}")).await.body;
+        ["why", "stop", "until"].map(|name| explanation[name].as_str().unwrap_or("-").to_owned())
     };
     let until = in_an_hour(&world);
     let pause = json!({ "scope": "notice", "until": until, "reason": "wrong_content" });
     assert_eq!(operator_post(&world, "/v1/pauses", &pause).await.status, 200);
     assert_eq!(explain(&ids[0]).await, ["paused", "-", &until]);
     world.suppress("n1@example.com").await;
-    let foretold = explain(&ids[1]).await;
-    assert_eq!(foretold[..2], ["stopped", "recipient_suppressed"]);
+    let prediction = explain(&ids[1]).await;
+    assert_eq!(prediction[..2], ["stopped", "recipient_suppressed"]);
     assert_eq!(
         operator_post(&world, "/v1/pauses/notice/lift", &json!({})).await.status,
         200
@@ -300,7 +303,7 @@ async fn an_explanation_says_what_will_happen() {
     world.deliver().await;
     assert_eq!(
         (world.status(&ids[0]).await.as_str(), world.state(&ids[1]).await.1),
-        ("sent", foretold[1].clone())
+        ("sent", prediction[1].clone())
     );
 }
 

@@ -5,7 +5,7 @@ use sealpost_testkit::{TestWorld, config_with, notice_to, ok, operator_post, pol
 use serde_json::{Value as Json, json};
 
 use crate::browser::Browser;
-use crate::find::{find, found};
+use crate::find::{find, found_ids};
 
 /// For each mail: its recipient, its subject, the search text that release 0.4.0 stored, and queries that must find
 /// only this mail. `ID` in a query is replaced by the mail's id.
@@ -113,7 +113,7 @@ async fn what_people_paste_finds_its_mail_also_if_an_earlier_release_stored_it()
                 if is_old {
                     store_text(&world, id, old).await;
                 }
-                assert_eq!(found(&world, &q).await, [id.as_str()], "{q}");
+                assert_eq!(found_ids(&world, &q).await, [id.as_str()], "{q}");
                 let page = browser.submit("Search", &[("q", &q)]).await;
                 assert!(page.contains(id) && !page.contains("No mail"), "{q}");
             }
@@ -128,7 +128,7 @@ async fn what_people_paste_finds_its_mail_also_if_an_earlier_release_stored_it()
         "inv:key-0",
         "soe",
     ] {
-        assert_eq!(found(&world, q).await, [] as [String; 0], "{q}");
+        assert_eq!(found_ids(&world, q).await, [] as [String; 0], "{q}");
     }
 }
 
@@ -155,12 +155,12 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
     for key in ["otp-481516", "old"] {
         ids.push(record(&world, key, "ada@example.com", "Code 481516").await);
     }
-    let open = std::mem::replace(
+    let original_policy = std::mem::replace(
         &mut world.config.policy,
         policy_with(|family| family.sensitive = family.name == "notice"),
     );
     ids.push(record(&world, "new", "ada@example.com", "Code 481516").await);
-    let mut with_secret = crate::message::with_link();
+    let mut with_secret = crate::message::mail_with_secret_link();
     with_secret["secret"]["cancelUrl"] = json!("https://example.com/481516");
     with_secret["idempotencyKey"] = json!("a https://example.com/481516");
     ids.extend(world.record(&[with_secret]).await);
@@ -186,7 +186,7 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             assert_eq!(responses[0], responses[1], "{path} {guess}");
         }
     }
-    assert_eq!(found(&world, "ada").await.len(), 4);
+    assert_eq!(found_ids(&world, "ada").await.len(), 4);
     assert!(
         world
             .sql("SELECT 1 FROM outbox WHERE instr(search_text, '48')", vec![])
@@ -194,8 +194,8 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             .is_empty()
     );
     // Once notices are not sensitive any more, all three are found by the code.
-    world.config.policy = open;
-    assert_eq!(found(&world, "code 481516").await.len(), 3);
+    world.config.policy = original_policy;
+    assert_eq!(found_ids(&world, "code 481516").await.len(), 3);
 }
 
 #[tokio::test]
@@ -210,7 +210,7 @@ async fn exact_and_partial_matches_are_listed_once_and_an_old_exact_match_is_on_
         }
         ids.push(record(&world, &format!("k{at}"), &format!("{to}@example.com"), "About k0").await);
     }
-    assert_eq!(found(&world, &ids[0]).await, ids[..1]);
+    assert_eq!(found_ids(&world, &ids[0]).await, ids[..1]);
     let mut browser = Browser::sign_in(&world).await;
     let page = browser.submit("Search", &[("q", "#k0")]).await;
     assert!(

@@ -19,7 +19,7 @@ const HOUR: Duration = Duration::from_secs(3_600);
 const SECOND: Duration = Duration::from_secs(1);
 
 /// Returns settings in which every family has `pause_on_bounces`.
-pub fn guarded() -> Config {
+pub fn config_with_bounce_pause() -> Config {
     Config {
         policy: policy_with(|family| family.pause_on_bounces = true),
         ..config_with(&[])
@@ -30,9 +30,9 @@ pub fn guarded() -> Config {
 async fn send(world: &TestWorld, count: usize) -> Vec<String> {
     let before = message_ids(world).len();
     let intents = Vec::from_iter((before..before + count).map(|key| notice_with_key(&format!("k{key}"))));
-    for some in intents.chunks(100) {
+    for chunk in intents.chunks(100) {
         world.clock.advance(SECOND);
-        world.record(some).await;
+        world.record(chunk).await;
         world.deliver().await;
     }
     let sent = message_ids(world).split_off(before);
@@ -52,7 +52,7 @@ async fn report_bounces(world: &TestWorld, mails: &[String], kind: &str) {
 }
 
 /// Runs the relay once, and returns the scope and reason of each active pause.
-async fn pauses(world: &TestWorld) -> String {
+async fn tick_and_list_pauses(world: &TestWorld) -> String {
     world.tick().await;
     let all = items(world, "/v1/pauses").await;
     let name = |pause: &Json| ["scope", "reason"].map(|name| pause[name].as_str().unwrap()).join(" ");
@@ -61,8 +61,8 @@ async fn pauses(world: &TestWorld) -> String {
 
 /// Returns a world in which 5 of 50 notices have bounced, so that the next tick pauses the family. Also returns the
 /// other 45 message ids.
-async fn bouncing() -> (TestWorld, Vec<String>) {
-    let world = TestWorld::with(guarded()).await;
+async fn world_with_bounces() -> (TestWorld, Vec<String>) {
+    let world = TestWorld::with(config_with_bounce_pause()).await;
     let mut sent = send(&world, 50).await;
     report_bounces(&world, &sent.split_off(45), "Permanent").await;
     (world, sent)
@@ -81,29 +81,29 @@ async fn a_family_is_paused_only_with_enough_mails_and_a_high_enough_rate() {
         (50, 2, "Complaint", ""),
         (50, 3, "Complaint", "notice complaints_high"),
     ] {
-        let world = TestWorld::with(guarded()).await;
+        let world = TestWorld::with(config_with_bounce_pause()).await;
         report_bounces(&world, &send(&world, sent).await[..bad], kind).await;
-        assert_eq!(pauses(&world).await, wanted, "{bad} {kind} of {sent}");
+        assert_eq!(tick_and_list_pauses(&world).await, wanted, "{bad} {kind} of {sent}");
     }
 }
 
 #[tokio::test]
 async fn one_person_cannot_pause_a_family() {
     for kind in ["Permanent", "Complaint"] {
-        let world = TestWorld::with(guarded()).await;
+        let world = TestWorld::with(config_with_bounce_pause()).await;
         send(&world, 50).await;
         world
             .record(&["a", "b", "c", "d", "e"].map(|key| notice_to(key, "ada@example.com")))
             .await;
         world.deliver().await;
         report_bounces(&world, &message_ids(&world)[50..55], kind).await;
-        assert_eq!(pauses(&world).await, "", "{kind}");
+        assert_eq!(tick_and_list_pauses(&world).await, "", "{kind}");
     }
 }
 
 #[tokio::test]
 async fn a_good_day_does_not_hide_a_bad_hour_around_midnight() {
-    let world = TestWorld::with(guarded()).await;
+    let world = TestWorld::with(config_with_bounce_pause()).await;
     // Send 700 good mails at 22:00, and 25 each at 23:45 and 00:15. Only the last hour's rate is too high, and it
     // counts from the 20th bounce.
     let to_midnight = (-world.clock.now().get()).rem_euclid(86_400_000).unsigned_abs();
@@ -114,14 +114,14 @@ async fn a_good_day_does_not_hide_a_bad_hour_around_midnight() {
     world.clock.advance(HOUR / 2);
     let sent = send(&world, 25).await;
     report_bounces(&world, &sent[..9], "Permanent").await;
-    assert_eq!(pauses(&world).await, "");
+    assert_eq!(tick_and_list_pauses(&world).await, "");
     report_bounces(&world, &sent[9..10], "Permanent").await;
-    assert_eq!(pauses(&world).await, "notice bounces_high");
+    assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
 }
 
 #[tokio::test]
 async fn only_the_own_mails_of_a_family_with_the_setting_count() {
-    let (mut world, _) = bouncing().await;
+    let (mut world, _) = world_with_bounces().await;
     // Notices bounce but lack the setting. Reports have it, but five mails are too few.
     world.config.policy = policy_with(|family| family.pause_on_bounces = family.name != "notice");
     for number in 0..5 {
@@ -131,7 +131,7 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
         world.deliver().await;
     }
     report_bounces(&world, &message_ids(&world)[50..55], "Permanent").await;
-    assert_eq!(pauses(&world).await, "");
+    assert_eq!(tick_and_list_pauses(&world).await, "");
     // Without the setting, a tick does not even run the statements that pause a family.
     world.config = config_with(&[]);
     world.transport.take_requests();
@@ -141,10 +141,10 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
 
 #[tokio::test]
 async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifted() {
-    let (mut world, _) = bouncing().await;
+    let (mut world, _) = world_with_bounces().await;
     // Lose the response to the transaction that creates the pause, whose SQL contains this word.
     world.transport.next_with("suspects", DatabaseFault::LoseResponse);
-    assert_eq!(pauses(&world).await, "notice bounces_high");
+    assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
     let mut code = notice_with_key("code");
     code["notAfter"] = json!(world.clock.now().plus(HOUR).to_string());
     let ids = world
@@ -153,7 +153,7 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     world.deliver().await;
     assert_eq!(world.intent(&ids[0]).await["cause"], "paused");
     let explained = format!("/v1/explain/{}", ids[0]);
-    for (path, said) in [
+    for (path, expected_word) in [
         ("/health", "sending_paused"),
         ("/v1/alarms", "purge"),
         ("/v1/causes", "purge"),
@@ -161,7 +161,9 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     ] {
         let text = operator_get(&world, path).await.body.to_string();
         assert!(
-            ["notice", "bounces_high", said].iter().all(|word| text.contains(word)),
+            ["notice", "bounces_high", expected_word]
+                .iter()
+                .all(|word| text.contains(word)),
             "{text}"
         );
     }
@@ -180,10 +182,10 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
 
 #[tokio::test]
 async fn after_a_lift_only_new_mails_count() {
-    let world = TestWorld::with(guarded()).await;
+    let world = TestWorld::with(config_with_bounce_pause()).await;
     unknown_mails(&world, 5).await;
     report_bounces(&world, &send(&world, 50).await[45..], "Permanent").await;
-    assert_eq!(pauses(&world).await, "notice bounces_high");
+    assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
     world.lift("notice").await;
     // The first mail after a pause is sent alone, as a probe.
     send(&world, 1).await;
@@ -191,24 +193,33 @@ async fn after_a_lift_only_new_mails_count() {
     // Bounces of mails from before the lift must not count, even for the five unknown mails that they prove `sent`.
     report_bounces(&world, &message_ids(&world)[..10], "Permanent").await;
     report_bounces(&world, &sent[..4], "Permanent").await;
-    assert_eq!((pauses(&world).await.as_str(), world.count("unknown").await), ("", 0));
+    assert_eq!(
+        (
+            tick_and_list_pauses(&world).await.as_str(),
+            world.count("unknown").await
+        ),
+        ("", 0)
+    );
     report_bounces(&world, &sent[4..5], "Permanent").await;
-    assert_eq!(pauses(&world).await, "notice bounces_high");
+    assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
 }
 
 #[tokio::test]
 async fn an_operators_pause_remains_after_the_bounce_pause_is_lifted() {
-    let (world, late) = bouncing().await;
+    let (world, late) = world_with_bounces().await;
     world.pause("notice", DAY).await;
-    assert_eq!(pauses(&world).await, "notice bounces_high, notice maintenance");
+    assert_eq!(
+        tick_and_list_pauses(&world).await,
+        "notice bounces_high, notice maintenance"
+    );
     world.lift("notice").await;
     report_bounces(&world, &late[..1], "Permanent").await;
-    assert_eq!(pauses(&world).await, "notice maintenance");
+    assert_eq!(tick_and_list_pauses(&world).await, "notice maintenance");
 }
 
 #[tokio::test]
 async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_alarm() {
-    let world = TestWorld::with(guarded()).await;
+    let world = TestWorld::with(config_with_bounce_pause()).await;
     let sent = send(&world, 50).await;
     // Insert an older pause for which a test mail (a probe) is in flight.
     let probed = "INSERT INTO pauses (scope, reason, until, probe_token, created_at)
@@ -219,7 +230,7 @@ async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_a
     report_bounces(&world, &sent[..5], "Permanent").await;
     for _ in 0..2 {
         world.clock.advance(SECOND);
-        assert_eq!(pauses(&world).await, "notice bounces_high");
+        assert_eq!(tick_and_list_pauses(&world).await, "notice bounces_high");
     }
     assert_eq!(items(&world, "/v1/pauses").await[0]["state"], "in_force");
     assert_eq!(world.logs.text().matches("sending_paused").count(), 1);
@@ -227,7 +238,7 @@ async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_a
 
 #[tokio::test]
 async fn the_limits_are_those_of_the_provider_in_use() {
-    let (mut world, _) = bouncing().await;
+    let (mut world, _) = world_with_bounces().await;
     world.tick().await;
     for (provider, name, percent, end) in [
         ("resend", Some("Resend"), 4.0, "come from. Resend's limit is 4%."),

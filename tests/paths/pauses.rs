@@ -149,7 +149,7 @@ async fn only_an_account_or_provider_error_pauses_all_mail() {
 
 /// The domain of the sender lost its verification while the mail waited, and another sender is set.
 #[tokio::test]
-async fn a_mail_that_was_frozen_with_an_old_sender_goes_out_with_the_new_one() {
+async fn a_request_stored_with_an_old_sender_is_rebuilt_with_the_new_one() {
     let mut world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("unverified_domain", 2);
@@ -202,7 +202,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
 
 /// Creates mails that an invalid API key has paused for an hour, and then fixes the key. The pause is still in force,
 /// and the queue is empty.
-async fn after_a_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
+async fn pause_by_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
     let ids = world.notices(mails).await;
     world.mailer.fault("invalid_key", -1);
     world.deliver_all_due().await;
@@ -237,7 +237,7 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
         (Some("refuse"), 5, 2, 4),
     ] {
         let world = TestWorld::new().await;
-        after_a_wrong_key(&world, mails).await;
+        pause_by_wrong_key(&world, mails).await;
         assert!(blames_the_key(&world).await);
         if let Some(fault) = fault {
             world.mailer.fault(fault, 1);
@@ -247,8 +247,8 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
         assert!(!blames_the_key(&world).await, "lifted");
         world.deliver_due().await;
         assert!(!blames_the_key(&world).await, "{fault:?}");
-        let left = (seconds * SECOND).saturating_sub(world.clock.now().since(began));
-        world.run_without_ticks(left).await;
+        let remaining = (seconds * SECOND).saturating_sub(world.clock.now().since(began));
+        world.run_without_ticks(remaining).await;
         assert_eq!(world.count("sent").await, sent, "{fault:?} with {mails}");
         assert_eq!(pauses(&world).await, Vec::<String>::new(), "{fault:?}");
     }
@@ -259,7 +259,7 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
 #[tokio::test]
 async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
-    after_a_wrong_key(&world, 5).await;
+    pause_by_wrong_key(&world, 5).await;
     world.mailer.fault("service_unavailable", 1);
     world.lift("*").await;
     world.run_without_ticks(8 * SECOND).await;
@@ -269,7 +269,7 @@ async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
 #[tokio::test]
 async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_is() {
     let world = TestWorld::new().await;
-    after_a_wrong_key(&world, 30).await;
+    pause_by_wrong_key(&world, 30).await;
     let before = world.mailer.calls();
     world.mailer.fault("service_unavailable", -1);
     world.lift("*").await;
@@ -289,7 +289,7 @@ async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_
 #[tokio::test]
 async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
     let world = TestWorld::new().await;
-    after_a_wrong_key(&world, 3).await;
+    pause_by_wrong_key(&world, 3).await;
     let before = world.mailer.calls();
     world.mailer.fault("invalid_key", -1);
     world.lift("*").await;
@@ -301,7 +301,7 @@ async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
 #[tokio::test]
 async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
     let world = TestWorld::new().await;
-    let ids = after_a_wrong_key(&world, 3).await;
+    let ids = pause_by_wrong_key(&world, 3).await;
     world.lift("*").await;
     assert_eq!(world.cancel(&ids[0]).await.status, 200);
     world.run_without_ticks(2 * SECOND).await;
@@ -313,14 +313,14 @@ async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
 async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_operator_lifts() {
     for lifts in [false, true] {
         let world = TestWorld::new().await;
-        after_a_wrong_key(&world, 4).await;
+        pause_by_wrong_key(&world, 4).await;
         let before = world.mailer.calls();
         world.lift("*").await;
         world.mailer.hold_next.set(true);
-        let comes_again = if lifts { HOUR } else { SECOND };
+        let redelivery_delay = if lifts { HOUR } else { SECOND };
         assert!(
             world
-                .crash_in_batch_when(|| world.mailer.calls() > before, comes_again)
+                .crash_in_batch_when(|| world.mailer.calls() > before, redelivery_delay)
                 .await
         );
         assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
@@ -331,8 +331,8 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
             world.run_without_ticks(10 * SECOND).await;
             assert_eq!(world.mailer.calls(), before + 1, "the probe's response may still come");
         }
-        let left = if lifts { 2 } else { 6 };
-        world.run_without_ticks(left * SECOND).await;
+        let remaining = if lifts { 2 } else { 6 };
+        world.run_without_ticks(remaining * SECOND).await;
         assert_eq!(world.count("sent").await, 3, "lifted: {lifts}");
     }
 }
@@ -340,7 +340,7 @@ async fn a_crashed_probe_holds_the_others_until_its_response_is_overdue_or_an_op
 #[tokio::test]
 async fn the_response_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
     let world = TestWorld::new().await;
-    after_a_wrong_key(&world, 4).await;
+    pause_by_wrong_key(&world, 4).await;
     let before = world.mailer.calls();
     world.mailer.fault("invalid_key", 1);
     world.lift("*").await;
@@ -364,8 +364,8 @@ async fn a_lift_queues_bulk_mails_but_its_dry_run_does_not() {
     world.pause("*", HOUR).await;
     bulk(&world, "announcement", "a", 3).await;
     world.tick().await;
-    let tried = operator_post(&world, "/v1/pauses/*/lift", &json!({ "dryRun": true })).await;
-    assert_eq!((tried.status, world.broker.len()), (200, 0));
+    let preview = operator_post(&world, "/v1/pauses/*/lift", &json!({ "dryRun": true })).await;
+    assert_eq!((preview.status, world.broker.len()), (200, 0));
     world.lift("*").await;
     assert_eq!(world.broker.len(), 3);
 }
@@ -389,7 +389,7 @@ pub async fn dashboard(world: &TestWorld, cookie: &str, path: &str, form: Option
 #[tokio::test]
 async fn a_lift_through_the_dashboard_or_mcp_also_queues_the_mails() {
     let world = TestWorld::new().await;
-    after_a_wrong_key(&world, 3).await;
+    pause_by_wrong_key(&world, 3).await;
     let cookie = sign_in(&world).await;
     let field = |page: &str, name: &str| {
         let (_, rest) = page.split_once(&format!("name=\"{name}\" value=\"")).expect(name);
@@ -402,26 +402,26 @@ async fn a_lift_through_the_dashboard_or_mcp_also_queues_the_mails() {
         "scope=*&{}",
         field(&dashboard(&world, &cookie, path, None).await, "formWord")
     );
-    let tried = dashboard(&world, &cookie, path, Some(&form)).await;
+    let preview = dashboard(&world, &cookie, path, Some(&form)).await;
     assert_eq!(world.broker.len(), 0);
     dashboard(
         &world,
         &cookie,
         path,
-        Some(&format!("{form}&{}", field(&tried, "confirm"))),
+        Some(&format!("{form}&{}", field(&preview, "confirm"))),
     )
     .await;
     assert_eq!(world.broker.len(), 3);
 
     let world = TestWorld::new().await;
-    after_a_wrong_key(&world, 3).await;
+    pause_by_wrong_key(&world, 3).await;
     let call = async |arguments: Json| {
         let params = json!({ "name": "lift_pause", "arguments": arguments });
         let message = json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params });
         operator_post(&world, "/mcp", &message).await.body["result"]["structuredContent"].clone()
     };
-    let tried = call(json!({ "scope": "*" })).await;
+    let preview = call(json!({ "scope": "*" })).await;
     assert_eq!(world.broker.len(), 0);
-    call(json!({ "scope": "*", "confirm": tried["confirm"] })).await;
+    call(json!({ "scope": "*", "confirm": preview["confirm"] })).await;
     assert_eq!(world.broker.len(), 3);
 }

@@ -60,7 +60,7 @@ const SETTINGS: &[(&str, &str)] = &[
 struct Tour {
     world: TestWorld,
     /// Each statement that was sent, with its number of parameters.
-    seen: BTreeMap<String, usize>,
+    seen_statements: BTreeMap<String, usize>,
     /// For each statement, the text values that each of its named parameters has had.
     sent: BTreeMap<String, Texts>,
     /// The texts that the columns of [`STORED`] have held.
@@ -83,8 +83,8 @@ impl Tour {
                 {
                     let stmt = &step["stmt"];
                     let args = stmt["args"].as_array().or(stmt["named_args"].as_array());
-                    let variables = args.map_or(0, Vec::len);
-                    self.seen.insert(sql.to_owned(), variables);
+                    let parameter_count = args.map_or(0, Vec::len);
+                    self.seen_statements.insert(sql.to_owned(), parameter_count);
                     let sent = self.sent.entry(sql.trim_end().to_owned()).or_default();
                     for arg in stmt["named_args"].as_array().into_iter().flatten() {
                         let texts = sent.entry(format!(":{}", arg["name"].as_str().unwrap())).or_default();
@@ -114,9 +114,9 @@ impl Tour {
             names.insert(text(&row[0]), text(&row[1]));
         }
         // The deploy command has one statement with a JSON read too, in a template literal.
-        let mut of_deploy = include_str!("../../npm/deploy/database.ts").split('`');
+        let mut deploy_source_parts = include_str!("../../npm/deploy/database.ts").split('`');
         names.insert(
-            of_deploy.find(|sql| sql.contains("->>")).unwrap().into(),
+            deploy_source_parts.find(|sql| sql.contains("->>")).unwrap().into(),
             "deploy".into(),
         );
 
@@ -176,9 +176,9 @@ impl Tour {
     }
 
     /// Covers Resend's API, several recipients, an isolated app, and a file store with more than one page.
-    async fn whole_messages(&mut self) {
+    async fn cover_resend_api(&mut self) {
         // A limit of nine mails for each recipient stops nothing, but makes the statements that count them run.
-        self.world.config.policy = crate::recipient_limit::limited(9).policy;
+        self.world.config.policy = crate::recipient_limit::config_with_hourly_limit(9).policy;
         let mut mail = crate::emails::email("ada");
         mail["cc"] = json!("eve@example.com");
         mail["scheduled_at"] = json!("in 1 hour");
@@ -221,14 +221,14 @@ impl Tour {
                 .await;
             assert_eq!(response.status, status);
         }
-        let passing_on = crate::resend_proxy::config(&[("PACE_PER_SECOND", "8")]);
-        let usual = std::mem::replace(&mut self.world.config, passing_on);
+        let proxy_config = crate::resend_proxy::config(&[("PACE_PER_SECOND", "8")]);
+        let usual = std::mem::replace(&mut self.world.config, proxy_config);
         assert_eq!(self.world.get("/contacts", "Bearer shop").await.status, 200);
         self.world.config = usual;
     }
 
     /// The JSON members that only some mails and settings have.
-    async fn optional_members(&mut self) {
+    async fn cover_optional_members(&mut self) {
         self.world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
         // The provider refuses a recipient, so the next request leaves out the copy.
         let mut mail = report(
@@ -244,7 +244,7 @@ impl Tour {
             self.world.clock.advance(Duration::from_secs(60));
         }
         // A correction under max_per_recipient, and a mail with its own sender and secret whose template fails.
-        self.world.config = crate::recipient_limit::limited(9);
+        self.world.config = crate::recipient_limit::config_with_hourly_limit(9);
         let mail = json!({
             "family": "renewal_notice", "idempotencyKey": "fails", "to": "bo@example.com",
             "from": self.world.config.sender.from,
@@ -258,8 +258,8 @@ impl Tour {
         let corrected = crate::flows::renewals::notice(2, 20);
         self.post_as_app("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
             .await;
-        let spoil = "UPDATE letters SET body = json_remove(body, '$.data.plan') WHERE outbox_id = ?1";
-        self.world.sql(spoil, vec![id.as_str().into()]).await;
+        let remove_plan = "UPDATE letters SET body = json_remove(body, '$.data.plan') WHERE outbox_id = ?1";
+        self.world.sql(remove_plan, vec![id.as_str().into()]).await;
         self.world.deliver_ids(&[&id]).await;
         // A family in shadow mode, and a scheduled mail with a deadline.
         self.world.config.policy = policy_with(|family| match family.name {
@@ -296,12 +296,12 @@ impl Tour {
     }
 
     /// A mail server that refuses recipients, and a provider that is paused and returns.
-    async fn providers(&mut self) {
+    async fn cover_providers(&mut self) {
         let usual = std::mem::replace(&mut self.world.config, config_with(crate::smtp::SETTINGS));
         crate::smtp::refuses(&self.world, 1);
         let id = self.world.record(&[notice_with_key("moves")]).await.remove(0);
         self.world.deliver_ids(&[&id]).await;
-        crate::smtp::partly_refused(&self.world).await;
+        crate::smtp::send_partly_refused_mail(&self.world).await;
         self.world.config = config_with(crate::fallback::SETTINGS);
         self.world.mailer.fault("invalid_key", 1);
         self.world.clock.advance(Duration::from_secs(120));
@@ -314,7 +314,7 @@ impl Tour {
     }
 
     /// The feed, and a webhook whose endpoint refuses.
-    async fn events(&mut self) {
+    async fn cover_events(&mut self) {
         assert_eq!(self.world.get("/v1/events", APP).await.status, 200);
         self.world.config = crate::webhook::config();
         self.world.app.responds(|_| Ok(500));
@@ -332,7 +332,7 @@ impl Tour {
     }
 
     /// Covers mails that are sent, paused, batched, held by quiet hours or canceled, and unreadable queue messages.
-    async fn mails(&mut self) {
+    async fn cover_sending(&mut self) {
         let ids = self.world.notices(3).await;
         self.world.record(&[report("w1", json!([file("a.pdf", 3)]))]).await;
         self.collect_statements().await;
@@ -377,12 +377,12 @@ impl Tour {
         self.tick_and_deliver().await;
         // Make a campaign mail due at night, so that the consumer has to defer it.
         self.advance_to(22);
-        let asleep = bulk(&self.world, "campaign", "night", 1).await.remove(0);
+        let night_mail = bulk(&self.world, "campaign", "night", 1).await.remove(0);
         let due = "UPDATE outbox SET not_before = NULL WHERE id = ?1";
-        self.world.sql(due, vec![asleep.as_str().into()]).await;
-        self.world.deliver_ids(&[&asleep]).await;
+        self.world.sql(due, vec![night_mail.as_str().into()]).await;
+        self.world.deliver_ids(&[&night_mail]).await;
         self.collect_statements().await;
-        assert_eq!(self.world.state(&asleep).await.1, "outside_hours");
+        assert_eq!(self.world.state(&night_mail).await.1, "outside_hours");
         self.advance_to(8);
         let waits = self.world.record(&[notice_with_key("waits")]).await.remove(0);
         self.post_as_app(&format!("/v1/intents/{waits}/cancel"), json!({}), 200)
@@ -448,7 +448,7 @@ impl Tour {
     }
 
     /// Covers a replay (a resubmission of many mails), its dry run, and recording mails that another system has sent.
-    async fn replays(&mut self) {
+    async fn cover_replays(&mut self) {
         let mut named = notice_with_key("r1");
         named["id"] = json!("r");
         let with_code = json!({
@@ -466,7 +466,7 @@ impl Tour {
     }
 
     /// Covers `unknown` mails with each verdict of an operator, and provider events.
-    async fn unknown(&mut self) {
+    async fn cover_unknown_mails(&mut self) {
         let intents: Vec<Json> = (0..4).map(|number| notice_with_key(&format!("u{number}"))).collect();
         let ids = self.world.record(&intents).await;
         self.world.mailer.fault("accept_then_drop", -1);
@@ -506,7 +506,7 @@ impl Tour {
     }
 
     /// Covers the operators' lists and operations.
-    async fn operators(&mut self) {
+    async fn cover_operations(&mut self) {
         let who = json!({ "address": "ada@example.com" });
         for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
             self.operator_post(path, who.clone()).await;
@@ -530,8 +530,8 @@ impl Tour {
         self.world.deliver_ids(&[&dead]).await;
         // This mail is given up for crashing its consumer too often, and an operator sends a copy of it.
         let replaced = self.world.record(&[notice_with_key("replaced")]).await.remove(0);
-        let dies = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1";
-        self.world.sql(dies, vec![replaced.as_str().into()]).await;
+        let mark_as_crashing = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1";
+        self.world.sql(mark_as_crashing, vec![replaced.as_str().into()]).await;
         self.world.deliver_ids(&[&replaced]).await;
         self.operator_post(&format!("/v1/intents/{replaced}/send-again"), json!({}))
             .await;
@@ -648,9 +648,9 @@ fn tables_named<'a>(name: &str, sql: &str, tables: &'a [String]) -> Vec<&'a str>
 }
 
 /// The lines of the plan that scan a table that grows.
-async fn growing_table_scans(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
+async fn growing_table_scans(world: &TestWorld, sql: &str, parameter_count: usize) -> Vec<String> {
     let explain: &'static str = format!("EXPLAIN QUERY PLAN {sql}").leak();
-    let plan = world.sql(explain, vec![Value::Null; variables]).await;
+    let plan = world.sql(explain, vec![Value::Null; parameter_count]).await;
     assert!(!plan.is_empty() || sql.contains("VALUES"), "a plan for {sql}");
     let details: Vec<String> = plan.iter().map(|row| text(row.last().unwrap())).collect();
     let tables = "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view')";
@@ -690,41 +690,41 @@ async fn no_statement_scans_a_growing_table_or_reads_a_missing_json_member() {
     let world = TestWorld::with(config_with(SETTINGS)).await.with_file_store();
     let mut tour = Tour {
         world,
-        seen: BTreeMap::new(),
+        seen_statements: BTreeMap::new(),
         sent: BTreeMap::new(),
         stored: Texts::new(),
     };
     // `ALARM_URL` refuses the first alarms.
     tour.world.logs.refuses.set(true);
-    tour.providers().await;
-    tour.mails().await;
+    tour.cover_providers().await;
+    tour.cover_sending().await;
     tour.flows().await;
-    tour.replays().await;
-    tour.unknown().await;
+    tour.cover_replays().await;
+    tour.cover_unknown_mails().await;
     tour.world.logs.refuses.set(false);
-    tour.operators().await;
-    tour.whole_messages().await;
+    tour.cover_operations().await;
+    tour.cover_resend_api().await;
     // Between the remaining steps, turn on pausing on bounces, a daily limit and deletion, which have their own SQL.
-    tour.world.config = crate::pause_on_bounces::guarded();
+    tour.world.config = crate::pause_on_bounces::config_with_bounce_pause();
     tour.tick_and_deliver().await;
-    tour.events().await;
-    tour.optional_members().await;
+    tour.cover_events().await;
+    tour.cover_optional_members().await;
     tour.world.config = crate::daily_limit::config("shop: per_day=1");
     crate::daily_limit::submit(&tour.world, "shop", 0..2).await;
     tour.world.clock.advance(sealpost_testkit::DAY);
     tour.tick_and_deliver().await;
     tour.world.config = config_with(crate::deletion::SETTINGS);
     tour.tick_and_deliver().await;
-    for (sql, variables) in &tour.seen {
-        let growing_table_scans = growing_table_scans(&tour.world, sql, *variables).await;
+    for (sql, parameter_count) in &tour.seen_statements {
+        let growing_table_scans = growing_table_scans(&tour.world, sql, *parameter_count).await;
         assert!(growing_table_scans.is_empty(), "{growing_table_scans:?}\nin {sql}");
     }
     // The tour must have run every statement file.
-    let seen: Vec<&str> = tour.seen.keys().map(|sql| sql.trim_end()).collect();
+    let seen_statements: Vec<&str> = tour.seen_statements.keys().map(|sql| sql.trim_end()).collect();
     let unseen = statements()
         .into_iter()
         // A backup reads whole tables on purpose; tests/object/backup.test.mjs runs its statements.
-        .filter(|(name, sql)| !seen.contains(&sql.trim_end()) && !name.contains("/backup/"));
+        .filter(|(name, sql)| !seen_statements.contains(&sql.trim_end()) && !name.contains("/backup/"));
     assert_eq!(unseen.map(|(name, _)| name).collect::<Vec<_>>(), Vec::<String>::new());
     // Verify that the check does detect a scan, also behind an alias.
     for sql in [
@@ -771,24 +771,24 @@ async fn cost(others: i64) -> [u64; 4] {
     let counted = "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)";
     world.sql(counted, vec![]).await;
     let mut before = world.transport.rows_read();
-    let mut visited = || {
+    let mut take_rows_read = || {
         let now = world.transport.rows_read();
         now - std::mem::replace(&mut before, now)
     };
     world.record(&[notice_with_key("one")]).await;
-    let intake = visited();
+    let intake = take_rows_read();
     world.deliver().await;
-    let batch = visited();
+    let batch = take_rows_read();
     world.broker.refuse(true);
     world.record(&[notice_with_key("two")]).await;
     world.broker.refuse(false);
     world.clock.advance(Duration::from_secs(31));
     // Discard the cost of this set-up.
-    visited();
+    take_rows_read();
     assert_eq!(world.tick().await.published, 1);
-    let tick = visited();
+    let tick = take_rows_read();
     click(&world, &id).await;
-    [intake, batch, tick, visited()]
+    [intake, batch, tick, take_rows_read()]
 }
 
 #[tokio::test]

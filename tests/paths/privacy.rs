@@ -18,7 +18,7 @@ const NEEDLE: &str = "needle";
 /// "Needle" as the content of an attachment.
 const NEEDLE_IN_BASE64: &str = "TmVlZGxl";
 /// The only columns that may contain personal data.
-const PLACES: [&str; 7] = [
+const ALLOWED_COLUMNS: [&str; 7] = [
     "attachments.body",
     "attempts.reply",
     "letters.body",
@@ -46,7 +46,7 @@ const SINGLE_MAIL_FAULTS: [&str; 12] = [
 /// Provider faults that can pause all mail.
 const PAUSING_FAULTS: [&str; 4] = ["unverified_domain", "invalid_key", "rate_limit", "monthly_quota"];
 
-fn personal(key: &str) -> Json {
+fn marked_mail(key: &str) -> Json {
     json!({
         "family": "report",
         "idempotencyKey": key,
@@ -73,7 +73,7 @@ fn with_link() -> Json {
 }
 
 /// Returns each `table.column` that contains the marker.
-async fn places(world: &TestWorld) -> Vec<String> {
+async fn columns_with_marker(world: &TestWorld) -> Vec<String> {
     let columns = "SELECT t.name, c.name FROM sqlite_schema t, pragma_table_info(t.name) c
       WHERE t.type = 'table' AND c.type = 'TEXT' ORDER BY 1, 2";
     let selects: Vec<String> = world
@@ -96,15 +96,15 @@ async fn places(world: &TestWorld) -> Vec<String> {
 #[tokio::test]
 async fn the_marker_is_detected_in_a_column_where_it_does_not_belong() {
     let world = TestWorld::new().await;
-    world.record(&[personal("a")]).await;
+    world.record(&[marked_mail("a")]).await;
     assert_eq!(
-        places(&world).await,
+        columns_with_marker(&world).await,
         ["attachments.body", "letters.body", "outbox.search_text"]
     );
     let wrong = "UPDATE outbox SET last_error = 'refused: A.NEEDLE@example.com'";
     world.sql(wrong, vec![]).await;
     assert_eq!(
-        places(&world).await,
+        columns_with_marker(&world).await,
         [
             "attachments.body",
             "letters.body",
@@ -118,30 +118,30 @@ async fn the_marker_is_detected_in_a_column_where_it_does_not_belong() {
 async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     let world = TestWorld::new().await;
     // Collects every response, queue message and log line, to be searched at the end.
-    let mut shown = Vec::new();
+    let mut outputs = Vec::new();
     // The provider: each mail meets another fault.
-    let mut intents = vec![with_link(), personal("good")];
+    let mut intents = vec![with_link(), marked_mail("good")];
     for (number, kind) in SINGLE_MAIL_FAULTS.iter().enumerate() {
         let rule = json!({ "kind": kind, "count": -1, "match": { "to": format!("f{number}.") } });
         world.mailer.rule(&rule);
-        intents.push(personal(&format!("f{number}")));
+        intents.push(marked_mail(&format!("f{number}")));
     }
-    shown.push(world.submit(APP, &intents).await.body.to_string());
-    let deliver = async |shown: &mut Vec<String>| {
+    outputs.push(world.submit(APP, &intents).await.body.to_string());
+    let deliver = async |outputs: &mut Vec<String>| {
         let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
-        shown.extend(bodies.iter().cloned());
+        outputs.extend(bodies.iter().cloned());
         world.deliver_bodies(&bodies).await;
         world.clock.advance(20 * MINUTE);
         world.tick().await;
     };
     for _ in 0..3 {
-        deliver(&mut shown).await;
+        deliver(&mut outputs).await;
     }
     // The database: its errors repeat the values of a statement, at each step of an intake and of a batch.
-    let quotes = json!({ "baton": null, "results": [{ "type": "error", "error": {
+    let error_with_values = json!({ "baton": null, "results": [{ "type": "error", "error": {
         "message": "near needle@example.com: UNIQUE failed for 'Ada Needle'", "code": "SQLITE_ERROR" } }] });
-    for (number, wire) in [
-        DatabaseFault::RespondWith(200, quotes.to_string()),
+    for (number, fault) in [
+        DatabaseFault::RespondWith(200, error_with_values.to_string()),
         DatabaseFault::RespondWith(500, "panicked at needle@example.com".to_owned()),
         DatabaseFault::RespondWith(400, "Cannot read 'Ada Needle'".to_owned()),
     ]
@@ -150,23 +150,23 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     {
         // Steps 0 to 2 fail one of the consumer's three round trips, and step 3 fails the app's request.
         for step in 0..4 {
-            let intents = json!({ "intents": [personal(&format!("d{number}-{step}"))] });
+            let intents = json!({ "intents": [marked_mail(&format!("d{number}-{step}"))] });
             if step == 3 {
-                world.transport.next(wire.clone());
+                world.transport.next(fault.clone());
             }
-            shown.push(world.post("/v1/intents", APP, &intents).await.body.to_string());
+            outputs.push(world.post("/v1/intents", APP, &intents).await.body.to_string());
             if step < 3 {
                 (0..step).for_each(|_| world.transport.next(DatabaseFault::Pass));
-                world.transport.next(wire.clone());
+                world.transport.next(fault.clone());
             }
-            deliver(&mut shown).await;
+            deliver(&mut outputs).await;
         }
     }
     // The provider again: faults that pause everything.
     for kind in PAUSING_FAULTS {
         world.mailer.fault(kind, 1);
-        world.record(&[personal(kind)]).await;
-        deliver(&mut shown).await;
+        world.record(&[marked_mail(kind)]).await;
+        deliver(&mut outputs).await;
         world.clock.advance(2 * DAY);
         world.tick().await;
     }
@@ -174,37 +174,37 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     let strange = [r#"{"to":"needle@example.com"}"#.to_owned(), "needle".to_owned()];
     world.deliver_bodies(&strange).await;
     world.deliver_dead(&strange).await;
-    let spoilt = world.record(&[personal("spoilt")]).await.remove(0);
-    world.corrupt_content(&spoilt, Some(r#"{"v":1,"to":"needle"#)).await;
-    deliver(&mut shown).await;
+    let corrupt_id = world.record(&[marked_mail("spoilt")]).await.remove(0);
+    world.corrupt_content(&corrupt_id, Some(r#"{"v":1,"to":"needle"#)).await;
+    deliver(&mut outputs).await;
     // Operators' requests that contain an address.
     let who = json!({ "address": "Ada Needle <needle@example.com>" });
     for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
-        shown.push(operator_post(&world, path, &who).await.body.to_string());
+        outputs.push(operator_post(&world, path, &who).await.body.to_string());
     }
     for q in ["", "needle@example.com"] {
         let found = operator_post(&world, "/v1/mails/search", &json!({ "q": q })).await.body;
         assert!(found["items"][0].is_object(), "{found}");
-        shown.push(found.to_string());
+        outputs.push(found.to_string());
     }
 
     for mail in world.sql("SELECT id FROM outbox", vec![]).await {
         let id = text(&mail[0]);
-        shown.push(world.intent(&id).await.to_string());
-        shown.push(
+        outputs.push(world.intent(&id).await.to_string());
+        outputs.push(
             operator_get(&world, &format!("/v1/explain/{id}"))
                 .await
                 .body
                 .to_string(),
         );
         let again = json!({ "to": "other.needle@example.com" });
-        shown.push(
+        outputs.push(
             operator_post(&world, &format!("/v1/intents/{id}/send-again"), &again)
                 .await
                 .body
                 .to_string(),
         );
-        shown.push(
+        outputs.push(
             operator_get(&world, &format!("/v1/intents/{id}/timeline"))
                 .await
                 .body
@@ -235,13 +235,13 @@ async fn no_fault_leaks_personal_data_into_responses_logs_or_other_columns() {
     ] {
         let response = operator_get(&world, path).await;
         assert!([200, 503].contains(&response.status), "{path}");
-        shown.push(String::from_utf8(response.bytes()).expect("text"));
+        outputs.push(String::from_utf8(response.bytes()).expect("text"));
     }
-    shown.push(world.logs.text());
+    outputs.push(world.logs.text());
     let leaks = |line: &&str| line.to_lowercase().contains(NEEDLE) || line.contains(NEEDLE_IN_BASE64);
-    assert_eq!(shown.iter().flat_map(|text| text.lines()).find(leaks), None);
-    for place in places(&world).await {
-        assert!(PLACES.contains(&place.as_str()), "{place}");
+    assert_eq!(outputs.iter().flat_map(|text| text.lines()).find(leaks), None);
+    for place in columns_with_marker(&world).await {
+        assert!(ALLOWED_COLUMNS.contains(&place.as_str()), "{place}");
     }
 }
 
@@ -282,11 +282,11 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
         .await;
     world.deliver_bodies(&[format!(r#"{{"to":"{ada}"}}"#)]).await;
     let forget = async |more: Json| {
-        let mut asked = json!({ "address": "ada.needle@example.com" });
+        let mut arguments = json!({ "address": "ada.needle@example.com" });
         for (name, value) in more.as_object().expect("an object") {
-            asked[name] = value.clone();
+            arguments[name] = value.clone();
         }
-        operator_post(&world, "/v1/recipients/forget", &asked).await.body
+        operator_post(&world, "/v1/recipients/forget", &arguments).await.body
     };
     // The four mails to Ada are still waiting (`open`), so their content cannot be removed yet.
     let early = forget(json!({ "dryRun": true })).await;
@@ -308,7 +308,7 @@ async fn forget_removes_all_data_of_a_person_and_still_prevents_a_second_mail() 
         (&all["removed"]["pledges"], &all["removed"]["formSubmissions"]),
         (&json!(1), &json!(1))
     );
-    assert_eq!(places(&world).await, Vec::<String>::new());
+    assert_eq!(columns_with_marker(&world).await, Vec::<String>::new());
 
     // The repeated request still finds the first mail.
     let calls = world.mailer.calls();
@@ -393,21 +393,21 @@ async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
 #[tokio::test]
 async fn only_texts_with_the_whole_address_are_forgotten() {
     let mut world = crate::flows::world().await;
-    let own = [
+    let own_spellings = [
         "ann@b\u{fc}cher.example",
         "Ann <ANN@XN--BCHER-KVA.example>",
         r"\u0061nn\u0040B\u00dccher.example",
         "\u{ff41}nn@b\u{fc}cher.example",
     ];
     let others = ["joann@xn--bcher-kva.example", "ann@xn--bcher-kva.example.uk"];
-    for (number, to) in own.iter().chain(&others).enumerate() {
+    for (number, to) in own_spellings.iter().chain(&others).enumerate() {
         // The first letterbox row is large enough to fill a page of the search.
         let filling = "x".repeat(if number == 0 { 2_100_000 } else { 0 });
         let content = format!(r#"{{"family":"none","to":"{to}","text":"{filling}"}}"#);
         world.put_in_letterbox(&format!("letter-000{number}"), &content).await;
         world.deliver_bodies(&[format!(r#"{{"to":"{to}"#)]).await;
     }
-    for (number, email) in [own[0], others[0]].into_iter().enumerate() {
+    for (number, email) in [own_spellings[0], others[0]].into_iter().enumerate() {
         let form = json!({ "id": format!("form-000{number}"), "name": "Ann", "email": email });
         assert_eq!(world.post("/v1/flows/demo-requests", APP, &form).await.status, 202);
     }
@@ -415,12 +415,12 @@ async fn only_texts_with_the_whole_address_are_forgotten() {
     // The team's mail about Ann must be found although the team's address has changed.
     world.config.forms.team = "new-team@example.com".to_owned();
 
-    let said = operator_post(&world, "/v1/recipients/forget", &json!({ "address": own[0] }))
+    let result = operator_post(&world, "/v1/recipients/forget", &json!({ "address": own_spellings[0] }))
         .await
         .body;
     let expected = json!({ "letters": 2, "attachments": 0, "parked": 4, "letterbox": 4, "leads": 1, "applications": 0,
         "invitations": 0, "pledges": 0, "formSubmissions": 1 });
-    assert_eq!((&said["removed"], &said["warning"]), (&expected, &Json::Null));
+    assert_eq!((&result["removed"], &result["warning"]), (&expected, &Json::Null));
     let left = "SELECT intent FROM letterbox WHERE intent <> '' UNION ALL SELECT body FROM parking WHERE body <> ''
       UNION ALL SELECT body FROM letters";
     let left = world.sql(left, vec![]).await;

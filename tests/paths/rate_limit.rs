@@ -14,7 +14,7 @@ async fn rate_limited(settings: &[(&'static str, &'static str)]) -> TestWorld {
     world
 }
 
-fn to(key: &str, domain: &str) -> Json {
+fn mail_to_domain(key: &str, domain: &str) -> Json {
     notice_to(key, format!("{key}@{domain}"))
 }
 
@@ -26,8 +26,10 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
         ("PACE_WAIT_MS", "10100"),
     ])
     .await;
-    let mut intents: Vec<Json> = (0..90).map(|n| to(&format!("s{n}"), "slow.example")).collect();
-    intents.extend((0..10).map(|n| to(&format!("f{n}"), &format!("fast{n}.example"))));
+    let mut intents: Vec<Json> = (0..90)
+        .map(|n| mail_to_domain(&format!("s{n}"), "slow.example"))
+        .collect();
+    intents.extend((0..10).map(|n| mail_to_domain(&format!("f{n}"), &format!("fast{n}.example"))));
     world.record(&intents).await;
     world.deliver_due().await;
     // Times are in ms. The slow domain gets a call every 2 s, for as long as a consumer may wait (10.1 s).
@@ -50,11 +52,13 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
 #[tokio::test]
 async fn a_mail_behind_a_backlog_for_its_domain_leaves_before_its_deadline() {
     let world = rate_limited(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")]).await;
-    let crowd: Vec<Json> = (0..9).map(|n| to(&format!("s{n}"), "slow.example")).collect();
-    world.record(&crowd).await;
-    let mut ends = to("ends", "slow.example");
-    ends["notAfter"] = json!("2026-01-01T00:20:00Z");
-    let id = world.record(&[ends]).await.remove(0);
+    let backlog: Vec<Json> = (0..9)
+        .map(|n| mail_to_domain(&format!("s{n}"), "slow.example"))
+        .collect();
+    world.record(&backlog).await;
+    let mut with_deadline = mail_to_domain("ends", "slow.example");
+    with_deadline["notAfter"] = json!("2026-01-01T00:20:00Z");
+    let id = world.record(&[with_deadline]).await.remove(0);
     world.run_queue_for(1_500 * SECOND, 60 * SECOND).await;
     assert_eq!(world.status(&id).await, "sent");
 }
@@ -64,7 +68,7 @@ async fn a_mail_behind_a_backlog_for_its_domain_leaves_before_its_deadline() {
 #[tokio::test]
 async fn a_mail_leaves_although_a_round_trip_takes_longer_than_a_call_may_wait() {
     let world = rate_limited(&[("PACE_PER_SECOND", "5"), ("PACE_WAIT_MS", "10")]).await;
-    world.record(&[to("a", "a.example")]).await;
+    world.record(&[mail_to_domain("a", "a.example")]).await;
     // Advance the clock by 50 ms for each database request.
     let slow_database = async {
         let mut executed = world.transport.executed();

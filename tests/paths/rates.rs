@@ -110,12 +110,12 @@ async fn a_verdict_that_is_disproved_is_taken_back_from_its_own_day() {
     assert_eq!(total(&world).await, [0; 4]);
     // An operator marks the first mail as sent, but with the second mail's message id. The next day's event corrects
     // that.
-    let of_the_other = message_ids(&world).remove(1);
-    let verdict = json!({ "verdict": "sent", "messageId": of_the_other, "note": "found" });
+    let second_message_id = message_ids(&world).remove(1);
+    let verdict = json!({ "verdict": "sent", "messageId": second_message_id, "note": "found" });
     let resolved = operator_post(&world, &format!("/v1/unknown/{}/resolve", ids[0]), &verdict).await;
     assert_eq!(resolved.status, 200);
     world.clock.advance(DAY);
-    post_provider_event(&world, "e1", &of_the_other, "email.delivered", json!({})).await;
+    post_provider_event(&world, "e1", &second_message_id, "email.delivered", json!({})).await;
     assert_eq!(world.statuses(&ids).await, ["unknown", "sent"]);
     assert_eq!(total(&world).await, [1, 1, 0, 0]);
     let today = rates(&world, "days=1").await["total"].clone();
@@ -155,7 +155,7 @@ async fn the_time_until_acceptance_counts_from_the_202_or_the_scheduled_time() {
 #[tokio::test]
 async fn a_mail_writes_nothing_for_the_rates_and_reading_them_visits_no_mail() {
     let world = TestWorld::new().await;
-    let visited = async || {
+    let rows_read_by_rates = async || {
         world.tick().await;
         let before = world.transport.rows_read();
         rates(&world, "").await;
@@ -165,10 +165,10 @@ async fn a_mail_writes_nothing_for_the_rates_and_reading_them_visits_no_mail() {
     world.deliver().await;
     post_provider_event(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     assert_eq!(world.sql("SELECT 1 FROM outbox_rates", vec![]).await.len(), 0);
-    let few = visited().await;
+    let few = rows_read_by_rates().await;
     world.notices(100).await;
     world.deliver().await;
-    assert_eq!(visited().await, few);
+    assert_eq!(rows_read_by_rates().await, few);
 }
 
 #[tokio::test]

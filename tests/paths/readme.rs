@@ -10,7 +10,7 @@ fn requests() -> Vec<Json> {
     let readme = ["README.md", "docs/api.md"]
         .map(|page| std::fs::read_to_string(page).expect("a page"))
         .concat();
-    let of_commands = readme
+    let curl_bodies = readme
         .split("-d '")
         .skip(1)
         .filter_map(|rest| rest.split_once('\'').map(|(body, _)| body));
@@ -18,7 +18,7 @@ fn requests() -> Vec<Json> {
         .split("```json\n")
         .skip(1)
         .filter_map(|rest| rest.split_once("```").map(|(block, _)| block));
-    of_commands
+    curl_bodies
         .chain(blocks)
         .map(|text| serde_json::from_str(text).unwrap_or_else(|error| panic!("{error}: {text}")))
         // Only a request names a `family` (kind of mail) in its `intents`, the list of mails to send.

@@ -11,8 +11,8 @@ use sealpost::ports::World as _;
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
-use crate::flows::renewals::{notice, subjects, submit_notices};
-use crate::send_again::{mentions, sent_again};
+use crate::flows::renewals::{notice, run_and_list_subjects, submit_notices};
+use crate::send_again::{send_copy_and_deliver, sent_mails_contain};
 use sealpost_testkit::{
     APP, DAY, DatabaseFault, HOUR, MINUTE, TestWorld, config_with, config_without_family, items, notice_to, ok,
     operator_get, policy_with, state,
@@ -21,7 +21,7 @@ use sealpost_testkit::{
 const ADA: &str = "ada@example.com";
 
 /// Returns settings in which every family allows each recipient `mails` mails an hour.
-pub fn limited(mails: u32) -> Config {
+pub fn config_with_hourly_limit(mails: u32) -> Config {
     limited_with(mails, |_| ())
 }
 
@@ -42,7 +42,7 @@ fn to_ada(keys: std::ops::Range<u32>) -> Vec<Json> {
 }
 
 /// Records the intents, and returns for each whether it is within the limit.
-async fn passes(world: &TestWorld, intents: &[Json]) -> Vec<bool> {
+async fn record_and_check_limit(world: &TestWorld, intents: &[Json]) -> Vec<bool> {
     let mails = world.intake(intents).await.unwrap().mails;
     mails.iter().map(|receipt| receipt.cause.is_none()).collect()
 }
@@ -65,7 +65,10 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
         ["suppressed", "recipient_limit"]
     );
     assert_eq!(world.broker.len(), 3);
-    assert_eq!(passes(&world, &intents).await, [true, true, false, true]);
+    assert_eq!(
+        record_and_check_limit(&world, &intents).await,
+        [true, true, false, true]
+    );
 
     let id = stopped["id"].as_str().unwrap();
     let explained = ok(operator_get(&world, &format!("/v1/explain/{id}")).await);
@@ -76,14 +79,14 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
     let events = ok(world.get("/v1/events", APP).await).to_string();
     assert_eq!(events.matches(r#""type":"RecipientLimit""#).count(), 1, "{events}");
 
-    let copy = sent_again(&world, id, json!({})).await;
+    let copy = send_copy_and_deliver(&world, id, json!({})).await;
     assert_eq!(world.status(&copy).await, "sent");
     assert_eq!(world.mailer.accepted(), 4);
 }
 
 #[tokio::test]
 async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_block() {
-    let world = TestWorld::with(limited(10)).await.with_groups();
+    let world = TestWorld::with(config_with_hourly_limit(10)).await.with_groups();
     // Twenty concurrent requests, of which ten are within the limit.
     join_all(to_ada(0..20).chunks(1).map(|one| world.record(one))).await;
     world.deliver().await;
@@ -91,7 +94,10 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
     for round in 1..6 {
         world.clock.advance(10 * MINUTE);
         let before = world.transport.rows_read();
-        assert_eq!(passes(&world, &to_ada(round * 50..round * 50 + 50)).await, [false; 50]);
+        assert_eq!(
+            record_and_check_limit(&world, &to_ada(round * 50..round * 50 + 50)).await,
+            [false; 50]
+        );
         rows_read.push(world.transport.rows_read() - before);
         world.tick().await;
     }
@@ -113,30 +119,36 @@ async fn a_flood_raises_one_alarm_has_a_constant_cost_and_does_not_extend_the_bl
     assert!(is_raised().await);
     // An hour after the ten sent mails, ten more pass, because stopped mails do not count.
     world.clock.advance(11 * MINUTE);
-    assert_eq!(passes(&world, &to_ada(900..910)).await, [true; 10]);
+    assert_eq!(record_and_check_limit(&world, &to_ada(900..910)).await, [true; 10]);
     world.run_for(2 * HOUR, 30 * MINUTE).await;
     assert!(!is_raised().await);
 }
 
 #[tokio::test]
 async fn scheduled_mails_in_any_order_pass_exactly_if_no_hour_gets_too_many() {
-    let world = TestWorld::with(limited(3)).await;
-    let (start, mut passed) = (world.clock.now(), Vec::new());
+    let world = TestWorld::with(config_with_hourly_limit(3)).await;
+    let (start, mut accepted_minutes) = (world.clock.now(), Vec::new());
     for mut intents in [to_ada(0..50), to_ada(50..100)] {
         let mut wanted = Vec::new();
         for intent in &mut intents {
             let minute = 60 + 10 * u32::try_from(world.random().number() % 150).unwrap();
             intent["notBefore"] = start.plus(minute * MINUTE).to_string().into();
             // The reference model: a mail fits if every 60-minute window around it has fewer than three.
-            let is_below_limit = |from| passed.iter().filter(|at| (from..from + 60).contains(*at)).count() < 3;
+            let is_below_limit = |from| {
+                accepted_minutes
+                    .iter()
+                    .filter(|at| (from..from + 60).contains(*at))
+                    .count()
+                    < 3
+            };
             let fits = (minute - 59..=minute).all(is_below_limit);
-            passed.extend(fits.then_some(minute));
+            accepted_minutes.extend(fits.then_some(minute));
             wanted.push(fits);
         }
-        assert_eq!(passes(&world, &intents).await, wanted);
+        assert_eq!(record_and_check_limit(&world, &intents).await, wanted);
     }
     // Make sure that the random times have produced plenty of both outcomes.
-    assert!((30..80).contains(&passed.len()));
+    assert!((30..80).contains(&accepted_minutes.len()));
 }
 
 #[tokio::test]
@@ -160,22 +172,22 @@ async fn a_backlog_in_the_letterbox_or_behind_quiet_hours_is_no_flood() {
 async fn only_mails_that_may_go_out_count_and_a_new_limit_holds_at_once() {
     // Mails in shadow mode are never sent, so they do not count. Mails on hold are sent later, so they do.
     let mut world = TestWorld::with(limited_with(1, |family| family.mode = Mode::Shadow)).await;
-    assert_eq!(passes(&world, &to_ada(0..2)).await, [true; 2]);
+    assert_eq!(record_and_check_limit(&world, &to_ada(0..2)).await, [true; 2]);
     world.config = limited_with(1, |family| family.mode = Mode::Hold);
     let ids = world.record(&to_ada(2..4)).await;
     assert_eq!(world.statuses(&ids).await, ["pending", "suppressed"]);
     // Neither a canceled mail nor an operator's copy counts.
     world.cancel(&ids[0]).await;
-    world.config = limited(1);
-    sent_again(&world, &ids[1], json!({})).await;
-    assert_eq!(passes(&world, &to_ada(4..6)).await, [true, false]);
-    world.config = limited(3);
-    assert_eq!(passes(&world, &to_ada(6..9)).await, [true, true, false]);
+    world.config = config_with_hourly_limit(1);
+    send_copy_and_deliver(&world, &ids[1], json!({})).await;
+    assert_eq!(record_and_check_limit(&world, &to_ada(4..6)).await, [true, false]);
+    world.config = config_with_hourly_limit(3);
+    assert_eq!(record_and_check_limit(&world, &to_ada(6..9)).await, [true, true, false]);
 }
 
 #[tokio::test]
 async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
-    let world = TestWorld::with(limited(1)).await;
+    let world = TestWorld::with(config_with_hourly_limit(1)).await;
     let mail = |to: &str, also: &str| {
         let mut mail = email(to);
         mail["to"] = json!([format!("{to}@example.com"), format!("{also}@example.com")]);
@@ -194,8 +206,9 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
     world.mailer.fault("refuse", 1);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "suppressed", "sent"]);
-    let got = ["team@", "archive@", "eve@"].map(|who| mentions(&world, who).iter().filter(|has| **has).count());
-    assert_eq!(got, [1, 2, 3]);
+    let mails_per_person =
+        ["team@", "archive@", "eve@"].map(|who| sent_mails_contain(&world, who).iter().filter(|has| **has).count());
+    assert_eq!(mails_per_person, [1, 2, 3]);
     assert_eq!(world.intent(&ids[1]).await["recipientsLeftOut"], 1);
     let explained = ok(operator_get(&world, &format!("/v1/explain/{}", ids[1])).await);
     assert!(explained["advice"].as_str().unwrap().contains("max_per_recipient"));
@@ -213,7 +226,7 @@ async fn each_to_recipient_has_their_own_limit_and_cc_and_bcc_have_none() {
 
 #[tokio::test]
 async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
-    let mut world = TestWorld::with(limited(1)).await;
+    let mut world = TestWorld::with(config_with_hourly_limit(1)).await;
     let mut mail = email("ada");
     mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);
     let send = async |world: &TestWorld| {
@@ -236,7 +249,7 @@ async fn resends_api_names_the_limit_beside_the_id_also_in_a_repetition() {
 
 #[tokio::test]
 async fn a_rescheduled_mail_counts_at_its_new_time_unless_the_limit_refuses_the_move() {
-    let world = TestWorld::with(limited(1)).await;
+    let world = TestWorld::with(config_with_hourly_limit(1)).await;
     // Two mails move by ten minutes, and then to the same earlier time. Only the first may.
     for refusal in [None, Some("recipient_limit")] {
         let mut mail = email("ada");
@@ -259,7 +272,7 @@ async fn a_rescheduled_mail_counts_at_its_new_time_unless_the_limit_refuses_the_
 
 #[tokio::test]
 async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit() {
-    let world = TestWorld::with(limited(1)).await;
+    let world = TestWorld::with(config_with_hourly_limit(1)).await;
     // The arguments are a renewal notice's revision and its day. Revision 2 would fall on the other subscription's day.
     let mut other = notice(0, 10);
     other["subscriptionId"] = "another".into();
@@ -269,13 +282,13 @@ async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit()
         submit_notices(&world, &[notice(2, 10)]).await["cause"],
         "recipient_limit"
     );
-    assert_eq!(subjects(&world).await.len(), 2);
+    assert_eq!(run_and_list_subjects(&world).await.len(), 2);
     assert!(world.mailer.mails()[0].contains("/cancel/1"));
 }
 
 #[tokio::test]
 async fn a_replay_is_limited_as_its_dry_run_says() {
-    let world = TestWorld::with(limited(2)).await;
+    let world = TestWorld::with(config_with_hourly_limit(2)).await;
     let mut body = json!({ "batch": "b", "intents": to_ada(0..5), "dryRun": true });
     let before = world.dump_database().await;
     let forecast = &ok(world.post("/v1/replays", APP, &body).await)["forecast"];

@@ -4,7 +4,7 @@
 use sealpost::pipeline::consume::ReceivedMessage;
 use sealpost::pipeline::provider_events::consume_events;
 use sealpost::provider::cloudflare::Cloudflare;
-use sealpost_provider_model::binding::event_of;
+use sealpost_provider_model::binding::to_cloudflare_event;
 use sealpost_testkit::{
     APP, MINUTE, TestWorld, config_with, message_ids, notice_with_key, operator_post, policy_with, post_provider_event,
     refusal, state, with_provider,
@@ -12,7 +12,7 @@ use sealpost_testkit::{
 use serde_json::{Value as Json, json};
 
 /// Returns an intent with `a` and `b` in `to`, `c` in `cc`, and `d` in `bcc`.
-pub fn to_four(key: &str) -> Json {
+pub fn mail_to_four_recipients(key: &str) -> Json {
     let mut intent = notice_with_key(key);
     intent["to"] = json!(["a@one.example.com", "b@one.example.com"]);
     intent["cc"] = json!("c@two.example.com");
@@ -21,7 +21,7 @@ pub fn to_four(key: &str) -> Json {
 }
 
 /// Returns the initials of each sent mail's recipients as `to/cc/bcc`, such as `ab/c/d`.
-pub fn went_to(world: &TestWorld) -> Vec<String> {
+pub fn recipient_initials(world: &TestWorld) -> Vec<String> {
     let initials = |list: &Json| -> String {
         list.as_array()
             .unwrap()
@@ -54,7 +54,7 @@ async fn suppressed(world: &TestWorld) -> String {
 async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
     for provider in ["resend", "cloudflare"] {
         let world = with_provider(provider).await;
-        let mut intent = to_four("k");
+        let mut intent = mail_to_four_recipients("k");
         intent["family"] = json!("report");
         intent["from"] = json!("billing@example.com");
         intent["replyTo"] = json!(["help@example.com"]);
@@ -65,7 +65,7 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         world.transport.take_requests();
         world.deliver().await;
         assert_eq!(
-            (world.transport.take_requests(), went_to(&world)),
+            (world.transport.take_requests(), recipient_initials(&world)),
             // A delivery takes three database round trips, however many recipients it has.
             (3, vec!["ab/c/d".to_owned()]),
             "{provider}"
@@ -97,17 +97,17 @@ async fn a_templated_mail_can_override_its_familys_sender_reply_to_and_subject()
             &["one@example.com", "two@example.com"],
         );
     });
-    let usual = json!({ "family": "demo_request_visitor", "idempotencyKey": "1", "to": "a@example.com", "data": { "name": "Ada", "replyWithin": "a day" } });
-    let mut own = usual.clone();
+    let default_mail = json!({ "family": "demo_request_visitor", "idempotencyKey": "1", "to": "a@example.com", "data": { "name": "Ada", "replyWithin": "a day" } });
+    let mut overriding_mail = default_mail.clone();
     for (name, value) in [
         ("idempotencyKey", "2"),
         ("from", "own@example.com"),
         ("replyTo", "desk@example.com"),
         ("subject", "Own"),
     ] {
-        own[name] = json!(value);
+        overriding_mail[name] = json!(value);
     }
-    world.record(&[usual, own]).await;
+    world.record(&[default_mail, overriding_mail]).await;
     world.deliver().await;
     let heads: Vec<Json> = world
         .mailer
@@ -199,14 +199,14 @@ async fn suppressed_recipients_are_left_out_and_without_a_to_the_mail_is_suppres
     let world = TestWorld::new().await;
     world.suppress("a@one.example.com").await;
     world.suppress("d@three.example.com").await;
-    let first = world.record(&[to_four("1")]).await.remove(0);
+    let first = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     world.deliver().await;
     assert_eq!(world.intent(&first).await["recipientsLeftOut"], 2);
     world.suppress("b@one.example.com").await;
-    let second = world.record(&[to_four("2")]).await.remove(0);
+    let second = world.record(&[mail_to_four_recipients("2")]).await.remove(0);
     world.deliver().await;
     assert_eq!(world.state(&second).await, state("suppressed", "recipient_suppressed"));
-    assert_eq!(went_to(&world), ["b/c/"]);
+    assert_eq!(recipient_initials(&world), ["b/c/"]);
 }
 
 #[tokio::test]
@@ -218,13 +218,13 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
         ("bad_gateway_html", "unknown", vec![]),
     ] {
         let world = TestWorld::new().await;
-        let id = world.record(&[to_four("1")]).await.remove(0);
+        let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
         world.mailer.fault(fault, 1);
         world.deliver().await;
         world.suppress("c@two.example.com").await;
         world.run_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&id).await, status);
-        assert_eq!(went_to(&world), mails);
+        assert_eq!(recipient_initials(&world), mails);
     }
 }
 
@@ -232,7 +232,7 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
 async fn a_resend_bounce_with_an_unclear_recipient_suppresses_nobody_and_is_flagged() {
     let world = TestWorld::new().await;
     // The event lists only the `to` address, but a `cc` or `bcc` address may have bounced.
-    let mut intent = to_four("1");
+    let mut intent = mail_to_four_recipients("1");
     intent["to"] = json!("a@one.example.com");
     let id = world.record(&[intent]).await.remove(0);
     world.deliver().await;
@@ -260,7 +260,7 @@ async fn unclear_events(world: &TestWorld) -> Vec<Json> {
 #[tokio::test]
 async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_response_was_lost() {
     let world = with_provider("cloudflare").await;
-    let id = world.record(&[to_four("1")]).await.remove(0);
+    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
     assert_eq!(world.status(&id).await, "unknown");
@@ -273,7 +273,7 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_res
         "c@two.example.com",
         Default::default(),
     );
-    let body = event_of(&event.unwrap(), "e1");
+    let body = to_cloudflare_event(&event.unwrap(), "e1");
     consume_events(
         &world,
         &world.config,
@@ -293,7 +293,7 @@ async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_res
 #[tokio::test]
 async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
     let world = TestWorld::new().await;
-    let id = world.record(&[to_four("1")]).await.remove(0);
+    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     let person = json!({ "address": "D@three.example.com" });
     // The mail is still waiting (`open`). Its content (`letters`) can be erased only after it is sent.
     assert_eq!(
@@ -324,7 +324,7 @@ async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
 #[tokio::test]
 async fn the_rate_limit_of_a_domain_counts_cc_and_bcc() {
     let world = TestWorld::with(config_with(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")])).await;
-    world.record(&[to_four("1")]).await;
+    world.record(&[mail_to_four_recipients("1")]).await;
     world.deliver().await;
     let mut intent = notice_with_key("2");
     intent["cc"] = json!("other@three.example.com");

@@ -11,7 +11,7 @@ use crate::smtp::{SETTINGS, script_dialogue};
 const SERVER_REPLY: &str = "5.7.1 not today, says the gatekeeper";
 
 /// Sends a mail that the SMTP server refuses for no recognisable reason. Returns its id.
-async fn refused(world: &TestWorld, key: &str) -> String {
+async fn send_refused_mail(world: &TestWorld, key: &str) -> String {
     let id = world.record(&[notice_with_key(key)]).await.remove(0);
     let report = json!({ "id": "m", "step": "End", "reply": { "code": 554, "text": SERVER_REPLY }, "refused": [] });
     world.mailer.responses.borrow_mut().push_back(CallResult::Response {
@@ -40,9 +40,9 @@ async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
         let mut world = TestWorld::with(config_with(&settings)).await;
         // Refusals for three different recipients pause the provider. Its alarm is raised within 40 s.
         let [_, _, id] = [
-            refused(&world, "a").await,
-            refused(&world, "b").await,
-            refused(&world, "c").await,
+            send_refused_mail(&world, "a").await,
+            send_refused_mail(&world, "b").await,
+            send_refused_mail(&world, "c").await,
         ];
         world.clock.advance(40 * SECOND);
         world.deliver_ids(&[&id]).await;
@@ -91,7 +91,7 @@ async fn the_alarm_of_a_pause_links_to_the_servers_reply_without_quoting_it() {
 #[tokio::test]
 async fn a_single_mail_that_is_refused_without_a_reason_has_advice() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = refused(&world, "a").await;
+    let id = send_refused_mail(&world, "a").await;
     world.clock.advance(3 * MINUTE);
     let cause = items(&world, "/v1/causes").await.remove(0);
     assert_eq!(cause["title"], "The provider refuses these mails");

@@ -16,7 +16,7 @@ const FULL: &str = "552 5.2.2 Mailbox full";
 ///
 /// `refused` is the address that the server refuses, and its reply. `code` is its reply to the end of the message, or 0
 /// if that reply is lost.
-async fn refusing(refused: (&str, &str), code: u16) -> (TestWorld, String) {
+async fn send_with_refusal(refused: (&str, &str), code: u16) -> (TestWorld, String) {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let (status, text) = refused.1.split_once(' ').unwrap();
     let refusal = json!([refused.0, { "code": status.parse::<u16>().unwrap(), "text": text }]);
@@ -57,16 +57,16 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
     let (ada, archive) = ("ada@example.com", "archive@example.com");
     // Columns: the refused and the accepted address, the server's reply, the bounce's type, and the suppressions it
     // causes.
-    for (refused, taken, words, kind, suppressions) in [
+    for (refused, accepted, reply, kind, suppressions) in [
         (ada, archive, UNKNOWN, "Permanent", 1),
         (ada, archive, FULL, "Transient", 0),
         (archive, ada, "450 4.1.2 Domain not found", "Transient", 0),
     ] {
-        let (world, id) = refusing((refused, words), 250).await;
-        let bounce = json!({ "type": kind, "subType": "General", "message": words });
+        let (world, id) = send_with_refusal((refused, reply), 250).await;
+        let bounce = json!({ "type": kind, "subType": "General", "message": reply });
         assert_eq!(
             feed_events(&world).await,
-            json!([["email.sent", [taken], null], ["email.bounced", [refused], bounce]])
+            json!([["email.sent", [accepted], null], ["email.bounced", [refused], bounce]])
         );
         assert_eq!(items(&world, "/v1/suppressions").await.len(), suppressions);
         assert_eq!(world.intent(&id).await["delivery"], "bounced");
@@ -75,7 +75,7 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
             json!([email["to"], email["bcc"], email["last_event"]]),
             json!([[ada], [archive], "bounced"])
         );
-        for (person, state) in [(refused, "bounced"), (taken, "sent")] {
+        for (person, state) in [(refused, "bounced"), (accepted, "sent")] {
             let found = ok(operator_post(&world, "/v1/mails/search", &json!({ "q": person })).await);
             assert_eq!(found["items"][0]["state"], state);
         }
@@ -84,15 +84,15 @@ async fn the_app_gets_a_bounce_event_for_the_refused_recipient() {
 
 #[tokio::test]
 async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
-    let (world, _) = refusing(("ada@example.com", UNKNOWN), 250).await;
+    let (world, _) = send_with_refusal(("ada@example.com", UNKNOWN), 250).await;
     // Capture the database request that stored the bounce, to run it again with a later time.
-    let settle = world
+    let outcome_write = world
         .transport
         .bodies()
         .into_iter()
         .rfind(|body| body.contains("INSERT INTO receipts"))
         .unwrap();
-    let (events, then) = (feed_events(&world).await, world.clock.now().get().to_string());
+    let (events, written_at) = (feed_events(&world).await, world.clock.now().get().to_string());
     world.clock.advance(MINUTE);
     ok(operator_post(
         &world,
@@ -101,10 +101,10 @@ async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
     )
     .await);
     let lifted = items(&world, "/v1/suppressions").await;
-    assert!(settle.contains(&then));
+    assert!(outcome_write.contains(&written_at));
     world
         .transport
-        .arrives_late(&settle.replace(&then, &world.clock.now().get().to_string()));
+        .arrives_late(&outcome_write.replace(&written_at, &world.clock.now().get().to_string()));
     assert_eq!(
         (feed_events(&world).await, items(&world, "/v1/suppressions").await),
         (events, lifted)
@@ -113,7 +113,7 @@ async fn writing_the_outcome_again_repeats_no_bounce_and_undoes_no_lift() {
 
 #[tokio::test]
 async fn after_the_retention_the_bounce_is_not_attributed_to_another_recipient() {
-    let (world, id) = refusing(("ada@example.com", FULL), 250).await;
+    let (world, id) = send_with_refusal(("ada@example.com", FULL), 250).await;
     world.clock.advance(400 * DAY);
     world.tick().await;
     assert_eq!(states(&world, &id).await, json!(["suppressed", "sent"]));
@@ -133,7 +133,7 @@ async fn a_bounce_before_a_lost_reply_proves_nothing_and_outlasts_the_verdict() 
             ["suppressed", "failed"],
         ),
     ] {
-        let (world, id) = refusing(("ada@example.com", FULL), 0).await;
+        let (world, id) = send_with_refusal(("ada@example.com", FULL), 0).await;
         world.tick().await;
         assert_eq!(feed_events(&world).await[1][0], "email.bounced");
         ok(resolve(&world, &id, &verdict).await);

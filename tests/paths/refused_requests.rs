@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 use crate::browser::Browser;
 use crate::emails::email;
 
-async fn refuse(world: &TestWorld, intents: &[Json]) {
+async fn submit_and_expect_422(world: &TestWorld, intents: &[Json]) {
     assert_eq!(
         world
             .post("/v1/intents", APP, &json!({ "intents": intents }))
@@ -25,7 +25,7 @@ fn incomplete(to: &str) -> Json {
 }
 
 /// The family, the code and the count of each refusal that a search for this person finds.
-async fn found(world: &TestWorld, name: &str) -> Json {
+async fn refusals_for(world: &TestWorld, name: &str) -> Json {
     let response = operator_post(world, "/v1/mails/find", &json!({ "q": format!("{name}@example.com") }))
         .await
         .body;
@@ -38,7 +38,7 @@ async fn found(world: &TestWorld, name: &str) -> Json {
 async fn support_finds_refused_receipts_until_forget_or_the_retention() {
     let world = TestWorld::new().await;
     for _ in 0..10 {
-        refuse(&world, &["Ada", "bo"].map(incomplete)).await;
+        submit_and_expect_422(&world, &["Ada", "bo"].map(incomplete)).await;
     }
     assert_eq!(items(&world, "/v1/causes").await[0]["mails"], 20);
     let mut browser = Browser::sign_in(&world).await;
@@ -53,16 +53,16 @@ async fn support_finds_refused_receipts_until_forget_or_the_retention() {
     )
     .await;
     assert_eq!(erased.body["removed"]["refusedMails"], 1);
-    assert_eq!(found(&world, "ada").await, json!([]));
+    assert_eq!(refusals_for(&world, "ada").await, json!([]));
     world.tick().await;
     assert_eq!(
-        found(&world, "bo").await,
+        refusals_for(&world, "bo").await,
         json!([["pledge_receipt", "template_data_incomplete", 10]])
     );
     // The retention is seven days.
     world.clock.advance(8 * DAY);
     world.tick().await;
-    assert_eq!(found(&world, "bo").await, json!([]));
+    assert_eq!(refusals_for(&world, "bo").await, json!([]));
 }
 
 #[tokio::test]
@@ -75,14 +75,17 @@ async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text
     world
         .call("POST", "/emails/batch", APP, &permissive, &json!([email("ada"), wrong]))
         .await;
-    assert_eq!(found(&world, "ada").await, json!([]));
+    assert_eq!(refusals_for(&world, "ada").await, json!([]));
     for name in ["bo", "cy"] {
-        assert_eq!(found(&world, name).await, json!([["emails", "address_at_missing", 1]]));
+        assert_eq!(
+            refusals_for(&world, name).await,
+            json!([["emails", "address_at_missing", 1]])
+        );
     }
-    let mut strange = notice_to("k", json!({ "email": "di@example.com" }));
-    strange["family"] = json!("very_secret");
-    refuse(&world, &[strange]).await;
-    assert_eq!(found(&world, "di").await, json!([[null, "family_unknown", 1]]));
+    let mut of_unknown_family = notice_to("k", json!({ "email": "di@example.com" }));
+    of_unknown_family["family"] = json!("very_secret");
+    submit_and_expect_422(&world, &[of_unknown_family]).await;
+    assert_eq!(refusals_for(&world, "di").await, json!([[null, "family_unknown", 1]]));
     let written = format!("{:?}{}", world.dump_database().await, world.logs.text());
     assert!(!written.contains("very_secret") && !written.contains("di@"));
 }
@@ -90,17 +93,17 @@ async fn each_valid_recipient_of_a_refused_mail_is_noted_without_any_of_its_text
 #[tokio::test]
 async fn only_the_newest_10000_notes_are_kept() {
     let world = TestWorld::new().await;
-    refuse(&world, &[incomplete("ada")]).await;
+    submit_and_expect_422(&world, &[incomplete("ada")]).await;
     // One request leaves at most 1,000 notes, so Ada's is dropped only by the tenth.
     for (batch, people) in [2_000].into_iter().chain([1_000; 9]).enumerate() {
-        assert_ne!(found(&world, "ada").await, json!([]));
-        refuse(
+        assert_ne!(refusals_for(&world, "ada").await, json!([]));
+        submit_and_expect_422(
             &world,
             &Vec::from_iter((0..people).map(|one| incomplete(&format!("p{batch}-{one}")))),
         )
         .await;
     }
-    assert_eq!(found(&world, "ada").await, json!([]));
+    assert_eq!(refusals_for(&world, "ada").await, json!([]));
     assert_eq!(
         world.sql("SELECT 1 FROM outbox_refused_mails", vec![]).await.len(),
         10_000
@@ -111,16 +114,16 @@ async fn only_the_newest_10000_notes_are_kept() {
 async fn wrong_addresses_are_listed_and_are_a_trouble_only_while_they_are_many() {
     let world = TestWorld::new().await;
     // Successive steps: further refused mails, hours that pass, and whether the overview then looks healthy.
-    for (mails, hours, is_calm) in [(1, 0, true), (5, 0, false), (0, 2, true)] {
+    for (mails, hours, looks_healthy) in [(1, 0, true), (5, 0, false), (0, 2, true)] {
         for _ in 0..mails {
-            refuse(&world, &[notice_to("k", "ada@example")]).await;
+            submit_and_expect_422(&world, &[notice_to("k", "ada@example")]).await;
         }
         world.clock.advance(hours * HOUR);
         world.tick().await;
         let page = Browser::sign_in(&world).await.page;
         assert!(page.contains("address_domain_without_dot"));
-        assert_eq!(page.contains("Mail is going out"), is_calm);
-        assert_eq!(page.contains("badge bad"), !is_calm);
+        assert_eq!(page.contains("Mail is going out"), looks_healthy);
+        assert_eq!(page.contains("badge bad"), !looks_healthy);
     }
 }
 

@@ -11,7 +11,7 @@ use sealpost_testkit::{
 };
 
 /// Records mails that the queue refuses.
-async fn unpublished(world: &TestWorld, prefix: &str, count: usize) {
+async fn record_without_queueing(world: &TestWorld, prefix: &str, count: usize) {
     world.broker.refuse(true);
     let intents: Vec<_> = (0..count).map(|n| notice_with_key(&format!("{prefix}{n}"))).collect();
     for chunk in intents.chunks(100) {
@@ -72,7 +72,7 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
 #[tokio::test]
 async fn a_tick_keeps_to_its_budget_and_the_next_ones_go_on() {
     let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "15")])).await;
-    unpublished(&world, "n", 700).await;
+    record_without_queueing(&world, "n", 700).await;
     world.clock.advance(Duration::from_secs(31));
     let mut ticks = 0;
     while world.broker.len() < 700 {
@@ -101,10 +101,10 @@ async fn a_mail_gets_its_turn_however_many_others_come() {
     world.broker.take();
     let mut missing = ids;
     for tick in 0..20 {
-        unpublished(&world, &format!("t{tick}n"), 300).await;
+        record_without_queueing(&world, &format!("t{tick}n"), 300).await;
         world.clock.advance(MINUTE);
-        let carried = world.tick().await.published;
-        assert!(carried < 300, "a tick must queue fewer mails than arrive");
+        let queued = world.tick().await.published;
+        assert!(queued < 300, "a tick must queue fewer mails than arrive");
         for message in world.broker.take() {
             missing.retain(|id| !message.body.contains(id));
         }

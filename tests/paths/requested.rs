@@ -35,12 +35,12 @@ impl Person {
             world,
             keys: Cell::new(0),
         };
-        assert_eq!(person.gets().await, [true; 3]);
+        assert_eq!(person.receives().await, [true; 3]);
         person
     }
 
     /// Sends a new mail of each family, and returns which went out. A dry run of `/v1/replays` must predict as many.
-    async fn gets(&self) -> Vec<bool> {
+    async fn receives(&self) -> Vec<bool> {
         let intents = FAMILIES.map(|family| {
             let mut intent = notice_with_key(&self.keys.replace(self.keys.get() + 1).to_string());
             (intent["family"], intent["to"]) = (json!(family), json!("ada@example.com"));
@@ -65,14 +65,14 @@ impl Person {
     }
 
     /// Posts a provider event about the person's first mail of `FAMILIES[family]`.
-    async fn event(&self, kind: &str, family: usize) {
+    async fn report_event(&self, kind: &str, family: usize) {
         self.world.clock.advance(Duration::from_secs(1));
         let id = format!("e{}", self.keys.replace(self.keys.get() + 1));
         post_provider_event(&self.world, &id, &message_ids(&self.world)[family], kind, Json::Null).await;
     }
 
     /// Suppresses the person as an operator, for `lasts` or permanently.
-    async fn operator(&self, lasts: Option<Duration>) {
+    async fn suppress_by_operator(&self, lasts: Option<Duration>) {
         let until = lasts.map(|lasts| self.world.clock.now().plus(lasts).to_string());
         let body = json!({ "address": "ada@example.com", "until": until, "note": "asked" });
         assert!(operator_post(&self.world, "/v1/suppressions", &body).await.status < 300);
@@ -121,13 +121,13 @@ impl Person {
 #[tokio::test]
 async fn a_complaint_stops_all_but_other_requested_families() {
     let person = Person::new().await;
-    person.event("email.complained", 0).await;
-    assert_eq!(person.gets().await, [false, true, true]);
-    person.event("email.complained", 1).await;
-    person.event("email.complained", 0).await;
-    assert_eq!(person.gets().await, [false, false, true]);
+    person.report_event("email.complained", 0).await;
+    assert_eq!(person.receives().await, [false, true, true]);
+    person.report_event("email.complained", 1).await;
+    person.report_event("email.complained", 0).await;
+    assert_eq!(person.receives().await, [false, false, true]);
     person.migrate().await;
-    assert_eq!(person.gets().await, [false, false, true]);
+    assert_eq!(person.receives().await, [false, false, true]);
 }
 
 #[tokio::test]
@@ -138,11 +138,11 @@ async fn a_permanent_bounce_stops_all_before_and_after_a_complaint() {
     ] {
         let person = Person::new().await;
         for kind in kinds {
-            person.event(kind, 0).await;
+            person.report_event(kind, 0).await;
         }
-        assert_eq!(person.gets().await, [false; 3], "{kinds:?}");
+        assert_eq!(person.receives().await, [false; 3], "{kinds:?}");
         person.migrate().await;
-        assert_eq!(person.gets().await, [false; 3], "{kinds:?}, migrated");
+        assert_eq!(person.receives().await, [false; 3], "{kinds:?}, migrated");
     }
 }
 
@@ -151,16 +151,16 @@ async fn an_operators_suppression_stops_all_families_for_its_duration_before_and
     for (is_first, lasts) in [(true, Some(HOUR)), (false, Some(HOUR)), (true, None), (false, None)] {
         let person = Person::new().await;
         if is_first {
-            person.operator(lasts).await;
+            person.suppress_by_operator(lasts).await;
         }
-        person.event("email.complained", 0).await;
+        person.report_event("email.complained", 0).await;
         if !is_first {
-            person.operator(lasts).await;
+            person.suppress_by_operator(lasts).await;
         }
-        assert_eq!(person.gets().await, [false; 3]);
+        assert_eq!(person.receives().await, [false; 3]);
         person.world.clock.advance(HOUR);
         assert_eq!(
-            person.gets().await,
+            person.receives().await,
             [false, lasts.is_some(), lasts.is_some()],
             "{is_first}"
         );
@@ -170,17 +170,17 @@ async fn an_operators_suppression_stops_all_families_for_its_duration_before_and
 #[tokio::test]
 async fn an_imported_complaint_spares_requested_families_and_weakens_nothing() {
     let person = Person::new().await;
-    person.operator(Some(HOUR)).await;
+    person.suppress_by_operator(Some(HOUR)).await;
     assert_eq!(person.import("complained").await, 1);
-    assert_eq!(person.gets().await, [false; 3]);
+    assert_eq!(person.receives().await, [false; 3]);
     person.world.clock.advance(HOUR);
-    assert_eq!(person.gets().await, [false, true, true]);
-    person.event("email.complained", 1).await;
+    assert_eq!(person.receives().await, [false, true, true]);
+    person.report_event("email.complained", 1).await;
     assert_eq!(person.import("complained").await, 0);
-    assert_eq!(person.gets().await, [false, false, true]);
+    assert_eq!(person.receives().await, [false, false, true]);
     assert_eq!(person.import("bounced").await, 1);
     assert_eq!(person.import("complained").await, 0);
-    assert_eq!(person.gets().await, [false; 3]);
+    assert_eq!(person.receives().await, [false; 3]);
 }
 
 #[tokio::test]
@@ -188,7 +188,7 @@ async fn an_import_leaves_a_lift_alone_and_logs_one_line_if_it_changes_something
     let person = Person::new().await;
     let world = &person.world;
     assert_eq!(person.import("complained").await, 1);
-    assert_eq!(person.gets().await, [false, true, true]);
+    assert_eq!(person.receives().await, [false, true, true]);
     operator_post(world, "/v1/suppressions/lift", &json!({ "address": "ada@example.com" })).await;
     let addresses = [
         "bo@example.com",
@@ -203,12 +203,12 @@ async fn an_import_leaves_a_lift_alone_and_logs_one_line_if_it_changes_something
         // `lifted` and `invalid` are positions in the list.
         json!({ "families": ["*"], "suppressed": 2, "unchanged": 0, "lifted": [2], "invalid": [1] })
     );
-    assert_eq!(person.gets().await, [true; 3]);
+    assert_eq!(person.receives().await, [true; 3]);
     // Of the three imports, the repeated one changed nothing.
     let lines = "SELECT 1 FROM operator_log WHERE action = 'suppressions_imported'";
     assert_eq!(world.sql(lines, vec![]).await.len(), 2);
-    person.operator(None).await;
-    assert_eq!(person.gets().await, [false; 3]);
+    person.suppress_by_operator(None).await;
+    assert_eq!(person.receives().await, [false; 3]);
 }
 
 #[tokio::test]
@@ -223,7 +223,7 @@ async fn an_imported_unsubscription_stops_only_families_with_a_link() {
         family.priority = 5;
     });
     assert_eq!(person.import("unsubscribed").await, 1);
-    assert_eq!(person.gets().await, [false, true, true]);
+    assert_eq!(person.receives().await, [false, true, true]);
 }
 
 #[tokio::test]
@@ -237,7 +237,7 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
     // - `operator` and `for-an-hour` are an operator's suppressions, `lift` ends one, and `wait` lets an hour pass.
     // - `email.…` is a provider event about the newsletter.
     // - `many` imports eight more lists and undoes them, which is more than a suppression can track separately.
-    for (steps, gets) in [
+    for (steps, receives) in [
         ("a+manual a-", ALL),
         ("a+complained a+bounced a-", ALL),
         ("a+manual b-", NONE),
@@ -264,8 +264,8 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
         let person = Person::new().await;
         for step in steps.split(' ') {
             match (step, step.split_once(['+', '-'])) {
-                ("operator", _) => person.operator(None).await,
-                ("for-an-hour", _) => person.operator(Some(HOUR)).await,
+                ("operator", _) => person.suppress_by_operator(None).await,
+                ("for-an-hour", _) => person.suppress_by_operator(Some(HOUR)).await,
                 ("wait", _) => person.world.clock.advance(HOUR),
                 ("unnamed", _) => drop(person.import("manual").await),
                 ("lift", _) => drop(
@@ -285,9 +285,9 @@ async fn an_undo_takes_back_its_import_and_nothing_else() {
                 }
                 (_, Some((name, ""))) => person.named_import(name, "manual", true).await,
                 (_, Some((name, reason))) => person.named_import(name, reason, false).await,
-                (kind, None) => person.event(kind, 0).await,
+                (kind, None) => person.report_event(kind, 0).await,
             }
         }
-        assert_eq!(person.gets().await, gets, "{steps}");
+        assert_eq!(person.receives().await, receives, "{steps}");
     }
 }

@@ -182,7 +182,7 @@ async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
 #[tokio::test]
 async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are_not_stored() {
     let mut world = TestWorld::with(config(&[])).await;
-    let about = |kind: &str, more: Json| {
+    let event_body = |kind: &str, more: Json| {
         let mut data = json!({ "email_id": "other-1", "to": ["zoe@example.org"], "subject": "A broadcast" });
         data.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
         format!(
@@ -190,7 +190,10 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
             json!({ "type": kind, "created_at": "2026-01-01T00:00:00Z", "data": data })
         )
     };
-    let (broadcast, contact) = (about("email.bounced", json!({})), about("contact.updated", json!({})));
+    let (broadcast, contact) = (
+        event_body("email.bounced", json!({})),
+        event_body("contact.updated", json!({})),
+    );
     ok(post_event(&world, "off", &contact).await);
     assert!(world.app.take_posted().is_empty());
 
@@ -205,14 +208,14 @@ async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are
     for (id, body) in [
         ("a", &broadcast),
         ("b", &contact),
-        ("unwanted", &about("domain.updated", json!({}))),
+        ("unwanted", &event_body("domain.updated", json!({}))),
         (
             "staging",
-            &about("email.sent", json!({ "tags": { "sealpost_env": "staging" } })),
+            &event_body("email.sent", json!({ "tags": { "sealpost_env": "staging" } })),
         ),
         (
             "pruned",
-            &about("email.sent", json!({ "tags": { "sealpost_id": "em_00000000" } })),
+            &event_body("email.sent", json!({ "tags": { "sealpost_id": "em_00000000" } })),
         ),
     ] {
         ok(post_event(&world, id, body).await);

@@ -3,7 +3,7 @@
 
 use futures_util::future::{join, join_all};
 use sealpost::config::Config;
-use sealpost::ports::proxy::Returned;
+use sealpost::ports::proxy::ProxyResponse;
 use sealpost_testkit::{
     DAY, Response, SECOND, TestWorld, config_with, items, most_within, notice_with_key, refusal, tokens_of,
 };
@@ -49,7 +49,7 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_response() 
         ("retry-after", "2"),
         ("set-cookie", "a=b"),
     ];
-    *world.account.response.borrow_mut() = Some(Returned {
+    *world.account.response.borrow_mut() = Some(ProxyResponse {
         status: 404,
         headers: headers
             .map(|(name, value)| (name.to_owned(), value.to_owned()))

@@ -10,7 +10,7 @@ use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with,
 ///
 /// The columns are the fault, whether the provider really accepts the mail (`None` leaves that to the fault), and the
 /// attempt's expected outcome and HTTP status (0 for none).
-const NO_PROOF: &[(&str, Option<bool>, &str, i64)] = &[
+const AMBIGUOUS_RESPONSES: &[(&str, Option<bool>, &str, i64)] = &[
     ("ok_without_id", Some(true), "ambiguous", 200),
     ("ok_without_id", Some(false), "ambiguous", 200),
     ("ok_null_id", Some(true), "ambiguous", 200),
@@ -35,27 +35,31 @@ const NO_PROOF: &[(&str, Option<bool>, &str, i64)] = &[
 #[tokio::test]
 async fn an_ambiguous_response_is_retried_with_the_same_bytes_and_makes_one_mail() {
     let world = TestWorld::new().await;
-    let ids = world.notices(NO_PROOF.len()).await;
+    let ids = world.notices(AMBIGUOUS_RESPONSES.len()).await;
     // The mails go to `n0@…`, `n1@…` and so on, so each fault hits the first call of one mail.
-    for (number, (kind, accepts, ..)) in NO_PROOF.iter().enumerate() {
+    for (number, (kind, accepts, ..)) in AMBIGUOUS_RESPONSES.iter().enumerate() {
         let to = format!("n{number}@");
         let rule = json!({ "kind": kind, "accepts": accepts, "match": { "to": to } });
         world.mailer.rule(&rule);
     }
     world.deliver_due().await;
-    for (id, (kind, accepts, outcome, status)) in ids.iter().zip(NO_PROOF) {
+    for (id, (kind, accepts, outcome, status)) in ids.iter().zip(AMBIGUOUS_RESPONSES) {
         assert_eq!(world.status(id).await, "retry", "{kind} {accepts:?}");
         let attempts = world.attempts(id).await;
         assert_eq!(attempts, [((*outcome).to_owned(), *status)], "{kind} {accepts:?}");
     }
     world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
-    for (id, (kind, accepts, ..)) in ids.iter().zip(NO_PROOF) {
+    for (id, (kind, accepts, ..)) in ids.iter().zip(AMBIGUOUS_RESPONSES) {
         assert_eq!(world.status(id).await, "sent", "{kind} {accepts:?}");
     }
     assert_eq!(world.mailer.accepted(), ids.len(), "one mail each");
-    let seen = world.mailer.hashes_by_key();
-    assert_eq!(seen.len(), ids.len(), "one key each");
-    assert!(seen.values().all(|bodies| bodies.len() == 2 && bodies[0] == bodies[1]));
+    let body_hashes = world.mailer.hashes_by_key();
+    assert_eq!(body_hashes.len(), ids.len(), "one key each");
+    assert!(
+        body_hashes
+            .values()
+            .all(|bodies| bodies.len() == 2 && bodies[0] == bodies[1])
+    );
 }
 
 #[tokio::test]

@@ -36,11 +36,11 @@ async fn retry(world: &TestWorld, body: &Json) -> Vec<String> {
 #[tokio::test]
 async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_does() {
     let mut world = TestWorld::new().await;
-    let newer = world.config.clone();
+    let full_config = world.config.clone();
     let ids = world
         .record(&[notice_with_key("a"), report("b"), notice_with_key("c")])
         .await;
-    world.config = config_without_family("report", &newer);
+    world.config = config_without_family("report", &full_config);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 3]);
     let stopped = state("dead_letter", "outbox_id_unclaimed");
     assert_eq!(
@@ -58,7 +58,7 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
         "this deployment still lacks the family"
     );
     // Once the family is back, the mail is retried automatically.
-    world.config = newer;
+    world.config = full_config;
     world.run_for(12 * MINUTE, 6 * MINUTE).await;
     assert_eq!(
         (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
@@ -73,8 +73,8 @@ async fn a_mail_that_cannot_be_rendered_is_a_dead_letter_and_affects_no_other() 
         "family": "pledge_receipt", "key": { "pledgeId": "p" }, "to": "p@example.com",
         "data": { "donorName": "Ada", "amount": "EUR 5", "beneficiary": "The museum", "pledgedOn": "1 May", "reference": "r" },
     });
-    let [lost, spoilt, good] = ["lost", "spoilt", "good"].map(notice_with_key);
-    let ids = world.record(&[lost, spoilt, pledge, good]).await;
+    let [lost, corrupt, good] = ["lost", "spoilt", "good"].map(notice_with_key);
+    let ids = world.record(&[lost, corrupt, pledge, good]).await;
     world.corrupt_content(&ids[0], None).await;
     world.corrupt_content(&ids[1], Some("no letter")).await;
     // Remove the data that the template needs, as if the template had changed.
@@ -130,9 +130,13 @@ async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
         (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
         ("sent", 3)
     );
-    let seen = world.mailer.hashes_by_key();
-    assert_eq!(seen.len(), 3, "one key for each mail");
-    assert!(seen.values().all(|bodies| bodies.iter().all(|body| *body == bodies[0])));
+    let body_hashes = world.mailer.hashes_by_key();
+    assert_eq!(body_hashes.len(), 3, "one key for each mail");
+    assert!(
+        body_hashes
+            .values()
+            .all(|bodies| bodies.iter().all(|body| *body == bodies[0]))
+    );
 }
 
 #[tokio::test]
@@ -155,16 +159,16 @@ async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_en
 #[tokio::test]
 async fn a_retry_checks_each_mail_against_current_conditions() {
     let mut world = TestWorld::new().await;
-    let newer = world.config.clone();
+    let full_config = world.config.clone();
     let mut late = notice_with_key("late");
     late["notAfter"] = json!("2026-01-01T00:01:00Z");
     let mut ids = world
         .record(&[notice_with_key("good"), notice_with_key("gone"), late])
         .await;
-    world.config = config_without_family("notice", &newer);
+    world.config = config_without_family("notice", &full_config);
     world.deliver().await;
     ids.extend(world.record(&[report("unread")]).await);
-    world.config = config_without_family("report", &newer);
+    world.config = config_without_family("report", &full_config);
     world.deliver().await;
     assert_eq!(world.count("dead_letter").await, 4);
     world.suppress("GONE@example.com").await;
@@ -198,16 +202,16 @@ async fn a_retry_checks_each_mail_against_current_conditions() {
 #[tokio::test]
 async fn unreadable_dead_letters_do_not_block_the_retry_of_others() {
     let mut world = TestWorld::new().await;
-    let newer = world.config.clone();
-    let unread = ["a", "b", "c"].map(report);
-    world.record(&unread).await;
-    world.config = config_without_family("report", &newer);
+    let full_config = world.config.clone();
+    let unreadable = ["a", "b", "c"].map(report);
+    world.record(&unreadable).await;
+    world.config = config_without_family("report", &full_config);
     world.deliver().await;
     let ids = world.notices(3).await;
-    world.config = config_without_family("notice", &newer);
+    world.config = config_without_family("notice", &full_config);
     world.deliver().await;
     // The three older reports stay unreadable. Two retries of two mails each must still reach all three notices.
-    world.config = config_without_family("report", &newer);
+    world.config = config_without_family("report", &full_config);
     for _ in 0..2 {
         retry(&world, &json!({ "class": "pipeline", "limit": 2 })).await;
     }

@@ -14,17 +14,17 @@ use crate::dashboard::world_with_problems;
 
 /// The operations of a viewer. They are listed independently of the product's catalogue, so that an accidental change
 /// fails here.
-const OF_VIEWER: &str = "alarms causes dead_letters differences explain intent mails parking pauses queues rates \
+const VIEWER_OPERATIONS: &str = "alarms causes dead_letters differences explain intent mails parking pauses queues rates \
     reconciliation replay replays stats timeline undelivered undelivered_events unknown";
 /// The operations that support has in addition.
-const OF_SUPPORT: &str = "file find lift_suppression look_up message parked recipient retry_dead reveal reveal_mails search \
+const SUPPORT_OPERATIONS: &str = "file find lift_suppression look_up message parked recipient retry_dead reveal reveal_mails search \
     send_again suppressions try_now";
 /// Each role is also a token's name and its value. `operator` has no rule, which makes it an admin.
 const ROLES: [&str; 4] = ["viewer", "support", "admin", "operator"];
 
-fn may(role: &str, operation: &str) -> bool {
+fn is_allowed(role: &str, operation: &str) -> bool {
     let has = |list: &str| list.split_whitespace().any(|name| name == operation);
-    has(OF_VIEWER) || (has(OF_SUPPORT) && role != "viewer") || matches!(role, "admin" | "operator")
+    has(VIEWER_OPERATIONS) || (has(SUPPORT_OPERATIONS) && role != "viewer") || matches!(role, "admin" | "operator")
 }
 
 /// Configures one token for each of `ROLES`.
@@ -56,7 +56,11 @@ async fn each_role_may_run_exactly_its_operations_on_every_interface() {
         let tools = mcp("tools/list", json!({})).await;
         let csrf_token = format!("formWord={}", attributes(&browser.page, " value")[0]);
         for operation in OPERATIONS {
-            let (name, may, before) = (operation.name, may(role, operation.name), world.dump_database().await);
+            let (name, is_allowed, before) = (
+                operation.name,
+                is_allowed(role, operation.name),
+                world.dump_database().await,
+            );
             let call = operation.call(&arguments(operation, &id)).unwrap();
             let response = match &call.body {
                 Some(body) => {
@@ -70,14 +74,14 @@ async fn each_role_may_run_exactly_its_operations_on_every_interface() {
                         .await
                 }
             };
-            assert_eq!(response.body["code"] == "role_too_low", !may, "{role} {name}");
-            assert_eq!(response.status == 403, !may, "{role} {name}");
+            assert_eq!(response.body["code"] == "role_too_low", !is_allowed, "{role} {name}");
+            assert_eq!(response.status == 403, !is_allowed, "{role} {name}");
 
             for form in [None, Some(format!("{csrf_token}&id={id}"))] {
                 browser
                     .send(&format!("/dashboard/{name}?id={id}"), form.as_deref())
                     .await;
-                assert_eq!(browser.status == 403, !may, "{role} {name} in the dashboard");
+                assert_eq!(browser.status == 403, !is_allowed, "{role} {name} in the dashboard");
             }
 
             // Operations that reveal personal data are never MCP tools.
@@ -95,16 +99,20 @@ async fn each_role_may_run_exactly_its_operations_on_every_interface() {
             let is_refused = result["structuredContent"]["code"] == "role_too_low";
             assert_eq!(
                 (is_listed, is_refused),
-                (is_tool && may, is_tool && !may),
+                (is_tool && is_allowed, is_tool && !is_allowed),
                 "{role} {name} as a tool"
             );
             assert!(
-                may || world.dump_database().await == before,
+                is_allowed || world.dump_database().await == before,
                 "{role} {name} has written something"
             );
         }
         let backup = world.post("/v1/backup/state", token.as_str(), &json!({})).await;
-        assert_eq!(backup.status, if may(role, "backup") { 200 } else { 403 }, "{role}");
+        assert_eq!(
+            backup.status,
+            if is_allowed(role, "backup") { 200 } else { 403 },
+            "{role}"
+        );
         assert_eq!(world.get("/metrics", token.as_str()).await.status, 200);
     }
 }
@@ -117,7 +125,7 @@ async fn no_link_leads_to_a_refusal_and_a_viewer_sees_no_address() {
     for role in ["viewer", "support"] {
         let mut browser = Browser::with_token(&world, role).await;
         // Crawl every page that this role can reach by links.
-        let (mut seen, mut waiting, mut has_seen_somebody) = (BTreeSet::new(), vec!["/dashboard".to_owned()], false);
+        let (mut seen, mut waiting, mut saw_an_address) = (BTreeSet::new(), vec!["/dashboard".to_owned()], false);
         while let Some(url) = waiting.pop() {
             if !url.starts_with("/dashboard") || url.ends_with(".css") || !seen.insert(url.clone()) {
                 continue;
@@ -128,18 +136,18 @@ async fn no_link_leads_to_a_refusal_and_a_viewer_sees_no_address() {
                 !page.contains("Ask an admin") && !page.contains("Run sealpost"),
                 "{role} {url}"
             );
-            has_seen_somebody |= page.contains("@example.com");
+            saw_an_address |= page.contains("@example.com");
             for action in attributes(&page, " action") {
                 let name = action.trim_start_matches("/dashboard/");
                 assert!(
-                    name == "sign-out" || may(role, name),
+                    name == "sign-out" || is_allowed(role, name),
                     "{role} {url} has a form for {name}"
                 );
             }
             waiting.extend(attributes(&page, " href"));
         }
         assert!(seen.len() > 30, "{seen:?}");
-        assert_eq!(has_seen_somebody, role == "support");
+        assert_eq!(saw_an_address, role == "support");
     }
 }
 
@@ -189,9 +197,9 @@ async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_
     .await;
     let listed = operator_get(&world, "/v1/tokens").await.body;
     let items = listed["items"].as_array().unwrap().iter();
-    let own = items.filter(|token| !token["secret"].as_str().unwrap().ends_with("TOKENS"));
+    let in_own_secret = items.filter(|token| !token["secret"].as_str().unwrap().ends_with("TOKENS"));
     assert_eq!(
-        json!(Vec::from_iter(own.map(|token| [
+        json!(Vec::from_iter(in_own_secret.map(|token| [
             &token["name"],
             &token["rules"],
             &token["namedIn"]

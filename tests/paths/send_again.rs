@@ -11,27 +11,27 @@ use std::time::Duration;
 use sealpost::http::Response;
 use serde_json::{Value as Json, json};
 
-use crate::message::{message, send, with_link};
+use crate::message::{mail_with_secret_link, message, send};
 use sealpost_testkit::{
     APP, DAY, DatabaseFault, TestWorld, config_with, file, notice_with_key, operator_get, operator_post,
     pipeline_dead_letters, refusal, report, state, tokens_of, unknown_mail, world_with_sent_mail,
 };
 
 /// Calls `send-again` for a mail, without running the consumer.
-pub async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
+pub async fn request_copy(world: &TestWorld, id: &str, arguments: Json) -> Response {
     operator_post(world, &format!("/v1/intents/{id}/send-again"), &arguments).await
 }
 
 /// Calls `send-again`, runs the consumer, and returns the copy's id.
-pub async fn sent_again(world: &TestWorld, id: &str, arguments: Json) -> String {
-    let response = again(world, id, arguments).await;
+pub async fn send_copy_and_deliver(world: &TestWorld, id: &str, arguments: Json) -> String {
+    let response = request_copy(world, id, arguments).await;
     assert_eq!(response.status, 202, "{}", response.body);
     world.deliver().await;
     response.body["id"].as_str().unwrap().to_owned()
 }
 
 /// For each mail that went out, whether its addresses or headers have this text.
-pub fn mentions(world: &TestWorld, text: &str) -> Vec<bool> {
+pub fn sent_mails_contain(world: &TestWorld, text: &str) -> Vec<bool> {
     let mails = world.mailer.messages();
     mails.iter().map(|mail| mail.to_string().contains(text)).collect()
 }
@@ -46,21 +46,24 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
     world.transport.next(DatabaseFault::Pass);
     world.transport.next(DatabaseFault::LoseResponse);
     assert_eq!(
-        refusal(&again(&world, &id, once.clone()).await),
+        refusal(&request_copy(&world, &id, once.clone()).await),
         (503, "database_ambiguous")
     );
     world.run_for(Duration::from_secs(120), Duration::from_secs(60)).await;
     // The ids of other operations are forgotten within three days, but this one must be kept.
     world.clock.advance(3 * DAY);
     world.tick().await;
-    let repeated = again(&world, &id, once).await;
+    let repeated = request_copy(&world, &id, once).await;
     assert_eq!((repeated.status, &repeated.body["duplicate"]), (200, &json!(true)));
     let second = repeated.body["id"].as_str().unwrap();
     // The same id cannot be reused for another address or another mail.
     let elsewhere = json!({ "orderId": "ticket-0001", "to": "eve@example.com" });
-    assert_eq!(refusal(&again(&world, &id, elsewhere).await), (409, "order_known"));
-    let third = sent_again(&world, &id, json!({ "orderId": "ticket-0002" })).await;
-    let of_another = again(&world, second, json!({ "orderId": "ticket-0002" })).await;
+    assert_eq!(
+        refusal(&request_copy(&world, &id, elsewhere).await),
+        (409, "order_known")
+    );
+    let third = send_copy_and_deliver(&world, &id, json!({ "orderId": "ticket-0002" })).await;
+    let of_another = request_copy(&world, second, json!({ "orderId": "ticket-0002" })).await;
     assert_eq!(refusal(&of_another), (409, "order_known"));
 
     let mails = world.mailer.mails();
@@ -85,7 +88,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     let id = send(&world, intent).await;
     // A pause holds the copy while the original's data is erased and the seven-day retention passes.
     world.pause("report", 9 * DAY).await;
-    let new = sent_again(&world, &id, json!({ "to": "ada@example.org" })).await;
+    let new = send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.org" })).await;
     let forget =
         async |address: &str| operator_post(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
     assert_eq!(forget("ada@example.com").await.body["removed"]["attachments"], 2);
@@ -98,7 +101,7 @@ async fn a_copy_goes_only_to_the_corrected_address_and_its_files_outlast_the_ori
     assert_eq!(mails[1]["to"], json!(["ada@example.org"]));
     assert_eq!(mails[1]["attachments"].as_array().unwrap().len(), 2);
     assert_eq!(mails[1]["attachments"], mails[0]["attachments"]);
-    assert_eq!(mentions(&world, "eve@example.com"), [true, false]);
+    assert_eq!(sent_mails_contain(&world, "eve@example.com"), [true, false]);
     assert_eq!(forget("ada@example.org").await.body["removed"]["letters"], 1);
     assert_eq!(world.files().keys(), [""; 0]);
 }
@@ -111,12 +114,12 @@ async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
     }
     for arguments in [json!({}), json!({ "to": "Eve@example.com" }), json!({ "dryRun": true })] {
         assert_eq!(
-            refusal(&again(&world, &id, arguments).await),
+            refusal(&request_copy(&world, &id, arguments).await),
             (409, "recipient_suppressed")
         );
     }
     world.config = config_with(&[("ALLOWED_RECIPIENTS", "team@example.com")]);
-    let new = sent_again(&world, &id, json!({ "to": "stranger@example.com" })).await;
+    let new = send_copy_and_deliver(&world, &id, json!({ "to": "stranger@example.com" })).await;
     assert_eq!(world.state(&new).await.1, "recipient_not_allowed");
     assert_eq!(world.mailer.accepted(), 1);
 }
@@ -124,18 +127,21 @@ async fn no_copy_goes_to_a_suppressed_or_disallowed_address() {
 #[tokio::test]
 async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window() {
     let world = TestWorld::new().await;
-    let id = send(&world, with_link()).await;
+    let id = send(&world, mail_with_secret_link()).await;
     let may = message(&world, &id).await["sendAgain"].clone();
     assert_eq!(may, json!({ "possible": true, "toAnotherAddress": false, "why": null }));
-    let elsewhere = again(&world, &id, json!({ "to": "eve@example.com" })).await;
+    let elsewhere = request_copy(&world, &id, json!({ "to": "eve@example.com" })).await;
     assert_eq!(refusal(&elsewhere), (409, "secret_for_other_recipient"));
-    sent_again(&world, &id, json!({ "to": "ada@example.com" })).await;
+    send_copy_and_deliver(&world, &id, json!({ "to": "ada@example.com" })).await;
     world.tick().await;
     world.deliver().await;
     let mails = world.mailer.mails();
     assert_eq!(mails, [mails[0].as_str(); 2]);
     world.clock.advance(2 * DAY);
-    assert_eq!(refusal(&again(&world, &id, json!({})).await), (409, "window_closed"));
+    assert_eq!(
+        refusal(&request_copy(&world, &id, json!({})).await),
+        (409, "window_closed")
+    );
 }
 
 #[tokio::test]
@@ -150,7 +156,7 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
         &json!({ "address": "forgotten@example.com" }),
     )
     .await;
-    let wrong = again(&world, &ids[2], json!({ "to": "a@example.com\r\nBcc: b@example.com" })).await;
+    let wrong = request_copy(&world, &ids[2], json!({ "to": "a@example.com\r\nBcc: b@example.com" })).await;
     assert_eq!(refusal(&wrong), (422, "address_invalid"));
     world.clock.advance(8 * DAY);
     world.tick().await;
@@ -160,7 +166,7 @@ async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
         (&ids[1], "letter_gone"),
         (&ids[2], "letter_gone"),
     ] {
-        let response = again(&world, id, json!({})).await;
+        let response = request_copy(&world, id, json!({})).await;
         assert_eq!(refusal(&response), (409, code));
         assert_eq!(message(&world, id).await["sendAgain"]["why"], response.body["detail"]);
     }
@@ -173,7 +179,7 @@ async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy()
     // Intercept the operation's write, and let it reach the database only after the person's data is erased.
     world.transport.next(DatabaseFault::Pass);
     world.transport.next(DatabaseFault::Refuse);
-    again(&world, &id, json!({})).await;
+    request_copy(&world, &id, json!({})).await;
     let write = world.transport.bodies().pop().unwrap();
     operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await;
     let before = world.dump_database().await;
@@ -194,13 +200,16 @@ async fn the_new_mail_belongs_to_the_app_of_the_first_and_keeps_to_its_rules() {
         .body;
     let id = email["id"].as_str().unwrap();
     world.deliver().await;
-    let new = sent_again(&world, id, json!({})).await;
+    let new = send_copy_and_deliver(&world, id, json!({})).await;
     assert_eq!(world.status(&new).await, "sent");
     for (token, status) in [("Bearer shop", 200), ("Bearer blog", 404)] {
         assert_eq!(world.get(&format!("/v1/intents/{new}"), token).await.status, status);
     }
     world.config = with("shop: families=notice");
-    assert_eq!(refusal(&again(&world, id, json!({})).await), (409, "not_sendable"));
+    assert_eq!(
+        refusal(&request_copy(&world, id, json!({})).await),
+        (409, "not_sendable")
+    );
 }
 
 #[tokio::test]
@@ -210,19 +219,19 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
     email["headers"] = json!({ "Message-Id": "<own@example.com>", "X-Order": "order-7" });
     let email = world.post("/emails", APP, &email).await.body;
     world.deliver().await;
-    sent_again(&world, email["id"].as_str().unwrap(), json!({})).await;
-    assert_eq!(mentions(&world, "own@example.com"), [true, false]);
-    assert_eq!(mentions(&world, "order-7"), [true, true]);
+    send_copy_and_deliver(&world, email["id"].as_str().unwrap(), json!({})).await;
+    assert_eq!(sent_mails_contain(&world, "own@example.com"), [true, false]);
+    assert_eq!(sent_mails_contain(&world, "order-7"), [true, true]);
 }
 
 /// Calls `retry-dead` for one mail, and returns its result.
-pub async fn retry(world: &TestWorld, id: &str) -> Json {
+pub async fn retry_dead_letter(world: &TestWorld, id: &str) -> Json {
     let response = operator_post(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
     response.body["items"][0]["result"].clone()
 }
 
 /// Runs for half an hour, which is long enough for the relay to retry the dead letters that it can read.
-pub async fn run_to_the_end(world: &TestWorld) {
+pub async fn run_half_an_hour(world: &TestWorld) {
     world
         .run_for(Duration::from_secs(1_800), Duration::from_secs(600))
         .await;
@@ -236,35 +245,35 @@ fn replaced() -> (String, String) {
 async fn the_copy_of_a_dead_letter_takes_its_place() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    let copy = again(&world, &id, json!({})).await.body;
+    let copy = request_copy(&world, &id, json!({})).await.body;
     assert_eq!(
         (&copy["replacesDeadLetter"], world.state(&id).await),
         (&json!(true), replaced())
     );
-    assert_eq!(retry(&world, &id).await, "not_dead");
+    assert_eq!(retry_dead_letter(&world, &id).await, "not_dead");
     // An operator who cancels the replaced original does not cancel the copy.
     operator_post(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
     for _ in ["while the copy waits", "after it was sent"] {
         assert_eq!(
-            refusal(&again(&world, &id, json!({})).await),
+            refusal(&request_copy(&world, &id, json!({})).await),
             (409, "already_sent_again")
         );
-        run_to_the_end(&world).await;
+        run_half_an_hour(&world).await;
     }
-    assert_eq!(mentions(&world, "n0@example.com"), [true]);
-    sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
-    assert_eq!(mentions(&world, "n0@example.com"), [true, false]);
+    assert_eq!(sent_mails_contain(&world, "n0@example.com"), [true]);
+    send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com" })).await;
+    assert_eq!(sent_mails_contain(&world, "n0@example.com"), [true, false]);
 }
 
 #[tokio::test]
 async fn the_app_cancels_the_copy_of_its_dead_letter_and_an_operator_can_make_another() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    again(&world, &id, json!({})).await;
+    request_copy(&world, &id, json!({})).await;
     assert_eq!(world.cancel(&id).await.body["canceled"], true);
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!(world.mailer.accepted(), 0);
-    sent_again(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
     assert_eq!(world.mailer.accepted(), 1);
 }
 
@@ -273,21 +282,21 @@ async fn of_a_retry_and_a_copy_that_race_only_the_first_counts() {
     for copy_is_late in [true, false] {
         let mut world = TestWorld::new().await;
         let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-        let give = async |is_copy: bool| match is_copy {
-            true => drop(again(&world, &id, json!({})).await),
-            false => drop(retry(&world, &id).await),
+        let run_operation = async |is_copy: bool| match is_copy {
+            true => drop(request_copy(&world, &id, json!({})).await),
+            false => drop(retry_dead_letter(&world, &id).await),
         };
         world.transport.take_requests();
         // Intercept one operation's write, and let it reach the database after the other has finished.
         world.transport.next(DatabaseFault::Pass);
         world.transport.next(DatabaseFault::Refuse);
-        give(copy_is_late).await;
+        run_operation(copy_is_late).await;
         let write = world.transport.bodies().pop().unwrap();
         assert!(write.contains("UPDATE outbox"));
-        give(!copy_is_late).await;
-        run_to_the_end(&world).await;
+        run_operation(!copy_is_late).await;
+        run_half_an_hour(&world).await;
         world.transport.arrives_late(&write);
-        run_to_the_end(&world).await;
+        run_half_an_hour(&world).await;
         assert_eq!(world.mailer.accepted(), 1);
     }
 }
@@ -297,14 +306,15 @@ async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() 
     let mut world = TestWorld::new().await;
     let ids = pipeline_dead_letters(&mut world, 2).await;
     for id in &ids {
-        sent_again(&world, id, json!({})).await;
+        send_copy_and_deliver(&world, id, json!({})).await;
     }
     // Release 0.3.0 left the original a dead letter after copying it.
-    let as_before = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
+    let restore_old_state =
+        "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL WHERE copy_of IS NULL";
-    world.sql(as_before, vec![]).await;
-    assert_eq!(retry(&world, &ids[0]).await, "canceled");
-    run_to_the_end(&world).await;
+    world.sql(restore_old_state, vec![]).await;
+    assert_eq!(retry_dead_letter(&world, &ids[0]).await, "canceled");
+    run_half_an_hour(&world).await;
     for id in &ids {
         assert_eq!(world.state(id).await, replaced());
     }
@@ -315,21 +325,22 @@ async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() 
 async fn a_dead_letter_that_an_earlier_version_copied_for_somebody_else_still_goes_out() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
-    let as_before = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
+    send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com" })).await;
+    let restore_old_state =
+        "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
       settled_at = NULL WHERE copy_of IS NULL";
-    world.sql(as_before, vec![]).await;
-    run_to_the_end(&world).await;
-    assert_eq!(mentions(&world, "n0@example.com"), [false, true]);
+    world.sql(restore_old_state, vec![]).await;
+    run_half_an_hour(&world).await;
+    assert_eq!(sent_mails_contain(&world, "n0@example.com"), [false, true]);
 }
 
 #[tokio::test]
 async fn the_app_sees_the_copy_of_its_dead_letter_under_the_original_id() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    sent_again(&world, &id, json!({})).await;
-    let producer = sealpost_testkit::APP;
-    let events = world.get("/v1/events", producer).await.body["items"].take();
+    send_copy_and_deliver(&world, &id, json!({})).await;
+    let app_token = sealpost_testkit::APP;
+    let events = world.get("/v1/events", app_token).await.body["items"].take();
     let reported = events.as_array().unwrap().iter();
     let reported: Vec<_> = reported
         .map(|event| json!([event["type"], event["data"]["email_id"]]))
@@ -340,8 +351,8 @@ async fn the_app_sees_the_copy_of_its_dead_letter_under_the_original_id() {
     );
     let repeated = json!({ "intents": [sealpost_testkit::notice_with_key("n0")] });
     for response in [
-        world.get(&format!("/v1/intents?ids={id}"), producer).await,
-        world.post("/v1/intents", producer, &repeated).await,
+        world.get(&format!("/v1/intents?ids={id}"), app_token).await,
+        world.post("/v1/intents", app_token, &repeated).await,
     ] {
         let mail = &response.body["intents"][0];
         assert_eq!(json!([mail["id"], mail["status"]]), json!([id, "sent"]));
@@ -358,14 +369,16 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
     let resend = operator_post(&world, &format!("/v1/unknown/{first}/resolve"), &verdict)
         .await
         .body;
-    let known = world.config.clone();
-    world.config = sealpost_testkit::config_without_family("notice", &known);
+    let original_config = world.config.clone();
+    world.config = sealpost_testkit::config_without_family("notice", &original_config);
     world.deliver().await;
-    world.config = known;
-    let copy = again(&world, resend["id"].as_str().unwrap(), json!({})).await.body;
+    world.config = original_config;
+    let copy = request_copy(&world, resend["id"].as_str().unwrap(), json!({}))
+        .await
+        .body;
     let message_id = sealpost_testkit::message_ids(&world).remove(0);
     sealpost_testkit::post_provider_event(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!(world.state(copy["id"].as_str().unwrap()).await.1, "first_was_sent");
     assert_eq!(world.mailer.accepted(), 1);
 }
@@ -374,11 +387,16 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
 async fn a_dead_letter_stays_sent_when_further_copies_fail_or_wait() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    sent_again(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
     world.mailer.fault("refuse", 1);
-    let further = sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
-    assert_eq!(world.status(&further).await, "failed");
-    assert_eq!(again(&world, &id, json!({ "to": "bob@example.com" })).await.status, 202);
+    let second_copy = send_copy_and_deliver(&world, &id, json!({ "to": "eve@example.com" })).await;
+    assert_eq!(world.status(&second_copy).await, "failed");
+    assert_eq!(
+        request_copy(&world, &id, json!({ "to": "bob@example.com" }))
+            .await
+            .status,
+        202
+    );
     let reported = world.get(&format!("/v1/intents?ids={id}"), APP).await.body;
     assert_eq!(reported["intents"][0]["status"], "sent");
 }
@@ -387,7 +405,7 @@ async fn a_dead_letter_stays_sent_when_further_copies_fail_or_wait() {
 async fn the_dry_run_of_a_replay_reports_the_state_of_a_dead_letters_copy() {
     let mut world = TestWorld::new().await;
     let id = pipeline_dead_letters(&mut world, 1).await.remove(0);
-    sent_again(&world, &id, json!({})).await;
+    send_copy_and_deliver(&world, &id, json!({})).await;
     let replay = json!({ "batch": "b", "dryRun": true, "intents": [notice_with_key("n0")] });
     let response = world.post("/v1/replays", APP, &replay).await.body;
     assert_eq!(response["forecast"]["known"]["samples"][0]["status"], "sent");
@@ -406,7 +424,7 @@ async fn resends_api_names_only_those_who_got_the_copy_of_a_dead_letter() {
         world.deliver().await;
         assert_eq!(world.status(id).await, "dead_letter");
         world.suppress("bo@example.com").await;
-        sent_again(&world, id, arguments).await;
+        send_copy_and_deliver(&world, id, arguments).await;
         let one = world.get(&format!("/emails/{id}"), APP).await.body;
         let list = world.get("/emails", APP).await.body;
         for shown in [&one, &list["data"][0]] {

@@ -12,8 +12,8 @@ use sealpost_testkit::{
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
-use crate::message::{message, send, with_link};
-use crate::send_again::again;
+use crate::message::{mail_with_secret_link, message, send};
+use crate::send_again::request_copy;
 
 async fn send_email(world: &TestWorld, email: &Json) -> String {
     let response = world.post("/emails", APP, email).await;
@@ -22,19 +22,19 @@ async fn send_email(world: &TestWorld, email: &Json) -> String {
     ok(response)["id"].as_str().unwrap().to_owned()
 }
 
-async fn bounce(world: &TestWorld, words: &str) {
-    let bounce = json!({ "bounce": { "type": "Transient", "message": words } });
-    post_provider_event(world, "b", &message_ids(world)[0], "email.bounced", bounce).await;
+async fn report_bounce(world: &TestWorld, words: &str) {
+    let report_bounce = json!({ "bounce": { "type": "Transient", "message": words } });
+    post_provider_event(world, "b", &message_ids(world)[0], "email.bounced", report_bounce).await;
 }
 
 /// Asserts that an operator cannot send the mail to another address.
 async fn assert_no_redirect(world: &TestWorld, id: &str) {
-    let refused = again(world, id, json!({ "to": "eve@example.com" })).await;
+    let refused = request_copy(world, id, json!({ "to": "eve@example.com" })).await;
     assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
 }
 
 /// Returns the responses of the endpoints that show parts of the mail or of quarantined input.
-async fn everything(world: &TestWorld, id: &str) -> Vec<String> {
+async fn all_views(world: &TestWorld, id: &str) -> Vec<String> {
     let mut all = vec![
         message(world, id).await,
         ok(operator_post(world, "/v1/mails/reveal", &json!({ "ids": [id] })).await),
@@ -76,7 +76,7 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
         json!({ "click": { "link": "https://t.example/otter" } }),
     )
     .await;
-    bounce(&world, "554 5.7.1 <ada@example.com>: otterly looks suspicious").await;
+    report_bounce(&world, "554 5.7.1 <ada@example.com>: otterly looks suspicious").await;
     // Put two entries into the quarantine: an event of an unknown type, and an invalid mail request from the app.
     post_event(
         &world,
@@ -91,9 +91,13 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
         )
         .await;
     world.tick().await;
-    let open = everything(&world, &id).await;
+    let unmasked_views = all_views(&world, &id).await;
     // So far, all six endpoints and both quarantine entries show the word.
-    assert_eq!(open.iter().filter(|one| one.contains("otter")).count(), 8, "{open:?}");
+    assert_eq!(
+        unmasked_views.iter().filter(|one| one.contains("otter")).count(),
+        8,
+        "{unmasked_views:?}"
+    );
 
     // Make the mail's family, `emails`, sensitive, and then remove it from the settings.
     let mut others = Policy::built_in_kinds();
@@ -103,7 +107,7 @@ async fn a_stored_mail_is_hidden_once_its_family_is_sensitive_or_removed() {
         Box::leak(Box::new(Policy::of(others))),
     ] {
         world.config.policy = policy;
-        let all = everything(&world, &id).await.concat() + &world.logs.text();
+        let all = all_views(&world, &id).await.concat() + &world.logs.text();
         assert!(!all.to_lowercase().contains("otter"), "{all}");
         let reason = "554 5.7.1 <ada@example.com>: ****** looks suspicious";
         assert_eq!(all.matches(reason).count(), 2, "on the page and in the event: {all}");
@@ -122,7 +126,7 @@ async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
     let mut mail = email("ada");
     (mail["from"], mail["secret"]) = (json!("Say otter <hello@example.com>"), json!("otter"));
     let id = send_email(&world, &mail).await;
-    let all = everything(&world, &id).await.concat();
+    let all = all_views(&world, &id).await.concat();
     assert!(all.contains("Say ******") && !all.contains("otter"), "{all}");
 }
 
@@ -136,9 +140,9 @@ async fn quarantined_input_of_unknown_origin_is_hidden_if_any_family_is_sensitiv
         .await;
     post_event(&world, "t", r#"{"type":"email.sent","data":{"subject":"otter"}}"#).await;
     world.tick().await;
-    assert_eq!(everything(&world, &id).await.concat().matches("otter").count(), 2);
+    assert_eq!(all_views(&world, &id).await.concat().matches("otter").count(), 2);
     world.config.policy = policy_with(|family| family.sensitive = family.name == "emails");
-    assert!(!everything(&world, &id).await.concat().contains("otter"));
+    assert!(!all_views(&world, &id).await.concat().contains("otter"));
 }
 
 #[tokio::test]
@@ -172,15 +176,15 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
 async fn a_secret_inside_the_template_data_is_hidden_too() {
     let world = TestWorld::new().await;
     // This mail's secret is a link that contains "s3cr3t".
-    let mut intent = with_link();
+    let mut intent = mail_with_secret_link();
     intent["data"]["secret"] = intent["secret"].take();
     intent["subject"] = json!("Use s3cr3t");
     // Make the content longer than the part that lists of mails read.
     intent["data"]["unused"] = json!("x".repeat(50_000));
     let id = send(&world, intent).await;
     assert_no_redirect(&world, &id).await;
-    bounce(&world, "Blocked: s3cr3t").await;
-    let all = everything(&world, &id).await.concat();
+    report_bounce(&world, "Blocked: s3cr3t").await;
+    let all = all_views(&world, &id).await.concat();
     assert!(all.contains("EUR 19.00") && !all.contains("s3cr3t"), "{all}");
 }
 
@@ -188,6 +192,6 @@ async fn a_secret_inside_the_template_data_is_hidden_too() {
 async fn a_reply_shows_no_secret_of_the_settings() {
     let world = TestWorld::with(config_with(&[("RESEND_READ_KEY", "re_0wn")])).await;
     let id = send_email(&world, &email("ada")).await;
-    bounce(&world, "Bad key re_0wn").await;
+    report_bounce(&world, "Bad key re_0wn").await;
     assert_eq!(message(&world, &id).await["reports"][0]["text"], "Bad key ******");
 }

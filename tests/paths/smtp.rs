@@ -36,7 +36,7 @@ pub fn script_dialogue(world: &TestWorld, step: &str, code: u16, refused: &[(&st
 }
 
 /// Sends a mail that the server accepts for only one of its three recipients. Returns its id.
-pub async fn partly_refused(world: &TestWorld) -> String {
+pub async fn send_partly_refused_mail(world: &TestWorld) -> String {
     let mail = notice_to(
         "several",
         json!(["nobody@example.com", "ada@example.com", "full@example.com"]),
@@ -58,7 +58,7 @@ pub async fn partly_refused(world: &TestWorld) -> String {
 #[tokio::test]
 async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_suppressed() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    let id = partly_refused(&world).await;
+    let id = send_partly_refused_mail(&world).await;
     let timeline = operator_get(&world, &format!("/v1/intents/{id}/timeline")).await.body;
     let states = Vec::from_iter(
         timeline["recipients"]

@@ -1,13 +1,13 @@
 //! Tests of `ALLOWED_RECIPIENTS`, which keeps a staging environment from mailing real people. Other recipients are left
 //! out, or replaced by `REDIRECT_TO`, even in mails that were prepared before the setting existed.
 //!
-//! `went_to` abbreviates a mail's recipients to their initials, as `to/cc/bcc`.
+//! `recipient_initials` abbreviates a mail's recipients to their initials, as `to/cc/bcc`.
 
 use sealpost::config::Config;
 use sealpost_testkit::{APP, MINUTE, TestWorld, config_with, message_ids, notice_to, post_provider_event};
 use serde_json::{Value as Json, json};
 
-use crate::recipients::{to_four, went_to};
+use crate::recipients::{mail_to_four_recipients, recipient_initials};
 
 /// Allows `b` and `c` of the test mail's four recipients: `a` and `b` in `to`, `c` in `cc`, and `d` in `bcc`.
 fn staging(redirect_to: &str) -> Config {
@@ -18,38 +18,40 @@ fn staging(redirect_to: &str) -> Config {
 }
 
 /// Sends the test mail through the API and through the letterbox table, and a mail to `x` through Resend's API.
-async fn by_every_way(world: &TestWorld) {
-    world.record(&[to_four("1")]).await;
+async fn send_three_mails(world: &TestWorld) {
+    world.record(&[mail_to_four_recipients("1")]).await;
     let email = json!({ "to": "x@example.com", "subject": "s", "text": "t" });
     assert_eq!(world.post("/emails", APP, &email).await.status, 200);
-    world.put_in_letterbox("letter-1", &to_four("2").to_string()).await;
+    world
+        .put_in_letterbox("letter-1", &mail_to_four_recipients("2").to_string())
+        .await;
     world.run_for(MINUTE, MINUTE).await;
 }
 
 #[tokio::test]
 async fn disallowed_recipients_are_left_out() {
     let world = TestWorld::with(staging("")).await;
-    by_every_way(&world).await;
-    assert_eq!(went_to(&world), ["b/c/", "b/c/"]);
-    let kept_back = world
+    send_three_mails(&world).await;
+    assert_eq!(recipient_initials(&world), ["b/c/", "b/c/"]);
+    let suppressed_causes = world
         .sql("SELECT cause FROM outbox WHERE status = 'suppressed'", vec![])
         .await;
-    assert_eq!(kept_back, [["recipient_not_allowed".into()]]);
+    assert_eq!(suppressed_causes, [["recipient_not_allowed".into()]]);
 }
 
 #[tokio::test]
 async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
     let world = TestWorld::with(staging("r@example.com")).await;
-    by_every_way(&world).await;
-    assert_eq!(went_to(&world), ["r//", "rb/c/", "rb/c/"]);
-    let mut blind = to_four("3");
-    (blind["to"], blind["cc"]) = (
+    send_three_mails(&world).await;
+    assert_eq!(recipient_initials(&world), ["r//", "rb/c/", "rb/c/"]);
+    let mut all_disallowed = mail_to_four_recipients("3");
+    (all_disallowed["to"], all_disallowed["cc"]) = (
         json!(["Ada <a@one.example.com>", "e@one.example.com"]),
         json!("f@one.example.com"),
     );
-    world.record(&[blind]).await;
+    world.record(&[all_disallowed]).await;
     world.deliver().await;
-    let meant =
+    let original_recipients =
         |mail: &Json| json!(["To", "Cc", "Bcc"].map(|role| &mail["headers"][format!("X-Sealpost-Original-{role}")]));
     let wanted = json!([
         ["x@example.com", null, null],
@@ -62,7 +64,10 @@ async fn disallowed_recipients_are_redirected_and_not_suppressed_by_a_bounce() {
             "d@three.example.com"
         ],
     ]);
-    assert_eq!(Json::from_iter(world.mailer.messages().iter().map(meant)), wanted);
+    assert_eq!(
+        Json::from_iter(world.mailer.messages().iter().map(original_recipients)),
+        wanted
+    );
     // The redirected mail bounces, which says nothing about the original recipient.
     post_provider_event(
         &world,
@@ -84,7 +89,7 @@ async fn a_request_frozen_before_the_setting_is_not_sent_to_disallowed_recipient
         ("bad_gateway_html", "unknown", vec![]),
     ] {
         let mut world = TestWorld::new().await;
-        let mut intent = to_four("1");
+        let mut intent = mail_to_four_recipients("1");
         intent["to"] = json!("b@one.example.com");
         let id = world.record(&[intent]).await.remove(0);
         world.mailer.fault(fault, 1);
@@ -92,7 +97,7 @@ async fn a_request_frozen_before_the_setting_is_not_sent_to_disallowed_recipient
         world.config = staging("");
         world.run_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&id).await, status);
-        assert_eq!(went_to(&world), mails);
+        assert_eq!(recipient_initials(&world), mails);
     }
 }
 
@@ -104,7 +109,7 @@ async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_reques
         ("References", "<1@example.org>"),
         ("List-Unsubscribe", "<mailto:leave@example.org>"),
     ];
-    let naming = [
+    let dangerous = [
         ("X-SMTPAPI", r#"{"to":["eve\u0040example.org"]}"#),
         ("X-MSYS-API", r#"{"list_id":"customers"}"#),
         ("X-MC-BccAddress", "eve@example.org, c@two.example.com"),
@@ -114,7 +119,7 @@ async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_reques
     for (is_staging, is_frozen) in [(false, false), (true, false), (true, true)] {
         let mut world = TestWorld::new().await;
         let mut intent = notice_to("1", json!("b@one.example.com"));
-        intent["headers"] = Json::from_iter(harmless.into_iter().chain(naming));
+        intent["headers"] = Json::from_iter(harmless.into_iter().chain(dangerous));
         world.record(&[intent]).await;
         if is_frozen {
             world.mailer.fault("rate_limit", 1);
@@ -125,6 +130,6 @@ async fn headers_that_could_add_recipients_are_removed_even_from_a_frozen_reques
         }
         world.run_for(5 * MINUTE, MINUTE).await;
         let has = |(name, value): (&str, &str)| world.mailer.messages()[0]["headers"][name] == value;
-        assert_eq!((harmless.map(has), naming.map(has)), ([true; 4], [!is_staging; 5]));
+        assert_eq!((harmless.map(has), dangerous.map(has)), ([true; 4], [!is_staging; 5]));
     }
 }

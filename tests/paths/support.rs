@@ -89,7 +89,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
         file("large.pdf", 3_000_000)
     ]);
     let id = world.record(&[report("1", files)]).await.remove(0);
-    let ask = async |id: &str, position: u8| {
+    let fetch_file = async |id: &str, position: u8| {
         operator_post(
             &world,
             &format!("/v1/intents/{id}/file"),
@@ -97,10 +97,10 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
         )
         .await
     };
-    assert_eq!(ok(ask(&id, 1).await)["content"], file("", 100_000)["content"]);
+    assert_eq!(ok(fetch_file(&id, 1).await)["content"], file("", 100_000)["content"]);
     // The third file is too large to download, and there is no fourth.
-    assert_eq!(ok(ask(&id, 2).await)["content"], Json::Null);
-    assert_eq!(refusal(&ask(&id, 3).await), (404, "no_such_letter"));
+    assert_eq!(ok(fetch_file(&id, 2).await)["content"], Json::Null);
+    assert_eq!(refusal(&fetch_file(&id, 3).await), (404, "no_such_letter"));
 
     let mut world = world;
     world.config.operators.see_personal_data = true;
@@ -159,7 +159,7 @@ async fn the_text_of_a_refusal_is_kept_as_long_as_the_content() {
 
     // Second case: an SMTP server refuses two of three recipients, and the retention removes its replies.
     let world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
-    let id = crate::smtp::partly_refused(&world).await;
+    let id = crate::smtp::send_partly_refused_mail(&world).await;
     let lines = "nobody@example.com: 550 5.1.1 User unknown\nfull@example.com: 550 5.2.2 Mailbox full";
     assert_eq!(reports(&world, &id).await, json!([["attempt", lines]]));
     let mut browser = Browser::sign_in(&world).await;
@@ -346,7 +346,7 @@ async fn the_overview_says_what_was_wrong_with_refused_mails() {
 #[tokio::test]
 async fn an_operation_id_for_one_recipient_cannot_be_reused_for_all_or_the_reverse() {
     let world = TestWorld::new().await;
-    let id = crate::message::send(&world, crate::recipients::to_four("k")).await;
+    let id = crate::message::send(&world, crate::recipients::mail_to_four_recipients("k")).await;
     let alone = Some("a@one.example.com");
     for (order_id, first, other) in [("ticket-0001", alone, None), ("ticket-0002", None, alone)] {
         // The first request makes a copy, its repetition is a duplicate, and other recipients are a conflict.
@@ -355,7 +355,7 @@ async fn an_operation_id_for_one_recipient_cannot_be_reused_for_all_or_the_rever
             (first, (200, None)),
             (other, (409, Some("order_known"))),
         ] {
-            let response = crate::send_again::again(&world, &id, json!({ "orderId": order_id, "to": to })).await;
+            let response = crate::send_again::request_copy(&world, &id, json!({ "orderId": order_id, "to": to })).await;
             assert_eq!((response.status, response.body["code"].as_str()), wanted, "{order_id}");
         }
     }

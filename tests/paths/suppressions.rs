@@ -188,8 +188,8 @@ async fn a_recipient_can_resubscribe_on_the_page_or_through_the_app() {
     assert_eq!(send("wanted again").await, "sent");
 
     post(b"List-Unsubscribe=One-Click").await;
-    let wish = json!({ "to": "A@example.com", "family": "announcement" });
-    let again = world.post("/v1/resubscribe", APP, &wish).await.body;
+    let resubscription = json!({ "to": "A@example.com", "family": "announcement" });
+    let again = world.post("/v1/resubscribe", APP, &resubscription).await.body;
     assert_eq!(
         again,
         json!({ "family": "announcement", "subscribed": true, "suppressedFor": null })
@@ -199,7 +199,7 @@ async fn a_recipient_can_resubscribe_on_the_page_or_through_the_app() {
     // Resubscribing undoes only an unsubscription, never a complaint.
     let complaint = json!({ "address": "a@example.com", "family": "announcement", "reason": "complained" });
     assert_eq!(operator_post(&world, "/v1/suppressions", &complaint).await.status, 200);
-    let again = world.post("/v1/resubscribe", APP, &wish).await.body;
+    let again = world.post("/v1/resubscribe", APP, &resubscription).await.body;
     assert_eq!(
         (&again["subscribed"], &again["suppressedFor"]),
         (&json!(false), &json!("complained"))
@@ -223,9 +223,9 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
         link(&world).starts_with("/v1/unsubscribe/"),
         "the link keeps the original PUBLIC_URL"
     );
-    let seen: Vec<Vec<String>> = world.mailer.hashes_by_key().into_values().collect();
+    let body_hashes: Vec<Vec<String>> = world.mailer.hashes_by_key().into_values().collect();
     assert!(
-        seen.len() == 1 && seen[0].len() == 2 && seen[0][0] == seen[0][1],
+        body_hashes.len() == 1 && body_hashes[0].len() == 2 && body_hashes[0][0] == body_hashes[0][1],
         "the same bytes"
     );
 
@@ -270,7 +270,7 @@ async fn the_list_is_newest_first_but_an_older_releases_cursor_still_pages_by_ha
         world.clock.advance(number % 2 * MINUTE);
     }
     // Pages through the list from this cursor, and returns one member of each entry.
-    let all = async |mut after: Json, member: &str| {
+    let collect_pages = async |mut after: Json, member: &str| {
         let mut values = Vec::new();
         while let Some(cursor) = after.as_str() {
             let page = operator_get(&world, &format!("/v1/suppressions?limit=1&after={cursor}"))
@@ -282,7 +282,11 @@ async fn the_list_is_newest_first_but_an_older_releases_cursor_still_pages_by_ha
         assert_eq!(values.len(), 6);
         values
     };
-    assert!(all(json!(""), "createdAt").await.iter().rev().is_sorted());
+    assert!(collect_pages(json!(""), "createdAt").await.iter().rev().is_sorted());
     // An older cursor is a hash and a family. This one sorts before every entry.
-    assert!(all(json!("0".repeat(64) + ".*"), "recipientHash").await.is_sorted());
+    assert!(
+        collect_pages(json!("0".repeat(64) + ".*"), "recipientHash")
+            .await
+            .is_sorted()
+    );
 }

@@ -34,15 +34,18 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
         .iter()
         .filter_map(|mail| Millis::parse_rfc3339(mail["waitsUntil"].as_str()?).ok());
     // Fewer than 5% of the retries may fall into any one second.
-    let crowd = most_within(&mut due.map(|at| at.get()).collect::<Vec<_>>(), 1_000);
-    assert!((1..MAILS / 20).contains(&crowd), "{crowd} are due within a second");
+    let peak_due = most_within(&mut due.map(|at| at.get()).collect::<Vec<_>>(), 1_000);
+    assert!(
+        (1..MAILS / 20).contains(&peak_due),
+        "{peak_due} are due within a second"
+    );
 
     world.mailer.clear_faults();
-    let fixed = world.clock.now();
+    let recovered_at = world.clock.now();
     while world.mailer.accepted() < MAILS {
         world.run_queue_for(STEP, STEP).await;
         assert!(
-            world.clock.now().since(fixed) < 3 * OUTAGE,
+            world.clock.now().since(recovered_at) < 3 * OUTAGE,
             "the backlog did not clear in time"
         );
     }
@@ -58,8 +61,8 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     }
     assert_eq!(by_key.len(), MAILS, "one key each");
     let mut all: Vec<i64> = by_key.values().flatten().copied().collect();
-    let second = most_within(&mut all, 1_000);
-    assert!(second <= PER_SECOND, "{second} calls within a second");
+    let peak_calls = most_within(&mut all, 1_000);
+    assert!(peak_calls <= PER_SECOND, "{peak_calls} calls within a second");
     // The backoff is 10 s, 20 s, 40 s and so on. Jitter shortens each wait by at most half.
     for times in by_key.values() {
         assert!(times.len() >= 2, "every mail was retried");

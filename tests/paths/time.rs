@@ -32,12 +32,12 @@ fn with_notices(settings: &[(&str, &str)], change: impl Fn(&mut Family)) -> Conf
 /// Returns a world whose clock shows `at`, and whose notices have quiet hours at night.
 async fn quiet_world(at: &str, settings: &[(&str, &str)]) -> TestWorld {
     let world = TestWorld::with(with_notices(settings, |family| family.quiet_hours = Some(NIGHT))).await;
-    go_to(&world, at);
+    advance_to(&world, at);
     world
 }
 
 /// Advances the clock to an RFC 3339 time.
-fn go_to(world: &TestWorld, text: &str) {
+fn advance_to(world: &TestWorld, text: &str) {
     let (at, now) = (Millis::parse_rfc3339(text).expect("a time"), world.clock.now());
     assert!(at >= now, "{text} is over");
     world.clock.advance(at.since(now));
@@ -123,7 +123,7 @@ async fn a_window_counts_from_the_business_time_and_is_never_wider_than_the_fami
     // Nothing goes out before the window opens, and what missed it never does.
     world.run_for(64 * 24 * HOUR, 8 * HOUR).await;
     assert_eq!(world.mailer.calls(), 1, "the notice alone");
-    go_to(&world, "2026-03-08T10:00:00Z");
+    advance_to(&world, "2026-03-08T10:00:00Z");
     world.tick().await;
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "expired"]);
@@ -191,7 +191,7 @@ async fn a_mail_whose_window_closes_before_it_could_leave_expires_at_intake() {
     assert_eq!(world.broker.len(), 0);
     let list: Vec<&str> = ids.iter().map(String::as_str).collect();
     world.deliver_ids(&list).await;
-    go_to(&world, "2026-01-06T07:00:00Z");
+    advance_to(&world, "2026-01-06T07:00:00Z");
     world.tick().await;
     world.deliver().await;
     assert_eq!(world.statuses(&ids).await, ["expired", "expired", "expired", "sent"]);
@@ -242,7 +242,7 @@ async fn a_daylight_saving_change_neither_loses_nor_repeats_a_mail() {
         ((75, 105), "2026-11-01T06:30:00Z", "2026-11-01T06:45:00.000Z"),
     ] {
         let world = TestWorld::with(with_notices(&[], |family| family.quiet_hours = Some(hours))).await;
-        go_to(&world, recorded);
+        advance_to(&world, recorded);
         let id = record(&world, "n1", json!({ "timeZone": "America/New_York" })).await;
         assert_eq!(window(&world, &id).await[0], opens);
         world.run_for(26 * HOUR, HOUR).await;
@@ -253,17 +253,17 @@ async fn a_daylight_saving_change_neither_loses_nor_repeats_a_mail() {
 #[tokio::test]
 async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt() {
     let world = quiet_world("2026-01-05T20:50:00Z", &[]).await;
-    let awake = json!({ "timeZone": "Asia/Tokyo", "notBefore": "2026-01-05T22:00:00Z" });
+    let to_tokyo = json!({ "timeZone": "Asia/Tokyo", "notBefore": "2026-01-05T22:00:00Z" });
     let ids = [
         record(&world, "n1", json!({})).await,
         record(&world, "n2", json!({ "notAfter": "2026-01-06T01:00:00Z" })).await,
-        record(&world, "n3", awake).await,
+        record(&world, "n3", to_tokyo).await,
     ];
     // The provider declines the first two mails just before the quiet hours begin.
     world.mailer.fault("security_error", 2);
     world.deliver().await;
     assert_eq!(attempt_and_claim_counts(&world, &ids[0]).await, [1, 1, 1]);
-    go_to(&world, "2026-01-05T23:30:00Z");
+    advance_to(&world, "2026-01-05T23:30:00Z");
     world.transport.take_requests();
     assert_eq!(
         world.deliver_ids(&[&ids[0], &ids[1]]).await,
@@ -289,7 +289,7 @@ async fn a_mail_due_in_quiet_hours_waits_until_morning_without_using_an_attempt(
         [1, 1, 2],
         "it is not claimed again during the night"
     );
-    go_to(&world, "2026-01-06T06:59:30Z");
+    advance_to(&world, "2026-01-06T06:59:30Z");
     assert_eq!(
         world.deliver_ids(&[&ids[0]]).await,
         [AckOrRetry::Retry { delay_seconds: 30 }]
@@ -355,18 +355,18 @@ async fn a_mail_in_doubt_is_retried_after_quiet_hours_only_within_the_providers_
 async fn no_retry_or_replay_sends_a_mail_after_its_deadline() {
     const CLOSES: &str = "2026-01-01T02:00:00Z";
     let mut world = TestWorld::new().await;
-    let known = world.config.clone();
+    let original_config = world.config.clone();
     let mut ids = Vec::new();
     for key in ["retried", "replayed", "left-alone", "from-the-queue"] {
         ids.push(record(&world, key, json!({ "notAfter": CLOSES })).await);
     }
     world.broker.take();
     // A version that does not know their family makes dead letters of the first three.
-    world.config = config_without_family("notice", &known);
+    world.config = config_without_family("notice", &original_config);
     world.deliver_ids(&[&ids[0], &ids[1], &ids[2]]).await;
-    world.config = known;
+    world.config = original_config;
     assert_eq!(world.state(&ids[0]).await, state("dead_letter", "outbox_id_unclaimed"));
-    go_to(&world, CLOSES);
+    advance_to(&world, CLOSES);
     let retried = operator_post(&world, "/v1/queues/outbox/retry-dead", &json!({ "ids": [&ids[0]] })).await;
     assert_eq!(retried.body["items"][0]["result"], "expired", "{}", retried.body);
     let replayed = operator_post(&world, &format!("/v1/parking/row-{}/replay", ids[1]), &json!({})).await;
@@ -410,7 +410,7 @@ async fn an_unknown_stored_time_zone_stops_only_its_own_mail_and_can_be_fixed() 
 #[tokio::test]
 async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt() {
     let mut world = quiet_world("2026-01-05T20:50:00Z", &[]).await;
-    let known = world.config.clone();
+    let original_config = world.config.clone();
     let ids = world.notices(2).await;
     // The first mail is declined, and a 503 leaves the second in doubt. Without the family, its quiet hours are
     // unknown.
@@ -421,8 +421,8 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
         .mailer
         .rule(&json!({ "kind": "service_unavailable", "match": { "to": "n1@" } }));
     world.deliver().await;
-    go_to(&world, "2026-01-05T23:30:00Z");
-    world.config = config_without_family("notice", &known);
+    advance_to(&world, "2026-01-05T23:30:00Z");
+    world.config = config_without_family("notice", &original_config);
     world.deliver_ids(&[&ids[0], &ids[1]]).await;
     assert_eq!(world.state(&ids[0]).await, state("retry", "held"));
     assert_eq!(
@@ -430,7 +430,7 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
         "sent",
         "it must be retried before the provider forgets its key"
     );
-    world.config = known;
+    world.config = original_config;
     world.run_for(9 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
 }
@@ -443,12 +443,12 @@ async fn expiring_world() -> TestWorld {
         ..config_with(&[])
     })
     .await;
-    go_to(&world, &on_the("01T12:00"));
+    advance_to(&world, &march_2030("01T12:00"));
     world
 }
 
 /// Expands a day and time such as `01T12:00` to a timestamp in March 2030.
-fn on_the(day_and_time: &str) -> String {
+fn march_2030(day_and_time: &str) -> String {
     format!("2030-03-{day_and_time}:00.000Z")
 }
 
@@ -457,15 +457,15 @@ async fn the_default_deadline_counts_from_when_a_mail_is_due_and_yields_to_its_o
     let world = expiring_world().await;
     for (key, members, deadline) in [
         ("now", json!({}), "01T12:10"),
-        ("overdue", json!({ "notBefore": on_the("01T08:00") }), "01T12:10"),
-        ("scheduled", json!({ "notBefore": on_the("01T15:00") }), "01T15:10"),
+        ("overdue", json!({ "notBefore": march_2030("01T08:00") }), "01T12:10"),
+        ("scheduled", json!({ "notBefore": march_2030("01T15:00") }), "01T15:10"),
         ("delayed", json!({ "delay": 3_600_000 }), "01T13:10"),
         ("quiet", json!({ "timeZone": "Asia/Tokyo" }), "01T22:10"),
-        ("earlier", json!({ "notAfter": on_the("01T12:01") }), "01T12:01"),
-        ("later", json!({ "notAfter": on_the("05T12:00") }), "05T12:00"),
+        ("earlier", json!({ "notAfter": march_2030("01T12:01") }), "01T12:01"),
+        ("later", json!({ "notAfter": march_2030("05T12:00") }), "05T12:00"),
     ] {
         let id = record(&world, key, members).await;
-        assert_eq!(window(&world, &id).await[1], on_the(deadline), "{key}");
+        assert_eq!(window(&world, &id).await[1], march_2030(deadline), "{key}");
     }
 }
 
@@ -495,7 +495,10 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
         world.run_for(HOUR, 20 * MINUTE).await;
     }
     assert_eq!(
-        (crate::deployments::mails(&world).await, world.count("expired").await),
+        (
+            crate::deployments::mail_count(&world).await,
+            world.count("expired").await
+        ),
         (5, 5)
     );
     let again = operator_post(&world, &format!("/v1/intents/{}/send-again", responses[0]), &json!({})).await;
@@ -523,7 +526,7 @@ async fn the_default_deadline_of_a_letterbox_row_counts_from_when_the_app_wrote_
         let woken = world.post("/v1/wake", APP, &json!({ "ids": ["letter-1"] })).await;
         let id = woken.body["intents"][0]["id"].as_str().unwrap();
         world.run_for(MINUTE, MINUTE).await;
-        assert_eq!(window(&world, id).await[1], on_the(deadline));
+        assert_eq!(window(&world, id).await[1], march_2030(deadline));
         assert_eq!(world.status(id).await, status);
     }
 }
@@ -533,7 +536,7 @@ async fn the_default_deadline_moves_with_a_rescheduled_mail() {
     let world = expiring_world().await;
     let mail = with(
         crate::emails::email("ada"),
-        &json!({ "scheduled_at": on_the("01T15:00") }),
+        &json!({ "scheduled_at": march_2030("01T15:00") }),
     );
     let id = id_of(&world.post("/emails", APP, &mail).await);
     for (at, deadline) in [
@@ -541,12 +544,12 @@ async fn the_default_deadline_moves_with_a_rescheduled_mail() {
         ("01T13:00", "01T13:10"),
         ("01T23:00", "02T07:10"),
     ] {
-        let body = json!({ "scheduled_at": on_the(at) });
+        let body = json!({ "scheduled_at": march_2030(at) });
         world.call("PATCH", &format!("/emails/{id}"), APP, &[], &body).await;
-        assert_eq!(window(&world, &id).await, [on_the(at), on_the(deadline)]);
+        assert_eq!(window(&world, &id).await, [march_2030(at), march_2030(deadline)]);
     }
     for at in ["01T23:00", "02T07:00"] {
-        go_to(&world, &on_the(at));
+        advance_to(&world, &march_2030(at));
         world.run_for(2 * MINUTE, MINUTE).await;
     }
     assert_eq!(world.status(&id).await, "sent");

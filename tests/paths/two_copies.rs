@@ -18,9 +18,9 @@ use crate::refused_recipients::feed_events;
 const PROVIDER_PAIRS: [[&str; 2]; 2] = [["resend", "cloudflare"], ["cloudflare", "resend"]];
 
 /// Creates a mail whose first copy was accepted, but whose response was lost. The second copy has not been sent yet.
-async fn first_copy([own, fallback]: [&str; 2]) -> (TestWorld, String) {
+async fn send_first_copy([primary, fallback]: [&str; 2]) -> (TestWorld, String) {
     let settings = [
-        ("PROVIDER", own),
+        ("PROVIDER", primary),
         ("FALLBACK_PROVIDER", fallback),
         ("RESEND_READ_KEY", "re_full"),
         ("EMAIL", "a binding"),
@@ -39,7 +39,7 @@ async fn first_copy([own, fallback]: [&str; 2]) -> (TestWorld, String) {
 }
 
 /// Waits out the short retry delay, and runs the consumer for the mail.
-async fn second_copy(world: &TestWorld, id: &str) {
+async fn attempt_second_copy(world: &TestWorld, id: &str) {
     world.clock.advance(3 * SECOND);
     world.deliver_ids(&[id]).await;
 }
@@ -62,21 +62,21 @@ async fn send_event(world: &TestWorld, provider: &str, copy: usize, kind: &str) 
 }
 
 /// Returns the mail's provider, message id and delivery status.
-async fn proof(world: &TestWorld, id: &str) -> Json {
+async fn delivery_record(world: &TestWorld, id: &str) -> Json {
     let mail = world.intent(id).await;
     json!([mail["provider"], mail["providerMessageId"], mail["delivery"]])
 }
 
 #[tokio::test]
 async fn page_timeline_and_explain_say_that_it_was_sent_twice() {
-    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
+    let (world, id) = send_first_copy(PROVIDER_PAIRS[0]).await;
     assert!(
         world.intent(&id).await["secondCopy"]["text"]
             .as_str()
             .unwrap()
             .contains("will be sent a second time")
     );
-    second_copy(&world, &id).await;
+    attempt_second_copy(&world, &id).await;
     let text = "No clear response came from resend, so the mail was sent a second time, through cloudflare. The recipient may have two copies.";
     let explained = ok(operator_get(&world, &format!("/v1/explain/{id}")).await);
     assert_eq!(explained["secondCopy"]["text"], text);
@@ -91,11 +91,11 @@ async fn page_timeline_and_explain_say_that_it_was_sent_twice() {
 
 #[tokio::test]
 async fn an_event_about_the_first_copy_prevents_the_second() {
-    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
+    let (world, id) = send_first_copy(PROVIDER_PAIRS[0]).await;
     send_event(&world, "resend", 0, "email.delivered").await;
-    second_copy(&world, &id).await;
+    attempt_second_copy(&world, &id).await;
     assert_eq!(
-        proof(&world, &id).await,
+        delivery_record(&world, &id).await,
         json!(["resend", message_ids(&world)[0], "delivered"])
     );
     assert_eq!(
@@ -106,9 +106,9 @@ async fn an_event_about_the_first_copy_prevents_the_second() {
 
 /// Sends both copies. An event about the first arrives during the second call, so the mail keeps the first message id.
 async fn proved_during_the_second_call() -> (TestWorld, String) {
-    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
+    let (world, id) = send_first_copy(PROVIDER_PAIRS[0]).await;
     world.mailer.hold_next.set(true);
-    tokio::join!(second_copy(&world, &id), async {
+    tokio::join!(attempt_second_copy(&world, &id), async {
         // Let the consumer run until it waits for the response that is held back.
         for _ in 0..1_000 {
             tokio::task::yield_now().await;
@@ -142,7 +142,7 @@ async fn a_mail_proved_during_the_second_call_keeps_its_first_provider_and_gets_
     send_event(&world, "resend", 0, "email.failed").await;
     send_event(&world, "cloudflare", 1, "email.delivered").await;
     assert_eq!(
-        proof(&world, &id).await,
+        delivery_record(&world, &id).await,
         json!(["resend", message_ids(&world)[0], "delivered"])
     );
     assert!(!feed_events(&world).await.to_string().contains("email.failed"));
@@ -155,11 +155,11 @@ async fn a_mail_proved_during_the_second_call_keeps_its_first_provider_and_gets_
 #[tokio::test]
 async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
     for providers in PROVIDER_PAIRS {
-        let (world, id) = first_copy(providers).await;
-        second_copy(&world, &id).await;
+        let (world, id) = send_first_copy(providers).await;
+        attempt_second_copy(&world, &id).await;
         send_event(&world, providers[0], 0, "email.bounced").await;
         assert_eq!(
-            proof(&world, &id).await,
+            delivery_record(&world, &id).await,
             json!([providers[1], message_ids(&world)[1], "bounced"])
         );
         assert_eq!(items(&world, "/v1/suppressions").await.len(), 1);
@@ -172,9 +172,9 @@ async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
 async fn similar_unknown_mail(world: &mut TestWorld) -> String {
     world.config = sealpost_testkit::with_provider("cloudflare").await.config;
     world.lift("provider:cloudflare").await;
-    let mut alike = notice_with_key("a");
-    alike["idempotencyKey"] = json!("b");
-    let other = world.record(&[alike]).await.remove(0);
+    let mut similar = notice_with_key("a");
+    similar["idempotencyKey"] = json!("b");
+    let other = world.record(&[similar]).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&other]).await;
     other
@@ -182,8 +182,8 @@ async fn similar_unknown_mail(world: &mut TestWorld) -> String {
 
 #[tokio::test]
 async fn an_identified_first_copy_does_not_keep_an_event_from_proving_a_similar_mail() {
-    let (mut world, id) = first_copy(PROVIDER_PAIRS[1]).await;
-    second_copy(&world, &id).await;
+    let (mut world, id) = send_first_copy(PROVIDER_PAIRS[1]).await;
+    attempt_second_copy(&world, &id).await;
     send_event(&world, "cloudflare", 0, "email.delivered").await;
     let other = similar_unknown_mail(&mut world).await;
     send_event(&world, "cloudflare", 0, "email.bounced").await;
@@ -196,8 +196,8 @@ async fn an_identified_first_copy_does_not_keep_an_event_from_proving_a_similar_
 
 #[tokio::test]
 async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
-    let (mut world, id) = first_copy(PROVIDER_PAIRS[1]).await;
-    second_copy(&world, &id).await;
+    let (mut world, id) = send_first_copy(PROVIDER_PAIRS[1]).await;
+    attempt_second_copy(&world, &id).await;
     let other = similar_unknown_mail(&mut world).await;
     send_event(&world, "cloudflare", 0, "email.delivered").await;
     assert_eq!(world.status(&other).await, "unknown");
@@ -205,23 +205,23 @@ async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
 
 #[tokio::test]
 async fn a_look_up_finds_the_first_copy_of_an_unknown_mail() {
-    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
+    let (world, id) = send_first_copy(PROVIDER_PAIRS[0]).await;
     world.mailer.fault("accept_then_drop", 1);
-    second_copy(&world, &id).await;
+    attempt_second_copy(&world, &id).await;
     assert_eq!(world.status(&id).await, "unknown");
     // The cron job searches Resend's list of sent mails for unknown ones.
     world.run_for(HOUR, 20 * MINUTE).await;
     assert_eq!(
-        proof(&world, &id).await,
+        delivery_record(&world, &id).await,
         json!(["resend", message_ids(&world)[0], null])
     );
 }
 
 #[tokio::test]
 async fn a_mail_canceled_between_its_copies_is_unknown_and_can_be_resolved_and_forgotten() {
-    let (world, id) = first_copy(PROVIDER_PAIRS[0]).await;
+    let (world, id) = send_first_copy(PROVIDER_PAIRS[0]).await;
     world.cancel(&id).await;
-    second_copy(&world, &id).await;
+    attempt_second_copy(&world, &id).await;
     assert_eq!(
         (world.status(&id).await.as_str(), world.mailer.accepted()),
         ("unknown", 1)
@@ -232,7 +232,7 @@ async fn a_mail_canceled_between_its_copies_is_unknown_and_can_be_resolved_and_f
         &json!({ "verdict": "sent", "messageId": "m1", "note": "the log" }),
     )
     .await);
-    assert_eq!(proof(&world, &id).await, json!(["resend", "m1", null]));
+    assert_eq!(delivery_record(&world, &id).await, json!(["resend", "m1", null]));
     ok(operator_post(&world, "/v1/recipients/forget", &json!({ "address": "a@example.com" })).await);
     assert!(
         !world

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::send_again::{again, run_to_the_end};
+use crate::send_again::{request_copy, run_half_an_hour};
 use sealpost_testkit::{
     APP, DAY, DatabaseFault, TestWorld, bulk, notice_with_key, ok, operator_post, refusal, resolve, unknown_mail,
     without_quiet_hours,
@@ -63,15 +63,15 @@ async fn the_undo_command_of_a_purge_restores_only_its_mails_and_keeps_their_sch
     assert_eq!(undo(&world, dry_run).await, ["retried_by_operator"; 3]);
     assert_eq!(world.count("canceled").await, 5);
     // Lose the response to the undo's third database request, its write.
-    for wire in [DatabaseFault::Pass, DatabaseFault::Pass, DatabaseFault::LoseResponse] {
-        world.transport.next(wire);
+    for fault in [DatabaseFault::Pass, DatabaseFault::Pass, DatabaseFault::LoseResponse] {
+        world.transport.next(fault);
     }
     assert_eq!(operator_post(&world, RETRY, &selection).await.status, 503);
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
     assert!(undo(&world, selection).await.is_empty());
     world.clock.advance(DAY);
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!((world.mailer.accepted(), world.count("canceled").await), (3, 2));
 }
 
@@ -85,7 +85,7 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     assert_eq!(world.cancel(&ids[0]).await.body["canceled"], true);
     world.suppress("n1@example.com").await;
     operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n2@example.com" })).await;
-    again(&world, &ids[3], json!({})).await;
+    request_copy(&world, &ids[3], json!({})).await;
     let backfill = json!({ "batch": "b", "mode": "backfill", "intents": [notice_with_key("n4")] });
     world.post("/v1/replays", APP, &backfill).await;
     assert_eq!(
@@ -99,7 +99,7 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
             "retried_by_operator"
         ]
     );
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     // The copy and the sixth mail went out.
     assert_eq!((world.mailer.accepted(), world.count("canceled").await), (2, 5));
 }
@@ -116,7 +116,7 @@ async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     assert_eq!(page["items"][0]["why"], "was_unknown");
     let rest = json!({ "scope": "failed", "after": page["next"] });
     assert_eq!(undo(&world, rest).await, ["retried_by_operator"; 2]);
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
     for wrong in [
         json!({ "scope": "failed", "ids": ids }),
@@ -167,7 +167,7 @@ async fn a_mail_that_the_app_has_submitted_anew_stays_purged() {
     mails[0]["revision"] = json!(1);
     mails[1]["idempotencyKey"] = json!("another");
     world.record(&mails).await;
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!(undo(&world, json!({ "scope": "purged" })).await, ["maybe_replaced"; 2]);
     assert_eq!(world.mailer.accepted(), 2);
 }
@@ -180,6 +180,6 @@ async fn mails_that_were_purged_together_come_back_whatever_their_revisions() {
     world.record(&mails).await;
     purge(&world, 2).await;
     undo(&world, json!({ "scope": "purged" })).await;
-    run_to_the_end(&world).await;
+    run_half_an_hour(&world).await;
     assert_eq!(world.mailer.accepted(), 2);
 }

@@ -26,7 +26,7 @@ async fn world() -> TestWorld {
 }
 
 /// When the provider was called, in ms after `start`.
-fn calls(world: &TestWorld, start: i64) -> Vec<i64> {
+fn call_times(world: &TestWorld, start: i64) -> Vec<i64> {
     let model = world.mailer.model.borrow();
     model
         .ledger()
@@ -57,7 +57,7 @@ async fn an_urgent_mail_is_sent_without_waiting_for_the_queue_unless_it_is_sched
     assert_eq!(world.statuses(&ids).await, ["sent", "enqueued"]);
     // The sent mail's queue message causes no second call.
     assert_eq!(world.deliver().await[0], AckOrRetry::Acknowledge);
-    assert_eq!(calls(&world, 0).len(), 1);
+    assert_eq!(call_times(&world, 0).len(), 1);
 }
 
 #[tokio::test]
@@ -71,7 +71,7 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_rate_limit() {
         world.record(&[notice_with_key(&format!("code{number}"))]).await;
     }
     // Skip the call of the first mail, which only served to store the recipients' domain.
-    let times = calls(&world, start).split_off(1);
+    let times = call_times(&world, start).split_off(1);
     assert_eq!((times.len(), times[0]), (7, 0));
     assert!(
         times.windows(2).all(|pair| (250..=300).contains(&(pair[1] - pair[0]))),
@@ -101,7 +101,7 @@ async fn the_queue_takes_over_when_an_inline_send_fails_or_crashes() {
     // The first mail took two calls. Crash during the third, the next mail's inline send.
     let intents = [notice_with_key("cut")];
     assert!(
-        crash_when(|| calls(&world, 0).len() == 3, world.record(&intents))
+        crash_when(|| call_times(&world, 0).len() == 3, world.record(&intents))
             .await
             .is_none()
     );
@@ -126,5 +126,5 @@ async fn single_mails_of_resends_api_leave_at_once_or_else_share_a_call() {
     world.clock.advance(Duration::from_secs(30));
     world.deliver().await;
     // One call for the first mail, and one for the other five.
-    assert_eq!((world.count("sent").await, calls(&world, 0).len()), (6, 2));
+    assert_eq!((world.count("sent").await, call_times(&world, 0).len()), (6, 2));
 }

@@ -11,8 +11,8 @@ use sealpost_testkit::{
 };
 use serde_json::{Value as Json, json};
 
-use crate::message::{message, send, with_link};
-use crate::recipients::to_four;
+use crate::message::{mail_with_secret_link, message, send};
+use crate::recipients::mail_to_four_recipients;
 
 /// The placeholder for a secret link.
 const HIDDEN: &str = "https://hidden.invalid/";
@@ -25,17 +25,17 @@ async fn feed(world: &TestWorld) -> Vec<Json> {
 }
 
 /// Reports a click on `link` in the newest mail, and returns the link as the app's event shows it.
-async fn clicked(world: &TestWorld, link: &str) -> Json {
+async fn report_click(world: &TestWorld, link: &str) -> Json {
     let (id, mail) = (feed(world).await.len(), message_ids(world).pop().unwrap());
     let click = json!({ "click": { "link": link } });
     post_provider_event(world, &format!("e{id}"), &mail, "email.clicked", click).await;
     feed(world).await.pop().unwrap()["click"]["link"].clone()
 }
 
-/// Returns the state of the newest mail for each recipient of `to_four`. A `?` marks that an event's recipient was
+/// Returns the state of the newest mail for each recipient of `mail_to_four_recipients`. A `?` marks that an event's recipient was
 /// unclear.
-async fn states(world: &TestWorld) -> String {
-    let mut states = Vec::new();
+async fn recipient_states(world: &TestWorld) -> String {
+    let mut recipient_states = Vec::new();
     for address in ["a@one", "b@one", "c@two", "d@three"] {
         let q = format!("{address}.example.com");
         let found = operator_post(world, "/v1/mails/search", &json!({ "q": q })).await.body;
@@ -45,9 +45,9 @@ async fn states(world: &TestWorld) -> String {
             assert_eq!(person.body["mails"][0][name], mail[name]);
         }
         let mark = if mail["unclear"] == true { "?" } else { "" };
-        states.push(format!("{}{mark}", mail["state"].as_str().unwrap()));
+        recipient_states.push(format!("{}{mark}", mail["state"].as_str().unwrap()));
     }
-    states.join(" ")
+    recipient_states.join(" ")
 }
 
 /// Posts a provider event about one recipient of the newest mail.
@@ -63,7 +63,7 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.config.policy = policy_with(|family| family.attachments = true);
     world.run_webhook().await;
-    let mut intent = with_link();
+    let mut intent = mail_with_secret_link();
     let link = intent["secret"]["cancelUrl"].as_str().unwrap().to_owned();
     intent["subject"] = json!("Your code is S3CR3T");
     intent["tags"] = json!({ "link": link, "order": "7" });
@@ -73,10 +73,10 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     let wrapped = "https://t.example/?u=https%3A%2F%2Fexample.com%2Fcancel%3Fa%3D1%26token%3D%73%33cr3t";
     let token = unsubscribe::token(&world.config.recipient_secret, &id);
     for secret in [&link, wrapped, &format!("https://mail.example/v1/unsubscribe/{token}")] {
-        assert_eq!(clicked(&world, secret).await, HIDDEN);
+        assert_eq!(report_click(&world, secret).await, HIDDEN);
     }
     assert_eq!(
-        clicked(&world, "https://example.com/help").await,
+        report_click(&world, "https://example.com/help").await,
         "https://example.com/help"
     );
     let (mail, quote) = (message_ids(&world).remove(0), link.replace('&', "&amp;"));
@@ -97,8 +97,8 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     assert_eq!(events[5]["bounce"]["message"], format!("Blocked: {HIDDEN}"));
 
     // An event of an unknown type goes to the quarantine (`/v1/parking`), where operators can read it.
-    let strange = event(&world, &mail, "email.opened", &Json::Null).replace("opened", "teleported");
-    post_event(&world, "t", &strange).await;
+    let unreadable_event = event(&world, &mail, "email.opened", &Json::Null).replace("opened", "teleported");
+    post_event(&world, "t", &unreadable_event).await;
     let entry = operator_get(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
     let quarantined = operator_get(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
     assert!(
@@ -121,21 +121,22 @@ async fn an_unreadable_event_shows_no_unsubscribe_link_of_a_mail_without_a_templ
     let mut intent = notice_with_key("ada");
     intent["family"] = json!("announcement");
     let id = send(&world, intent).await;
-    let strange = event(&world, &message_ids(&world)[0], "email.opened", &Json::Null).replace("opened", "teleported");
+    let unreadable_event =
+        event(&world, &message_ids(&world)[0], "email.opened", &Json::Null).replace("opened", "teleported");
     let token = unsubscribe::token(&world.config.recipient_secret, &id);
-    post_event(&world, "t", &strange).await;
+    post_event(&world, "t", &unreadable_event).await;
     let entry = operator_get(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
     let quarantined = operator_get(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
-    assert!(strange.contains(&token));
+    assert!(unreadable_event.contains(&token));
     assert_eq!(
         quarantined.body["body"],
-        strange.replace(&token, &format!("{id}.******"))
+        unreadable_event.replace(&token, &format!("{id}.******"))
     );
 }
 
 /// Returns a revision of the mail whose subject and secret link contain `code`.
 fn with_code(revision: u32, code: &str) -> Json {
-    let mut intent = with_link();
+    let mut intent = mail_with_secret_link();
     intent["revision"] = json!(revision);
     intent["subject"] = json!(format!("Use {code} by 2027"));
     intent["secret"]["cancelUrl"] = json!(format!("https://example.com/c/{code}"));
@@ -163,7 +164,7 @@ async fn a_revisions_own_link_is_hidden_in_its_tags_and_data_too() {
     intent["data"]["manageUrl"] = json!(link);
     let id = send(&world, intent).await;
     assert_eq!(feed(&world).await[1]["tags"], json!({ "link": HIDDEN, "order": "7" }));
-    assert_eq!(clicked(&world, link).await, HIDDEN);
+    assert_eq!(report_click(&world, link).await, HIDDEN);
     let shown = message(&world, &id).await;
     assert!(
         shown["html"].is_string() && !shown.to_string().contains("other22"),
@@ -189,16 +190,16 @@ async fn text_that_may_be_a_secret_is_hidden_when_the_secret_is_not_known() {
     let id = send(&world, with_code(1, "other22")).await;
     // The revision reuses the first mail's secret. Its own code is not stored as a secret, but must be hidden too.
     assert_eq!(feed(&world).await[1]["subject"], "Use *** by 2027");
-    assert_eq!(clicked(&world, "https://example.com/c/first11").await, HIDDEN);
+    assert_eq!(report_click(&world, "https://example.com/c/first11").await, HIDDEN);
 
     // An older template may have transformed the secret, so only links from the mail's ordinary data are shown.
     world.sql("UPDATE outbox SET template_version = 'older'", vec![]).await;
-    assert_eq!(clicked(&world, "https://example.com/old/11tsrif").await, HIDDEN);
+    assert_eq!(report_click(&world, "https://example.com/old/11tsrif").await, HIDDEN);
     let harmless = "https://example.com/manage?a=1&b=2";
-    assert_eq!(clicked(&world, harmless).await, harmless);
+    assert_eq!(report_click(&world, harmless).await, harmless);
     // If the content is unreadable, no link is shown.
     world.corrupt_content(&id, Some(r#"{"v":2}"#)).await;
-    assert_eq!(clicked(&world, "https://example.com/c/first11").await, "");
+    assert_eq!(report_click(&world, "https://example.com/c/first11").await, "");
     assert!(!json!(feed(&world).await).to_string().contains("first11"));
 }
 
@@ -209,7 +210,7 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     world.suppress("d@three.example.com").await;
     let mut email = crate::emails::email("ada");
     for field in ["to", "cc", "bcc"] {
-        email[field] = to_four("1")[field].clone();
+        email[field] = mail_to_four_recipients("1")[field].clone();
     }
     let response = world.post("/emails", APP, &email).await;
     world.finish(&response).await;
@@ -237,7 +238,10 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     for shown in [&message(&world, id).await, &listed["items"][0]] {
         assert_eq!((&shown["to"], &shown["leftOut"]), (&to, &left_out));
     }
-    assert_eq!(states(&world).await, "suppressed delivered delivered suppressed");
+    assert_eq!(
+        recipient_states(&world).await,
+        "suppressed delivered delivered suppressed"
+    );
 }
 
 #[tokio::test]
@@ -247,24 +251,24 @@ async fn a_redirected_mail_went_to_the_redirect_address() {
         ("REDIRECT_TO", "r@example.com"),
     ];
     let world = TestWorld::with(config_with(&settings)).await;
-    world.record(&[to_four("1")]).await;
+    world.record(&[mail_to_four_recipients("1")]).await;
     world.deliver().await;
     assert_eq!(
         feed(&world).await[0]["to"],
         json!(["r@example.com", "b@one.example.com"])
     );
-    assert_eq!(states(&world).await, "suppressed sent suppressed suppressed");
+    assert_eq!(recipient_states(&world).await, "suppressed sent suppressed suppressed");
 }
 
 #[tokio::test]
 async fn each_recipient_has_their_own_result_also_after_the_retention() {
     let world = TestWorld::new().await;
-    let id = world.record(&[to_four("1")]).await.remove(0);
+    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     world.deliver().await;
     post_event_for(&world, "a@one", "email.delivered", json!({})).await;
-    assert_eq!(states(&world).await, "delivered sent sent sent");
+    assert_eq!(recipient_states(&world).await, "delivered sent sent sent");
     post_event_for(&world, "b@one", "email.bounced", json!({})).await;
-    assert_eq!(states(&world).await, "delivered bounced sent sent");
+    assert_eq!(recipient_states(&world).await, "delivered bounced sent sent");
     assert_eq!(world.logs.count("receipt_recipient_unclear"), 0);
     for (state, found) in [("delivered", 1), ("bounced", 0)] {
         let search = json!({ "q": "a@one.example.com", "state": state });
@@ -285,13 +289,13 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
     // After the seven-day retention, a recipient's bounce is still known, but a delivery is not.
     world.clock.advance(8 * DAY);
     world.tick().await;
-    assert_eq!(states(&world).await, "sent bounced sent sent");
-    world.record(&[to_four("2")]).await;
+    assert_eq!(recipient_states(&world).await, "sent bounced sent sent");
+    world.record(&[mail_to_four_recipients("2")]).await;
     world.deliver().await;
-    assert_eq!(crate::recipients::went_to(&world)[1], "a/c/d");
+    assert_eq!(crate::recipients::recipient_initials(&world)[1], "a/c/d");
     // With only one address in `to`, the event could also be about a `cc` or `bcc` recipient.
     post_event_for(&world, "a@one", "email.bounced", json!({})).await;
-    assert_eq!(states(&world).await, "sent? suppressed sent? sent?");
+    assert_eq!(recipient_states(&world).await, "sent? suppressed sent? sent?");
     assert_eq!(world.logs.count("receipt_recipient_unclear"), 1);
 }
 
@@ -299,17 +303,17 @@ async fn each_recipient_has_their_own_result_also_after_the_retention() {
 #[tokio::test]
 async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipient() {
     let world = TestWorld::new().await;
-    let id = world.record(&[to_four("1")]).await.remove(0);
+    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     world.deliver().await;
     let bounce = |subtype| json!({ "bounce": { "type": "Transient", "subType": subtype } });
     post_event_for(&world, "a@one", "email.delivered", json!({})).await;
     post_event_for(&world, "b@one", "email.bounced", bounce("General")).await;
     assert_eq!(world.intent(&id).await["delivery"], "bounced");
-    assert_eq!(states(&world).await, "delivered bounced sent sent");
+    assert_eq!(recipient_states(&world).await, "delivered bounced sent sent");
     post_event_for(&world, "b@one", "email.delivered", json!({})).await;
     assert_eq!(world.intent(&id).await["delivery"], "delivered");
     post_event_for(&world, "a@one", "email.bounced", bounce("MailboxFull")).await;
-    assert_eq!(states(&world).await, "bounced delivered sent sent");
+    assert_eq!(recipient_states(&world).await, "bounced delivered sent sent");
     let rates = operator_get(&world, "/v1/rates").await.body;
     assert_eq!(
         json!([rates["total"]["delivered"], rates["total"]["bounced"]]),
@@ -320,19 +324,19 @@ async fn a_bounce_counts_as_an_auto_reply_only_after_delivery_to_the_same_recipi
 #[tokio::test]
 async fn an_open_by_one_recipient_does_not_clear_anothers_bounce() {
     let world = TestWorld::new().await;
-    let id = world.record(&[to_four("1")]).await.remove(0);
+    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     world.deliver().await;
     post_event_for(&world, "a@one", "email.opened", json!({})).await;
     let bounce = json!({ "bounce": { "type": "Transient", "subType": "General" } });
     post_event_for(&world, "b@one", "email.bounced", bounce).await;
     assert_eq!(world.intent(&id).await["delivery"], "bounced");
-    assert_eq!(states(&world).await, "delivered bounced sent sent");
+    assert_eq!(recipient_states(&world).await, "delivered bounced sent sent");
 }
 
 #[tokio::test]
 async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_auto_reply() {
     let world = TestWorld::new().await;
-    let id = world.record(&[to_four("1")]).await.remove(0);
+    let id = world.record(&[mail_to_four_recipients("1")]).await.remove(0);
     world.deliver().await;
     let everybody = json!({ "to": ["a@one.example.com", "b@one.example.com"] });
     post_provider_event(&world, "evt_all", &message_ids(&world)[0], "email.delivered", everybody).await;
@@ -344,7 +348,10 @@ async fn after_delivery_to_everybody_a_general_transient_bounce_counts_as_an_aut
     )
     .await;
     assert_eq!(world.intent(&id).await["delivery"], "delivered");
-    assert_eq!(states(&world).await, "delivered delivered delivered delivered");
+    assert_eq!(
+        recipient_states(&world).await,
+        "delivered delivered delivered delivered"
+    );
 }
 
 #[tokio::test]
@@ -360,7 +367,7 @@ async fn cloudflares_soft_bounce_never_counts_as_an_auto_reply() {
         "email.bounced",
         &json!({ "bounce": { "type": "Transient" } }),
     );
-    let body = sealpost_provider_model::binding::event_of(&soft, "soft");
+    let body = sealpost_provider_model::binding::to_cloudflare_event(&soft, "soft");
     let soft = [sealpost::pipeline::consume::ReceivedMessage { body, attempts: 1 }];
     let provider = sealpost::provider::cloudflare::Cloudflare;
     sealpost::pipeline::provider_events::consume_events(&world, &world.config, &provider, &soft).await;

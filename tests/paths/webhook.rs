@@ -17,14 +17,14 @@ pub fn config() -> Config {
     ])
 }
 
-async fn sent(count: usize) -> (TestWorld, Vec<String>) {
+async fn world_with_sent_mails(count: usize) -> (TestWorld, Vec<String>) {
     let world = TestWorld::with(config()).await;
     let ids = world.notices(count).await;
     world.deliver().await;
     (world, ids)
 }
 
-fn mails(posted: &[Posted]) -> Vec<&str> {
+fn mail_ids(posted: &[Posted]) -> Vec<&str> {
     posted
         .iter()
         .map(|post| post.event["data"]["email_id"].as_str().unwrap())
@@ -34,7 +34,7 @@ fn mails(posted: &[Posted]) -> Vec<&str> {
 #[tokio::test]
 async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secret() {
     // Seventy events are more than the webhook loads at once. The feed is the list of events that an app can poll.
-    let (world, ids) = sent(70).await;
+    let (world, ids) = world_with_sent_mails(70).await;
     let posted = world.run_webhook().await;
     assert_eq!(posted.len(), ids.len());
     let feed = world.get("/v1/events?limit=100", APP).await.body;
@@ -59,7 +59,7 @@ async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secre
 
 #[tokio::test]
 async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for_an_operator() {
-    let (world, ids) = sent(3).await;
+    let (world, ids) = world_with_sent_mails(3).await;
     let refused = ids[0].clone();
     world.app.responds(move |post| {
         Ok(if post.event["data"]["email_id"] == refused {
@@ -74,7 +74,7 @@ async fn a_refused_event_blocks_no_other_is_retried_for_a_day_and_then_waits_for
     for _ in 0..28 * 6 {
         world.clock.advance(10 * MINUTE);
         let posted = world.run_webhook().await;
-        assert!(mails(&posted).iter().all(|id| *id == ids[0]));
+        assert!(mail_ids(&posted).iter().all(|id| *id == ids[0]));
         tried_at.extend(posted.first().map(|_| world.clock.now().since(began).as_secs() / 3_600));
     }
     // The retries back off to roughly one an hour, and go on for at least 26 hours.
@@ -164,7 +164,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
 
 #[tokio::test]
 async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones() {
-    let (mut world, ids) = sent(1).await;
+    let (mut world, ids) = world_with_sent_mails(1).await;
     // A webhook's first run reaches back only five minutes.
     world.clock.advance(6 * MINUTE);
     assert!(world.run_webhook().await.is_empty());
@@ -177,7 +177,7 @@ async fn retention_keeps_undelivered_events_and_a_new_webhook_gets_no_old_ones()
     for _ in 0..2 {
         world.clock.advance(120 * MINUTE);
         world.tick().await;
-        assert_eq!(mails(&world.run_webhook().await), [&later]);
+        assert_eq!(mail_ids(&world.run_webhook().await), [&later]);
     }
 }
 
@@ -193,5 +193,5 @@ async fn without_a_secret_mail_goes_out_and_its_events_wait() {
     );
     world.config = config();
     world.clock.advance(MINUTE);
-    assert_eq!(mails(&world.run_webhook().await), ids);
+    assert_eq!(mail_ids(&world.run_webhook().await), ids);
 }

@@ -56,7 +56,7 @@ async fn send(world: &TestWorld, app: &str, mails: usize) {
 }
 
 /// Runs the webhook. Returns how many posts the healthy endpoint got, and when the last of them came.
-async fn run(world: &TestWorld) -> (usize, Duration) {
+async fn run_and_measure(world: &TestWorld) -> (usize, Duration) {
     let began = world.clock.now();
     let posted = world.run_webhook().await;
     let healthy: Vec<_> = posted.iter().filter(|post| post.url.contains("healthy")).collect();
@@ -68,7 +68,7 @@ async fn run(world: &TestWorld) -> (usize, Duration) {
 }
 
 /// Returns how many events are still undelivered, and how many of them a run has leased and not released.
-async fn left(world: &TestWorld) -> (i64, i64) {
+async fn remaining_and_leased(world: &TestWorld) -> (i64, i64) {
     let rows = world
         .sql("SELECT count(*), count(lease_token) FROM outbox_deliveries", vec![])
         .await;
@@ -78,12 +78,15 @@ async fn left(world: &TestWorld) -> (i64, i64) {
 #[tokio::test]
 async fn a_hanging_endpoint_barely_delays_a_healthy_one_with_many_events() {
     let world = world(&[("hangs", 20), ("healthy", 100)]).await;
-    let (posts, took) = run(&world).await;
+    let (posts, took) = run_and_measure(&world).await;
     assert!(posts == 100 && took < 2 * SECOND, "{posts} in {took:?}");
-    assert_eq!(left(&world).await, (20, 0));
+    assert_eq!(remaining_and_leased(&world).await, (20, 0));
     world.app.responds(|_| Ok(200));
     world.clock.advance(3_600 * SECOND);
-    assert_eq!((world.run_webhook().await.len(), left(&world).await), (20, (0, 0)));
+    assert_eq!(
+        (world.run_webhook().await.len(), remaining_and_leased(&world).await),
+        (20, (0, 0))
+    );
 }
 
 #[tokio::test]
@@ -91,14 +94,14 @@ async fn a_healthy_endpoint_is_served_although_more_hang_than_there_are_connecti
     let names: Vec<String> = (0..8).map(|number| format!("hangs{number}")).collect();
     let apps: Vec<_> = names.iter().map(|name| (&**name, 3)).chain([("healthy", 50)]).collect();
     let world = world(&apps).await;
-    let (posts, took) = run(&world).await;
+    let (posts, took) = run_and_measure(&world).await;
     assert!(posts == 50 && took < 4 * SECOND, "{posts} in {took:?}");
     // Each of the eight hanging endpoints keeps its three events.
-    assert_eq!(left(&world).await, (24, 0));
+    assert_eq!(remaining_and_leased(&world).await, (24, 0));
     // The hanging endpoints have failed before, so the healthy one goes first.
     world.clock.advance(3_600 * SECOND);
     send(&world, "healthy", 1).await;
-    assert_eq!(run(&world).await, (1, Duration::ZERO));
+    assert_eq!(run_and_measure(&world).await, (1, Duration::ZERO));
 }
 
 #[tokio::test]
@@ -111,17 +114,17 @@ async fn posts_that_hang_leave_connections_to_the_next_runs() {
     let world = world(&apps).await;
     // The healthy endpoint is so fast that it uses up the first run's subrequests before any other is seen to hang.
     world.app.latency.set(|_| Duration::from_millis(1));
-    let (posts, took) = run(&world).await;
+    let (posts, took) = run_and_measure(&world).await;
     assert!(posts == 70 && took < 3 * SECOND, "{posts} in {took:?}");
-    assert_eq!(left(&world).await, (8, 0));
+    assert_eq!(remaining_and_leased(&world).await, (8, 0));
 }
 
 #[tokio::test]
 async fn slow_endpoints_get_all_their_events_beside_a_healthy_one() {
     let world = world(&[("slow1", 10), ("slow2", 10), ("slow3", 10), ("healthy", 60)]).await;
-    let (posts, took) = run(&world).await;
+    let (posts, took) = run_and_measure(&world).await;
     assert!(posts == 60 && took < 2 * SECOND, "{posts} in {took:?}");
-    assert_eq!(left(&world).await, (0, 0));
+    assert_eq!(remaining_and_leased(&world).await, (0, 0));
 }
 
 #[tokio::test]
@@ -130,12 +133,12 @@ async fn an_event_that_comes_while_a_run_hangs_goes_out_at_once() {
     let later = async {
         world.clock.sleep(3 * SECOND).await;
         send(&world, "healthy", 10).await;
-        let ended = async {
+        let check_delivered = async {
             world.clock.sleep(SECOND / 2).await;
             let healthy = "SELECT count(*) FROM outbox_deliveries WHERE endpoint = 'healthy'";
             assert_eq!(integer(&world.sql(healthy, vec![]).await[0][0]), 0);
         };
-        join(world.run_webhook(), ended).await;
+        join(world.run_webhook(), check_delivered).await;
     };
     join(world.run_webhook(), later).await;
 }
@@ -146,16 +149,19 @@ async fn a_run_keeps_to_its_subrequests_and_to_the_time_that_the_platform_gives_
     for budget in [9, 10, 14, 20, BUDGET] {
         world.config.timing.subrequest_budget = budget;
         world.transport.take_requests();
-        let (began, mut started) = (world.clock.now(), 0);
+        let (began, mut follow_up_runs) = (world.clock.now(), 0);
         // Make a single run. The callback would start a follow-up run, which costs a subrequest too.
-        deliver_events(&world, &world.config, RunState::default(), async |_| started += 1).await;
+        deliver_events(&world, &world.config, RunState::default(), async |_| {
+            follow_up_runs += 1
+        })
+        .await;
         let (requests, posts) = (world.transport.take_requests(), world.app.take_posted().len());
         assert!(
-            posts >= 2 && requests + posts + started <= budget as usize,
+            posts >= 2 && requests + posts + follow_up_runs <= budget as usize,
             "{budget}: {requests}, {posts}"
         );
         // A run starts posts for 15 s, and each may take 10 s.
         assert!(world.clock.now().since(began) <= 25 * SECOND);
-        assert_eq!(left(&world).await.1, 0);
+        assert_eq!(remaining_and_leased(&world).await.1, 0);
     }
 }

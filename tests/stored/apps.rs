@@ -47,17 +47,17 @@ async fn feed(program: &Program, token: &str) -> Json {
 pub async fn faults(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
     for (token, view) in members_if_any(&record["views"]) {
-        for (path, was) in members(view) {
-            let is = program.get_as(token, path).await;
-            compare(&format!("{token}: {path}"), was, &is, &mut faults);
+        for (path, recorded) in members(view) {
+            let current = program.get_as(token, path).await;
+            compare(&format!("{token}: {path}"), recorded, &current, &mut faults);
         }
     }
-    for (token, was) in members_if_any(&record["feeds"]) {
-        let is = feed(program, token).await;
-        for (id, event) in members(was) {
-            compare(&format!("{token}: {id}"), event, &is[id], &mut faults);
+    for (token, recorded) in members_if_any(&record["feeds"]) {
+        let current = feed(program, token).await;
+        for (id, event) in members(recorded) {
+            compare(&format!("{token}: {id}"), event, &current[id], &mut faults);
         }
-        let new = members(&is).keys().filter(|id| was[id].is_null());
+        let new = members(&current).keys().filter(|id| recorded[id].is_null());
         faults.extend(new.map(|id| format!("{token}: {id} was not in its feed")));
     }
     faults

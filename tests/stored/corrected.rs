@@ -17,25 +17,28 @@ pub const REPLACEMENTS: [(&str, &str); 8] = [
     ("dead_recipient_to_waiting", "copy_waiting"),
 ];
 /// The response fields that are taken from the replacement.
-const STATE: &str = "status cause deadLetterClass delivery deliveryAt deliveryDetail nextAttemptAt provider \
+const STATE_FIELDS: &str = "status cause deadLetterClass delivery deliveryAt deliveryDetail nextAttemptAt provider \
     providerMessageId lastError updatedAt settledAt";
 
 /// Corrects each original's status response (`answer`), its entries in lists, and the ids in the event feed.
 pub fn correct(record: &mut Json) {
-    for (first, later) in REPLACEMENTS {
-        let (id, reported) = (
-            record["mails"][first]["id"].clone(),
-            record["mails"][later]["answer"].clone(),
+    for (original, replacement) in REPLACEMENTS {
+        let (id, replacement_response) = (
+            record["mails"][original]["id"].clone(),
+            record["mails"][replacement]["answer"].clone(),
         );
         // This release's recording lacks the stage.
         if id.is_null() {
             continue;
         }
-        let mail = &mut record["mails"][first];
+        let mail = &mut record["mails"][original];
         // Note the original's own outcome before it is overwritten. The test of final states needs it.
         mail["wasReplaced"] = (mail["answer"]["cause"] == "replaced_by_copy").into();
-        for name in STATE.split(' ').filter(|name| reported.get(name).is_some()) {
-            mail["answer"][name] = reported[name].clone();
+        for name in STATE_FIELDS
+            .split(' ')
+            .filter(|name| replacement_response.get(name).is_some())
+        {
+            mail["answer"][name] = replacement_response[name].clone();
         }
         let lists = record["lists"].as_object_mut().expect("lists").values_mut();
         let polled = lists
@@ -43,7 +46,7 @@ pub fn correct(record: &mut Json) {
             .flatten();
         for mail in polled.filter(|mail| mail["id"] == id) {
             for name in ["status", "cause", "updatedAt"] {
-                mail[name] = reported[name].clone();
+                mail[name] = replacement_response[name].clone();
             }
         }
         // `producer` is the default app. Its events about the replacement get the original's id.
@@ -52,7 +55,7 @@ pub fn correct(record: &mut Json) {
             .and_then(Json::as_object_mut)
             .into_iter()
             .flatten();
-        for (_, event) in feed.filter(|(_, event)| event["data"]["email_id"] == reported["id"]) {
+        for (_, event) in feed.filter(|(_, event)| event["data"]["email_id"] == replacement_response["id"]) {
             event["data"]["email_id"] = id.clone();
         }
     }

@@ -153,52 +153,58 @@ async fn open_unchanged(record: &Json) -> Program {
 }
 
 /// Adds a fault for each expected value that is missing or different. New members and list entries are allowed.
-fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
-    match (was, is) {
-        (Json::Object(was), Json::Object(is)) => {
-            for (name, was) in was {
+fn compare(path: &str, expected_value: &Json, actual_value: &Json, faults: &mut Vec<String>) {
+    match (expected_value, actual_value) {
+        (Json::Object(expected_value), Json::Object(actual_value)) => {
+            for (name, expected_value) in expected_value {
                 compare(
                     &format!("{path}/{name}"),
-                    was,
-                    is.get(name).unwrap_or(&json!("gone")),
+                    expected_value,
+                    actual_value.get(name).unwrap_or(&json!("gone")),
                     faults,
                 );
             }
         }
-        (Json::Array(was), Json::Array(is)) if was.len() == is.len() => {
-            for (at, (was, is)) in was.iter().zip(is).enumerate() {
-                compare(&format!("{path}/{at}"), was, is, faults);
+        (Json::Array(expected_value), Json::Array(actual_value)) if expected_value.len() == actual_value.len() => {
+            for (at, (expected_value, actual_value)) in expected_value.iter().zip(actual_value).enumerate() {
+                compare(&format!("{path}/{at}"), expected_value, actual_value, faults);
             }
         }
         // If the lengths differ, the recorded entries must still appear in the same order.
-        (Json::Array(was), Json::Array(is)) => {
-            let mut rest = is.iter();
-            let stays = |was: &Json, is: &Json| {
+        (Json::Array(expected_value), Json::Array(actual_value)) => {
+            let mut rest = actual_value.iter();
+            let is_preserved = |expected_value: &Json, actual_value: &Json| {
                 let mut faults = Vec::new();
-                compare("", was, is, &mut faults);
+                compare("", expected_value, actual_value, &mut faults);
                 faults.is_empty()
             };
-            if !was.iter().all(|was| rest.any(|is| stays(was, is))) {
+            if !expected_value
+                .iter()
+                .all(|expected_value| rest.any(|actual_value| is_preserved(expected_value, actual_value)))
+            {
                 faults.push(format!(
                     "{path}: of {} entries, some are not among the {} now",
-                    was.len(),
-                    is.len()
+                    expected_value.len(),
+                    actual_value.len()
                 ));
             }
         }
         // 0.3.0 gave these mails a `Message-ID`, but returned null for it.
-        (Json::Null, Json::String(is)) if path.ends_with("/message_id") && is.ends_with(".stored@example.org>") => {}
-        (Json::String(was), Json::String(is)) if corrected::reworded(was) == *is => {}
+        (Json::Null, Json::String(actual_value))
+            if path.ends_with("/message_id") && actual_value.ends_with(".stored@example.org>") => {}
+        (Json::String(expected_value), Json::String(actual_value))
+            if corrected::reworded(expected_value) == *actual_value => {}
         // The record has `0` where the Worker wrote `0.0`.
-        (Json::Number(was), Json::Number(is)) if was.as_f64() == is.as_f64() => {}
-        _ if was == is => {}
-        _ => faults.push(format!("{path}: {was}, now {is}")),
+        (Json::Number(expected_value), Json::Number(actual_value))
+            if expected_value.as_f64() == actual_value.as_f64() => {}
+        _ if expected_value == actual_value => {}
+        _ => faults.push(format!("{path}: {expected_value}, now {actual_value}")),
     }
 }
 
 /// Repeats each mail's original request, which must return the same mail and record no new one.
 async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
-    let count = async || program.app("SELECT count(*) || '' FROM outbox".to_owned()).await;
+    let count = async || program.query_json("SELECT count(*) || '' FROM outbox".to_owned()).await;
     let mut faults = Vec::new();
     for (stage, mail) in members(&record["mails"])
         .iter()
@@ -220,29 +226,29 @@ async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
 /// Returns every difference between this version's responses and the recorded ones.
 async fn faults(program: &Program, record: &Json) -> Vec<String> {
     let mut faults = Vec::new();
-    for (path, was) in members(&record["lists"]) {
-        let mut is = program.get(path).await;
+    for (path, expected_value) in members(&record["lists"]) {
+        let mut actual_value = program.get(path).await;
         // Releases up to 0.5.0 ordered suppressions by hash, so sort both lists before comparing.
-        let mut was = was.clone();
-        for page in [&mut was, &mut is]
+        let mut expected_value = expected_value.clone();
+        for page in [&mut expected_value, &mut actual_value]
             .into_iter()
             .filter(|_| path.starts_with("/v1/suppressions"))
         {
             let items = page["items"].as_array_mut().expect("a list");
             items.sort_by_key(|one| format!("{}{}", one["recipientHash"], one["family"]));
         }
-        compare(path, &was, &is, &mut faults);
+        compare(path, &expected_value, &actual_value, &mut faults);
     }
     // Business tables, such as `leads`, are compared directly, in the columns that the release had.
-    for (table, was) in members(&record["business"]) {
-        let columns: Vec<String> = members(&was[0])
+    for (table, expected_value) in members(&record["business"]) {
+        let columns: Vec<String> = members(&expected_value[0])
             .keys()
             .map(|name| format!("'{name}', {name}"))
             .collect();
         let rows = program
-            .app(format!("SELECT json_object({}) FROM {table}", columns.join(", ")))
+            .query_json(format!("SELECT json_object({}) FROM {table}", columns.join(", ")))
             .await;
-        compare(table, was, &rows.into(), &mut faults);
+        compare(table, expected_value, &rows.into(), &mut faults);
     }
     for (stage, mail) in members(&record["mails"]) {
         let response = program.get(&format!("/v1/intents/{}", text(&mail["id"]))).await;
@@ -335,12 +341,13 @@ async fn check_final_state(
     // For a mail that was sent again, the API reports its replacement's state. Read its own from the database.
     if stage == "chain_to_waiting" || corrected::REPLACEMENTS.iter().any(|(first, _)| *first == stage) {
         assert_eq!(now["status"], "sent", "the id of {stage}");
-        let own = format!("SELECT json_object('status', status, 'cause', cause) FROM outbox WHERE id = '{id}'");
-        now = program.app(own).await.remove(0);
+        let own_state_sql =
+            format!("SELECT json_object('status', status, 'cause', cause) FROM outbox WHERE id = '{id}'");
+        now = program.query_json(own_state_sql).await.remove(0);
     }
     let matching: Vec<&Mail> = at_provider.iter().filter(|sent| sent.message_id.contains(id)).collect();
     // Combine the acceptances from before the upgrade with those since.
-    let before = list(&mail["accepted"]).iter().map(|taken| text(&taken["id"]));
+    let before = list(&mail["accepted"]).iter().map(|acceptance| text(&acceptance["id"]));
     let ids: BTreeSet<&str> = before.chain(matching.iter().map(|sent| sent.id.as_str())).collect();
     let mut faults = Vec::new();
     if now["status"] != end {
@@ -360,11 +367,11 @@ async fn check_final_state(
     }
     // If the release had frozen (stored) the provider request, exactly that request must have been sent.
     let frozen = &mail["frozen"];
-    let same = |sent: &&&Mail| {
+    let is_frozen_request = |sent: &&&Mail| {
         frozen["idempotencyKey"] == sent.key.as_str() && frozen["bodySha256"] == sent.body_sha256.as_str()
     };
     // `bound_` stages use Cloudflare's binding, which has no idempotency key or raw body to compare.
-    if !frozen.is_null() && !stage.starts_with("bound_") && !matching.iter().all(|sent| same(&sent)) {
+    if !frozen.is_null() && !stage.starts_with("bound_") && !matching.iter().all(|sent| is_frozen_request(&sent)) {
         faults.push(format!("{stage}: its request was frozen, and another one went out"));
     }
     faults
@@ -380,7 +387,7 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
         for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
             list(&mail["accepted"])
                 .iter()
-                .for_each(|taken| program.seed_provider(&mail["frozen"], taken));
+                .for_each(|acceptance| program.seed_provider(&mail["frozen"], acceptance));
         }
         // This intent has an `id` of its own. While its mail waits, an intent with that `id` and another key is a
         // duplicate.
@@ -392,17 +399,21 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
         program.run_for(8 * HOUR, HOUR / 2).await;
         program.run_for(40 * HOUR, 4 * HOUR).await;
         let at_provider = program.mails();
-        let (mut faults, mut ended) = (Vec::new(), 0);
+        let (mut faults, mut checked_stages) = (Vec::new(), 0);
         for (end, stages) in FINAL_STATES {
             for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
                 // From 0.4.0 on, the release itself has canceled the dead letter that it copied.
                 let is_replaced = mails[stage]["wasReplaced"] == true;
                 let end = if is_replaced { "canceled" } else { end };
                 faults.extend(check_final_state(&program, &at_provider, stage, end, &mails[stage]).await);
-                ended += 1;
+                checked_stages += 1;
             }
         }
-        assert_eq!(ended, mails.len(), "every stage must be listed in FINAL_STATES");
+        assert_eq!(
+            checked_stages,
+            mails.len(),
+            "every stage must be listed in FINAL_STATES"
+        );
         // No mail may have gone out during a pause that the release had stored.
         let recorded_at = unix_ms(&record["recordedAt"]);
         for pause in list(&record["lists"]["/v1/pauses"]["items"]) {
@@ -466,7 +477,7 @@ async fn stored_quarantine_entries_and_dead_letters_can_be_retried() {
         program.run_for(12 * HOUR, 4 * HOUR).await;
         // The letterbox is the table into which apps write mail requests. This row was quarantined for its address.
         let fix = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
-        program.app(fix.to_owned()).await;
+        program.query_json(fix.to_owned()).await;
         // Replay the quarantine. Only two entries can succeed: the letterbox row that was just fixed, and an event
         // whose time lay in the future.
         let mut replayed = Vec::new();
@@ -513,8 +524,8 @@ async fn operation_ids_suppression_history_and_counters_survive() {
         let operation = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
         let (_, response) = program.operation("/v1/pauses", &operation).await;
         assert_eq!(response["code"], "order_known", "{response}");
-        let whom = json!({ "address": "lifted@example.com" });
-        let (_, response) = program.operation("/v1/suppressions/look-up", &whom).await;
+        let recipient = json!({ "address": "lifted@example.com" });
+        let (_, response) = program.operation("/v1/suppressions/look-up", &recipient).await;
         let history: Vec<&str> = list(&response["history"])
             .iter()
             .map(|change| text(&change["change"]))

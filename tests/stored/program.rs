@@ -65,7 +65,7 @@ impl Program {
     }
 
     /// Sets each family's `max_per_recipient` from `limits`, an object keyed by family name.
-    pub fn limit(&mut self, limits: &Json) {
+    pub fn set_recipient_limits(&mut self, limits: &Json) {
         self.world.config.policy = policy_with(|family| {
             family.max_per_recipient = serde_json::from_value(limits[family.name].clone()).expect("a limit or none");
         });
@@ -131,7 +131,7 @@ impl Program {
     }
 
     /// Runs SQL directly on the database, and parses the first column of each row as JSON.
-    pub async fn app(&self, sql: String) -> Vec<Json> {
+    pub async fn query_json(&self, sql: String) -> Vec<Json> {
         let rows = self.world.sql(sql.leak(), Vec::new()).await;
         let texts = rows.iter().map(|row| sealpost_testkit::text(&row[0]));
         texts.map(|text| serde_json::from_str(&text).expect("JSON")).collect()

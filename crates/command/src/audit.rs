@@ -27,12 +27,12 @@ pub(super) async fn verify(
     operation: &Operation,
     saved_link: Option<&str>,
 ) -> anyhow::Result<u8> {
-    let say = |text: &str| client.host.write(Stream::Output, &format!("{text}\n"));
+    let print_line = |text: &str| client.host.write(Stream::Output, &format!("{text}\n"));
     let mut chain = BEGINNING.to_owned();
     let mut last_seq = 0;
     let mut has_found_link = saved_link.is_none();
     // New lines have no link until the next run (*tick*) of the *relay*, a job that runs every minute.
-    let (mut linked, mut waiting) = (0_u64, 0_u64);
+    let (mut linked, mut unlinked) = (0_u64, 0_u64);
     let mut after = Value::Null;
     loop {
         let mut arguments = Map::new();
@@ -46,10 +46,10 @@ pub(super) async fn verify(
         }
         let items = response.body.get("items").and_then(Value::as_array);
         for item in items.context("the response has no lines of the log")? {
-            let line = read(item)
+            let line = parse_line(item)
                 .context("a line of the log has an unexpected format: is this command as new as the Worker?")?;
             if line.seq != last_seq + 1 {
-                say(&format!(
+                print_line(&format!(
                     "broken before line {} of {}: {} before it were taken out",
                     line.seq,
                     Millis::new(line.at),
@@ -61,34 +61,34 @@ pub(super) async fn verify(
             match item.get("chain").and_then(Value::as_str) {
                 // Lines are linked in order, so a link after an unlinked line means that the relay ran between two
                 // pages.
-                Some(_) if waiting > 0 => anyhow::bail!("the log was linked while it was read; ask again"),
-                Some(given) => {
+                Some(_) if unlinked > 0 => anyhow::bail!("the log was linked while it was read; ask again"),
+                Some(stored_link) => {
                     chain = link(&chain, &line);
-                    if chain != given {
-                        say(&format!(
+                    if chain != stored_link {
+                        print_line(&format!(
                             "broken at line {} of {}: it, or one before it, was changed or taken out",
                             line.seq,
                             Millis::new(line.at)
                         ));
                         return Ok(BROKEN);
                     }
-                    has_found_link |= saved_link.is_some_and(|saved_link| saved_link.eq_ignore_ascii_case(given));
+                    has_found_link |= saved_link.is_some_and(|saved_link| saved_link.eq_ignore_ascii_case(stored_link));
                     linked += 1;
                 }
-                None => waiting += 1,
+                None => unlinked += 1,
             }
         }
         after = response.body.get("next").cloned().unwrap_or_default();
         if after.is_null() && !has_found_link {
-            say("broken: no line has the link that you noted, so lines were taken out or written anew");
+            print_line("broken: no line has the link that you noted, so lines were taken out or written anew");
             return Ok(BROKEN);
         }
         if after.is_null() {
-            say(&format!(
-                "{linked} lines follow each other; {waiting} wait for the relay's next tick"
+            print_line(&format!(
+                "{linked} lines follow each other; {unlinked} wait for the relay's next tick"
             ));
             if linked > 0 {
-                say(&format!(
+                print_line(&format!(
                     "the last link is {chain}: keep it elsewhere, and say it next time with --since"
                 ));
             }
@@ -97,7 +97,7 @@ pub(super) async fn verify(
     }
 }
 
-fn read(item: &Value) -> Option<Line> {
+fn parse_line(item: &Value) -> Option<Line> {
     let text = |name: &str| item.get(name).and_then(Value::as_str).map(str::to_owned);
     Some(Line {
         seq: item.get("seq")?.as_i64()?,

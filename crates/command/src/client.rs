@@ -52,14 +52,14 @@ impl<H: Host> Client<'_, H> {
         response_bytes_max: u32,
     ) -> anyhow::Result<Reply> {
         let url = &self.settings.url;
-        let mark = if call.query.is_empty() { "" } else { "?" };
+        let separator = if call.query.is_empty() { "" } else { "?" };
         let (method, body) = match call.method {
             Method::Get => ("GET", None),
             Method::Post | Method::Patch => ("POST", Some(call.body.clone().unwrap_or_else(|| "{}".to_owned()))),
         };
         let request = Request {
             method,
-            url: format!("{url}{}{mark}{}", call.path, call.query),
+            url: format!("{url}{}{separator}{}", call.path, call.query),
             token: Some(self.settings.token.clone()),
             body,
             timeout: TIMEOUT,

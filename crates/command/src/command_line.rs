@@ -30,7 +30,7 @@ const HIDDEN: [&str; 2] = ["tokens", "import_suppressions"];
 /// The two subcommands that accept `--file`, a list of addresses to suppress or to allow again.
 pub(super) const SUPPRESS: &str = "suppress";
 pub(super) const LIFT: &str = "lift-suppression";
-const LIST: &str = "file";
+const LIST_FILE: &str = "file";
 /// The argument that holds a search query.
 const SEARCH_TEXT: &str = "q";
 
@@ -38,8 +38,8 @@ const SEARCH_TEXT: &str = "q";
 /// becomes the argument's default.
 pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
     let with_env_default = |argument: Arg| {
-        let named = argument.get_env().and_then(|name| variable(name.to_str()?));
-        match named.filter(|value| !value.is_empty()) {
+        let env_value = argument.get_env().and_then(|name| variable(name.to_str()?));
+        match env_value.filter(|value| !value.is_empty()) {
             Some(value) => argument.default_value(value).hide_default_value(true).required(false),
             None => argument,
         }
@@ -83,8 +83,8 @@ fn verb(operation: &'static Operation) -> Command {
     }
     if operation.name == SUPPRESS {
         command = command.arg(
-            Arg::new(LIST)
-                .long(LIST)
+            Arg::new(LIST_FILE)
+                .long(LIST_FILE)
                 .value_name("FILE")
                 .conflicts_with_all(["address", "recipientHash", "until"])
                 .help("Import a provider's export or a list of up to 1,000,000 addresses; --reason is for lines that give none"),
@@ -93,15 +93,15 @@ fn verb(operation: &'static Operation) -> Command {
     if command.get_name() == LIFT {
         let single_recipient_args = ["address", "recipientHash", "createdAt"];
         command = command.args([
-            Arg::new(LIST)
-                .long(LIST)
+            Arg::new(LIST_FILE)
+                .long(LIST_FILE)
                 .value_name("FILE")
                 .conflicts_with_all(single_recipient_args)
                 .help("As an admin, take back the import of this file; give the same --reason and --family as then"),
             Arg::new("reason")
                 .long("reason")
                 .value_name("REASON")
-                .requires(LIST)
+                .requires(LIST_FILE)
                 .conflicts_with_all(single_recipient_args)
                 .value_parser(["bounced", "complained", "unsubscribed", "manual"])
                 .help("The --reason of the import"),
@@ -232,12 +232,12 @@ pub(super) fn arguments(
 }
 
 /// Whether `--file` was given with a list of suppressions. The Node.js host handles that case.
-pub(super) fn imports(operation: &Operation, matches: &ArgMatches) -> bool {
-    matches!(kebab_case(operation.name).as_str(), SUPPRESS | LIFT) && matches.contains_id(LIST)
+pub(super) fn has_suppression_file(operation: &Operation, matches: &ArgMatches) -> bool {
+    matches!(kebab_case(operation.name).as_str(), SUPPRESS | LIFT) && matches.contains_id(LIST_FILE)
 }
 
 /// Whether the command is `audit verify`.
-pub(super) fn verifies(operation: &Operation, matches: &ArgMatches) -> bool {
+pub(super) fn is_audit_verify(operation: &Operation, matches: &ArgMatches) -> bool {
     operation.name == AUDIT && matches.get_one::<String>(VERIFY).is_some()
 }
 
@@ -300,9 +300,9 @@ mod tests {
     #[test]
     fn reveal_accepts_a_hidden_yes_flag() {
         let mut command = command(|_| None);
-        let asked = |verb: &str| command.clone().try_get_matches_from(["sealpost", verb, "ntc_1", "-y"]);
-        assert!(asked("reveal").is_ok());
-        assert!(asked("explain").is_err());
+        let parse_with_yes = |verb: &str| command.clone().try_get_matches_from(["sealpost", verb, "ntc_1", "-y"]);
+        assert!(parse_with_yes("reveal").is_ok());
+        assert!(parse_with_yes("explain").is_err());
         let help = command.find_subcommand_mut("reveal").unwrap().render_help().to_string();
         assert!(!help.contains("--yes"));
     }

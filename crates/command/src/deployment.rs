@@ -62,22 +62,25 @@ fn project(host: &impl Host) -> Option<Value> {
 /// environment has that name. `token` is the one that the user supplied.
 pub(super) async fn find(host: &impl Host, environment: &str, token: Option<String>) -> anyhow::Result<Settings> {
     let project = project(host);
-    let named = project.as_ref().and_then(|all| all.get("env")?.get(environment));
-    let is_top_level = named.is_none() && environment == "production";
+    let env_table = project.as_ref().and_then(|root| root.get("env")?.get(environment));
+    let is_top_level = env_table.is_none() && environment == "production";
     let saved = SavedDeployment::read(host, &path(host, &format!("deployed-{environment}")))
         .or_else(|| SavedDeployment::read(host, &path(host, "deployed")).filter(|_| is_top_level))
         .unwrap_or_default();
-    let table = if is_top_level { project.as_ref() } else { named };
-    let others = project
+    let table = if is_top_level { project.as_ref() } else { env_table };
+    let env_tables = project
         .iter()
-        .filter_map(|all| all.get("env")?.as_object())
-        .flat_map(|all| all.values());
-    let addresses = Vec::from_iter(project.iter().chain(others).filter_map(public_url));
+        .filter_map(|root| root.get("env")?.as_object())
+        .flat_map(|root| root.values());
+    let addresses = Vec::from_iter(project.iter().chain(env_tables).filter_map(public_url));
     // Outside production, ignore a `PUBLIC_URL` that another environment also has. It was probably copied, and would
     // send a command meant for staging to production.
-    let is_own =
+    let is_unambiguous =
         |url: &&str| environment == "production" || addresses.iter().filter(|other| *other == url).count() == 1;
-    let urls = [table.and_then(public_url).filter(is_own), saved.worker_url.as_deref()];
+    let urls = [
+        table.and_then(public_url).filter(is_unambiguous),
+        saved.worker_url.as_deref(),
+    ];
     let urls = distinct(urls.map(|url| Some(url?.trim().trim_end_matches('/'))));
     ensure!(
         !urls.is_empty(),
@@ -112,7 +115,7 @@ fn distinct(texts: [Option<&str>; 2]) -> Vec<&str> {
 /// Chooses among (URL, token) pairs by trying them. It prefers the first with admin rights, then the first that a
 /// Worker accepts at all, then simply the first. A single pair is returned untested.
 async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) -> Option<(&'a str, &'a str)> {
-    let mut known = None;
+    let mut first_accepted = None;
     for &(url, token) in pairs.iter().filter(|_| pairs.len() > 1) {
         // This endpoint changes nothing, and checks the token even while the database is unavailable. Only an admin
         // gets the response with `holdsData`.
@@ -134,10 +137,10 @@ async fn choose_credentials<'a>(host: &impl Host, pairs: &[(&'a str, &'a str)]) 
         }
         // Any other error with a `code` comes from a Sealpost Worker that has accepted the token.
         if reply.status != 401 && body.get("code").is_some() {
-            known = known.or(Some((url, token)));
+            first_accepted = first_accepted.or(Some((url, token)));
         }
     }
-    known.or(pairs.first().copied())
+    first_accepted.or(pairs.first().copied())
 }
 
 /// Lists the local sources (saved files and environment variables) that may hold the secrets needed to restore a

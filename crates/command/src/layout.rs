@@ -17,7 +17,7 @@ const PROSE_FIELDS: [&str; 1] = ["text"];
 /// The narrowest width to which prose is wrapped.
 const SENTENCE_COLUMNS_MIN: usize = 20;
 /// The spaces on a `label  value` line: one before the label, and two after it.
-const AROUND_NAME: usize = 3;
+const LABEL_PADDING: usize = 3;
 
 /// Formats entries as a table if it fits the terminal's `width`, and otherwise as a block of lines for each entry.
 pub(super) fn entries(entries: &[Vec<Field>], width: Option<usize>) -> String {
@@ -28,14 +28,14 @@ pub(super) fn entries(entries: &[Vec<Field>], width: Option<usize>) -> String {
     if width.is_none_or(|width| needed <= width + 1) {
         return lines(table.lines());
     }
-    let names = longest_name(entries.iter().flatten());
-    let blocks: Vec<String> = entries.iter().map(|fields| block(fields, names, width)).collect();
+    let label_width = longest_label(entries.iter().flatten());
+    let blocks: Vec<String> = entries.iter().map(|fields| block(fields, label_width, width)).collect();
     blocks.join("\n\n")
 }
 
 /// Formats fields as aligned `label  value` lines.
 pub(super) fn fields(fields: &[Field], width: Option<usize>) -> String {
-    block(fields, longest_name(fields.iter()), width)
+    block(fields, longest_label(fields.iter()), width)
 }
 
 /// The display label for a JSON field. A nested name such as `dead.pipeline` becomes `Dead: Pipeline`.
@@ -63,8 +63,8 @@ fn table(entries: &[Vec<Field>]) -> Table {
 
 /// Formats one line for each field. `names` is the width of the label column.
 fn block(fields: &[Field], names: usize, width: Option<usize>) -> String {
-    let next_line = format!("\n{}", " ".repeat(names + AROUND_NAME));
-    let capacity = width.map(|width| width.saturating_sub(names + AROUND_NAME));
+    let next_line = format!("\n{}", " ".repeat(names + LABEL_PADDING));
+    let capacity = width.map(|width| width.saturating_sub(names + LABEL_PADDING));
     lines(fields.iter().map(|(name, value)| {
         let value = match capacity {
             Some(capacity) if PROSE_FIELDS.contains(&name.as_str()) => {
@@ -76,7 +76,7 @@ fn block(fields: &[Field], names: usize, width: Option<usize>) -> String {
     }))
 }
 
-fn longest_name<'a>(fields: impl Iterator<Item = &'a Field>) -> usize {
+fn longest_label<'a>(fields: impl Iterator<Item = &'a Field>) -> usize {
     fields
         .map(|(name, _)| label(name).chars().count())
         .max()
@@ -93,8 +93,8 @@ fn lines(lines: impl Iterator<Item = String>) -> String {
 fn wrapped(sentence: &str, capacity: usize) -> String {
     let (mut text, mut used) = (String::new(), 0);
     for word in sentence.split_whitespace() {
-        let long = word.chars().count();
-        if used > 0 && used + 1 + long > capacity {
+        let word_width = word.chars().count();
+        if used > 0 && used + 1 + word_width > capacity {
             text.push('\n');
             used = 0;
         } else if used > 0 {
@@ -102,7 +102,7 @@ fn wrapped(sentence: &str, capacity: usize) -> String {
             used += 1;
         }
         text.push_str(word);
-        used += long;
+        used += word_width;
     }
     text
 }
@@ -117,25 +117,25 @@ mod tests {
 
     #[test]
     fn a_table_that_does_not_fit_is_a_block_for_each_entry() {
-        let two = [
+        let rows = [
             vec![field("id", "ntc_1"), field("lastError", "none")],
             vec![field("id", "ntc_2")],
         ];
         let table = " ID     Last error\n ntc_1  none\n ntc_2";
-        assert_eq!(entries(&two, None), table);
+        assert_eq!(entries(&rows, None), table);
         // The table's longest line has 18 characters.
-        assert_eq!(entries(&two, Some(18)), table);
+        assert_eq!(entries(&rows, Some(18)), table);
         let blocks = " ID          ntc_1\n Last error  none\n\n ID          ntc_2";
-        assert_eq!(entries(&two, Some(17)), blocks);
+        assert_eq!(entries(&rows, Some(17)), blocks);
     }
 
     #[test]
     fn columns_keep_their_places_where_the_first_entry_lacks_some() {
-        let two = [
+        let rows = [
             vec![field("to", "pending")],
             vec![field("from", "pending"), field("to", "sent")],
         ];
-        assert_eq!(entries(&two, None), " From     To\n          pending\n pending  sent");
+        assert_eq!(entries(&rows, None), " From     To\n          pending\n pending  sent");
     }
 
     #[test]
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lines_of_a_value_stand_below_each_other() {
+    fn a_multiline_value_is_aligned() {
         assert_eq!(fields(&[field("note", "a\nb")], None), " Note  a\n       b");
     }
 }

@@ -32,8 +32,8 @@ use serde_json::Map;
 pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
     let command = command_line::command(|name| host.variable(name));
     match command.clone().try_get_matches_from(arguments) {
-        Err(error) => explain(host, &error),
-        Ok(given) => match dispatch(host, &given, command).await {
+        Err(error) => print_usage(host, &error),
+        Ok(matches) => match dispatch(host, &matches, command).await {
             Ok(code) => code,
             Err(error) => {
                 // The error is one sentence; a backtrace would not help the user.
@@ -46,19 +46,19 @@ pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
 
 /// Runs the chosen subcommand (`verb`). This crate implements `migrate`, `completions` and the *operations*, which call
 /// the Worker's operator API. The Node.js host runs all others.
-async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
-    let Some((verb, given)) = given.subcommand() else {
+async fn dispatch(host: &impl Host, matches: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
+    let Some((verb, matches)) = matches.subcommand() else {
         return Ok(DONE);
     };
     if let Some(operation) = command_line::operation(verb)
-        && !command_line::imports(operation, given)
+        && !command_line::has_suppression_file(operation, matches)
     {
-        return operate::run(host, operation, given).await;
+        return operate::run(host, operation, matches).await;
     }
     match verb {
-        tools::MIGRATE => migrate::run(host, given).await,
+        tools::MIGRATE => migrate::run(host, matches).await,
         tools::COMPLETIONS => {
-            if let Some(shell) = given.get_one::<clap_complete::Shell>(tools::SHELL) {
+            if let Some(shell) = matches.get_one::<clap_complete::Shell>(tools::SHELL) {
                 let mut script = Vec::new();
                 clap_complete::generate(*shell, &mut command, command_line::NAME, &mut script);
                 host.write(Stream::Output, &String::from_utf8_lossy(&script));
@@ -67,19 +67,19 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
         }
         _ => {
             // A nested command is passed to the host with both words, as in `token add`.
-            let (words, given) = match given.subcommand() {
-                Some((second, given)) => (format!("{verb} {second}"), given),
-                None => (verb.to_owned(), given),
+            let (words, matches) = match matches.subcommand() {
+                Some((second, matches)) => (format!("{verb} {second}"), matches),
+                None => (verb.to_owned(), matches),
             };
-            let typed = |id: &clap::Id| {
-                let value = given.get_raw(id.as_str())?.next()?.to_str()?;
+            let option_entry = |id: &clap::Id| {
+                let value = matches.get_raw(id.as_str())?.next()?.to_str()?;
                 Some((id.to_string(), value.into()))
             };
-            let mut options: Map<_, _> = given.ids().filter_map(typed).collect();
+            let mut options: Map<_, _> = matches.ids().filter_map(option_entry).collect();
             // These subcommands call the Worker from Node.js, so pass on its URL and token. For a deployed Worker, also
             // pass hashes of the locally saved secrets, to check that they match those of a backup.
             if let tools::BACKUP | tools::RESTORE | command_line::SUPPRESS | command_line::LIFT = verb {
-                let worker = settings::read(host, given).await?;
+                let worker = settings::read(host, matches).await?;
                 if deployment::SavedDeployment::of_dev_server(host).worker_url.as_ref() != Some(&worker.url) {
                     options.insert("secrets".to_owned(), deployment::secrets(host).to_string().into());
                 }
@@ -94,7 +94,7 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
 }
 
 /// Shows the help or a usage error.
-fn explain(host: &impl Host, error: &Error) -> u8 {
+fn print_usage(host: &impl Host, error: &Error) -> u8 {
     let stream = if error.use_stderr() {
         Stream::Errors
     } else {

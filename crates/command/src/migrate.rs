@@ -48,20 +48,20 @@ impl<H: Host> Transport for Server<H> {
 }
 
 pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<u8> {
-    let given = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
+    let argument = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     let server = Server {
         host: host.clone(),
-        url: address(&given(URL).unwrap_or_default()),
-        token: given(TOKEN),
+        url: http_url(&argument(URL).unwrap_or_default()),
+        token: argument(TOKEN),
     };
     let database = Hrana::new(server, host.clone());
-    if given(VERB).as_deref() == Some(STATUS) {
-        let had = applied(&database).await;
-        let had = had.map_err(|error| explained(error.into(), "the database could not be asked"))?;
-        return Ok(status(host, &had));
+    if argument(VERB).as_deref() == Some(STATUS) {
+        let history = applied(&database).await;
+        let history = history.map_err(|error| with_advice(error.into(), "the database could not be asked"))?;
+        return Ok(status(host, &history));
     }
     let migrated = migrate(&database, MIGRATIONS, host.now()).await.map_err(|error| {
-        explained(
+        with_advice(
             error,
             "the database is not up to date; running the command again is safe",
         )
@@ -71,20 +71,27 @@ pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Resul
 }
 
 /// Adds advice to an error. `default_advice` is for errors that need nothing more specific.
-fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
+fn with_advice(error: MigrateError, default_advice: &'static str) -> anyhow::Error {
     let cause = match &error {
         MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => cause,
         MigrateError::OtherEngine => return error.into(),
         MigrateError::Newer { .. } | MigrateError::OtherHistory { .. } => {
-            return anyhow::Error::from(error).context(usual);
+            return anyhow::Error::from(error).context(default_advice);
         }
     };
     let DatabaseError::Refused { status } = cause else {
         // `Ambiguous` means that no usable response arrived.
-        let is_silent = *cause == DatabaseError::Ambiguous;
-        let silent =
+        let is_unreachable = *cause == DatabaseError::Ambiguous;
+        let unreachable_advice =
             "the database does not respond: check DATABASE_URL and the network; running the command again is safe";
-        return anyhow::anyhow!("{}: {error}", if is_silent { silent } else { usual });
+        return anyhow::anyhow!(
+            "{}: {error}",
+            if is_unreachable {
+                unreachable_advice
+            } else {
+                default_advice
+            }
+        );
     };
     let advice = match status {
         // Turso responds with 400 to a token that is not a valid JWT.
@@ -101,33 +108,35 @@ fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
 
 /// Converts a database address to HTTP: `libsql://` and `wss://` mean HTTPS, and `ws://` means HTTP. Quotation marks that a shell
 /// or a file left around it are removed.
-fn address(url: &str) -> String {
+fn http_url(url: &str) -> String {
     let url = url.trim().trim_matches(['"', '\'']);
     let schemes = [("libsql://", "https://"), ("wss://", "https://"), ("ws://", "http://")];
-    let known = schemes
+    let converted = schemes
         .iter()
         .find_map(|(from, to)| Some(format!("{to}{}", url.strip_prefix(from)?)));
-    known.unwrap_or_else(|| url.to_owned())
+    converted.unwrap_or_else(|| url.to_owned())
 }
 
 /// Prints whether each migration is applied. Returns a failing exit code if the schema is older or newer than this
 /// program's, so that a script can check before deploying.
-fn status(host: &impl Host, had: &[Applied]) -> u8 {
+fn status(host: &impl Host, history: &[Applied]) -> u8 {
     let mut lines = Vec::new();
     for migration in MIGRATIONS {
-        lines.push(match had.iter().find(|applied| applied.version == migration.version) {
-            Some(applied) => format!("{}  applied {}", migration.name, Millis::new(applied.applied_at)),
-            None => format!("{}  missing", migration.name),
-        });
+        lines.push(
+            match history.iter().find(|applied| applied.version == migration.version) {
+                Some(applied) => format!("{}  applied {}", migration.name, Millis::new(applied.applied_at)),
+                None => format!("{}  missing", migration.name),
+            },
+        );
     }
-    for applied in had {
+    for applied in history {
         if MIGRATIONS.iter().all(|migration| migration.version != applied.version) {
             lines.push(format!("{}  unknown to this program, which is older", applied.name));
         }
     }
     host.write(Stream::Output, &format!("{}\n", lines.join("\n")));
-    let known = MIGRATIONS.iter().map(|migration| migration.version);
-    if known.eq(had.iter().map(|applied| applied.version)) {
+    let expected_versions = MIGRATIONS.iter().map(|migration| migration.version);
+    if expected_versions.eq(history.iter().map(|applied| applied.version)) {
         return DONE;
     }
     host.write(Stream::Errors, "sealpost: the schema is not the one of this program\n");

@@ -28,7 +28,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
     };
     // These four cases need several requests, and have their own modules: `audit verify`, `resolve --restored`,
     // `retry-dead` for canceled or failed mails, and `file`.
-    if command_line::verifies(operation, matches) {
+    if command_line::is_audit_verify(operation, matches) {
         return audit::verify(&client, operation, command_line::saved_link(matches)).await;
     }
     let arguments = command_line::arguments(operation, matches, host.now())?;
@@ -47,15 +47,15 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         if is_dry_run || !matches.get_flag(command_line::YES) {
             let dry_run = ask(&client, operation, &with_dry_run(&arguments)).await?;
             if is_dry_run || dry_run.is_refused() {
-                return Ok(outcome(host, operation, &dry_run, json));
+                return Ok(print_change(host, operation, &dry_run, json));
             }
             if !is_confirmed(host, &dry_run.body).await {
                 return Ok(NOT_CONFIRMED);
             }
             // Repeat the dry run, because the data may have changed while the user was reading the first one.
             // `confirmed_part` leaves out the times and counts that change constantly.
-            let now = ask(&client, operation, &with_dry_run(&arguments)).await?;
-            if confirmed_part(&now.body) != confirmed_part(&dry_run.body) {
+            let second_dry_run = ask(&client, operation, &with_dry_run(&arguments)).await?;
+            if confirmed_part(&second_dry_run.body) != confirmed_part(&dry_run.body) {
                 print_status(
                     host,
                     "nothing was changed: the result would now differ from the preview. Run the command again.",
@@ -68,14 +68,14 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
                 if let Some(Value::String(undo)) = response.body.get_mut("undo") {
                     // The response suggests a command that undoes this one. Append `--env` or `--url`, so that the
                     // suggested command reaches the same Worker.
-                    let given = [settings::ENV, URL]
+                    let target_flag = [settings::ENV, URL]
                         .into_iter()
                         .find_map(|flag| Some(format!(" --{flag} {}", matches.get_one::<String>(flag)?)));
-                    undo.extend(given);
+                    undo.extend(target_flag);
                 }
-                outcome(host, operation, &response, json)
+                print_change(host, operation, &response, json)
             }
-            Outcome::Done => {
+            Outcome::AppliedEarlier => {
                 print_status(
                     host,
                     "it was carried out; the response to it was lost. `sealpost audit` shows what it did.",
@@ -138,7 +138,7 @@ pub(super) async fn is_confirmed(host: &impl Host, dry_run: &Value) -> bool {
 }
 
 /// Prints the response to a change, and returns the exit code, which is `NO_EFFECT` if no mail was affected.
-fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
+fn print_change(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
     let code = print_response(host, operation, response, json);
     if !response.is_refused() && had_no_effect(&response.body) {
         NO_EFFECT
@@ -192,11 +192,11 @@ fn had_no_effect(body: &Value) -> bool {
         .and_then(Value::as_array)
         .map(|items| items.iter().filter_map(|item| item.get("result")?.as_str()).collect())
         .unwrap_or_default();
-    let stayed = ["not_found", "not_dead", "still_unreadable", "stays"];
+    let unchanged_results = ["not_found", "not_dead", "still_unreadable", "stays"];
     let count = |name: &str| body.get(name).and_then(Value::as_i64);
     body.get("canceled") == Some(&Value::Bool(false))
         || (count("purged") == Some(0) && count("passedOver").is_some_and(|mails| mails > 0))
-        || (!results.is_empty() && results.iter().all(|result| stayed.contains(result)))
+        || (!results.is_empty() && results.iter().all(|result| unchanged_results.contains(result)))
 }
 
 #[cfg(test)]
@@ -206,9 +206,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_purge_that_only_passed_mails_over_had_no_effect() {
+    fn a_purge_that_skipped_every_mail_had_no_effect() {
         let no_effect =
-            |purged: i64, over: i64| had_no_effect(&json!({ "purged": purged, "passedOver": over, "items": [] }));
+            |purged: i64, skipped: i64| had_no_effect(&json!({ "purged": purged, "passedOver": skipped, "items": [] }));
         assert!(no_effect(0, 3));
         assert!(!no_effect(0, 0), "nothing is there, as wanted");
         assert!(!no_effect(2, 3));

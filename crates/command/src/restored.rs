@@ -75,22 +75,28 @@ pub(super) async fn resolve(
     // Page through all unknown mails. Collect the matching ids, and count them by family (kind of mail) for the
     // preview.
     let list = Operation::named("unknown").context("the catalogue has no list of unknown mails")?;
-    let wanted = matches.get_one::<String>(FAMILY);
+    let only_family = matches.get_one::<String>(FAMILY);
     let (mut ids, mut families) = (Vec::new(), BTreeMap::<String, usize>::new());
     let mut page = Map::from_iter([("limit".to_owned(), PAGE_MAILS.into())]);
     loop {
-        let listed = client.ask(&list.call(&page)?).await?;
-        if listed.is_refused() {
-            return Ok(print_response(host, list, &listed, as_json));
+        let list_response = client.ask(&list.call(&page)?).await?;
+        if list_response.is_refused() {
+            return Ok(print_response(host, list, &list_response, as_json));
         }
-        for mail in listed.body.get("items").and_then(Value::as_array).into_iter().flatten() {
+        for mail in list_response
+            .body
+            .get("items")
+            .and_then(Value::as_array)
+            .into_iter()
+            .flatten()
+        {
             let text = |name| mail.get(name).and_then(Value::as_str).unwrap_or_default();
-            if text("cause") == RESTORED && wanted.is_none_or(|family| family == text(FAMILY)) {
+            if text("cause") == RESTORED && only_family.is_none_or(|family| family == text(FAMILY)) {
                 ids.push(text(ID).to_owned());
                 *families.entry(text(FAMILY).to_owned()).or_default() += 1;
             }
         }
-        match listed.body.get("next").filter(|next| !next.is_null()) {
+        match list_response.body.get("next").filter(|next| !next.is_null()) {
             Some(next) => page.insert("after".to_owned(), next.clone()),
             None => break,
         };
@@ -110,9 +116,9 @@ pub(super) async fn resolve(
     }
 
     let mut refused = Vec::new();
-    for (place, id) in ids.iter().enumerate() {
-        if place > 0 && place % PAGE_MAILS == 0 {
-            print_status(host, &format!("{place} of {} mails", ids.len()));
+    for (index, id) in ids.iter().enumerate() {
+        if index > 0 && index % PAGE_MAILS == 0 {
+            print_status(host, &format!("{index} of {} mails", ids.len()));
         }
         arguments.insert(ID.to_owned(), id.as_str().into());
         match send(client, operation, &arguments).await? {
@@ -124,7 +130,7 @@ pub(super) async fn resolve(
             Outcome::Responded(response) if response.is_refused() => {
                 return Ok(print_response(host, operation, &response, as_json));
             }
-            Outcome::Responded(_) | Outcome::Done => {}
+            Outcome::Responded(_) | Outcome::AppliedEarlier => {}
         }
     }
     let resolved = ids.len() - refused.len();

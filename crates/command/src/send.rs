@@ -22,7 +22,7 @@ pub(super) enum Outcome {
     /// The Worker's response.
     Responded(Response),
     /// An earlier attempt applied the change, but its response was lost.
-    Done,
+    AppliedEarlier,
 }
 
 /// Sends an operation, and repeats it while no response comes.
@@ -35,13 +35,13 @@ pub(super) async fn send(
     arguments: &Map<String, Value>,
 ) -> anyhow::Result<Outcome> {
     let mut arguments = arguments.clone();
-    arguments.insert(ORDER_ID.to_owned(), id()?.into());
+    arguments.insert(ORDER_ID.to_owned(), random_id()?.into());
     let call = operation.call(&arguments)?;
     let mut attempts = 1;
     loop {
         match client.ask(&call).await {
             // `order_known` means that the Worker has already run an operation with this id.
-            Ok(response) if attempts > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
+            Ok(response) if attempts > 1 && response.has_code("order_known") => return Ok(Outcome::AppliedEarlier),
             Ok(response) => return Ok(Outcome::Responded(response)),
             // After a retry this error proves nothing, because an earlier attempt may have applied the change.
             Err(error) if attempts == 1 && error.is::<NothingWritten>() => return Err(error),
@@ -58,7 +58,7 @@ pub(super) async fn send(
     }
 }
 
-fn id() -> anyhow::Result<String> {
+fn random_id() -> anyhow::Result<String> {
     let mut bytes = [0_u8; ID_BYTES];
     getrandom::fill(&mut bytes).context("this machine has no randomness")?;
     Ok(hex::encode(bytes))

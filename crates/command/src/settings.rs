@@ -73,8 +73,8 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
     };
     let (url, token) = match (given(URL).or(file.url), given(TOKEN).or(file.token)) {
         (None, None) => {
-            let stack = SavedDeployment::of_dev_server(host);
-            (stack.worker_url, stack.operator_token)
+            let dev_server = SavedDeployment::of_dev_server(host);
+            (dev_server.worker_url, dev_server.operator_token)
         }
         given => given,
     };
@@ -89,17 +89,21 @@ pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Resu
 }
 
 fn default_path(host: &impl Host) -> Option<String> {
-    let named = |name: &str| host.variable(name).filter(|text| !text.is_empty());
-    let folder = named("XDG_CONFIG_HOME")
-        .or_else(|| Some(format!("{}/.config", named("HOME").or_else(|| named("USERPROFILE"))?)))?;
+    let env_value = |name: &str| host.variable(name).filter(|text| !text.is_empty());
+    let folder = env_value("XDG_CONFIG_HOME").or_else(|| {
+        Some(format!(
+            "{}/.config",
+            env_value("HOME").or_else(|| env_value("USERPROFILE"))?
+        ))
+    })?;
     Some(format!("{folder}/sealpost/config.toml"))
 }
 
 /// Parses the configuration file.
-fn parse(host: &impl Host, path: &str, must: bool) -> anyhow::Result<File> {
+fn parse(host: &impl Host, path: &str, must_exist: bool) -> anyhow::Result<File> {
     let text = match host.read(path) {
         Ok(Some(text)) => text,
-        Ok(None) if !must => return Ok(File::default()),
+        Ok(None) if !must_exist => return Ok(File::default()),
         Ok(None) => anyhow::bail!("{path} is not there"),
         Err(why) => anyhow::bail!("{path} cannot be read: {why}"),
     };

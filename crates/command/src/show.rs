@@ -5,7 +5,7 @@ use jiff::SignedDuration;
 use serde_json::{Map, Value};
 
 use super::layout::{self, Field, label};
-use sealpost::operate::catalogue::{names_entry, place};
+use sealpost::operate::catalogue::{is_identifying, place};
 
 /// A response's main list, which is printed without a heading.
 const ITEMS: &str = "items";
@@ -34,25 +34,25 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         } else {
             format!("{}:\n", label(name))
         };
-        list(&heading, items, width, &mut parts);
+        append_list(&heading, items, width, &mut parts);
     }
     // Print "nothing" if the response has only empty lists and fields that describe the query, such as the requested
     // day or how far back a search went (`lookedBackTo`).
-    let only_names = object
+    let only_describes_query = object
         .fields
         .iter()
-        .all(|(name, _)| names_entry(name) || *name == "lookedBackTo");
+        .all(|(name, _)| is_identifying(name) || *name == "lookedBackTo");
     let has_empty = members
         .values()
         .any(|value| value.as_array().is_some_and(Vec::is_empty));
-    if object.lists.is_empty() && only_names && has_empty {
+    if object.lists.is_empty() && only_describes_query && has_empty {
         parts.push("nothing".to_owned());
     }
     parts.join("\n\n")
 }
 
 /// Appends a list with its heading to `parts`, followed by any lists nested in its entries.
-fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<String>) {
+fn append_list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<String>) {
     let objects: Vec<Object<'_>> = items.iter().filter_map(Value::as_object).map(Object::of).collect();
     let (fields, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.fields, object.lists)).unzip();
     parts.push(format!("{heading}{}", layout::entries(&fields, width)));
@@ -63,7 +63,7 @@ fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<St
             .map(|(_, value)| format!(" of {value}"))
             .unwrap_or_default();
         for (name, items) in lists {
-            list(&format!("{}{owner}:\n", label(&name)), items, width, parts);
+            append_list(&format!("{}{owner}:\n", label(&name)), items, width, parts);
         }
     }
 }
@@ -72,7 +72,7 @@ impl<'a> Object<'a> {
     fn of(members: &'a Map<String, Value>) -> Self {
         let mut object = Self::default();
         for (name, value) in members {
-            object.take(name.clone(), value);
+            object.add_field(name.clone(), value);
         }
         object
             .fields
@@ -81,11 +81,11 @@ impl<'a> Object<'a> {
     }
 
     /// Adds one JSON field. Nested objects are flattened to names such as `dead.pipeline`.
-    fn take(&mut self, name: String, value: &'a Value) {
+    fn add_field(&mut self, name: String, value: &'a Value) {
         match value {
             Value::Object(members) => {
                 for (member, value) in members {
-                    self.take(format!("{name}.{member}"), value);
+                    self.add_field(format!("{name}.{member}"), value);
                 }
             }
             Value::Array(items) if !items.is_empty() && items.iter().all(Value::is_object) => {
@@ -198,7 +198,7 @@ mod tests {
     }
 
     #[test]
-    fn every_list_of_things_is_a_table_below_its_name() {
+    fn each_list_of_objects_is_a_table_with_a_heading() {
         let body = json!({
             "day": "2026-12-16",
             "missing": [{ "firstSeq": 3, "lastSeq": 4 }],
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lists_of_entries_follow_with_the_name_of_their_entry() {
+    fn a_nested_list_is_headed_by_its_parents_name() {
         let body = json!({ "items": [{ "families": [{ "name": "notice" }], "name": "outbox" }, { "name": "dead" }] });
         assert_eq!(
             text(&body, None),

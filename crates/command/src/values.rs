@@ -24,25 +24,25 @@ pub(super) fn help(argument: &Argument) -> String {
 }
 
 /// Converts a duration to a time. Any other text is passed on as typed, and the Worker checks it.
-pub(super) fn time(argument: &Argument, typed: &str, now: Timestamp) -> String {
-    let at = (argument.name != CREATED_AT).then(|| shifted(typed, now, argument.name == UNTIL));
-    at.flatten().unwrap_or_else(|| typed.to_owned())
+pub(super) fn time(argument: &Argument, input: &str, now: Timestamp) -> String {
+    let at = (argument.name != CREATED_AT).then(|| offset_from_now(input, now, argument.name == UNTIL));
+    at.flatten().unwrap_or_else(|| input.to_owned())
 }
 
-fn shifted(typed: &str, now: Timestamp, is_ahead: bool) -> Option<String> {
+fn offset_from_now(input: &str, now: Timestamp, is_future: bool) -> Option<String> {
     // A user means a time of day by 16:00:00, but the parser would read sixteen hours.
-    if typed.contains(':') {
+    if input.contains(':') {
         return None;
     }
-    let length = typed.parse::<Span>().ok().filter(|length| length.is_positive())?;
-    let length = if is_ahead { length } else { length.negate() };
+    let length = input.parse::<Span>().ok().filter(|length| length.is_positive())?;
+    let length = if is_future { length } else { length.negate() };
     let end = now.to_zoned_datetime(TimeZone::UTC).checked_add(length).ok()?;
     Some(format!("{:.0}", end.timestamp()))
 }
 
 /// Splits texts at commas and spaces.
-pub(super) fn texts<'a>(typed: impl Iterator<Item = &'a String>) -> Vec<String> {
-    typed
+pub(super) fn texts<'a>(input: impl Iterator<Item = &'a String>) -> Vec<String> {
+    input
         .flat_map(|text| text.split(|c: char| c == ',' || c.is_whitespace()))
         .filter(|text| !text.is_empty())
         .map(str::to_owned)
@@ -63,16 +63,16 @@ mod tests {
     fn until_accepts_a_duration_from_now() {
         let now: Timestamp = "2026-12-17T14:30:00.5Z".parse().unwrap();
         let until = argument("pause", "until");
-        for (typed, wanted) in [
+        for (input, wanted) in [
             ("90m", "2026-12-17T16:00:00Z"),
             ("2h", "2026-12-17T16:30:00Z"),
             ("1h30m", "2026-12-17T16:00:00Z"),
             ("3d", "2026-12-20T14:30:00Z"),
         ] {
-            assert_eq!(time(until, typed, now), wanted);
+            assert_eq!(time(until, input, now), wanted);
         }
         // Anything but a positive duration within range is passed on unchanged.
-        for typed in [
+        for input in [
             "2026-12-24T16:00:00Z",
             "2026-12-17T16:00",
             "2026-12-17",
@@ -84,7 +84,7 @@ mod tests {
             "soon",
             "",
         ] {
-            assert_eq!(time(until, typed, now), typed);
+            assert_eq!(time(until, input, now), input);
         }
     }
 
@@ -109,8 +109,8 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_told_apart_by_commas_and_spaces() {
-        let typed = ["a,b".to_owned(), "c, d".to_owned(), "e,".to_owned(), String::new()];
-        assert_eq!(texts(typed.iter()), ["a", "b", "c", "d", "e"]);
+    fn lists_are_split_at_commas_and_spaces() {
+        let input = ["a,b".to_owned(), "c, d".to_owned(), "e,".to_owned(), String::new()];
+        assert_eq!(texts(input.iter()), ["a", "b", "c", "d", "e"]);
     }
 }

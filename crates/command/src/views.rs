@@ -11,9 +11,9 @@ pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
         "rates" => rates(body),
         "search" | "find" => {
             let row = |mail| Value::Object(pick(mail, &["id", "family", "state", "createdAt"]));
-            let mut shown = pick(body, &["next", "lookedBackTo", "refused"]);
-            shown.insert("items".to_owned(), list(body, "items").map(row).collect());
-            Value::Object(shown)
+            let mut fields = pick(body, &["next", "lookedBackTo", "refused"]);
+            fields.insert("items".to_owned(), list(body, "items").map(row).collect());
+            Value::Object(fields)
         }
         "timeline" => Value::Object(timeline_view(body)),
         "message" => {
@@ -21,12 +21,12 @@ pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
                 "from", "to", "cc", "bcc", "leftOut", "replyTo", "subject", "notice", "hidden", "files", "tags",
                 "reports",
             ];
-            let mut shown = timeline_view(body);
-            shown.extend(pick(body, &head));
+            let mut fields = timeline_view(body);
+            fields.extend(pick(body, &head));
             // Show one body, under the label "Wording": the plain text if there is one, or else the HTML.
             let part = ["text", "html"].iter().find_map(|name| body.get(name)?.as_str());
-            shown.insert("wording".to_owned(), part.into());
-            Value::Object(shown)
+            fields.insert("wording".to_owned(), part.into());
+            Value::Object(fields)
         }
         _ => body.clone(),
     }
@@ -34,16 +34,16 @@ pub(super) fn for_terminal(operation: &Operation, body: &Value) -> Value {
 
 /// Selects a mail's state, its numbered recipients and the steps of its timeline.
 fn timeline_view(body: &Value) -> Map<String, Value> {
-    let mut shown = pick(body, &["id", "family", "state"]);
-    let each = list(body, "recipients").zip(1..).map(|(one, number): (_, u32)| {
-        let mut row = pick(one, &["address", "state"]);
+    let mut fields = pick(body, &["id", "family", "state"]);
+    let recipients = list(body, "recipients").zip(1..).map(|(recipient, number): (_, u32)| {
+        let mut row = pick(recipient, &["address", "state"]);
         row.insert("seq".to_owned(), number.into());
         Value::Object(row)
     });
-    shown.insert("recipients".to_owned(), each.collect());
+    fields.insert("recipients".to_owned(), recipients.collect());
     let steps = list(body, "timeline").map(|step| Value::Object(pick(step, &["at", "text"])));
-    shown.insert("timeline".to_owned(), steps.collect());
-    shown
+    fields.insert("timeline".to_owned(), steps.collect());
+    fields
 }
 
 /// Builds two tables of delivery counts: by family (kind of mail) with a total, and by day. Families that sent nothing

@@ -19,6 +19,6 @@ fn arguments_and_exit_code_pass_through() {
         .output()
         .unwrap();
     assert_eq!(ended.status.code(), Some(6));
-    let said = String::from_utf8(ended.stdout).unwrap();
-    assert!(said.ends_with("/npm/sealpost.mjs\ncancel\na b\n"), "{said}");
+    let printed = String::from_utf8(ended.stdout).unwrap();
+    assert!(printed.ends_with("/npm/sealpost.mjs\ncancel\na b\n"), "{printed}");
 }

@@ -48,8 +48,8 @@ pub struct Queue(pub RefCell<Vec<Message>>);
 impl Queue {
     /// Adds messages to the queue, each due after its own delay.
     pub fn publish(&self, messages: Vec<QueueMessage>, now: Millis) {
-        let waiting = |one: QueueMessage| Message::new(one.body, after(now, one.delay_seconds));
-        self.0.borrow_mut().extend(messages.into_iter().map(waiting));
+        let to_queued = |message: QueueMessage| Message::new(message.body, after(now, message.delay_seconds));
+        self.0.borrow_mut().extend(messages.into_iter().map(to_queued));
     }
 
     /// Takes the next batch.

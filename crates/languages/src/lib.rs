@@ -33,21 +33,21 @@ const RELATED_LANGUAGES: [(&str, &[&str]); 5] = [
 
 /// Whether the default files are written in the recipient's language. If so, they are preferred to related languages.
 #[derive(Clone, Copy, Debug)]
-pub struct IsOwn(pub bool);
+pub struct IsDefaultLanguage(pub bool);
 
 /// Returns the keys of the translations to look for, best match first.
 ///
 /// For example, Nynorsk (`nn`) prefers `nn`, then the related `nb` and `no`, then the default files. The list may have
 /// duplicates, and always contains the empty key. Keys after it matter only if there are no default files.
-pub fn keys(tag: &str, IsOwn(is_own): IsOwn) -> Vec<String> {
-    let mut keys = spellings(tag);
+pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage) -> Vec<String> {
+    let mut keys = keys_of_language(tag);
     let row = RELATED_LANGUAGES
         .iter()
-        .find(|(of, _)| keys.iter().any(|key| key == of));
-    let neighbours = row.into_iter().flat_map(|(_, neighbours)| *neighbours);
+        .find(|(language, _)| keys.iter().any(|key| key == language));
+    let related = row.into_iter().flat_map(|(_, related)| *related);
     // Default files in the recipient's own language (the empty key) rank above related languages.
-    keys.extend(is_own.then(String::new));
-    keys.extend(neighbours.map(|key| (*key).to_owned()));
+    keys.extend(is_default_language.then(String::new));
+    keys.extend(related.map(|key| (*key).to_owned()));
     // The bare language is a last resort: a plain `zh` file may be in either script.
     keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
     keys.push(String::new());
@@ -56,12 +56,12 @@ pub fn keys(tag: &str, IsOwn(is_own): IsOwn) -> Vec<String> {
 
 /// Whether two tags name the same language, in whatever region. Simplified and traditional Chinese count as two.
 pub fn is_same_language(one: &str, other: &str) -> bool {
-    let others = spellings(other);
-    spellings(one).iter().any(|key| others.contains(key))
+    let others = keys_of_language(other);
+    keys_of_language(one).iter().any(|key| others.contains(key))
 }
 
 /// The keys of the tag's own language, from narrow to wide: `de-at`, `de`; `zh-hant-tw`, `zh-tw`, `zh-hant`.
-fn spellings(tag: &str) -> Vec<String> {
+fn keys_of_language(tag: &str) -> Vec<String> {
     let tag = tag.to_ascii_lowercase();
     let mut parts = tag.split('-').peekable();
     let language = parts.next().unwrap_or_default();
@@ -70,28 +70,31 @@ fn spellings(tag: &str) -> Vec<String> {
     let rest = Vec::from_iter(parts);
     let region = rest.first().copied().unwrap_or_default();
     let scripts = SCRIPTS.iter().find(|(name, ..)| *name == language);
-    let likely = scripts.map(|&(_, usual, other, regions)| {
-        let is_other = regions.split(' ').any(|known| known == region);
+    let likely_script = scripts.map(|&(_, usual, other, regions)| {
+        let is_other = regions.split(' ').any(|candidate| candidate == region);
         if is_other { other } else { usual }
     });
-    let script = script.or(likely);
-    let same = EQUIVALENT_CODES
+    let script = script.or(likely_script);
+    let equivalent_codes = EQUIVALENT_CODES
         .iter()
         .filter(|codes| codes.contains(&language))
         .flatten()
         .copied();
     let mut keys = Vec::new();
-    for code in [language].into_iter().chain(same.filter(|code| *code != language)) {
+    for code in [language]
+        .into_iter()
+        .chain(equivalent_codes.filter(|code| *code != language))
+    {
         // Drop the subtags after the script one by one from the end. Each step gives a key with and without the script.
-        for narrower in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
-            let key = |start: &[&str]| [start, narrower].concat().join("-");
+        for subtags in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
+            let key = |start: &[&str]| [start, subtags].concat().join("-");
             keys.extend(script.map(|script| key(&[code, script])));
             // A key without a script implies the language's likely script. For plain `zh`, that is simplified Chinese.
-            let fits = match narrower {
+            let is_script_implied = match subtags {
                 [] => code != "zh" || script == Some("hans"),
-                _ => likely.is_none() || script == likely,
+                _ => likely_script.is_none() || script == likely_script,
             };
-            keys.extend(fits.then(|| key(&[code])));
+            keys.extend(is_script_implied.then(|| key(&[code])));
         }
     }
     keys

@@ -94,11 +94,11 @@ fn previews_of(
     read: &dyn Fn(&str) -> Result<Vec<u8>, String>,
 ) -> Vec<(Json, Option<String>)> {
     let template = family.template.unwrap_or_default();
-    let own = family.locale.unwrap_or("en").to_owned();
-    let others = samples.languages.iter().filter_map(|language| locale::parse(language));
-    let languages: Vec<String> = [own.clone()]
+    let default_language = family.locale.unwrap_or("en").to_owned();
+    let translations = samples.languages.iter().filter_map(|language| locale::parse(language));
+    let languages: Vec<String> = [default_language.clone()]
         .into_iter()
-        .chain(others.filter(|other| *other != own))
+        .chain(translations.filter(|other| *other != default_language))
         .collect();
     let preview = |sample: &Json, lang: &str| {
         let mut data = sample.get("data").cloned().unwrap_or_default();
@@ -136,11 +136,11 @@ fn previews_of(
         let is_template_broken = result.is_err_and(|invalid| invalid.error == RenderError::TemplateFailed);
         (preview, error.filter(|_| samples.file.is_some() || is_template_broken))
     };
-    let all = samples
+    let combinations = samples
         .samples
         .iter()
         .flat_map(|sample| languages.iter().map(move |lang| (sample, lang)));
-    all.map(|(sample, lang)| preview(sample, lang)).collect()
+    combinations.map(|(sample, lang)| preview(sample, lang)).collect()
 }
 
 /// Characters of the offending line that are shown.
@@ -156,29 +156,33 @@ fn describe(
     let value = Some(invalid.place.join("."))
         .filter(|place| !place.is_empty())
         .unwrap_or("a value".to_owned());
-    let own = format!("templates/{template}/sample.json");
-    let what = match (invalid.error, sample) {
+    let sample_path = format!("templates/{template}/sample.json");
+    let explanation = match (invalid.error, sample) {
         (RenderError::TemplateFailed, _) => {
             "a filter, macro or function gets other arguments than it takes. Correct the call.".to_owned()
         }
-        (_, None) => format!("placeholder data do not fit {value}. Write a sample into {own}."),
+        (_, None) => format!("placeholder data do not fit {value}. Write a sample into {sample_path}."),
         (RenderError::DataIncomplete, _) => {
-            format!("{own} lacks {value}. Add it there, or make it optional with {{% if … %}} or |default(…).")
+            format!("{sample_path} lacks {value}. Add it there, or make it optional with {{% if … %}} or |default(…).")
         }
-        (RenderError::SubjectInvalid, _) => format!("with {own}, the subject is empty, too long or not one line."),
-        (RenderError::ContentTooLarge, _) => format!("with {own}, the mail is too large or takes too many steps."),
+        (RenderError::SubjectInvalid, _) => {
+            format!("with {sample_path}, the subject is empty, too long or not one line.")
+        }
+        (RenderError::ContentTooLarge, _) => {
+            format!("with {sample_path}, the mail is too large or takes too many steps.")
+        }
         (_, Some(_)) => {
-            format!("{value} of {own} cannot stand here. Correct the sample, or the filter and its arguments.")
+            format!("{value} of {sample_path} cannot stand here. Correct the sample, or the filter and its arguments.")
         }
     };
     let Some((file, line)) = &invalid.source else {
-        return format!("templates/{template}: {what}");
+        return format!("templates/{template}: {explanation}");
     };
     let bytes = read(&format!("templates/{file}")).unwrap_or_default();
     let text = String::from_utf8_lossy(&bytes);
     let text = text.lines().nth(line.saturating_sub(1)).unwrap_or_default().trim();
     format!(
-        "templates/{file}: line {line}: {what}\n    {}",
+        "templates/{file}: line {line}: {explanation}\n    {}",
         String::from_iter(text.chars().take(LINE_CHARS_MAX))
     )
 }

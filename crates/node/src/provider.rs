@@ -27,7 +27,7 @@ impl Provider {
     pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
         // `feed` collects the accepted mails and events for the local inbox page. The future posts the events, and
         // never ends.
-        let (app, feed, rounds) = server(Options {
+        let (app, feed, post_events) = server(Options {
             settings: Settings {
                 per_second,
                 example_domains_allowed,
@@ -35,7 +35,7 @@ impl Provider {
             latency_ms: latency_ms.into(),
             webhook: None,
         });
-        spawn_local(async move { match rounds.await {} });
+        spawn_local(async move { match post_events.await {} });
         Self(app, feed)
     }
 
@@ -56,12 +56,12 @@ impl Provider {
         headers: Vec<String>,
         body: Vec<u8>,
     ) -> Result<ModelResponse, JsValue> {
-        let wrong = || JsValue::from_str("invalid HTTP method or URL");
+        let invalid_request = || JsValue::from_str("invalid HTTP method or URL");
         // A handler sets this flag to simulate a connection that closes without a response.
         let cut = Cut::default();
         let mut request = Request::new(Body::from(body));
-        *request.method_mut() = Method::from_bytes(method.as_bytes()).map_err(|_| wrong())?;
-        *request.uri_mut() = url.parse().map_err(|_| wrong())?;
+        *request.method_mut() = Method::from_bytes(method.as_bytes()).map_err(|_| invalid_request())?;
+        *request.uri_mut() = url.parse().map_err(|_| invalid_request())?;
         request.extensions_mut().insert(cut.clone());
         for pair in headers.chunks_exact(2) {
             if let [name, value] = pair

@@ -38,11 +38,11 @@ pub fn admit(
     if let Err(refusal) = check_api_key(call.authorization, purpose) {
         return Err((RateDecision::none(), refusal.reply()));
     }
-    let pass = rate.pass(now);
-    if pass.allowed {
-        Ok(pass)
+    let decision = rate.count_request(now);
+    if decision.allowed {
+        Ok(decision)
     } else {
-        Err((pass, pass.mark(pass.refusal())))
+        Err((decision, decision.add_rate_headers(decision.refusal())))
     }
 }
 

@@ -45,7 +45,7 @@ pub fn request_of(message: &[u8]) -> Result<Vec<u8>, &'static str> {
         let value = match message.remove(name) {
             Some(Value::Array(_)) if name == "replyTo" => return Err("E_VALIDATION_ERROR"),
             Some(Value::Array(list)) => list.into_iter().map(mailbox).collect(),
-            Some(one) => mailbox(one),
+            Some(entry) => mailbox(entry),
             None => continue,
         };
         request.insert(resend_name.to_owned(), value);
@@ -77,11 +77,11 @@ fn check_limits(message: &Map<String, Value>) -> Result<(), &'static str> {
 
 /// Converts an attachment to Resend's format. The binding requires a `contentId` on inline files, and forbids it on
 /// others.
-fn file(one: &Value) -> Result<Value, &'static str> {
-    let id = at(one, "/contentId");
-    match (at(one, "/disposition").as_str(), id) {
+fn file(entry: &Value) -> Result<Value, &'static str> {
+    let id = at(entry, "/contentId");
+    match (at(entry, "/disposition").as_str(), id) {
         (Some("inline"), Value::String(_)) | (Some("attachment"), Value::Null) => Ok(json!({
-            "filename": at(one, "/filename"), "content": at(one, "/content"), "content_type": at(one, "/type"),
+            "filename": at(entry, "/filename"), "content": at(entry, "/content"), "content_type": at(entry, "/type"),
             "content_id": id,
         })),
         _ => Err("E_VALIDATION_ERROR"),
@@ -157,7 +157,7 @@ pub fn result_of(reply: &Reply) -> Reply {
 ///
 /// Returns `None` for event types that Cloudflare does not report. The result names the first recipient, or the one
 /// that was passed to [`super::model::Model::event_about`].
-pub fn event_of(event: &str, id: &str) -> Option<String> {
+pub fn to_cloudflare_event(event: &str, id: &str) -> Option<String> {
     let event: Value = serde_json::from_str(event).ok()?;
     let data = at(&event, "/data");
     let (kind, more) = match at(&event, "/type").as_str()? {

@@ -17,7 +17,7 @@ use serde_json::json;
 use super::deliver;
 use super::fault::{DELAY_MS_MAX, Fault, Rule};
 use super::http::to_response;
-use super::ledger::Seen;
+use super::ledger::RecordedRequest;
 use super::response::Reply;
 use super::shared::{Shared, Waiting};
 
@@ -38,7 +38,7 @@ pub(super) fn routes() -> Router<Arc<Shared>> {
 
 /// Refuses cross-origin requests. Otherwise any site open in the developer's browser could control this server.
 async fn same_origin_only(request: Request, next: Next) -> Response {
-    if is_foreign(request.headers()) {
+    if is_cross_origin(request.headers()) {
         return error_response(
             StatusCode::FORBIDDEN,
             "a page of another origin may not drive the provider model",
@@ -47,17 +47,17 @@ async fn same_origin_only(request: Request, next: Next) -> Response {
     next.run(request).await
 }
 
-fn is_foreign(headers: &HeaderMap) -> bool {
+fn is_cross_origin(headers: &HeaderMap) -> bool {
     let text = |name| headers.get(name).map(|value| String::from_utf8_lossy(value.as_bytes()));
     // `Host` must be a loopback name, because a foreign domain can also resolve to this machine (DNS rebinding).
-    let is_ours = text(header::HOST).is_none_or(|host| {
+    let is_loopback = text(header::HOST).is_none_or(|host| {
         ["127.0.0.1", "localhost", "[::1]"].iter().any(|name| {
             host.strip_prefix(name)
                 .is_some_and(|rest| rest.is_empty() || rest.starts_with(':'))
         })
     });
     match (text(header::ORIGIN), text(header::HOST)) {
-        _ if !is_ours => true,
+        _ if !is_loopback => true,
         (None, _) => false,
         (Some(origin), Some(host)) => origin.strip_prefix("http://") != Some(&*host),
         (Some(_), None) => true,
@@ -215,7 +215,7 @@ async fn accepted(State(shared): State<Arc<Shared>>) -> Response {
 async fn requests(State(shared): State<Arc<Shared>>) -> Response {
     let model = shared.model();
     let dropped = model.ledger().counts().requests_dropped;
-    let list: Vec<&Seen> = model.ledger().requests().iter().collect();
+    let list: Vec<&RecordedRequest> = model.ledger().requests().iter().collect();
     match serde_json::to_string(&list) {
         Ok(body) => to_response(Reply::json(200, body).with_header("sealpost-dropped", dropped.to_string())),
         Err(_) => error_response(StatusCode::INTERNAL_SERVER_ERROR, "the answer could not be written"),

@@ -13,7 +13,7 @@ use axum::routing::post;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use super::binding::event_of;
+use super::binding::to_cloudflare_event;
 use super::control::{bad_request, error_response, json_response, parse_body};
 use super::event_loop::{event_url, fresh_event_id, signing_time_s};
 use super::platform::{SignedEvent, post as post_event};
@@ -66,8 +66,8 @@ struct DeliverRequest {
 
 /// Builds, signs and posts one event. Responds with the receiver's status and the event as it was posted.
 async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
-    let wanted = match parse_body::<DeliverRequest>(&body) {
-        Ok(wanted) => wanted,
+    let request = match parse_body::<DeliverRequest>(&body) {
+        Ok(request) => request,
         Err(reason) => return bad_request(&reason),
     };
     let Some(target) = shared.webhook() else {
@@ -76,27 +76,27 @@ async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
             "no webhook is configured: POST /_/webhook {url, secret} first",
         );
     };
-    let Some(svix_id) = wanted.svix_id.or_else(fresh_event_id) else {
+    let Some(svix_id) = request.svix_id.or_else(fresh_event_id) else {
         return error_response(
             StatusCode::INTERNAL_SERVER_ERROR,
             "the machine has no randomness to give",
         );
     };
-    let timestamp_s = wanted.timestamp_s.unwrap_or_else(signing_time_s);
-    let secret = wanted.secret.unwrap_or(target.secret);
+    let timestamp_s = request.timestamp_s.unwrap_or_else(signing_time_s);
+    let secret = request.secret.unwrap_or(target.secret);
     // A mail that was sent through Cloudflare's email binding gets its events in Cloudflare's format, not Resend's.
     let is_binding = shared
         .model()
         .ledger()
-        .find(&wanted.id)
+        .find(&request.id)
         .is_some_and(|sent| sent.is_binding);
-    let (now, id, kind) = (shared.now(), &wanted.id, &wanted.kind);
-    let event = match &wanted.recipient {
-        Some(recipient) => shared.model().event_about(now, id, kind, recipient, wanted.data),
-        None => shared.model().event(now, id, kind, wanted.data),
+    let (now, id, kind) = (shared.now(), &request.id, &request.kind);
+    let event = match &request.recipient {
+        Some(recipient) => shared.model().event_about(now, id, kind, recipient, request.data),
+        None => shared.model().event(now, id, kind, request.data),
     };
     let event = event.and_then(|event| match is_binding {
-        true => event_of(&event, &svix_id).ok_or(WebhookError::UnknownType),
+        true => to_cloudflare_event(&event, &svix_id).ok_or(WebhookError::UnknownType),
         false => Ok(event),
     });
     let signed = event.and_then(|body| Ok((sign(&secret, &svix_id, timestamp_s, &body)?, body)));

@@ -82,7 +82,7 @@ pub fn respond(fault: &Fault, normal: Option<Reply>, to: &[String], per_second: 
             Wire::Whole,
         ),
         FaultKind::InProgress => (concurrent().reply(), Wire::Whole),
-        FaultKind::Conflict => (other_payload().reply(), Wire::Whole),
+        FaultKind::Conflict => (payload_mismatch().reply(), Wire::Whole),
         FaultKind::UnverifiedDomain => {
             let text = "The domain is not verified. Please, add and verify your domain on the provider's page.";
             (error(403, ErrorName::ValidationError, text), Wire::Whole)
@@ -123,7 +123,7 @@ pub fn concurrent() -> Refusal {
 }
 
 /// The 409 for an idempotency key that was already used with a different body.
-pub fn other_payload() -> Refusal {
+pub fn payload_mismatch() -> Refusal {
     Refusal::new(
         409,
         ErrorName::InvalidIdempotentRequest,

@@ -52,7 +52,7 @@ pub(super) async fn post_events(shared: Arc<Shared>) -> Infallible {
             let Some(due_event) = shared.model().next_event(shared.now()) else {
                 break;
             };
-            posts.push(run(Arc::clone(&shared), due_event));
+            posts.push(post_once(Arc::clone(&shared), due_event));
         }
         let is_full = posts.len() >= POSTS_AT_ONCE_MAX;
         let idle_time = idle_time(&shared);
@@ -72,16 +72,16 @@ fn idle_time(shared: &Shared) -> Duration {
 }
 
 /// Makes one attempt to post an event. A missing webhook or an invalid secret counts as an attempt without a response.
-async fn run(shared: Arc<Shared>, due_event: DueEvent) {
+async fn post_once(shared: Arc<Shared>, due_event: DueEvent) {
     let number = due_event.number;
-    let status = match event_of(&shared, due_event) {
+    let status = match sign_event(&shared, due_event) {
         Some(provider_event) => post(provider_event).await.ok(),
         None => None,
     };
     shared.model().event_responded(shared.now(), number, status);
 }
 
-fn event_of(shared: &Shared, due_event: DueEvent) -> Option<SignedEvent> {
+fn sign_event(shared: &Shared, due_event: DueEvent) -> Option<SignedEvent> {
     let target = shared.webhook()?;
     let timestamp_s = signing_time_s();
     let signature = sign(&target.secret, &due_event.svix_id, timestamp_s, &due_event.body).ok()?;

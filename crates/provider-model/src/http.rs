@@ -68,7 +68,7 @@ pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallibl
         .route("/binding", post(send_by_binding))
         .route("/emails/{id}", get(read))
         .nest("/_", control::routes())
-        .fallback(unknown)
+        .fallback(unknown_endpoint)
         .method_not_allowed_fallback(wrong_method)
         .with_state(Arc::clone(&shared));
     (app, Feed(Arc::clone(&shared)), event_loop::post_events(shared))
@@ -154,7 +154,7 @@ async fn send_by_binding(
             let wire = outcome.wire;
             deliver(&shared, &cut, Outcome { reply, wire }).await
         }
-        None => closed(&cut),
+        None => close_connection(&cut),
     }
 }
 
@@ -173,7 +173,7 @@ async fn handle_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: 
     // A separate task, because a real provider finishes the send even if the client disconnects.
     match platform::run_detached(run_send(Arc::clone(&shared), head, body)).await {
         Some(outcome) => deliver(&shared, &cut, outcome).await,
-        None => closed(&cut),
+        None => close_connection(&cut),
     }
 }
 
@@ -217,14 +217,14 @@ async fn run_send(shared: Arc<Shared>, head: RequestHead, body: Bytes) -> Outcom
     // ignored.
     let mails = if head.is_list { MAILS_MAX } else { 1 };
     for place in 0..mails {
-        shared.follow(&id_at(&id, place));
+        shared.schedule_events(&id_at(&id, place));
     }
     if outcome.wire != Wire::AfterRelease {
         return outcome;
     }
     // The fault `hold_accepted` suspends only the response. If the model is reset meanwhile, the connection closes.
     shared.hold().await;
-    let wire = if shared.model().released(ticket) {
+    let wire = if shared.model().complete_after_release(ticket) {
         Wire::Whole
     } else {
         Wire::Cut
@@ -264,7 +264,7 @@ async fn list(State(shared): State<Arc<Shared>>, Query(query): Query<ListQuery>,
     to_response(reply)
 }
 
-async fn unknown(State(shared): State<Arc<Shared>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
+async fn unknown_endpoint(State(shared): State<Arc<Shared>>, method: Method, uri: Uri, headers: HeaderMap) -> Response {
     let refusal = Refusal::new(404, ErrorName::NotFound, "The requested endpoint does not exist");
     refuse_request(&shared, &method, &uri, &headers, &refusal)
 }
@@ -287,17 +287,17 @@ fn refuse_request(shared: &Shared, method: &Method, uri: &Uri, headers: &HeaderM
 async fn deliver(shared: &Arc<Shared>, cut: &Cut, outcome: Outcome) -> Response {
     match outcome.wire {
         Wire::Whole | Wire::AfterRelease => to_response(outcome.reply),
-        Wire::Cut => closed(cut),
+        Wire::Cut => close_connection(cut),
         Wire::Stall => {
             shared.stall().await;
-            closed(cut)
+            close_connection(cut)
         }
-        Wire::StallBody => stalling(shared, outcome.reply),
+        Wire::StallBody => stalled_response(shared, outcome.reply),
     }
 }
 
 /// Closes the connection. The returned response only satisfies the handler's type, and is never sent.
-fn closed(cut: &Cut) -> Response {
+fn close_connection(cut: &Cut) -> Response {
     cut.throw();
     StatusCode::SERVICE_UNAVAILABLE.into_response()
 }
@@ -321,7 +321,7 @@ fn with_body(reply: &Reply, body: Body) -> Response {
 }
 
 /// Returns a response that declares its full length, sends half of its body and then stalls.
-fn stalling(shared: &Arc<Shared>, reply: Reply) -> Response {
+fn stalled_response(shared: &Arc<Shared>, reply: Reply) -> Response {
     let promised = if reply.body.is_empty() {
         PROMISED_BYTES
     } else {

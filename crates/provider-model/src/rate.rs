@@ -35,7 +35,7 @@ impl Rate {
     }
 
     /// Counts one request. Refused requests do not use up the window.
-    pub fn pass(&mut self, now: Millis) -> RateDecision {
+    pub fn count_request(&mut self, now: Millis) -> RateDecision {
         let age = now.get().saturating_sub(self.opened.get());
         // A negative age means that the clock was moved back.
         if !(0..WINDOW_MS).contains(&age) {
@@ -70,7 +70,7 @@ impl RateDecision {
 
     /// Adds the `ratelimit-*` headers, unless the limit is off.
     #[must_use]
-    pub fn mark(self, reply: Reply) -> Reply {
+    pub fn add_rate_headers(self, reply: Reply) -> Reply {
         if self.limit == 0 {
             return reply;
         }
@@ -103,7 +103,7 @@ mod tests {
     use super::*;
 
     fn allowed(rate: &mut Rate, now_ms: i64) -> bool {
-        rate.pass(Millis::new(now_ms)).allowed
+        rate.count_request(Millis::new(now_ms)).allowed
     }
 
     #[test]
@@ -118,13 +118,13 @@ mod tests {
     #[test]
     fn headers_report_the_remaining_requests() {
         let mut rate = Rate::new(2);
-        rate.pass(Millis::new(0));
-        let marked = rate.pass(Millis::new(10)).mark(Reply::empty(200));
+        rate.count_request(Millis::new(0));
+        let marked = rate.count_request(Millis::new(10)).add_rate_headers(Reply::empty(200));
         assert_eq!(marked.header("ratelimit-limit"), Some("2"));
         assert_eq!(marked.header("ratelimit-remaining"), Some("0"));
         assert_eq!(marked.header("ratelimit-reset"), Some("1"));
         assert_eq!(marked.header("ratelimit-policy"), Some("2;w=1"));
-        let refused = rate.pass(Millis::new(20)).refusal();
+        let refused = rate.count_request(Millis::new(20)).refusal();
         assert_eq!((refused.status, refused.header("retry-after")), (429, Some("1")));
     }
 
@@ -132,7 +132,12 @@ mod tests {
     fn zero_switches_it_off_and_a_clock_moved_back_opens_a_window() {
         let mut off = Rate::new(0);
         assert!((0..1_000).all(|_| allowed(&mut off, 0)));
-        assert!(off.pass(Millis::new(0)).mark(Reply::empty(200)).headers.is_empty());
+        assert!(
+            off.count_request(Millis::new(0))
+                .add_rate_headers(Reply::empty(200))
+                .headers
+                .is_empty()
+        );
         let mut rate = Rate::new(1);
         assert!(allowed(&mut rate, 10_000));
         assert!(allowed(&mut rate, 5_000));

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::access::{Purpose, admit};
-use super::ledger::{RequestOutcome, Seen, Sent};
+use super::ledger::{RecordedRequest, RequestOutcome, Sent};
 use super::model::{Call, Model};
 use super::response::{ErrorName, Refusal, Reply};
 use sealpost::mail::time::Millis;
@@ -37,7 +37,7 @@ impl Model {
 
     /// `GET /emails`: newest first, without tags, html and text.
     pub fn list(&mut self, now: Millis, call: &Call<'_>, query: &PageQuery) -> Reply {
-        self.read(now, call, "/emails".to_owned(), |model| model.page(query))
+        self.read(now, call, "/emails".to_owned(), |model| model.build_page(query))
     }
 
     /// Records and refuses a request with a wrong method, path or size. Authentication and the rate limit come first.
@@ -72,7 +72,7 @@ impl Model {
         respond: impl FnOnce(&Self) -> Result<Value, Refusal>,
     ) -> Reply {
         // The ledger is the model's log of requests and mails. It replaces `n: 0` with the request's number.
-        let n = self.ledger.open(Seen {
+        let n = self.ledger.log_request(RecordedRequest {
             n: 0,
             at: now,
             method: method.to_owned(),
@@ -87,21 +87,21 @@ impl Model {
         });
         let reply = match admit(&mut self.rate, now, call, Purpose::Read) {
             Err((_, reply)) => reply,
-            Ok(pass) => pass.mark(match respond(self) {
+            Ok(decision) => decision.add_rate_headers(match respond(self) {
                 Ok(body) => Reply::json(200, body.to_string()),
                 Err(refusal) => refusal.reply(),
             }),
         };
-        let fate = if reply.status < 400 {
+        let request_outcome = if reply.status < 400 {
             RequestOutcome::Read
         } else {
             RequestOutcome::Refused
         };
-        self.ledger.close(n, fate, Some(reply.status), None);
+        self.ledger.log_outcome(n, request_outcome, Some(reply.status), None);
         reply
     }
 
-    fn page(&self, query: &PageQuery) -> Result<Value, Refusal> {
+    fn build_page(&self, query: &PageQuery) -> Result<Value, Refusal> {
         let limit = match &query.limit {
             None => PAGE_DEFAULT,
             Some(text) => match text.parse::<usize>() {

@@ -159,9 +159,9 @@ impl Shared {
     }
 
     /// Schedules the events of an accepted mail, if automatic events are on. An unknown id is ignored.
-    pub(super) fn follow(&self, id: &str) {
+    pub(super) fn schedule_events(&self, id: &str) {
         if self.webhook().is_some_and(|webhook| webhook.auto) {
-            self.model().follow(self.now(), id, fresh_event_id);
+            self.model().schedule_events(self.now(), id, fresh_event_id);
             self.event_signal.notify_one();
         }
     }

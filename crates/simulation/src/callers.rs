@@ -41,13 +41,13 @@ enum CallerResponse {
     /// The response to a replay (a bulk resubmission of intents), with one entry for each fact.
     Replayed(Vec<Replayed>),
     /// 409: the key is already recorded with different data.
-    OtherFingerprint,
+    Conflict,
     /// Any other 4xx status.
     Refused(u16),
     /// 5xx.
     Failed,
     /// The handler crashed before it responded.
-    Cut,
+    Crashed,
 }
 
 /// The facts of one request. The flag is true if the request carries the fact's conflicting intent.
@@ -60,7 +60,7 @@ struct Request {
 pub fn start(sim: &Rc<Sim>) {
     crowd(sim);
     let setting = &sim.setting;
-    let spread = u32::try_from(setting.active_ms.min(240_000)).expect("short");
+    let spread = u32::try_from(setting.fault_phase_ms.min(240_000)).expect("short");
     for fact in &setting.facts {
         let times = 1 + sim.choices.below(Subject::Callers, 3);
         for _ in 0..times {
@@ -74,7 +74,7 @@ pub fn start(sim: &Rc<Sim>) {
                 facts.push((setting.facts[other as usize].clone(), false));
             }
             let mut at = i64::from(sim.choices.below(Subject::Callers, spread));
-            let (permille, moment) = if fact.times.quiet.is_some() {
+            let (permille, lead_ms) = if fact.times.quiet.is_some() {
                 (800, BEFORE_QUIET_HOURS_MS)
             } else {
                 (300, LAST_MOMENT_MS)
@@ -84,7 +84,7 @@ pub fn start(sim: &Rc<Sim>) {
                 .filter(|_| sim.choices.chance(Subject::Callers, permille))
             {
                 // Submit just before the window closes or quiet hours begin, so that sending races that deadline.
-                at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, moment))).max(0);
+                at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, lead_ms))).max(0);
             }
             let caller = Rc::clone(sim);
             sim.kernel.spawn(0, async move {
@@ -117,7 +117,8 @@ pub fn submit(sim: &Rc<Sim>, facts: Vec<Fact>) {
 /// Registers facts that were not planned at the start of the run with the oracle, and submits them.
 pub fn submit_new(sim: &Rc<Sim>, facts: &[Fact]) {
     for fact in facts {
-        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
+        sim.oracle
+            .record_fact(&fact.name, fact.truth(sim.config(Program::First)));
     }
     submit(sim, facts.to_vec());
 }
@@ -143,22 +144,22 @@ async fn call(sim: &Rc<Sim>, request: Request) {
         match attempt_request(sim, &request, wait).await {
             Some(CallerResponse::Accepted(ids)) => {
                 for ((fact, _), id) in request.facts.iter().zip(&ids) {
-                    sim.oracle.told(&fact.name, id, asked_at, sim.now());
+                    sim.oracle.check_returned_id(&fact.name, id, asked_at, sim.now());
                 }
                 return;
             }
             Some(CallerResponse::Replayed(items)) => {
-                for ((fact, other), item) in request.facts.iter().zip(&items) {
+                for ((fact, conflicts), item) in request.facts.iter().zip(&items) {
                     if item.changed {
-                        let one = vec![(fact.clone(), *other)];
-                        check_conflict(sim, &Request { facts: one });
+                        let changed_fact = vec![(fact.clone(), *conflicts)];
+                        check_conflict(sim, &Request { facts: changed_fact });
                     } else {
-                        sim.oracle.told(&fact.name, &item.id, asked_at, sim.now());
+                        sim.oracle.check_returned_id(&fact.name, &item.id, asked_at, sim.now());
                     }
                 }
                 return;
             }
-            Some(CallerResponse::OtherFingerprint) => {
+            Some(CallerResponse::Conflict) => {
                 check_conflict(sim, &request);
                 return;
             }
@@ -170,10 +171,10 @@ async fn call(sim: &Rc<Sim>, request: Request) {
             }
             Some(CallerResponse::Refused(status)) => {
                 sim.oracle
-                    .violation(Invariant::I1, format!("a right request was refused with {status}"));
+                    .report_violation(Invariant::I1, format!("a right request was refused with {status}"));
                 return;
             }
-            Some(CallerResponse::Failed | CallerResponse::Cut) => {}
+            Some(CallerResponse::Failed | CallerResponse::Crashed) => {}
             // The caller gave up waiting. Count that for the coverage report, and retry.
             None => sim.count_fault(OTHER_FAULTS[6]),
         }
@@ -188,10 +189,10 @@ fn check_conflict(sim: &Rc<Sim>, request: &Request) {
     sim.oracle.report().checked(Invariant::I2);
     let stated = sim
         .oracle
-        .stated_both(request.facts.iter().map(|(fact, _)| fact.name.as_str()));
+        .has_conflicting_submissions(request.facts.iter().map(|(fact, _)| fact.name.as_str()));
     if !stated {
         let what = "a request was refused as a contradiction, and nobody contradicted it".to_owned();
-        sim.oracle.violation(Invariant::I2, what);
+        sim.oracle.report_violation(Invariant::I2, what);
     }
 }
 
@@ -199,8 +200,8 @@ fn check_conflict(sim: &Rc<Sim>, request: &Request) {
 async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<CallerResponse> {
     // Avoid replays while a scenario measures latency: replayed mails wait for the cron job, which may not run then.
     let replayed = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
-    for (fact, other) in &request.facts {
-        sim.oracle.stated(&fact.name, *other);
+    for (fact, conflicts) in &request.facts {
+        sim.oracle.record_submission(&fact.name, *conflicts);
     }
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Intake, instance);
@@ -208,7 +209,9 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
     let intents: Vec<_> = request
         .facts
         .iter()
-        .map(|(fact, other)| ledger::minted(if *other { &fact.other } else { &fact.intent }, invocation))
+        .map(|(fact, conflicts)| {
+            ledger::with_secret_link(if *conflicts { &fact.other } else { &fact.intent }, invocation)
+        })
         .collect();
     let names: Vec<_> = request
         .facts
@@ -230,18 +233,18 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
             .chance(Subject::Crashes, mix.crash_permille)
             .then(|| sim.choices.below(Subject::Crashes, 9) + 1)
     });
-    let (cut, world) = (Rc::clone(&response), Rc::clone(sim));
+    let (slot_on_crash, world) = (Rc::clone(&response), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         // Count the crash for the coverage report.
         world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
-        cut.borrow_mut().get_or_insert(CallerResponse::Cut);
+        slot_on_crash.borrow_mut().get_or_insert(CallerResponse::Crashed);
     });
-    let told = Rc::clone(&response);
+    let response_slot = Rc::clone(&response);
     let handler = async move {
         // This first await allows a crash before the handler has done anything.
         worker.sim.kernel.sleep(1).await;
-        handle(&worker, &intents, replayed, &told).await;
+        handle(&worker, &intents, replayed, &response_slot).await;
     };
     sim.kernel
         .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
@@ -266,15 +269,15 @@ fn describe(response: &CallerResponse) -> String {
             let ids: Vec<&str> = items.iter().map(|item| item.id.as_str()).collect();
             format!("202 (a replay) {}", ids.join(" "))
         }
-        CallerResponse::OtherFingerprint => "409".to_owned(),
+        CallerResponse::Conflict => "409".to_owned(),
         CallerResponse::Refused(status) => status.to_string(),
         CallerResponse::Failed => "503".to_owned(),
-        CallerResponse::Cut => "nothing: its instance died".to_owned(),
+        CallerResponse::Crashed => "nothing: its instance died".to_owned(),
     }
 }
 
 /// Imitates the Worker's handler: records the intents, responds, and then publishes the mails.
-async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCell<Option<CallerResponse>>) {
+async fn handle(worker: &Worker, intents: &[Json], replayed: bool, response_slot: &RefCell<Option<CallerResponse>>) {
     let config = apps::config_of_caller(worker);
     let body = json!({ "intents": intents }).to_string();
     let mut items = Vec::new();
@@ -290,13 +293,13 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
                 })
         }
         None => record_intents(worker, &config, body.as_bytes(), &[]).await,
-        Some(design) => design(worker, &config, body.as_bytes()).await,
+        Some(faulty_intake) => faulty_intake(worker, &config, body.as_bytes()).await,
     };
     let accepted = match recorded {
         Ok(accepted) => accepted,
         Err(error) => {
-            told.replace(Some(match error {
-                IntakeError::Request(problem) if problem.code.status() == 409 => CallerResponse::OtherFingerprint,
+            response_slot.replace(Some(match error {
+                IntakeError::Request(problem) if problem.code.status() == 409 => CallerResponse::Conflict,
                 IntakeError::Request(problem) if problem.code.status() < 500 => {
                     CallerResponse::Refused(problem.code.status())
                 }
@@ -306,13 +309,13 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
         }
     };
     let ids = accepted.mails.iter().map(|receipt| receipt.id.clone()).collect();
-    told.replace(Some(if replayed && worker.sim.planted.intake.is_none() {
+    response_slot.replace(Some(if replayed && worker.sim.planted.intake.is_none() {
         CallerResponse::Replayed(items)
     } else {
         CallerResponse::Accepted(ids)
     }));
     // Start the apps' webhook, unless every mail was left to the queue, whose consumer starts it.
     if !after_the_response(worker, &config, &accepted.to_publish).await {
-        apps::wake(&worker.sim);
+        apps::start_webhook(&worker.sim);
     }
 }

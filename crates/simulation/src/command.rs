@@ -196,7 +196,7 @@ pub fn main() -> ExitCode {
         Mode::Seeds(words) => seeds::run(&words),
         Mode::Finds => exit_code(replay()),
         Mode::Same(RangeArgs { from, seeds }) => exit_code(compare(from, seeds)),
-        Mode::Planted(words) => exit_code(hunt(&words)),
+        Mode::Planted(words) => exit_code(catch_planted_bugs(&words)),
         // Both searches return 0 if they found no failure.
         Mode::Exhaustive(TrailingArgs { words }) => {
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
@@ -234,16 +234,16 @@ fn exit_code(good: bool) -> ExitCode {
 
 /// Replays the saved runs, and returns whether all of them pass.
 fn replay() -> bool {
-    let (count, wrong) = finds::replay(&finds::folder(), &planted::NOTHING);
-    for line in &wrong {
+    let (count, failures) = finds::replay(&finds::folder(), &planted::NOTHING);
+    for line in &failures {
         println!("{line}");
     }
-    println!("{count} finds run again, {} of them wrong", wrong.len());
-    wrong.is_empty()
+    println!("{count} finds run again, {} of them wrong", failures.len());
+    failures.is_empty()
 }
 
 /// Searches for a seed that exposes each planted bug, and returns whether all were caught.
-fn hunt(words: &PlantedArgs) -> bool {
+fn catch_planted_bugs(words: &PlantedArgs) -> bool {
     let lines = planted::run_all(words.seeds, &words.only);
     let caught = lines.iter().filter(|line| line.caught).count();
     for line in &lines {

@@ -37,28 +37,33 @@ fn digest_of(runs: impl IntoIterator<Item = Ran>) -> String {
 /// Runs the seeds in each way that the module comment lists. The error describes the first difference.
 pub fn compare(seeds: Range<u64>) -> Result<(), String> {
     let run = || traced(seeds.clone(), Lane::new(&NOTHING)).collect::<Vec<Ran>>();
-    let (all, others) = std::thread::scope(|scope| {
+    let (baseline, other_thread_runs) = std::thread::scope(|scope| {
         let other = scope.spawn(run);
         (run(), other.join().expect("the other thread"))
     });
-    let mut used = Lane::new(&NOTHING);
-    for (((seed, first), second), mirror) in seeds.clone().zip(&all).zip(&others).zip(all.iter().rev()) {
-        same(seed, "on another thread", first, second)?;
+    let mut reused_lane = Lane::new(&NOTHING);
+    for (((seed, first), second), opposite_run) in seeds
+        .clone()
+        .zip(&baseline)
+        .zip(&other_thread_runs)
+        .zip(baseline.iter().rev())
+    {
+        require_equal(seed, "on another thread", first, second)?;
         // First run the seed from the opposite end of the range: what it leaves in the database must not affect the
         // next run. Its trace is not kept, which must not change the number of trace lines.
         let other = seeds.end - 1 - (seed - seeds.start);
-        if used.seed(other, false).lines != mirror.lines {
+        if reused_lane.seed(other, false).lines != opposite_run.lines {
             return Err(format!("seed {other} runs otherwise where nobody keeps its trace"));
         }
-        same(
+        require_equal(
             seed,
             "from its tapes, after another run",
             first,
-            &used.tapes(&first.tapes, true),
+            &reused_lane.tapes(&first.tapes, true),
         )?;
-        same(seed, "in a new database", first, &Lane::new(&NOTHING).seed(seed, true))?;
+        require_equal(seed, "in a new database", first, &Lane::new(&NOTHING).seed(seed, true))?;
     }
-    let here = digest_of(all);
+    let here = digest_of(baseline);
     let with_protocol = digest(seeds.clone(), Lane::new(&NOTHING).with_protocol());
     for (how, there) in [
         ("another process", digest_elsewhere(&seeds)?),
@@ -90,7 +95,7 @@ fn digest_elsewhere(seeds: &Range<u64>) -> Result<String, String> {
     Ok(String::from_utf8_lossy(&other.stdout).trim().to_owned())
 }
 
-fn same(seed: u64, how: &str, first: &Ran, second: &Ran) -> Result<(), String> {
+fn require_equal(seed: u64, how: &str, first: &Ran, second: &Ran) -> Result<(), String> {
     if first == second {
         return Ok(());
     }
@@ -107,8 +112,10 @@ pub fn check_same() {
     compare(0..CHECK_SEEDS).expect("a run depends on its seed alone");
     let mut lane = Lane::new(&NOTHING);
     let (one, other) = (lane.seed(0, true), lane.seed(1, true));
-    assert!(same(0, "", &one, &one).is_ok());
-    assert!(same(0, "as another seed", &one, &other).is_err_and(|error| error.contains("otherwise as another")));
+    assert!(require_equal(0, "", &one, &one).is_ok());
+    assert!(
+        require_equal(0, "as another seed", &one, &other).is_err_and(|error| error.contains("otherwise as another"))
+    );
     assert!(one.trace.len() > 10 && one.lines == one.trace.len());
     assert_ne!(digest_of([one]), digest_of([other]));
 }

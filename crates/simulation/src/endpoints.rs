@@ -52,41 +52,41 @@ pub struct SimRequest {
 pub type Responded = Option<(u16, Json)>;
 
 /// Sends a request to a random instance, and waits for its response. While faults are on, the handler may crash.
-pub async fn send_request(sim: &Rc<Sim>, role: Role, what: &SimRequest) -> Responded {
+pub async fn send_request(sim: &Rc<Sim>, role: Role, sim_request: &SimRequest) -> Responded {
     let (_, instance) = sim.any_instance();
     let crashes_in = sim.mix().and_then(|mix| {
         sim.choices
             .chance(Subject::EventsAndPeople, mix.crash_permille)
             .then(|| sim.choices.below(Subject::EventsAndPeople, AWAITS) + 1)
     });
-    request_instance(sim, role, what, instance, crashes_in).await
+    request_instance(sim, role, sim_request, instance, crashes_in).await
 }
 
 /// Sends a request to the given instance. With `Some(n)`, the handler crashes at its n-th await.
 pub async fn request_instance(
     sim: &Rc<Sim>,
     role: Role,
-    what: &SimRequest,
+    sim_request: &SimRequest,
     instance: Instance,
     crashes_in: Option<u32>,
 ) -> Responded {
     let worker = Worker::new(sim, role, instance);
     let invocation = worker.who.invocation;
-    sim.note(|| format!("{} to #{invocation} ({})", what.path, instance.program.name()));
+    sim.note(|| format!("{} to #{invocation} ({})", sim_request.path, instance.program.name()));
     // `None` while the handler runs, `Some(None)` after a crash, and `Some(Some(..))` once it has responded.
     let responded: Rc<RefCell<Option<Responded>>> = Rc::default();
-    let (cut, world) = (Rc::clone(&responded), Rc::clone(sim));
+    let (slot_on_crash, world) = (Rc::clone(&responded), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
         // Count the crash for the coverage report.
         world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
-        cut.borrow_mut().get_or_insert(None);
+        slot_on_crash.borrow_mut().get_or_insert(None);
     });
-    let (what, response_slot) = (what.clone(), Rc::clone(&responded));
+    let (sim_request, response_slot) = (sim_request.clone(), Rc::clone(&responded));
     let handler = async move {
         // This first await allows a crash before the handler has done anything.
         worker.sim.kernel.sleep(1).await;
-        handle(&worker, instance, &what, &response_slot).await;
+        handle(&worker, instance, &sim_request, &response_slot).await;
     };
     sim.kernel
         .spawn_crashable(instance.group, crashes_in, Some(on_crash), handler);
@@ -103,15 +103,20 @@ pub async fn request_instance(
 }
 
 /// Imitates the Worker's handler: responds, and then does the background work, such as publishing mails.
-async fn handle(worker: &Worker, instance: Instance, what: &SimRequest, response_slot: &RefCell<Option<Responded>>) {
+async fn handle(
+    worker: &Worker,
+    instance: Instance,
+    sim_request: &SimRequest,
+    response_slot: &RefCell<Option<Responded>>,
+) {
     let config = worker.config();
-    if what.path == EVENTS_QUEUE {
+    if sim_request.path == EVENTS_QUEUE {
         let event = ReceivedMessage {
-            body: Some(what.body.clone()),
+            body: Some(sim_request.body.clone()),
             attempts: 1,
         };
         let decisions = consume_events(worker, &config, &Cloudflare, &[event]).await;
-        apps::wake(&worker.sim);
+        apps::start_webhook(&worker.sim);
         // Express the queue decision as an HTTP status, so that callers treat both transports alike.
         let status = match decisions[..] {
             [AckOrRetry::Acknowledge] => 200,
@@ -122,21 +127,25 @@ async fn handle(worker: &Worker, instance: Instance, what: &SimRequest, response
         response_slot.replace(Some(Some((status, Json::Null))));
         return;
     }
-    let signature = what.signature.iter().flatten().map(String::as_str);
+    let signature = sim_request.signature.iter().flatten().map(String::as_str);
     let headers: Vec<(&str, &str)> = ["svix-id", "svix-timestamp", "svix-signature"]
         .into_iter()
         .zip(signature)
-        .chain(what.idempotency_key.map(|key| ("idempotency-key", key)))
-        .chain(what.is_permissive.then_some(("x-batch-validation", "permissive")))
+        .chain(sim_request.idempotency_key.map(|key| ("idempotency-key", key)))
+        .chain(
+            sim_request
+                .is_permissive
+                .then_some(("x-batch-validation", "permissive")),
+        )
         .collect();
     let request = Request {
-        method: what.method,
-        path: &what.path,
-        authorization: what.authorization,
-        origin: what.origin,
+        method: sim_request.method,
+        path: &sim_request.path,
+        authorization: sim_request.authorization,
+        origin: sim_request.origin,
         content_type: Some("application/json"),
         headers: &headers,
-        body: Some(what.body.as_bytes()),
+        body: Some(sim_request.body.as_bytes()),
         ..Request::default()
     };
     let response = respond_whole(worker, &config, &request).await;
@@ -152,11 +161,11 @@ async fn handle(worker: &Worker, instance: Instance, what: &SimRequest, response
         .sim
         .oracle
         .check_no_personal_data("an answer", &response.body.to_string());
-    let starts_webhook = response.starts_webhook(what.method);
+    let starts_webhook = response.starts_webhook(sim_request.method);
     response_slot.replace(Some(Some((response.status, response.body))));
     after_the_response(worker, &config, &response.to_publish).await;
     if starts_webhook {
-        apps::wake(&worker.sim);
+        apps::start_webhook(&worker.sim);
     }
     if response.sweeps {
         // A sweep queues the mails that are due. That is normally done by the relay (the cron job), so it runs in that

@@ -17,7 +17,7 @@ const SUBJECT: Subject = Subject::Fallback;
 /// How many runs in 1,000 have a fallback, by primary provider. Resend is the primary in most runs, so its share is
 /// lower.
 const RESEND_RUNS_PERMILLE: u32 = 150;
-const BINDING_RUNS_PERMILLE: u32 = 350;
+const CLOUDFLARE_RUNS_PERMILLE: u32 = 350;
 const OTHER_RUNS_PERMILLE: u32 = 600;
 pub const PROVIDERS: [&str; 4] = ["resend", "cloudflare", "ses", "smtp"];
 /// The kinds of outage. During an outage, each call fails with a random fault from its list.
@@ -69,27 +69,27 @@ pub struct Fallback {
     pub routes: Routes,
     /// Whether HTTP providers validate a request first. A health check, which has no recipient, then misses most
     /// outages.
-    pub blinds_checks: bool,
+    pub validates_first: bool,
     /// Each provider's constant fault during the scenario in `outage.rs`.
-    pub in_the_scene: RefCell<BTreeMap<&'static str, FaultKind>>,
+    pub scenario_faults: RefCell<BTreeMap<&'static str, FaultKind>>,
 }
 
 impl Fallback {
     /// Randomly decides whether the run has a fallback, and its details.
     pub fn draw(choices: &Choices, profile: Profile) -> Self {
-        let own = profile.provider();
-        let permille = match own {
+        let primary = profile.provider();
+        let permille = match primary {
             "resend" => RESEND_RUNS_PERMILLE,
-            "cloudflare" => BINDING_RUNS_PERMILLE,
+            "cloudflare" => CLOUDFLARE_RUNS_PERMILLE,
             _ => OTHER_RUNS_PERMILLE,
         };
         if !choices.chance(SUBJECT, permille) {
             return Self::default();
         }
-        let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != own));
+        let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != primary));
         let other = choices.one(Subject::Routes, &others);
         // The last two kinds of outage refuse the mails themselves, so only the fallback gets them.
-        let mut down = BTreeMap::from([(own, choices.one(SUBJECT, &OUTAGES[..4]))]);
+        let mut down = BTreeMap::from([(primary, choices.one(SUBJECT, &OUTAGES[..4]))]);
         down.extend(
             choices
                 .chance(SUBJECT, 600)
@@ -107,25 +107,25 @@ impl Fallback {
             versions: std::array::from_fn(|_| !choices.chance(SUBJECT, 200)),
             spared: choices
                 .chance(SUBJECT, 400)
-                .then(|| choices.one(SUBJECT, &[own, other])),
+                .then(|| choices.one(SUBJECT, &[primary, other])),
             routes: Routes {
                 other,
                 at_least_once: choices.chance(Subject::Routes, 400),
             },
-            blinds_checks: choices.chance(Subject::Routes, 400),
-            in_the_scene: RefCell::default(),
+            validates_first: choices.chance(Subject::Routes, 400),
+            scenario_faults: RefCell::default(),
         }
     }
 
     /// The configuration for a scripted run, which makes no random decisions. Only `SecondCopy`, the profile that tests
     /// `at_least_once`, has a fallback.
     pub fn calm(profile: Profile) -> Self {
-        let has_one = profile == Profile::SecondCopy;
+        let has_fallback = profile == Profile::SecondCopy;
         Self {
-            versions: [has_one; 3],
+            versions: [has_fallback; 3],
             routes: Routes {
                 other: "resend",
-                at_least_once: has_one,
+                at_least_once: has_fallback,
             },
             ..Self::default()
         }
@@ -157,8 +157,8 @@ impl Fallback {
         // `quiet` is set once the run's fault phase is over.
         let is_on = !sim.quiet.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
         let kinds = self.down.get(provider).filter(|_| is_on);
-        let in_the_scene = self.in_the_scene.borrow().get(provider).copied();
-        let kind = in_the_scene.or(kinds.map(|kinds| sim.choices.one(SUBJECT, kinds)))?;
+        let scenario_faults = self.scenario_faults.borrow().get(provider).copied();
+        let kind = scenario_faults.or(kinds.map(|kinds| sim.choices.one(SUBJECT, kinds)))?;
         Some((Fault::once(kind), provider_name(kind)))
     }
 }

@@ -133,7 +133,7 @@ pub fn keep(folder: &Path, name: &str, find: &Find) -> Result<PathBuf, String> {
 /// Replays every find in a folder. Returns their number, and a message for each violation or invalid file. `planted` is
 /// a bug to insert on purpose, or `NOTHING`.
 pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) {
-    let (mut lane, mut wrong) = (Lane::new(planted), Vec::new());
+    let (mut lane, mut failures) = (Lane::new(planted), Vec::new());
     let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.path()).collect();
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "txt"));
@@ -142,9 +142,9 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         let read = std::fs::read_to_string(path).map_err(|error| error.to_string());
         match read.and_then(|text| Find::read(&text)) {
-            Err(error) => wrong.push(format!("{name}: {error}")),
+            Err(error) => failures.push(format!("{name}: {error}")),
             Ok(find) if find.why.is_empty() || find.fixed_by.is_empty() => {
-                wrong.push(format!("{name}: say \"why\" and \"fixed by\" in {}", path.display()));
+                failures.push(format!("{name}: say \"why\" and \"fixed by\" in {}", path.display()));
             }
             Ok(find) => {
                 // `false`: the trace is not needed.
@@ -153,11 +153,11 @@ pub fn replay(folder: &Path, planted: &'static Planted) -> (usize, Vec<String>) 
                     .broken
                     .iter()
                     .map(|broken| format!("{name}: {}: {}", broken.kind.name(), broken.what));
-                wrong.extend(broken);
+                failures.extend(broken);
             }
         }
     }
-    (paths.len(), wrong)
+    (paths.len(), failures)
 }
 
 /// Self-test: a find survives formatting and parsing, and malformed text is rejected with a reason.
@@ -210,9 +210,9 @@ pub fn check_replay() {
     assert!(keep(folder.path(), "../up", &find).is_err());
     // A find without a `why` can be saved, but its replay reports one problem in one file.
     keep(folder.path(), "no-reason", &find).expect("a good name");
-    let (count, wrong) = replay(folder.path(), bug);
-    assert_eq!((count, wrong.len()), (1, 1));
-    assert!(wrong[0].contains("say \"why\""), "{wrong:?}");
+    let (count, failures) = replay(folder.path(), bug);
+    assert_eq!((count, failures.len()), (1, 1));
+    assert!(failures[0].contains("say \"why\""), "{failures:?}");
     // An existing file is never overwritten.
     find.why = "everything was acknowledged".to_owned();
     assert!(
@@ -222,12 +222,12 @@ pub fn check_replay() {
     std::fs::remove_file(folder.path().join("no-reason.txt")).expect("its file");
     // The complete find fails with the bug, and passes without it.
     keep(folder.path(), "forgets", &find).expect("a good name");
-    let (_, wrong) = replay(folder.path(), bug);
+    let (_, failures) = replay(folder.path(), bug);
     assert!(
-        wrong
+        failures
             .iter()
             .any(|line| line.starts_with(&format!("forgets: {}", kind.name()))),
-        "{wrong:?}"
+        "{failures:?}"
     );
     assert_eq!(replay(folder.path(), &super::planted::NOTHING), (1, Vec::new()));
 }

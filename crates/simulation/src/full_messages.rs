@@ -126,15 +126,15 @@ fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option
 
 /// Draws a fact whose request has Resend's format. Those based on a `report` have attachments.
 fn email(choices: &Choices, number: u32) -> Fact {
-    let like = if choices.chance(SUBJECT, 250) {
+    let base_family = if choices.chance(SUBJECT, 250) {
         "report"
     } else {
         "notice"
     };
-    let mut fact = fact(choices, number, like, None);
-    let of = |name: &str| &fact.intent[name];
-    fact.intent = json!({ "from": "App <app@example.com>", "to": of("to"), "cc": of("cc"), "bcc": of("bcc"),
-        "subject": of("content")["subject"], "text": "Good news.", "attachments": of("attachments") });
+    let mut fact = fact(choices, number, base_family, None);
+    let field = |name: &str| &fact.intent[name];
+    fact.intent = json!({ "from": "App <app@example.com>", "to": field("to"), "cc": field("cc"), "bcc": field("bcc"),
+        "subject": field("content")["subject"], "text": "Good news.", "attachments": field("attachments") });
     fact.family = "emails";
     fact
 }
@@ -145,8 +145,8 @@ pub fn start(sim: &Rc<Sim>) {
     if !whole.is_on {
         return;
     }
-    super::ports::take_memory(sim);
-    let active = u32::try_from(sim.setting.active_ms).expect("hours");
+    super::ports::start_memory_pressure(sim);
+    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     let some_time = || i64::from(sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[20_000, active])));
     // Send the request once or twice, or not at all if it has no mails.
     for _ in 0..(1 + sim.choices.below(SUBJECT, 2)) * u32::from(!whole.emails.is_empty()) {
@@ -160,7 +160,7 @@ pub fn start(sim: &Rc<Sim>) {
         if !sim.choices.chance(SUBJECT, 400) {
             continue;
         }
-        let (world, at, to) = (Rc::clone(sim), some_time(), somebody(sim));
+        let (world, at, to) = (Rc::clone(sim), some_time(), random_address(sim));
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
             if !forgets {
@@ -174,7 +174,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-fn somebody(sim: &Sim) -> String {
+fn random_address(sim: &Sim) -> String {
     address(sim.choices.below(SUBJECT, PEOPLE.len() as u32) as usize, 0)
 }
 
@@ -205,7 +205,7 @@ async fn send_emails(sim: &Rc<Sim>) {
                     // A batch's response lists the ids under `data`, while a single mail's has its id at the top.
                     let id = &response["data"].get(position).unwrap_or(&response)["id"];
                     let id = id.as_str().unwrap_or_default();
-                    sim.oracle.told(&fact.name, id, asked_at, sim.now());
+                    sim.oracle.check_returned_id(&fact.name, id, asked_at, sim.now());
                 }
                 return;
             }
@@ -214,7 +214,7 @@ async fn send_emails(sim: &Rc<Sim>) {
                     "a right request to {path} was refused with {status} {}",
                     response["code"]
                 );
-                return sim.oracle.violation(Invariant::I1, what);
+                return sim.oracle.report_violation(Invariant::I1, what);
             }
             _ => sim.kernel.sleep(1_000 << attempt).await,
         }
@@ -225,8 +225,8 @@ async fn send_emails(sim: &Rc<Sim>) {
 async fn forget(sim: &Rc<Sim>, to: &str) {
     const CONTENT: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
     let rows = sim.oracle.rows();
-    let (path, order) = ("/v1/recipients/forget".to_owned(), json!({ "address": to }));
-    if post_operation(sim, "operator: forgets", path, &order, &[])
+    let (path, operation) = ("/v1/recipients/forget".to_owned(), json!({ "address": to }));
+    if post_operation(sim, "operator: forgets", path, &operation, &[])
         .await
         .is_none()
     {
@@ -241,7 +241,7 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
         let content = sim.store.one_text(CONTENT, &row.id).unwrap_or_default();
         if content.contains(&to.to_lowercase()) {
             let what = format!("the letter of {} names somebody who was forgotten", row.id);
-            sim.oracle.violation(Invariant::I8, what);
+            sim.oracle.report_violation(Invariant::I8, what);
         }
     }
 }
@@ -251,7 +251,7 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
 pub fn end(sim: &Rc<Sim>) {
     const NEEDED: &str = "SELECT count(*) FROM attachments JOIN letters USING (outbox_id) WHERE object = ?1";
     if sim.setting.whole.is_on && sim.choices.chance(SUBJECT, 500) {
-        let (world, to) = (Rc::clone(sim), somebody(sim));
+        let (world, to) = (Rc::clone(sim), random_address(sim));
         sim.kernel.spawn(0, async move { forget(&world, &to).await });
         run_until(sim, sim.now() + TICK_MS);
     }
@@ -262,13 +262,13 @@ pub fn end(sim: &Rc<Sim>) {
     // A late request may have stored another file meanwhile, so wait for that file's hour too.
     let newest = sim.objects.borrow().values().map(|(_, at)| at.get()).max();
     run_until(sim, newest.unwrap_or_default() + GRACE_MS);
-    schedule::fire(sim);
+    schedule::start_tick(sim);
     run_until(sim, sim.now() + TICK_MS);
     for key in sim.objects.borrow().keys() {
         sim.oracle.report().checked(Invariant::I8);
         if sim.store.one_number(NEEDED, key) == 0 {
             let what = format!("the file {key} is left, and no mail needs it");
-            sim.oracle.violation(Invariant::I8, what);
+            sim.oracle.report_violation(Invariant::I8, what);
         }
     }
 }

@@ -21,7 +21,7 @@ use super::endpoints::{Responded, SimRequest, request_instance};
 use super::kernel::Kernel;
 use super::oracle::Role;
 use super::report::Invariant::{G1, I2, I3};
-use super::run::settle;
+use super::run::run_until_finished;
 use super::setting::{Fact, PLAIN_FAMILY, Program, fact_of};
 use super::sim::{Instance, Sim};
 use super::{provider_events, recovery, scenes};
@@ -121,7 +121,7 @@ pub fn play(sim: &Rc<Sim>) {
         sim.kernel.spawn(0, rush(Rc::clone(sim), true));
         scenes::wait(sim, 2 * EVENTS_AFTER_MS[0]);
         sim.recovery.is_timed.set(false);
-        settle(sim);
+        run_until_finished(sim);
     }
 }
 
@@ -133,7 +133,7 @@ struct Caller {
     /// Whether the request has the fact's key with conflicting data.
     contradicts: bool,
     /// Whether no other request has its fact.
-    is_only: bool,
+    is_sole_request: bool,
     crashes_in: Option<u32>,
     /// Whether random faults are off, so that the request must succeed promptly.
     is_quiet: bool,
@@ -153,16 +153,17 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
             true,
         );
         fact.family = key.map_or(fact.family, |_| "emails");
-        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
+        sim.oracle
+            .record_fact(&fact.name, fact.truth(sim.config(Program::First)));
         // One entry for each request of this fact; true makes the request a conflicting one.
-        let fingerprints: &[bool] = choices.one(SUBJECT, &[&[false][..], &[false], &[false, false], &[false, true]]);
-        for contradicts in fingerprints {
-            sim.oracle.stated(&fact.name, *contradicts);
+        let conflict_flags: &[bool] = choices.one(SUBJECT, &[&[false][..], &[false], &[false, false], &[false, true]]);
+        for contradicts in conflict_flags {
+            sim.oracle.record_submission(&fact.name, *contradicts);
             let caller = Caller {
                 fact: fact.clone(),
                 key,
                 contradicts: *contradicts,
-                is_only: fingerprints.len() == 1,
+                is_sole_request: conflict_flags.len() == 1,
                 crashes_in: choices
                     .chance(SUBJECT, crash_permille)
                     .then(|| 1 + choices.below(SUBJECT, AWAITS)),
@@ -200,13 +201,13 @@ pub fn send_provider_events<const N: usize>(sim: &Rc<Sim>, fact: &Fact, event_ty
         .filter(|_| gets_provider_events(sim, fact));
     // Look up each accepted message in all provider accounts. The `true` below tags the event with its mail's id.
     let scopes = Vec::from_iter(sim.providers.borrow().keys().cloned());
-    for id in row.iter().flat_map(|row| sim.oracle.mails_of(&row.id)) {
+    for id in row.iter().flat_map(|row| sim.oracle.accepted_message_ids(&row.id)) {
         for scope in scopes
             .iter()
             .filter(|scope| sim.with_provider(scope, |model| model.ledger().find(&id).is_some()))
         {
             for event_type in event_type() {
-                provider_events::tell(sim, scope, &id, &fact.to, event_type, true);
+                provider_events::send_event(sim, scope, &id, &fact.to, event_type, true);
             }
         }
     }
@@ -247,24 +248,24 @@ impl Caller {
         let (oracle, name) = (&sim.oracle, &self.fact.name);
         // Status 0 stands for no response.
         let ((status, body), row) = (responded.unwrap_or((0, Json::Null)), oracle.row_of(name));
-        let is_contested = oracle.stated_both([name.as_str()].into_iter());
+        let is_contested = oracle.has_conflicting_submissions([name.as_str()].into_iter());
         match status {
             200 | 202 => {
                 let id = body["intents"].get(0).unwrap_or(&body)["id"]
                     .as_str()
                     .unwrap_or_default();
-                oracle.told(name, id, asked_at, sim.now());
+                oracle.check_returned_id(name, id, asked_at, sim.now());
                 if row.is_none_or(|row| row.id != id) {
-                    oracle.violation(G1, format!("{name} was accepted as {id}, which is not its mail"));
+                    oracle.report_violation(G1, format!("{name} was accepted as {id}, which is not its mail"));
                 }
             }
-            409 if !is_contested => oracle.violation(I2, format!("{name} was refused for another's conflict")),
+            409 if !is_contested => oracle.report_violation(I2, format!("{name} was refused for another's conflict")),
             // These two errors promise that nothing was recorded, and no other request can have recorded this fact.
-            _ if self.is_only
+            _ if self.is_sole_request
                 && row.is_some()
                 && (body["code"] == "database_busy" || body["code"] == "database_refused") =>
             {
-                oracle.violation(
+                oracle.report_violation(
                     I3,
                     format!("{name} is recorded, and its caller was told that it is not"),
                 );
@@ -275,7 +276,7 @@ impl Caller {
             oracle.report().checked(G1);
             let ms = sim.now() - asked_at;
             if !(200..300).contains(&status) || ms > RESPONSE_MS {
-                oracle.violation(G1, format!("{name} did nothing wrong, and got {status} after {ms} ms"));
+                oracle.report_violation(G1, format!("{name} did nothing wrong, and got {status} after {ms} ms"));
             } else if ms > 1_000 {
                 // Without faults, such a delay shows that the request waited for a crashed leader.
                 oracle.report().event("group: a caller outlived its leader");

@@ -57,7 +57,7 @@ pub type Scheduler = Box<dyn FnMut(&[TaskId]) -> usize>;
 pub struct Kernel {
     now: Cell<i64>,
     /// The last id given to a task or sleeper.
-    order: Cell<u64>,
+    last_id: Cell<u64>,
     tasks: RefCell<BTreeMap<TaskId, Task>>,
     /// The time and id of each sleeper, earliest first. Equal times wake in the order of their creation.
     heap: RefCell<BinaryHeap<Reverse<(i64, u64)>>>,
@@ -95,8 +95,8 @@ impl Kernel {
     }
 
     fn next_id(&self) -> u64 {
-        self.order.set(self.order.get() + 1);
-        self.order.get()
+        self.last_id.set(self.last_id.get() + 1);
+        self.last_id.get()
     }
 
     /// Starts a task, to be polled at the current time. Group 0 is for tasks that belong to no Worker instance.

@@ -133,7 +133,7 @@ impl Lane {
         let planted = self.planted;
         let store = self.store.take().unwrap_or_else(|| Rc::new(self.open()));
         // Clones share their state, so this one still has the recorded decisions after a panic.
-        let made = choices.clone();
+        let shared_choices = choices.clone();
         IS_IN_RUN.set(true);
         let outcome = catch_unwind(AssertUnwindSafe(|| run::run(choices, &store, planted, keep_trace)));
         IS_IN_RUN.set(false);
@@ -170,7 +170,7 @@ impl Lane {
                     },
                     trace: trace.lines(),
                     lines: trace.count(),
-                    tapes: made.tapes(),
+                    tapes: shared_choices.tapes(),
                 }
             }
         }

@@ -55,19 +55,19 @@ pub struct Replayed {
 
 impl Ledger {
     pub fn draw(choices: &Choices) -> Self {
-        let about = Subject::Ledger;
+        let subject = Subject::Ledger;
         Self {
-            names: choices.one(about, &[0, 0, 0, 1, 2]),
-            replays: choices.one(about, &[0, 300, 900]),
-            backfills: choices.one(about, &[0, 0, 1, 2]),
-            revisions: choices.one(about, &[0, 0, 2, 3]),
+            names: choices.one(subject, &[0, 0, 0, 1, 2]),
+            replays: choices.one(subject, &[0, 300, 900]),
+            backfills: choices.one(subject, &[0, 0, 1, 2]),
+            revisions: choices.one(subject, &[0, 0, 2, 3]),
         }
     }
 
     /// Appends the revisions to the facts of a run that begins at `start`, and sets each intent's `id`.
     pub fn add(&self, facts: &mut Vec<Fact>, start: i64) {
         let number = facts.len();
-        facts.extend((0..self.revisions).map(|revision| revised(number, revision, start)));
+        facts.extend((0..self.revisions).map(|revision| revision_fact(number, revision, start)));
         for (number, fact) in facts.iter_mut().enumerate().filter(|_| self.names > 0) {
             let name = format!("send {}", number % self.names as usize);
             for intent in [&mut fact.intent, &mut fact.other] {
@@ -78,7 +78,7 @@ impl Ledger {
 }
 
 /// One revision of the fact that has a link.
-fn revised(number: usize, revision: u32, start: i64) -> Fact {
+fn revision_fact(number: usize, revision: u32, start: i64) -> Fact {
     let name = format!("fact {} revision {revision}", number);
     // The first two revisions go to the same person. The spelling differs so that the oracle can distinguish the mails.
     let to = format!(
@@ -114,7 +114,7 @@ fn revised(number: usize, revision: u32, start: i64) -> Fact {
 }
 
 /// Returns the intent with a secret link that is unique to this caller and revision. Other families are unchanged.
-pub fn minted(intent: &Json, caller: u64) -> Json {
+pub fn with_secret_link(intent: &Json, caller: u64) -> Json {
     let mut intent = intent.clone();
     if intent["family"] == SECRET_FAMILY && !intent["revision"].is_null() {
         let revision = &intent["revision"];
@@ -161,7 +161,7 @@ pub async fn take(
 /// Schedules the run's backfills.
 pub fn start(sim: &Rc<Sim>) {
     let facts = u32::try_from(sim.setting.facts.len()).expect("few");
-    let spread = u32::try_from(sim.setting.active_ms.min(120_000)).expect("short");
+    let spread = u32::try_from(sim.setting.fault_phase_ms.min(120_000)).expect("short");
     for _ in 0..sim.setting.ledger.backfills {
         let number = sim.choices.below(Subject::Ledger, facts);
         let at = i64::from(sim.choices.below(Subject::Ledger, spread));
@@ -185,7 +185,7 @@ async fn backfill(sim: &Rc<Sim>, fact: &Fact) {
         for item in done.items {
             let made = item.outcome == Outcome::New;
             sim.oracle
-                .backfilled(&fact.name, &item.id, made && item.status == Status::External);
+                .check_backfill(&fact.name, &item.id, made && item.status == Status::External);
         }
     }
 }

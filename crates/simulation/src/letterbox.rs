@@ -23,14 +23,14 @@ const RUNS_PERMILLE: u32 = 300;
 /// How many facts in 1,000 such a run writes into the letterbox.
 const FACTS_PERMILLE: u32 = 400;
 /// Some mails have a secret link that contains a caller number. This offset keeps ours apart from HTTP callers'.
-const MINTED_FROM: u64 = 1_000_000;
+const CALLER_NUMBERS_FROM: u64 = 1_000_000;
 
 /// Starts the apps of a run.
 pub fn start(sim: &Rc<Sim>) {
     if !sim.choices.chance(Subject::Letterbox, RUNS_PERMILLE) {
         return;
     }
-    let spread = u32::try_from(sim.setting.active_ms.min(240_000)).expect("short");
+    let spread = u32::try_from(sim.setting.fault_phase_ms.min(240_000)).expect("short");
     for (number, fact) in sim.setting.facts.iter().enumerate() {
         if !sim.choices.chance(Subject::Letterbox, FACTS_PERMILLE) {
             continue;
@@ -39,11 +39,11 @@ pub fn start(sim: &Rc<Sim>) {
         for time in 0..times {
             let id = format!("letter-{number}-{time}");
             let at = i64::from(sim.choices.below(Subject::Letterbox, spread));
-            let other = sim.choices.chance(Subject::Letterbox, 60);
+            let conflicts = sim.choices.chance(Subject::Letterbox, 60);
             let (world, fact) = (Rc::clone(sim), fact.clone());
             sim.kernel.spawn(0, async move {
                 world.kernel.sleep(at).await;
-                put(&world, &fact, &id, other).await;
+                put(&world, &fact, &id, conflicts).await;
             });
         }
     }
@@ -51,12 +51,15 @@ pub fn start(sim: &Rc<Sim>) {
 
 /// Writes a fact into the letterbox. With `other`, writes its conflicting intent: the same key with different data.
 pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
-    sim.oracle.stated(&fact.name, other);
+    sim.oracle.record_submission(&fact.name, other);
     // Hash the row's id into a caller number, so that each row has its own secret link.
     let number = id
         .bytes()
-        .fold(MINTED_FROM, |sum, byte| sum * 7 % 1_000_003 + u64::from(byte));
-    let intent = ledger::minted(if other { &fact.other } else { &fact.intent }, MINTED_FROM + number);
+        .fold(CALLER_NUMBERS_FROM, |sum, byte| sum * 7 % 1_000_003 + u64::from(byte));
+    let intent = ledger::with_secret_link(
+        if other { &fact.other } else { &fact.intent },
+        CALLER_NUMBERS_FROM + number,
+    );
     sim.store.put_in_letterbox(id, &intent.to_string(), sim.now());
     sim.letterbox_rows.borrow_mut().insert(id.to_owned(), fact.name.clone());
     sim.note(|| format!("an app puts {} into the letterbox as {id}", fact.name));
@@ -83,7 +86,7 @@ pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
 }
 
 /// Whether every letterbox row has either a mail id or a refusal code.
-pub fn are_closed(sim: &Rc<Sim>) -> bool {
+pub fn all_rows_processed(sim: &Rc<Sim>) -> bool {
     sim.letterbox_rows
         .borrow()
         .keys()
@@ -97,27 +100,27 @@ pub fn end(sim: &Rc<Sim>) {
         match sim.store.letterbox_row(id) {
             (Some(row), None) => {
                 sim.oracle.report().event("letter: adopted");
-                sim.oracle.adopted(fact, &row);
+                sim.oracle.check_letterbox_mail(fact, &row);
             }
             (None, Some(code)) => {
                 sim.oracle.report().event("letter: refused");
                 // A refusal is valid for a real conflict, for a mail type that a rolled-back version lacks, or for a
                 // new mail in a run whose deployments change the settings.
-                let contradicted =
-                    code == "key_known_with_other_meaning" && sim.oracle.stated_both([fact.as_str()].into_iter());
-                let too_old = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
-                if !contradicted && !too_old && !sim.seen.is_new_letterbox_row(id) {
+                let contradicted = code == "key_known_with_other_meaning"
+                    && sim.oracle.has_conflicting_submissions([fact.as_str()].into_iter());
+                let is_rolled_back = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
+                if !contradicted && !is_rolled_back && !sim.seen.is_new_letterbox_row(id) {
                     let what = format!("{id} ({fact}) was refused as {code}");
-                    sim.oracle.violation(Invariant::I1, what);
+                    sim.oracle.report_violation(Invariant::I1, what);
                 }
                 if sim.store.one_number(QUARANTINED, id) == 0 {
                     let what = format!("{id} ({fact}) was refused, and nobody is told");
-                    sim.oracle.violation(Invariant::I1, what);
+                    sim.oracle.report_violation(Invariant::I1, what);
                 }
             }
             (row, code) => {
                 let what = format!("{id} ({fact}) still lies in the letterbox ({row:?}, {code:?})");
-                sim.oracle.violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::I1, what);
             }
         }
     }

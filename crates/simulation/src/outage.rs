@@ -40,7 +40,7 @@ const APART_TICKS: i64 = 3;
 ///
 /// It adds 2 s for a wait of 1 s that the queue rounds up, 2 s of clock skew, and 2 s for the strictest rate limit and
 /// the round trips.
-const MOVED_MS: i64 = 6_000;
+const FAILOVER_MS: i64 = 6_000;
 /// Extra time in ms if the provider throttles: a mail switches provider after three waits of up to 5 s, plus clock
 /// skew.
 const RATE_LIMITS_MS: i64 = 20_000;
@@ -49,9 +49,9 @@ const RECOVERED_TICKS: i64 = 17;
 /// The same bound for greylisted mails, whose back-off grows to an hour.
 const GREYLISTED_TICKS: i64 = 62;
 /// After an ambiguous response, no mail is used to probe the paused provider for this many ticks.
-const BLIND_TICKS: i64 = 30;
+const NO_PROBE_TICKS: i64 = 30;
 /// The interval without probing mails grows with the age of the pause, up to this many ticks.
-const BLIND_TICKS_MAX: i64 = 240;
+const NO_PROBE_TICKS_MAX: i64 = 240;
 /// The faults used for Resend and Cloudflare. SMTP and SES get every fault except the refusal of a single mail.
 const API_FAULTS: [Kind; 8] = [
     Kind::InvalidKey,
@@ -67,7 +67,7 @@ const API_FAULTS: [Kind; 8] = [
 struct Scene<'a> {
     sim: &'a Rc<Sim>,
     /// The primary provider.
-    own: &'static str,
+    primary: &'static str,
     fault: Kind,
     /// Whether a working fallback exists.
     has_working_fallback: bool,
@@ -79,9 +79,9 @@ struct Scene<'a> {
 /// ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
     let providers = &sim.config(Program::Last).providers;
-    let (own, fallback) = (providers.usual, providers.fallback);
-    let takes_mime = |provider| ["smtp", "ses"].contains(&provider);
-    let is_wanted = fallback.is_some() || (takes_mime(own) && sim.choices.chance(SUBJECT, 500));
+    let (primary, fallback) = (providers.usual, providers.fallback);
+    let is_smtp_or_ses = |provider| ["smtp", "ses"].contains(&provider);
+    let is_wanted = fallback.is_some() || (is_smtp_or_ses(primary) && sim.choices.chance(SUBJECT, 500));
     let is_slow = [Buckets::Domain, Buckets::Family, Buckets::Each].contains(&sim.setting.rate_limit);
     let is_untimed = is_slow || recovery::has_other_delays(sim);
     if !is_wanted {
@@ -91,27 +91,29 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         .iter()
         .map(|(kind, _)| *kind)
         .filter(|kind| *kind != Kind::Refuse);
-    let faults = Vec::from_iter(faults.filter(|kind| takes_mime(own) || API_FAULTS.contains(kind)));
+    let faults = Vec::from_iter(faults.filter(|kind| is_smtp_or_ses(primary) || API_FAULTS.contains(kind)));
     // For SMTP and SES, the fault `Conflict` simulates a sandbox account, which refuses every recipient.
-    let sandboxed_fallback = fallback.filter(|fallback| takes_mime(fallback) && sim.choices.chance(SUBJECT, 300));
+    let sandboxed_fallback = fallback.filter(|fallback| is_smtp_or_ses(fallback) && sim.choices.chance(SUBJECT, 300));
     let mut scene = Scene {
         sim,
-        own,
+        primary,
         fault: sim.choices.one(SUBJECT, &faults),
         has_working_fallback: fallback.is_some() && sandboxed_fallback.is_none(),
         family: sim.choices.one(SUBJECT, &[PLAIN_FAMILY, "invitation"]),
         facts: Vec::new(),
     };
     // A provider in this map fails every call with the given fault.
-    let down = &sim.setting.fallback.in_the_scene;
+    let failing_providers = &sim.setting.fallback.scenario_faults;
     sim.recovery.is_timed.set(true);
     if is_untimed {
         // Rate limits or pauses may rightly delay the mail, so check only that it is sent eventually.
-        down.borrow_mut().extend(fallback.map(|_| (own, Kind::InvalidKey)));
+        failing_providers
+            .borrow_mut()
+            .extend(fallback.map(|_| (primary, Kind::InvalidKey)));
         let fact = scene.new_mail();
         // A tick may retry an earlier mail that was given up. If that has two reply addresses, Cloudflare cannot send
         // it, so do not wait for it.
-        run::settle_all_but(sim, |row| {
+        run::run_until_finished_except(sim, |row| {
             let content = sim
                 .store
                 .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id);
@@ -122,21 +124,22 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         // First let any pause from the fault phase end, so that the outage starts from a healthy state.
         scene.check_return_to_primary();
         scene.check_refused_mail();
-        sim.note(|| format!("an outage of {own} begins"));
-        down.borrow_mut().insert(own, scene.fault);
-        down.borrow_mut()
+        sim.note(|| format!("an outage of {primary} begins"));
+        failing_providers.borrow_mut().insert(primary, scene.fault);
+        failing_providers
+            .borrow_mut()
             .extend(sandboxed_fallback.map(|fallback| (fallback, Kind::Conflict)));
         let began = sim.now();
         // The outage lasts 3, 12 or 39 minutes. The longest exceeds F2's half hour.
         for _ in 0..sim.choices.one(SUBJECT, &[1, 4, 13]) {
-            scene.sends_in_the_outage(began);
+            scene.send_during_outage(began);
         }
-        sim.note(|| format!("the outage of {own} ends"));
-        down.borrow_mut().remove(own);
+        sim.note(|| format!("the outage of {primary} ends"));
+        failing_providers.borrow_mut().remove(primary);
         scene.check_recovery();
     }
-    down.take();
-    run::settle(sim);
+    failing_providers.take();
+    run::run_until_finished(sim);
     scene.check_return_to_primary();
     sim.recovery.is_timed.set(false);
     true
@@ -153,7 +156,7 @@ impl Scene<'_> {
     /// Lets `count` ticks pass, or fewer if `is_done` becomes true.
     fn ticks(&self, count: i64, is_done: impl Fn() -> bool) {
         for _ in (0..count).take_while(|_| !is_done()) {
-            schedule::fire(self.sim);
+            schedule::start_tick(self.sim);
             wait(self.sim, TICK_MS);
         }
     }
@@ -163,7 +166,7 @@ impl Scene<'_> {
     }
 
     fn is_paused(&self) -> bool {
-        self.sim.store.pauses().contains_key(&pause_scope(self.own))
+        self.sim.store.pauses().contains_key(&pause_scope(self.primary))
     }
 
     /// Sometimes sends a mail that the provider refuses. It must fail at once, without delaying the next mail.
@@ -172,42 +175,42 @@ impl Scene<'_> {
         if sim.choices.chance(SUBJECT, 300) {
             let bad = submit(sim, FACTS_FROM - 1..FACTS_FROM, self.family).remove(0);
             sim.scenes.refused.replace(Some(bad.to));
-            wait(sim, MOVED_MS);
+            wait(sim, FAILOVER_MS);
             if sim.oracle.row_of(&bad.name).is_none_or(|row| row.status != "failed") {
-                sim.oracle.violation(
+                sim.oracle.report_violation(
                     A1,
                     format!("{} was refused for its own sake, and has not failed", bad.name),
                 );
             }
             let next = self.new_mail();
-            wait(sim, MOVED_MS);
+            wait(sim, FAILOVER_MS);
             sim.oracle.check_sent(&next, A3, "after one bad mail");
         }
     }
 
     /// Sends one mail during the outage that began at `since`, checks A3 and F2, and waits until the next is due.
-    fn sends_in_the_outage(&mut self, since: i64) {
+    fn send_during_outage(&mut self, since: i64) {
         let (sim, was_paused) = (self.sim, self.is_paused());
         let (fact, began) = (self.new_mail(), sim.now());
-        // Check for a hanging call halfway, because the shortest provider timeout ends before `MOVED_MS`.
-        wait(sim, MOVED_MS / 2);
+        // Check for a hanging call halfway, because the shortest provider timeout ends before `FAILOVER_MS`.
+        wait(sim, FAILOVER_MS / 2);
         let is_running = || sim.oracle.calls_for(&fact).first().is_some_and(|call| !call.has_ended);
         let hangs = is_running();
         let rate_limits = RATE_LIMITS_MS * i64::from(self.fault == Kind::RateLimit);
-        wait(sim, began + MOVED_MS + rate_limits - sim.now());
+        wait(sim, began + FAILOVER_MS + rate_limits - sim.now());
         if hangs || is_running() {
             // After the final dot of a message, the SMTP client waits longer for the reply.
-            let has_its_dot = self.own == "smtp" && self.is_in_doubt(&fact);
+            let is_after_final_dot = self.primary == "smtp" && self.is_in_doubt(&fact);
             wait(
                 sim,
-                ms(sim.config(Program::Last).timing.provider_timeout) * if has_its_dot { 3 } else { 1 },
+                ms(sim.config(Program::Last).timing.provider_timeout) * if is_after_final_dot { 3 } else { 1 },
             );
         }
         let is_in_doubt = self.is_in_doubt(&fact);
         // This fault only delays the last reply, so a client that waits long enough is never in doubt.
-        if is_in_doubt && (self.own, self.fault) == ("smtp", Kind::Slow) {
+        if is_in_doubt && (self.primary, self.fault) == ("smtp", Kind::Slow) {
             sim.oracle
-                .violation(A3, format!("nobody has waited for the last reply to {fact}"));
+                .report_violation(A3, format!("nobody has waited for the last reply to {fact}"));
         }
         if self.has_working_fallback {
             if !is_in_doubt || sim.setting.fallback.routes.twice().contains(&self.family) {
@@ -215,14 +218,14 @@ impl Scene<'_> {
             }
             sim.oracle.report().checked(F2);
             // One mail may end up in doubt at the start of the outage, and one more every half hour.
-            let allowed = 1 + (began - since) / (BLIND_TICKS * TICK_MS);
+            let allowed = 1 + (began - since) / (NO_PROBE_TICKS * TICK_MS);
             if is_in_doubt && self.facts.iter().filter(|fact| self.is_in_doubt(fact)).count() as i64 > allowed {
                 let how = if was_paused {
                     "as a probe"
                 } else {
                     "for want of a pause"
                 };
-                sim.oracle.violation(
+                sim.oracle.report_violation(
                     F2,
                     format!("{fact} is one more mail in doubt, {how}, and the fallback works"),
                 );
@@ -230,7 +233,7 @@ impl Scene<'_> {
         }
         wait(sim, began + TICK_MS - sim.now());
         self.ticks(APART_TICKS - 1, || false);
-        schedule::fire(sim);
+        schedule::start_tick(sim);
     }
 
     /// Checks that the waiting mails go out once the outage is over.
@@ -243,7 +246,7 @@ impl Scene<'_> {
                 .any(|call| call.accepted || call.is_unclear())
         };
         // For SMTP, `NoContent` simulates greylisting. That concerns the recipient, so it uses up the mail's attempts.
-        let is_greylisting = (self.own, self.fault) == ("smtp", Kind::NoContent);
+        let is_greylisting = (self.primary, self.fault) == ("smtp", Kind::NoContent);
         let ticks = if is_greylisting {
             GREYLISTED_TICKS
         } else {
@@ -261,7 +264,7 @@ impl Scene<'_> {
         }
     }
 
-    fn waits_for_the_pauses(&self) {
+    fn wait_out_pauses(&self) {
         let end = self.sim.store.pauses().values().map(|pause| pause.until).max();
         run::run_until(self.sim, end.unwrap_or_default());
     }
@@ -270,7 +273,7 @@ impl Scene<'_> {
     /// mail.
     fn check_return_to_primary(&mut self) {
         let sim = self.sim;
-        self.waits_for_the_pauses();
+        self.wait_out_pauses();
         self.ticks(APART_TICKS, || sim.store.pauses().is_empty());
         // If a pause remains, wait until it allows a mail as its probe.
         if let Some(at) = sim
@@ -280,11 +283,11 @@ impl Scene<'_> {
             .filter_map(|pause| pause.mail_probes_at)
             .max()
         {
-            wait(sim, (at - sim.now()).clamp(0, BLIND_TICKS_MAX * TICK_MS) + TICK_MS);
+            wait(sim, (at - sim.now()).clamp(0, NO_PROBE_TICKS_MAX * TICK_MS) + TICK_MS);
             self.ticks(1, || false);
         }
         let fact = self.new_mail();
-        wait(sim, MOVED_MS);
+        wait(sim, FAILOVER_MS);
         sim.oracle.check_sent(&fact, F3, "although all works");
         for scope in sim
             .store
@@ -293,11 +296,16 @@ impl Scene<'_> {
             .filter(|scope| scope.starts_with(PAUSE_PREFIX))
         {
             sim.oracle
-                .violation(F3, format!("all works, and {scope} is still paused"));
+                .report_violation(F3, format!("all works, and {scope} is still paused"));
         }
-        if sim.oracle.calls_for(&fact).iter().any(|call| call.provider != self.own) {
+        if sim
+            .oracle
+            .calls_for(&fact)
+            .iter()
+            .any(|call| call.provider != self.primary)
+        {
             sim.oracle
-                .violation(F3, format!("{} works again, and is still passed over", self.own));
+                .report_violation(F3, format!("{} works again, and is still passed over", self.primary));
         }
     }
 }

@@ -47,13 +47,13 @@ const MOMENTS: [Moment; 5] = [
 
 /// Starts the operators.
 pub fn start(sim: &Rc<Sim>) {
-    let about = Subject::RateLimits;
-    if !sim.choices.chance(about, PAUSING_PERMILLE) {
+    let subject = Subject::RateLimits;
+    if !sim.choices.chance(subject, PAUSING_PERMILLE) {
         return;
     }
-    let operators = 1 + sim.choices.below(about, 3);
+    let operators = 1 + sim.choices.below(subject, 3);
     for _ in 0..operators {
-        let at = i64::from(sim.choices.below(about, BUSY_MS));
+        let at = i64::from(sim.choices.below(subject, BUSY_MS));
         let world = Rc::clone(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
@@ -64,43 +64,43 @@ pub fn start(sim: &Rc<Sim>) {
 
 /// Pauses one scope once or twice, and usually lifts the pause early.
 async fn operator(sim: &Rc<Sim>) {
-    let about = Subject::RateLimits;
-    let scope = sim.choices.one(about, &SCOPES);
-    for _ in 0..=sim.choices.below(about, 2) {
+    let subject = Subject::RateLimits;
+    let scope = sim.choices.one(subject, &SCOPES);
+    for _ in 0..=sim.choices.below(subject, 2) {
         // The last two moments need an existing pause. `quiet` means that the fault phase ended during the wait.
-        moment(sim, &MOMENTS[..3]).await;
+        wait_for_moment(sim, &MOMENTS[..3]).await;
         if sim.quiet.get() {
             return;
         }
-        let lasts = sim.choices.one(about, &[20_000, 90_000, 300_000, 1_200_000]);
-        pause(sim, scope, lasts).await;
-        if sim.choices.chance(about, 600) {
-            moment(sim, &MOMENTS).await;
+        let duration_ms = sim.choices.one(subject, &[20_000, 90_000, 300_000, 1_200_000]);
+        pause(sim, scope, duration_ms).await;
+        if sim.choices.chance(subject, 600) {
+            wait_for_moment(sim, &MOMENTS).await;
             lift(sim, scope).await;
         }
     }
 }
 
 /// Waits for a moment of one of these kinds.
-async fn moment(sim: &Rc<Sim>, kinds: &[Moment]) {
-    let about = Subject::RateLimits;
-    let kind = sim.choices.one(about, kinds);
-    let after = sim.choices.one(about, &[0, 0, 5, 20, 200]);
+async fn wait_for_moment(sim: &Rc<Sim>, kinds: &[Moment]) {
+    let subject = Subject::RateLimits;
+    let kind = sim.choices.one(subject, kinds);
+    let after = sim.choices.one(subject, &[0, 0, 5, 20, 200]);
     for _ in 0..POLLS_MAX {
         // Whether some mail has this status and cause. An empty cause matches any.
         let has = |status: &str, cause: &str| {
             let rows = sim.oracle.rows();
-            let mut alike = rows.values().filter(|row| row.status == status);
-            alike.any(|row| cause.is_empty() || row.cause == cause)
+            let mut with_status = rows.values().filter(|row| row.status == status);
+            with_status.any(|row| cause.is_empty() || row.cause == cause)
         };
-        let is_there = match kind {
+        let has_come = match kind {
             Moment::Now => true,
             Moment::Claimed => has("processing", ""),
             Moment::Calling => sim.oracle.is_calling(),
             Moment::Probing => sim.oracle.is_probing(),
             Moment::Waiting => has("retry", "paused"),
         };
-        if is_there || sim.quiet.get() {
+        if has_come || sim.quiet.get() {
             break;
         }
         sim.kernel.sleep(POLL_MS).await;
@@ -108,19 +108,19 @@ async fn moment(sim: &Rc<Sim>, kinds: &[Moment]) {
     sim.kernel.sleep(after).await;
 }
 
-async fn pause(sim: &Rc<Sim>, scope: &'static str, lasts: i64) {
-    let until = sim.now() + lasts;
+async fn pause(sim: &Rc<Sim>, scope: &'static str, duration_ms: i64) {
+    let until = sim.now() + duration_ms;
     let operation = json!({ "scope": scope, "until": Millis::new(until).to_string(), "reason": "maintenance" });
     // 422 is expected if a rolled-back version lacks the family, or if a retry arrives after `until`.
     let response = post_operation(sim, "operator: pauses", "/v1/pauses".to_owned(), &operation, &[422]).await;
     if response.is_some_and(|response| response["scope"] == scope) {
-        sim.oracle.is_paused(scope, until);
+        sim.oracle.record_confirmed_pause(scope, until);
     }
 }
 
 /// Lifts a pause, as an operator does. 404 is tolerated, because the pause may already be gone.
 pub async fn lift(sim: &Rc<Sim>, scope: &'static str) {
-    sim.oracle.lift_requested(scope);
+    sim.oracle.record_lift_request(scope);
     let path = format!("/v1/pauses/{scope}/lift");
     post_operation(sim, "operator: lifts a pause", path, &json!({}), &[404]).await;
 }

@@ -35,7 +35,7 @@ pub struct People {
     /// The number of random operations during the fault phase.
     operations: u32,
     /// Whether operators resolve unknown mails and dead letters after the fault phase.
-    tidy: bool,
+    resolve_leftovers: bool,
 }
 
 impl People {
@@ -47,14 +47,14 @@ impl People {
             } else {
                 0
             },
-            tidy: choices.chance(Subject::EventsAndPeople, 500),
+            resolve_leftovers: choices.chance(Subject::EventsAndPeople, 500),
         }
     }
 }
 
 /// Schedules random operations for the fault phase.
 pub fn start(sim: &Rc<Sim>) {
-    let active = u32::try_from(sim.setting.active_ms).expect("hours");
+    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for _ in 0..sim.people.operations {
         let at = i64::from(sim.choices.below(Subject::EventsAndPeople, active));
         let world = Rc::clone(sim);
@@ -66,8 +66,8 @@ pub fn start(sim: &Rc<Sim>) {
 }
 
 /// In some runs, resolves all unknown mails and retries the dead letters. Returns whether this run does.
-pub fn tidy(sim: &Rc<Sim>) -> bool {
-    if !sim.people.tidy {
+pub fn resolve_leftovers(sim: &Rc<Sim>) -> bool {
+    if !sim.people.resolve_leftovers {
         return false;
     }
     sim.note(|| "people tidy up".to_owned());
@@ -78,7 +78,7 @@ pub fn tidy(sim: &Rc<Sim>) -> bool {
     }
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
-        fix_dead(&world).await;
+        recover_dead_letters(&world).await;
     });
     true
 }
@@ -90,7 +90,7 @@ fn needs_verdict(row: &OutboxRow) -> bool {
 /// Performs one random operation.
 async fn act(sim: &Rc<Sim>) {
     let rows = sim.oracle.rows();
-    let any = |sim: &Sim| {
+    let random_row = |sim: &Sim| {
         let at = sim
             .choices
             .below(Subject::EventsAndPeople, u32::try_from(rows.len()).expect("few")) as usize;
@@ -102,7 +102,7 @@ async fn act(sim: &Rc<Sim>) {
                 judge(sim, row).await;
             }
         }
-        2 => fix_dead(sim).await,
+        2 => recover_dead_letters(sim).await,
         3 => {
             // Prefer a recipient who is suppressed, so that there is something to lift.
             let suppressed = sim.store.suppressed();
@@ -110,44 +110,51 @@ async fn act(sim: &Rc<Sim>) {
                 .values()
                 .find(|row| suppressed.contains(&(row.recipient_hash.clone(), "*".to_owned())))
                 .cloned();
-            if let Some(row) = row.or_else(|| any(sim)) {
-                let order = json!({ "recipientHash": row.recipient_hash, "note": "somebody called" });
+            if let Some(row) = row.or_else(|| random_row(sim)) {
+                let operation = json!({ "recipientHash": row.recipient_hash, "note": "somebody called" });
                 post_operation(
                     sim,
                     "operator: lifts",
                     "/v1/suppressions/lift".to_owned(),
-                    &order,
+                    &operation,
                     &[404],
                 )
                 .await;
             }
         }
         4 => {
-            if let Some(row) = any(sim) {
-                sim.oracle.suppressed_by_hand(&row.recipient_hash);
-                let order = json!({ "recipientHash": row.recipient_hash, "family": "*" });
-                post_operation(sim, "operator: suppresses", "/v1/suppressions".to_owned(), &order, &[]).await;
+            if let Some(row) = random_row(sim) {
+                sim.oracle.record_manual_suppression(&row.recipient_hash);
+                let operation = json!({ "recipientHash": row.recipient_hash, "family": "*" });
+                post_operation(
+                    sim,
+                    "operator: suppresses",
+                    "/v1/suppressions".to_owned(),
+                    &operation,
+                    &[],
+                )
+                .await;
             }
         }
         5 => {
-            if let Some(row) = any(sim) {
-                click(sim, &row).await;
+            if let Some(row) = random_row(sim) {
+                unsubscribe_recipient(sim, &row).await;
             }
         }
         6 => {
-            if let Some(row) = any(sim) {
+            if let Some(row) = random_row(sim) {
                 cancel(sim, &row).await;
             }
         }
         8 => {
             let scope = ["pending", "dead", "all"][sim.choices.below(Subject::EventsAndPeople, 3) as usize];
-            let order =
+            let operation =
                 json!({ "scope": scope, "limit": 1 + sim.choices.below(Subject::EventsAndPeople, 3), "note": "over" });
             let path = "/v1/queues/main/purge".to_owned();
-            post_operation(sim, "operator: purges", path, &order, &[]).await;
+            post_operation(sim, "operator: purges", path, &operation, &[]).await;
             // Undo some of the purges. The condition is only a way to select them.
-            if scope == "pending" || order["limit"] == 1 {
-                undo(sim).await;
+            if scope == "pending" || operation["limit"] == 1 {
+                undo_purge(sim).await;
             }
         }
         _ => {
@@ -165,7 +172,7 @@ async fn act(sim: &Rc<Sim>) {
 }
 
 /// After a short wait, sends one purged or failed mail again, and then retries all of them in bulk.
-async fn undo(sim: &Rc<Sim>) {
+async fn undo_purge(sim: &Rc<Sim>) {
     sim.kernel.sleep(RETRY_MS).await;
     let rows = sim.oracle.rows();
     // An even `seq` selects about half of the mails.
@@ -186,7 +193,7 @@ pub async fn cancel(sim: &Rc<Sim>, row: &OutboxRow) {
 }
 
 /// Sends every second dead letter again, and then retries them all.
-async fn fix_dead(sim: &Rc<Sim>) {
+async fn recover_dead_letters(sim: &Rc<Sim>) {
     let rows = sim.oracle.rows();
     for row in rows
         .values()
@@ -213,9 +220,9 @@ pub async fn retry_dead(sim: &Rc<Sim>) {
 /// it, they may declare it not sent. Otherwise they send it again, and accept the risk of a duplicate.
 pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     let path = format!("/v1/unknown/{}/resolve", row.id);
-    let mails = sim.oracle.mails_of(&row.id);
+    let mails = sim.oracle.accepted_message_ids(&row.id);
     let certain = sim.quiet.get() && sim.oracle.last_call(row) + KNOWN_AFTER_MS < sim.now();
-    let order = match mails.first() {
+    let operation = match mails.first() {
         Some(id) if sim.choices.chance(Subject::EventsAndPeople, 500) => {
             json!({ "verdict": "sent", "messageId": id, "note": "seen there" })
         }
@@ -225,18 +232,18 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
             return;
         }
         None if certain && sim.choices.chance(Subject::EventsAndPeople, 500) => {
-            sim.oracle.ruled_out(row);
+            sim.oracle.record_not_sent_verdict(row);
             json!({ "verdict": "not_sent", "note": "it is not there" })
         }
         _ => json!({ "verdict": "send_again", "note": "it matters" }),
     };
-    let verdict = order["verdict"].as_str().unwrap_or_default().to_owned();
-    let Some(response) = post_operation(sim, "operator: judges", path, &order, &[409]).await else {
+    let verdict = operation["verdict"].as_str().unwrap_or_default().to_owned();
+    let Some(response) = post_operation(sim, "operator: judges", path, &operation, &[409]).await else {
         return;
     };
     if verdict == "send_again" && response["id"].is_string() {
         let id = response["id"].as_str().unwrap_or_default();
-        sim.oracle.sent_again(&row.id, id);
+        sim.oracle.check_resend_response(&row.id, id);
     }
 }
 
@@ -252,7 +259,7 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
             .as_ref()
             .and_then(|response| response["resendOf"].as_str().and(response["id"].as_str()))
         {
-            world.oracle.sent_again(&row, again);
+            world.oracle.check_resend_response(&row, again);
         }
     });
 }
@@ -263,10 +270,10 @@ pub async fn post_operation(
     sim: &Rc<Sim>,
     name: &'static str,
     path: String,
-    order: &Json,
-    also: &[u16],
+    operation: &Json,
+    tolerated: &[u16],
 ) -> Option<Json> {
-    post_operation_as(sim, OPERATOR, name, path, order, also).await
+    post_operation_as(sim, OPERATOR, name, path, operation, tolerated).await
 }
 
 async fn post_operation_as(
@@ -274,23 +281,23 @@ async fn post_operation_as(
     token: &'static str,
     name: &'static str,
     path: String,
-    order: &Json,
-    also: &[u16],
+    operation: &Json,
+    tolerated: &[u16],
 ) -> Option<Json> {
     sim.oracle.report().event(name);
     let what = SimRequest {
         method: "POST",
         path,
-        body: order.to_string(),
+        body: operation.to_string(),
         authorization: Some(token),
         ..SimRequest::default()
     };
     for _ in 0..ATTEMPTS_MAX {
         match send_request(sim, Role::People, &what).await {
-            Some((status, body)) if (200..300).contains(&status) || also.contains(&status) => return Some(body),
+            Some((status, body)) if (200..300).contains(&status) || tolerated.contains(&status) => return Some(body),
             Some((status @ 400..=499, body)) => {
                 let what = format!("{name}: a right order was refused with {status} {}", body["code"]);
-                sim.oracle.violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::I1, what);
                 return None;
             }
             _ => {}
@@ -301,7 +308,7 @@ async fn post_operation_as(
 }
 
 /// The recipient follows the mail's unsubscribe link, even if the mail has not been sent yet.
-pub async fn click(sim: &Rc<Sim>, row: &OutboxRow) {
+pub async fn unsubscribe_recipient(sim: &Rc<Sim>, row: &OutboxRow) {
     // A mail with several recipients never has a link.
     if sim
         .store
@@ -311,7 +318,7 @@ pub async fn click(sim: &Rc<Sim>, row: &OutboxRow) {
         return;
     }
     sim.oracle.report().event("recipient: unsubscribes");
-    sim.oracle.suppressed_by_hand(&row.recipient_hash);
+    sim.oracle.record_manual_suppression(&row.recipient_hash);
     let secret = &sim.config(Program::First).recipient_secret;
     let what = SimRequest {
         method: "POST",

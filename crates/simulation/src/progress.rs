@@ -11,37 +11,37 @@ pub struct Progress {
     began: Instant,
     printed_at: Instant,
     unit: &'static str,
-    all: u64,
+    total: u64,
     done: u64,
     /// The number of violations so far, or `None` if this job does not count them.
-    found: Option<u64>,
+    violations: Option<u64>,
 }
 
 impl Progress {
-    pub fn of(all: u64, unit: &'static str) -> Self {
+    pub fn of(total: u64, unit: &'static str) -> Self {
         let now = now();
         Self {
             began: now,
             printed_at: now,
             unit,
-            all,
+            total,
             done: 0,
-            found: None,
+            violations: None,
         }
     }
 
     /// Like `of`, but the line also shows the number of violations.
-    pub fn with_violations(all: u64, unit: &'static str) -> Self {
+    pub fn with_violations(total: u64, unit: &'static str) -> Self {
         Self {
-            found: Some(0),
-            ..Self::of(all, unit)
+            violations: Some(0),
+            ..Self::of(total, unit)
         }
     }
 
     /// Adds finished units, and the violations found in them.
-    pub fn add(&mut self, done: u64, found: u64) {
+    pub fn add(&mut self, done: u64, violations: u64) {
         self.done += done;
-        self.found = self.found.map(|before| before + found);
+        self.violations = self.violations.map(|before| before + violations);
     }
 
     /// Prints a progress line if the interval has passed.
@@ -68,16 +68,16 @@ impl Progress {
         let left = if self.done == 0 {
             "time left unknown".to_owned()
         } else {
-            let left = self.all.saturating_sub(self.done) as f64 / speed;
-            format!("about {} left", span(left as u64))
+            let left = self.total.saturating_sub(self.done) as f64 / speed;
+            format!("about {} left", format_duration(left as u64))
         };
-        let found = self
-            .found
-            .map(|found| format!("{found} violations so far, "))
+        let violations = self
+            .violations
+            .map(|violations| format!("{violations} violations so far, "))
             .unwrap_or_default();
         format!(
-            "{} of {} {}, {speed:.1} a second, {found}{left}",
-            self.done, self.all, self.unit
+            "{} of {} {}, {speed:.1} a second, {violations}{left}",
+            self.done, self.total, self.unit
         )
     }
 }
@@ -91,7 +91,7 @@ fn now() -> Instant {
 }
 
 /// Formats a duration as seconds, minutes or hours.
-pub fn span(seconds: u64) -> String {
+pub fn format_duration(seconds: u64) -> String {
     match seconds {
         0..=99 => format!("{seconds} s"),
         100..=5_999 => format!("{} min", seconds.div_ceil(60)),
@@ -108,5 +108,5 @@ pub fn check_progress() {
         progress.line(Duration::from_secs(10)),
         "200 of 1000 seeds, 20.0 a second, 3 violations so far, about 40 s left"
     );
-    assert_eq!(span(7_200), "2.0 h");
+    assert_eq!(format_duration(7_200), "2.0 h");
 }

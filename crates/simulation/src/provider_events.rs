@@ -8,7 +8,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use sealpost::mail::time::Millis;
-use sealpost_provider_model::binding::event_of;
+use sealpost_provider_model::binding::to_cloudflare_event;
 use sealpost_provider_model::webhook::sign;
 use serde_json::{Map, Value as Json, json};
 
@@ -30,7 +30,7 @@ const RETRY_WAITS_MS: [i64; 8] = [
 const TOLERANCE_MS: i64 = 295_000;
 const HOUR_MS: i64 = 3_600_000;
 /// Identifies Cloudflare's events, which arrive through a queue and not by HTTP.
-const BINDINGS_EVENT: &str = "cf.email.sending.message.";
+const CLOUDFLARE_EVENT_PREFIX: &str = "cf.email.sending.message.";
 
 /// How the provider's events behave in one run.
 pub struct Webhooks {
@@ -43,7 +43,7 @@ pub struct Webhooks {
 
 /// An event to send: its type, additional payload fields, and whether it should suppress the recipient.
 #[derive(Clone)]
-struct Item {
+struct PlannedEvent {
     event_type: &'static str,
     extra: Json,
     suppresses: bool,
@@ -72,38 +72,39 @@ impl Webhooks {
 
 /// Draws whether to inject a fault, if the run has it enabled. `fault` is an index into `WEBHOOKS`.
 fn draws_fault(sim: &Sim, fault: usize, permille: u32) -> bool {
-    let met = !sim.quiet.get() && sim.webhooks.faults[fault] && sim.choices.chance(Subject::EventsAndPeople, permille);
-    if met {
+    let is_injected =
+        !sim.quiet.get() && sim.webhooks.faults[fault] && sim.choices.chance(Subject::EventsAndPeople, permille);
+    if is_injected {
         sim.count_fault(WEBHOOKS[fault]);
     }
-    met
+    is_injected
 }
 
-fn item(event_type: &'static str) -> Item {
+fn item(event_type: &'static str) -> PlannedEvent {
     let suppresses = event_type == "complained";
-    Item {
+    PlannedEvent {
         event_type,
         extra: json!({}),
         suppresses,
     }
 }
 
-fn bounce(kind: &str) -> Item {
-    Item {
+fn bounce(kind: &str) -> PlannedEvent {
+    PlannedEvent {
         event_type: "bounced",
         extra: json!({ "bounce": { "type": kind, "subType": "General", "message": "no", "diagnosticCode": [] } }),
         suppresses: kind == "Permanent",
     }
 }
 
-fn full_mailbox() -> Item {
+fn full_mailbox() -> PlannedEvent {
     let mut item = bounce("Transient");
     item.extra["bounce"]["subType"] = json!("MailboxFull");
     item
 }
 
 /// Draws the sequence of events for one mail.
-fn draw_events(sim: &Sim) -> Vec<Item> {
+fn draw_events(sim: &Sim) -> Vec<PlannedEvent> {
     match sim.choices.below(Subject::EventsAndPeople, 11) {
         0 => vec![item("sent"), item("delivered")],
         1 => vec![item("delivered"), full_mailbox()],
@@ -121,7 +122,7 @@ fn draw_events(sim: &Sim) -> Vec<Item> {
 }
 
 /// Schedules random events for a mail that the provider account `scope` has just accepted.
-pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
+pub fn schedule_events(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
     if !sim.webhooks.active.get() {
         return;
     }
@@ -144,18 +145,18 @@ pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
 }
 
 /// Sends one event immediately. `tagged` includes the tags and headers that name the mail's id.
-pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, tagged: bool) {
+pub fn send_event(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, event_type: &'static str, tagged: bool) {
     let item = if event_type == "bounced" {
         bounce("Permanent")
     } else {
         item(event_type)
     };
-    let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
+    let Some((body, reported)) = event(sim, scope, message_id, &item, to, tagged) else {
         panic!("the provider knows {message_id}");
     };
     let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
     sim.kernel.spawn(0, async move {
-        send(&world, &event_id, &body, Some(told)).await;
+        send(&world, &event_id, &body, Some(reported)).await;
     });
 }
 
@@ -164,7 +165,7 @@ fn event(
     sim: &Sim,
     scope: &str,
     message_id: &str,
-    item: &Item,
+    item: &PlannedEvent,
     to: &str,
     tagged: bool,
 ) -> Option<(String, ReportedEvent)> {
@@ -175,32 +176,32 @@ fn event(
     }
     let at = sim.now();
     let kind = format!("email.{}", item.event_type);
-    let (body, is_binding, is_named) = sim.with_provider(scope, |model| {
+    let (body, is_binding, names_recipient) = sim.with_provider(scope, |model| {
         // "Binding" means that the mail went through Cloudflare, and not Resend.
         let sent = model.ledger().find(message_id);
         let is_binding = sent.is_some_and(|sent| sent.is_binding);
         // Resend's event about a cc or bcc recipient lists `to` instead. If `to` has a single address, the Worker
         // therefore cannot be sure which recipient is meant.
-        let is_named = sent.map(|sent| &sent.mail).is_some_and(|mail| {
+        let names_recipient = sent.map(|sent| &sent.mail).is_some_and(|mail| {
             mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
         });
         (
             model.event_about(Millis::new(at), message_id, &kind, to, extra).ok(),
             is_binding,
-            is_named,
+            names_recipient,
         )
     });
     // Convert the event to Cloudflare's format, which never has tags.
     let (body, tagged) = if is_binding {
         (
-            event_of(&body?, &format!("{message_id}-{}-{at}", item.event_type))?,
+            to_cloudflare_event(&body?, &format!("{message_id}-{}-{at}", item.event_type))?,
             false,
         )
     } else {
         (body?, tagged)
     };
-    let suppresses = item.suppresses && (is_binding || is_named);
-    let told = ReportedEvent {
+    let suppresses = item.suppresses && (is_binding || names_recipient);
+    let reported = ReportedEvent {
         message_id: message_id.to_owned(),
         event_type: item.event_type,
         at,
@@ -212,14 +213,14 @@ fn event(
             && item.extra["bounce"]["type"] == "Transient"
             && item.extra["bounce"]["subType"] == "General",
     };
-    sim.oracle.said(&told);
-    Some((body, told))
+    sim.oracle.record_provider_event(&reported);
+    Some((body, reported))
 }
 
 /// Creates an event and delivers it. It may lose its tags (fault 5), get lost (fault 1) or arrive twice (fault 0).
-async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &str) {
+async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item: PlannedEvent, to: &str) {
     let tagged = !draws_fault(sim, 5, 200);
-    let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
+    let Some((body, reported)) = event(sim, scope, message_id, &item, to, tagged) else {
         return;
     };
     sim.oracle.report().event(match item.event_type {
@@ -241,15 +242,15 @@ async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item:
         } else {
             event_id.clone()
         };
-        let (world, event_id, body, told) = (Rc::clone(sim), second, body.clone(), told.clone());
+        let (world, event_id, body, reported) = (Rc::clone(sim), second, body.clone(), reported.clone());
         let again = wait + wait_ms(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(again).await;
-            send(&world, &event_id, &body, Some(told)).await;
+            send(&world, &event_id, &body, Some(reported)).await;
         });
     }
     sim.kernel.sleep(wait).await;
-    send(sim, &event_id, &body, Some(told)).await;
+    send(sim, &event_id, &body, Some(reported)).await;
 }
 
 /// Draws an event's delivery delay: none (fault 4), hours (fault 2), days (fault 3), or normally up to 3 s.
@@ -296,18 +297,18 @@ fn send_foreign_events(sim: &Rc<Sim>) {
 }
 
 /// Sends an event until the Worker accepts it or the retries are used up.
-async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<ReportedEvent>) {
+async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, reported: Option<ReportedEvent>) {
     for wait in RETRY_WAITS_MS {
         sim.kernel.sleep(wait).await;
         let (quiet, signed_at) = (sim.quiet.get(), sim.now());
         match post(sim, event_id, body).await {
             Some(200..=299) => {
-                if let Some(told) = told {
+                if let Some(reported) = reported {
                     let acknowledged_at = sim.now();
-                    sim.oracle.heard(
+                    sim.oracle.check_acknowledged_event(
                         ReportedEvent {
                             acknowledged_at,
-                            ..told
+                            ..reported
                         },
                         &sim.store,
                     );
@@ -320,14 +321,14 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<ReportedEv
             Some(425) => {}
             Some(status @ 400..=499) => {
                 let what = format!("a right event was refused with {status}");
-                sim.oracle.violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::I1, what);
                 return;
             }
             // The request began during the fault phase, so a 5xx is legitimate.
             Some(_) if !quiet => {}
             Some(status) => {
                 let what = format!("an event was answered {status} although nothing is wrong");
-                sim.oracle.violation(Invariant::I1, what);
+                sim.oracle.report_violation(Invariant::I1, what);
             }
             None => {}
         }
@@ -337,7 +338,7 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, told: Option<ReportedEv
 
 /// Makes one delivery attempt. Returns the status, or `None` if no response came.
 async fn post(sim: &Rc<Sim>, event_id: &str, body: &str) -> Option<u16> {
-    if body.contains(BINDINGS_EVENT) {
+    if body.contains(CLOUDFLARE_EVENT_PREFIX) {
         let what = SimRequest {
             path: EVENTS_QUEUE.to_owned(),
             body: body.to_owned(),

@@ -214,7 +214,7 @@ impl Queue {
             sim.mix()
                 .is_some_and(|mix| sim.choices.chance(Subject::Queue, mix.queue_permille[at]))
         };
-        let (mut batch, mut twice) = (self.messages.take_due(now), Vec::new());
+        let (mut batch, mut duplicates) = (self.messages.take_due(now), Vec::new());
         batch.retain(|message| {
             let vanishes = chance(3);
             if vanishes {
@@ -223,11 +223,11 @@ impl Queue {
             } else if chance(2) && self.copies.get() < COPIES_MAX {
                 self.copies.set(self.copies.get() + 1);
                 sim.count_fault(QUEUE[2]);
-                twice.push(message.clone());
+                duplicates.push(message.clone());
             }
             !vanishes
         });
-        for message in twice {
+        for message in duplicates {
             let delay = i64::from(sim.choices.below(Subject::Queue, 30_000));
             self.put(sim, message.body, delay, message.deliveries);
         }
@@ -279,7 +279,7 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let (queue, deliveries) = (Queue::of(&sim, role), received(&batch));
     if sim.planted.acknowledges_first {
         for message in &batch {
-            sim.oracle.acknowledged(worker.who, &message.body, &sim.store);
+            sim.oracle.check_acknowledgement(worker.who, &message.body, &sim.store);
         }
     }
     let decisions = if role == Role::DeadLetters {
@@ -287,12 +287,12 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     } else {
         consume(&worker, &config, &deliveries).await
     };
-    apps::wake(&sim);
+    apps::start_webhook(&sim);
     let decisions = (sim.planted.decisions)(decisions);
-    sim.oracle.decisions(batch.len(), &decisions);
+    sim.oracle.check_decisions(batch.len(), &decisions);
     for (message, decision) in batch.iter().zip(&decisions) {
         if *decision == AckOrRetry::Acknowledge {
-            sim.oracle.acknowledged(worker.who, &message.body, &sim.store);
+            sim.oracle.check_acknowledgement(worker.who, &message.body, &sim.store);
         }
     }
     // Allow a crash here, after the database writes and before the acknowledgement.

@@ -91,28 +91,28 @@ const BURST_FROM: u32 = 300;
 impl Setting {
     /// Randomly adds rate limits, except to a run with a large backlog (`crowd`), which would take hours to send.
     pub fn perhaps_rate_limited(mut self, choices: &Choices) -> Self {
-        let about = Subject::RateLimits;
-        if !choices.chance(about, RATE_LIMITED_PERMILLE) || self.crowd > 0 {
+        let subject = Subject::RateLimits;
+        if !choices.chance(subject, RATE_LIMITED_PERMILLE) || self.crowd > 0 {
             return self;
         }
         // From `Provider` to `Each`. The last two are for runs with urgent mails.
-        self.rate_limit = choices.one(about, &RATE_LIMITS[1..5]);
-        if choices.chance(about, BURSTS_PERMILLE) {
-            let count = 4 + choices.below(about, 6);
+        self.rate_limit = choices.one(subject, &RATE_LIMITS[1..5]);
+        if choices.chance(subject, BURSTS_PERMILLE) {
+            let count = 4 + choices.below(subject, 6);
             // The burst has mails of all families, or of a single one.
             let kinds = choices.one(
-                about,
+                subject,
                 &[&BURST_FAMILIES[..], &BURST_FAMILIES[..1], &BURST_FAMILIES[3..]],
             );
             self.facts.extend((BURST_FROM..BURST_FROM + count).map(|number| {
-                let fact = fact_of(number, choices.one(about, kinds), (None, None), true);
-                fact.at_domain(choices.one(about, &DOMAINS))
+                let fact = fact_of(number, choices.one(subject, kinds), (None, None), true);
+                fact.at_domain(choices.one(subject, &DOMAINS))
             }));
-            if choices.chance(about, 300) {
+            if choices.chance(subject, 300) {
                 // The provider also responds with 429 frequently, with a short `Retry-After`.
                 let limit = PROVIDER.into_iter().find(|(kind, _)| *kind == FaultKind::RateLimit);
                 self.mix.provider = limit.into_iter().collect();
-                self.mix.provider_permille = choices.one(about, &[100, 300]);
+                self.mix.provider_permille = choices.one(subject, &[100, 300]);
                 self.mix.short_limits = true;
             }
         }
@@ -174,29 +174,29 @@ impl Intervals {
         // The rolled-back version lacks the family `invitation`, so that family's limit cannot be checked.
         let rolled_back = setting.programs.contains(&Program::RolledBack);
         // The interval for `count` sends per period, rounded up.
-        let every = |within: i64, count: u32| {
+        let interval = |period_ms: i64, count: u32| {
             if count == 0 {
                 0
             } else {
-                (within + i64::from(count) - 1) / i64::from(count)
+                (period_ms + i64::from(count) - 1) / i64::from(count)
             }
         };
         let timing = &version.config.timing;
         let families = version.config.policy.families();
         let urgent_families = setting.urgency.urgent();
         // Half of the rate is reserved for urgent mails, as docs/families.md says.
-        let kept = match timing.calls_per_second {
+        let urgent_rate = match timing.calls_per_second {
             rate_limit if rate_limit > 1 && !urgent_families.is_empty() => rate_limit / 2,
             _ => 0,
         };
         Self {
-            provider: every(1_000, timing.calls_per_second - kept),
-            urgent: every(1_000, kept),
+            provider: interval(1_000, timing.calls_per_second - urgent_rate),
+            urgent: interval(1_000, urgent_rate),
             urgent_families,
-            domain: every(60_000, timing.rate_per_domain),
+            domain: interval(60_000, timing.rate_per_domain),
             families: families
-                .map(|family| (family.name.to_owned(), every(60_000, family.rate_per_minute)))
-                .filter(|(name, every)| *every > 0 && !(rolled_back && name == "invitation"))
+                .map(|family| (family.name.to_owned(), interval(60_000, family.rate_per_minute)))
+                .filter(|(name, interval)| *interval > 0 && !(rolled_back && name == "invitation"))
                 .collect(),
             drain: 2 * super::schedule::TICK_MS,
         }

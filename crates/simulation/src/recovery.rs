@@ -49,7 +49,7 @@ enum ProbeFailure {
 }
 
 /// Failures that leave open whether the key works.
-const NO_RESULT: [ProbeFailure; 6] = [
+const INCONCLUSIVE_FAILURES: [ProbeFailure; 6] = [
     ProbeFailure::Provider(FaultKind::ServiceUnavailable),
     ProbeFailure::Provider(FaultKind::RateLimit),
     ProbeFailure::Provider(FaultKind::Stall),
@@ -65,9 +65,9 @@ pub struct Recovery {
     pub is_timed: Cell<bool>,
     key_is_wrong: Cell<bool>,
     /// The failures for the next calls, in order.
-    to_come: RefCell<VecDeque<ProbeFailure>>,
+    planned_failures: RefCell<VecDeque<ProbeFailure>>,
     /// The bodies of the calls that got one of these failures.
-    hit: RefCell<Vec<String>>,
+    failed_bodies: RefCell<Vec<String>>,
     /// When all other mails must be sent.
     deadline: Cell<i64>,
 }
@@ -75,7 +75,7 @@ pub struct Recovery {
 impl Recovery {
     /// Whether the Worker that is about to send this body must crash.
     pub fn kills(&self, sim: &Sim, body: &str) -> bool {
-        let crashes = self.to_come.borrow().front() == Some(&ProbeFailure::Crash);
+        let crashes = self.planned_failures.borrow().front() == Some(&ProbeFailure::Crash);
         crashes && self.next(sim, body).is_some()
     }
 
@@ -93,9 +93,9 @@ impl Recovery {
 
     /// Takes the next planned failure, and extends the deadline by the time that it costs.
     fn next(&self, sim: &Sim, body: &str) -> Option<ProbeFailure> {
-        let failure = self.to_come.borrow_mut().pop_front()?;
+        let failure = self.planned_failures.borrow_mut().pop_front()?;
         let timeout = sim.config(Program::Last).timing.provider_timeout;
-        let (lasts, event) = match failure {
+        let (cost_ms, event) = match failure {
             ProbeFailure::Crash => (REDELIVERY_MS, "recovery: a prober died"),
             ProbeFailure::Provider(FaultKind::Refuse) => (0, "recovery: a probe was refused"),
             ProbeFailure::Provider(kind) => (
@@ -105,16 +105,17 @@ impl Recovery {
             ),
         };
         sim.oracle.report().event(event);
-        self.hit.borrow_mut().push(body.to_owned());
-        self.deadline.set(self.deadline.get().max(sim.now() + lasts + SOON_MS));
+        self.failed_bodies.borrow_mut().push(body.to_owned());
+        self.deadline
+            .set(self.deadline.get().max(sim.now() + cost_ms + SOON_MS));
         Some(failure)
     }
 }
 
 /// Runs the scenario in some runs. Returns whether it ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
-    let about = Subject::RateLimits;
-    if !sim.choices.chance(about, RECOVERY_PERMILLE)
+    let subject = Subject::RateLimits;
+    if !sim.choices.chance(subject, RECOVERY_PERMILLE)
         || sim.setting.rate_limit != Buckets::default()
         || has_other_delays(sim)
     {
@@ -125,17 +126,20 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     scene.is_timed.set(true);
     scene.key_is_wrong.set(true);
     let facts = new_mails(sim);
-    run_until(sim, sim.now() + sim.choices.one(about, &WRONG_KEY_MS));
+    run_until(sim, sim.now() + sim.choices.one(subject, &WRONG_KEY_MS));
 
     sim.note(|| "the key is mended".to_owned());
     scene.key_is_wrong.set(false);
-    for _ in 0..sim.choices.below(about, 3) {
-        scene.to_come.borrow_mut().push_back(sim.choices.one(about, &NO_RESULT));
+    for _ in 0..sim.choices.below(subject, 3) {
+        scene
+            .planned_failures
+            .borrow_mut()
+            .push_back(sim.choices.one(subject, &INCONCLUSIVE_FAILURES));
     }
     // A refusal of the mail itself proves that the key works and ends the pause, so it must come last.
-    if sim.choices.chance(about, 200) {
+    if sim.choices.chance(subject, 200) {
         scene
-            .to_come
+            .planned_failures
             .borrow_mut()
             .push_back(ProbeFailure::Provider(FaultKind::Refuse));
     }
@@ -149,14 +153,14 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         run_until(sim, end);
     }
 
-    let hit = scene.hit.take();
+    let failed_bodies = scene.failed_bodies.take();
     for fact in facts
         .iter()
-        .filter(|fact| !hit.iter().any(|body| body.contains(&fact.to)))
+        .filter(|fact| !failed_bodies.iter().any(|body| body.contains(&fact.to)))
     {
         sim.oracle.check_sent(&fact.name, Invariant::P4, "after the last fault");
     }
-    scene.to_come.take();
+    scene.planned_failures.take();
     scene.is_timed.set(false);
     true
 }

@@ -324,14 +324,14 @@ impl Report {
     }
 
     /// Lists the faults, transitions, situations and invariants that were expected but never exercised.
-    pub fn zeros(&self) -> Vec<String> {
-        let mut zeros = Vec::new();
+    pub fn coverage_gaps(&self) -> Vec<String> {
+        let mut coverage_gaps = Vec::new();
         let faults = super::faults::ALL
             .iter()
             .filter(|kind| !self.faults.contains_key(**kind));
-        zeros.extend(faults.map(|kind| format!("fault {kind}")));
+        coverage_gaps.extend(faults.map(|kind| format!("fault {kind}")));
         let arrows = super::oracle::arrows::expected().into_iter();
-        zeros.extend(
+        coverage_gaps.extend(
             arrows
                 .filter(|name| !self.arrows.contains_key(name))
                 .map(|name| format!("arrow {name}")),
@@ -342,9 +342,9 @@ impl Report {
             .chain(ways)
             .chain(super::limits::CHANGES.as_flattened())
             .filter(|event| !self.events.contains_key(**event));
-        zeros.extend(bound.map(|event| format!("event {event}")));
-        zeros.extend(self.unchecked());
-        zeros
+        coverage_gaps.extend(bound.map(|event| format!("event {event}")));
+        coverage_gaps.extend(self.unchecked());
+        coverage_gaps
     }
 
     /// Lists the invariants that were never checked.

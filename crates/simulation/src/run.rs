@@ -96,16 +96,16 @@ fn play(sim: &Rc<Sim>) {
     deploys::start(sim);
     group_commit::start(sim);
     limits::start(sim);
-    let end = sim.now() + sim.setting.active_ms;
+    let end = sim.now() + sim.setting.fault_phase_ms;
     run_until(sim, end);
-    settle(sim);
-    if people::tidy(sim) {
+    run_until_finished(sim);
+    if people::resolve_leftovers(sim) {
         run_until(sim, sim.now() + TIDY_MS);
-        settle(sim);
+        run_until_finished(sim);
     }
     // A scenario returns whether it ran, so at most one of these two does.
     if !is_caught(sim) && (outage::play(sim) || recovery::play(sim)) {
-        settle(sim);
+        run_until_finished(sim);
     }
     if !is_caught(sim) {
         scenes::play(sim);
@@ -134,20 +134,20 @@ fn is_caught(sim: &Sim) -> bool {
 }
 
 fn exceeds_step_limit(sim: &Rc<Sim>) -> bool {
-    let circles = sim.kernel.steps() > STEPS_MAX;
-    if circles {
-        sim.oracle.violation(Invariant::I1, NEVER_ENDS.to_owned());
+    let is_exceeded = sim.kernel.steps() > STEPS_MAX;
+    if is_exceeded {
+        sim.oracle.report_violation(Invariant::I1, NEVER_ENDS.to_owned());
     }
-    circles
+    is_exceeded
 }
 
 /// Runs the quiet phase: stops faults, deploys the last version, and ticks until every mail is finished.
-pub fn settle(sim: &Rc<Sim>) {
-    settle_all_but(sim, |_| false);
+pub fn run_until_finished(sim: &Rc<Sim>) {
+    run_until_finished_except(sim, |_| false);
 }
 
 /// Runs the quiet phase, but does not wait for the mails that `is_stuck` selects because no provider can send them.
-pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
+pub fn run_until_finished_except(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
     sim.quiet.set(true);
     sim.note(|| "all is quiet".to_owned());
     // Record which mails wait for a pause, so that they do not count as overdue as soon as it ends.
@@ -155,45 +155,47 @@ pub fn settle_all_but(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) -> bool) {
         had_reason_to_wait(sim, row);
         // A bulk mail's row does not show that the queue has refused it, so measure its delay from now.
         if row.bulk && ["pending", "retry"].contains(&row.status.as_str()) {
-            sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
+            sim.last_excused_at.borrow_mut().insert(row.id.clone(), sim.now());
         }
     }
     if sim.setting.quiet_before_the_last {
         // Keep the old versions for a while: the mails that they hold must not delay any others.
         for _ in 0..2 * LATE_TICKS_MAX {
-            schedule::fire(sim);
+            schedule::start_tick(sim);
             run_until(sim, sim.now() + schedule::TICK_MS);
         }
         check_none_overdue(sim);
     }
     deploy_last(sim);
     for _ in 0..ROUNDS_MAX {
-        schedule::fire(sim);
+        schedule::start_tick(sim);
         run_until(sim, sim.now() + schedule::TICK_MS);
         let rows = sim.oracle.rows();
-        let open: Vec<_> = rows
+        let unfinished_rows: Vec<_> = rows
             .values()
             .filter(|row| row.relay_at.is_some() && !is_stuck(row))
             .collect();
         let idle = sim.main.is_idle() && sim.dead.is_idle();
-        if open.is_empty() && idle && letterbox::are_closed(sim) {
+        if unfinished_rows.is_empty() && idle && letterbox::all_rows_processed(sim) {
             break;
         }
         check_none_overdue(sim);
         // Skip ahead to the next due mail, because the ticks until then would find nothing.
-        let due = open.iter().filter_map(|row| waits_until(sim, row)).min();
+        let due = unfinished_rows.iter().filter_map(|row| waits_until(sim, row)).min();
         if let Some(due) = due.filter(|due| *due > sim.now() + 2 * schedule::TICK_MS && idle) {
             run_until(sim, due);
             // No tick ran during the skip, so measure every mail's delay from now.
             let waits = |row: &OutboxRow| (row.id.clone(), sim.now());
-            sim.paused_at.borrow_mut().extend(sim.oracle.rows().values().map(waits));
+            sim.last_excused_at
+                .borrow_mut()
+                .extend(sim.oracle.rows().values().map(waits));
         }
         if sim.kernel.steps() > STEPS_MAX || is_caught(sim) {
             break;
         }
     }
     letterbox::end(sim);
-    sim.oracle.end(is_stuck);
+    sim.oracle.check_end_of_run(is_stuck);
 }
 
 /// Checks I12: in the quiet phase, a due mail is handled within a few ticks, whatever other mails do.
@@ -207,7 +209,7 @@ fn check_none_overdue(sim: &Rc<Sim>) {
         }
         if sim.oracle.due_since(row).is_some_and(|at| at + allowed < sim.now()) {
             let what = format!("{} is {} ({}), and nobody looks at it", row.id, row.status, row.cause);
-            sim.oracle.violation(Invariant::I12, what);
+            sim.oracle.report_violation(Invariant::I12, what);
         }
     }
 }
@@ -233,11 +235,11 @@ fn waits_for_its_family(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
 /// Whether a mail has a valid reason to wait, or had one within the last few ticks. Records the time if it has one now.
 fn had_reason_to_wait(sim: &Rc<Sim>, row: &OutboxRow) -> bool {
     if waits_for_a_pause(sim, row) || waits_for_its_family(sim, row) || rate_limited::waits_for_others(sim, row) {
-        sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
+        sim.last_excused_at.borrow_mut().insert(row.id.clone(), sim.now());
     }
     let allowed = LATE_TICKS_MAX * schedule::TICK_MS;
-    let paused_at = sim.paused_at.borrow();
-    paused_at.get(&row.id).is_some_and(|at| at + allowed >= sim.now())
+    let last_excused_at = sim.last_excused_at.borrow();
+    last_excused_at.get(&row.id).is_some_and(|at| at + allowed >= sim.now())
 }
 
 /// The earliest time at which an unfinished mail can make progress. A mail over `per_day` waits for the next day.
@@ -271,16 +273,16 @@ fn paused_until(sim: &Rc<Sim>, row: &OutboxRow) -> i64 {
 /// Deploys the last version. If the run used two provider accounts, each keeps an instance, because a mail whose
 /// request was prepared for one account must be sent through it.
 fn deploy_last(sim: &Rc<Sim>) {
-    let both = sim.setting.programs.contains(&Program::OtherAccount);
+    let has_two_accounts = sim.setting.programs.contains(&Program::OtherAccount);
     let mut instances = sim.instances.borrow_mut();
-    if both && instances.len() == 1 {
+    if has_two_accounts && instances.len() == 1 {
         let one = instances[0];
         instances.push(one);
     }
     for (number, instance) in instances.iter_mut().enumerate() {
         // An unused task group, which makes this a new isolate.
         instance.group += 500;
-        instance.program = if both && number % 2 == 1 {
+        instance.program = if has_two_accounts && number % 2 == 1 {
             Program::LastOtherAccount
         } else {
             Program::Last
@@ -294,7 +296,7 @@ fn after_retention(sim: &Rc<Sim>) {
     run_until(sim, sim.now() + WEEK_AND_MORE_MS);
     sim.oracle.report().event("a week later");
     sim.note(|| "a week later".to_owned());
-    schedule::fire(sim);
+    schedule::start_tick(sim);
     run_until(sim, sim.now() + schedule::TICK_MS);
     for id in sim.oracle.rows().keys() {
         // No delay, and no earlier deliveries.
@@ -302,7 +304,7 @@ fn after_retention(sim: &Rc<Sim>) {
     }
     callers::repeat_everything(sim);
     run_until(sim, sim.now() + 10 * schedule::TICK_MS);
-    settle(sim);
+    run_until_finished(sim);
 }
 
 /// Ends a run: searches the database and queues for leaked personal data, and collects the results.

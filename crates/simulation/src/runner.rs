@@ -71,13 +71,13 @@ pub fn run(
         }
         // The channel closes when the last thread ends. Until then, buffer the chunks that finish out of order.
         drop(send);
-        let (mut early, mut due) = (BTreeMap::new(), seeds.start);
+        let (mut out_of_order, mut next_seed) = (BTreeMap::new(), seeds.start);
         loop {
             match receive.recv_timeout(POLL_INTERVAL) {
                 Ok(chunk) => {
-                    early.insert(chunk.seeds.start, chunk);
-                    while let Some(chunk) = early.remove(&due) {
-                        due = chunk.seeds.end;
+                    out_of_order.insert(chunk.seeds.start, chunk);
+                    while let Some(chunk) = out_of_order.remove(&next_seed) {
+                        next_seed = chunk.seeds.end;
                         on_update(Update::Done(chunk));
                     }
                 }
@@ -102,7 +102,7 @@ fn chunk(lane: &mut Lane, seeds: Range<u64>) -> Chunk {
 /// own state once, and passes it to `work`.
 pub fn parallel_map<L, T: Send>(
     count: usize,
-    own: impl Fn() -> L + Sync,
+    thread_state: impl Fn() -> L + Sync,
     work: impl Fn(&L, usize) -> T + Sync,
 ) -> Vec<T> {
     let next = AtomicUsize::new(0);
@@ -110,13 +110,13 @@ pub fn parallel_map<L, T: Send>(
     std::thread::scope(|scope| {
         for _ in 0..threads() {
             scope.spawn(|| {
-                let own = own();
+                let thread_state = thread_state();
                 loop {
                     let at = next.fetch_add(1, Ordering::Relaxed);
                     if at >= count {
                         return;
                     }
-                    let result = work(&own, at);
+                    let result = work(&thread_state, at);
                     done.lock().expect("no thread panics").insert(at, result);
                 }
             });
@@ -129,7 +129,7 @@ pub fn parallel_map<L, T: Send>(
 pub fn check_threads() {
     let never = AtomicBool::new(false);
     let all = |threads| {
-        let (mut report, mut found, mut due) = (Report::default(), Vec::new(), 5);
+        let (mut report, mut found, mut next_seed) = (Report::default(), Vec::new(), 5);
         // These 17 seeds make two full chunks and a partial one. `PANICS` is a deliberate bug that makes runs panic.
         run(
             5..22,
@@ -138,14 +138,14 @@ pub fn check_threads() {
             &never,
             |update| {
                 if let Update::Done(chunk) = update {
-                    assert_eq!(chunk.seeds.start, due, "in order and without a gap");
-                    due = chunk.seeds.end;
+                    assert_eq!(chunk.seeds.start, next_seed, "in order and without a gap");
+                    next_seed = chunk.seeds.end;
                     report.add(&chunk.report);
                     found.extend(chunk.found);
                 }
             },
         );
-        assert_eq!(due, 22);
+        assert_eq!(next_seed, 22);
         (report, found)
     };
     let (one, three) = (all(1), all(3));
@@ -162,7 +162,7 @@ pub fn check_stop() {
         ..NOTHING
     };
     let stop = AtomicBool::new(false);
-    let mut due = 0;
+    let mut next_seed = 0;
     run(
         0..1_000_000,
         2,
@@ -170,12 +170,12 @@ pub fn check_stop() {
         &stop,
         |update| {
             if let Update::Done(chunk) = update {
-                assert_eq!(chunk.seeds.start, due);
-                due = chunk.seeds.end;
+                assert_eq!(chunk.seeds.start, next_seed);
+                next_seed = chunk.seeds.end;
                 stop.store(true, Ordering::Relaxed);
             }
         },
     );
     // At least the first chunk is reported, and those that were under way, but nowhere near all seeds.
-    assert!((CHUNK..1_000).contains(&due));
+    assert!((CHUNK..1_000).contains(&next_seed));
 }

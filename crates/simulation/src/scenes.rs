@@ -15,7 +15,7 @@ use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
 use super::faults::provider_name;
 use super::rate_limited::Buckets;
 use super::report::Invariant;
-use super::run::{run_until, settle};
+use super::run::{run_until, run_until_finished};
 use super::setting::{Fact, PLAIN_FAMILY, Profile, Program};
 use super::sim::Sim;
 use super::urgent::{STOPS, SUBJECT, Urgency, facts};
@@ -72,38 +72,38 @@ pub fn play(sim: &Rc<Sim>) {
     // One call a second leaves no share for urgent mails, and a family's rate limit applies to urgent mails too.
     let has_a_slot = ![Buckets::Provider, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
     // Even a pause that has run out makes all mails wait for one trial call.
-    let is_free = sim.store.pauses().is_empty();
+    let has_no_pause = sim.store.pauses().is_empty();
     // Disable slow round trips, because the scenarios check deadlines.
     sim.recovery.is_timed.set(true);
     match sim.choices.below(SUBJECT, 4) {
-        0 if is_free && sends_at_once && has_a_slot => behind_a_backlog(sim),
-        1 if is_free && setting.rate_limit == Buckets::Tight => in_a_flood(sim),
+        0 if has_no_pause && sends_at_once && has_a_slot => check_urgent_passes_backlog(sim),
+        1 if has_no_pause && setting.rate_limit == Buckets::Tight => check_flood_starves_nobody(sim),
         // A paused provider's mails would not share a call, and the arranged fault could hit a call that is never
         // retried.
-        _ if !is_free && setting.fallback.is_set_in(Program::Last) => {}
-        _ => in_a_shared_call(sim),
+        _ if !has_no_pause && setting.fallback.is_set_in(Program::Last) => {}
+        _ => check_batch_survives_one_mail(sim),
     }
     sim.recovery.is_timed.set(false);
-    settle(sim);
+    run_until_finished(sim);
     if sim.choices.chance(SUBJECT, 300) {
-        over_a_dead_letter(sim);
+        race_for_dead_letter(sim);
     }
 }
 
 /// Makes a dead letter (a mail that was given up). One operator then retries it, while two request a new copy.
-fn over_a_dead_letter(sim: &Rc<Sim>) {
+fn race_for_dead_letter(sim: &Rc<Sim>) {
     sim.note(|| "a dead letter, and three operators".to_owned());
     // Throttle the first call, so that the mail is still unfinished below.
     sim.scenes.next.set(Some(FaultKind::RateLimit));
     let fact = submit(sim, 1_400..1_401, PLAIN_FAMILY).remove(0);
     wait(sim, STOPPED_AFTER_MS);
     let Some(row) = sim.oracle.row_of(&fact.name) else {
-        return settle(sim);
+        return run_until_finished(sim);
     };
     // Fake many crashes on this mail, so that it becomes a dead letter.
-    let is_poison = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1 AND relay_at IS NOT NULL";
-    sim.operator(is_poison, vec![row.id.clone().into()]);
-    settle(sim);
+    let fake_crashes = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1 AND relay_at IS NOT NULL";
+    sim.operator(fake_crashes, vec![row.id.clone().into()]);
+    run_until_finished(sim);
     for retries in [false, true, false] {
         let (world, id) = (Rc::clone(sim), row.id.clone());
         let after = sim.choices.one(SUBJECT, &OPERATORS_AFTER_MS);
@@ -116,7 +116,7 @@ fn over_a_dead_letter(sim: &Rc<Sim>) {
         });
     }
     wait(sim, 2 * OPERATORS_AFTER_MS[3]);
-    settle(sim);
+    run_until_finished(sim);
 }
 
 /// Submits one new mail for each number, in one request, and returns their facts. The numbers only identify the mails.
@@ -131,7 +131,7 @@ pub fn wait(sim: &Rc<Sim>, ms: i64) {
 }
 
 /// Checks that two urgent mails each go out at once, although 30 ordinary mails were submitted too.
-fn behind_a_backlog(sim: &Rc<Sim>) {
+fn check_urgent_passes_backlog(sim: &Rc<Sim>) {
     sim.note(|| "a backlog, and urgent mails".to_owned());
     // Enough requests to keep every consumer busy.
     submit(sim, 1_000..1_015, PLAIN_FAMILY);
@@ -150,17 +150,17 @@ fn behind_a_backlog(sim: &Rc<Sim>) {
 }
 
 /// Checks that two ordinary mails get through while urgent mails arrive faster than the rate limit allows.
-fn in_a_flood(sim: &Rc<Sim>) {
+fn check_flood_starves_nobody(sim: &Rc<Sim>) {
     sim.note(|| "a flood of urgent mails".to_owned());
     // The second in which the ordinary mails arrive. The flood continues until their deadline.
-    let comes_in = sim
+    let arrival_second = sim
         .choices
         .below(SUBJECT, FLOOD_SECONDS - THROUGH_A_FLOOD_MS as u32 / 1_000 + 1);
     let mut others = Vec::new();
-    for second in 0..comes_in + THROUGH_A_FLOOD_MS as u32 / 1_000 {
+    for second in 0..arrival_second + THROUGH_A_FLOOD_MS as u32 / 1_000 {
         let from = 1_200 + second * FLOOD_MAILS_A_SECOND;
         submit(sim, from..from + FLOOD_MAILS_A_SECOND, sim.setting.urgency.urgent()[0]);
-        if second == comes_in {
+        if second == arrival_second {
             others = submit(sim, 1_000..1_002, PLAIN_FAMILY);
         }
         wait(sim, 1_000);
@@ -177,7 +177,7 @@ fn in_a_flood(sim: &Rc<Sim>) {
 ///
 /// With a `stop`, the first call fails, and the fourth mail is canceled, suppressed or unsubscribed before the retry.
 /// Without one, the provider refuses that mail.
-fn in_a_shared_call(sim: &Rc<Sim>) {
+fn check_batch_survives_one_mail(sim: &Rc<Sim>) {
     sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
     let scene = &sim.scenes;
     let stop = sim
@@ -187,47 +187,49 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
     // A call that may have been accepted is retried only while the provider remembers its idempotency key. In the other
     // profiles it has no keys, or may forget one while the rate limit delays the retry.
     let keeps_keys = [Profile::Usual, Profile::Short, Profile::RateLimited].contains(&sim.setting.profile);
-    let first = [
+    let first_fault = [
         FaultKind::RateLimit,
         FaultKind::AcceptThenDrop,
         FaultKind::InternalError,
     ];
-    let first = sim.choices.one(SUBJECT, &first[..if keeps_keys { 3 } else { 1 }]);
+    let first_fault = sim.choices.one(SUBJECT, &first_fault[..if keeps_keys { 3 } else { 1 }]);
     let mut others = submit(sim, 1_000..1_004, sim.setting.urgency.shared()[0]);
-    let one = others.remove(sim.choices.below(SUBJECT, 4) as usize);
+    let target = others.remove(sim.choices.below(SUBJECT, 4) as usize);
     match stop {
-        Some(_) => scene.next.set(Some(first)),
+        Some(_) => scene.next.set(Some(first_fault)),
         None => {
             // In some cases the first call fails with 500, so that only the retry is refused.
             scene
                 .next
-                .set((first != FaultKind::RateLimit).then_some(FaultKind::InternalError));
-            *scene.refused.borrow_mut() = Some(one.to.clone());
+                .set((first_fault != FaultKind::RateLimit).then_some(FaultKind::InternalError));
+            *scene.refused.borrow_mut() = Some(target.to.clone());
         }
     }
     wait(sim, STOPPED_AFTER_MS);
-    let waits = sim.oracle.row_of(&one.name);
-    let waits = waits.filter(|row| row.batch.is_some() && row.status == "retry");
+    let batch_retry_row = sim.oracle.row_of(&target.name);
+    let batch_retry_row = batch_retry_row.filter(|row| row.batch.is_some() && row.status == "retry");
     if let Some(stop) = stop {
-        let (world, one) = (Rc::clone(sim), one.clone());
-        sim.kernel.spawn(0, async move { stop.the_mail(&world, &one).await });
+        let (world, target) = (Rc::clone(sim), target.clone());
+        sim.kernel.spawn(0, async move { stop.apply_to(&world, &target).await });
     }
-    settle(sim);
+    run_until_finished(sim);
     for fact in others {
-        sim.oracle.ended_as(&fact.name, &["sent"]);
+        sim.oracle.check_final_state(&fact.name, &["sent"]);
     }
-    let (ends, event): (&[&str], _) = match (stop, waits) {
+    let (expected_states, event): (&[&str], _) = match (stop, batch_retry_row) {
         // With `at_least_once`, an earlier copy may have been accepted although this one was refused.
-        (None, _) if sim.oracle.has_a_first_copy(&one.name) => (&["unknown"], "shared: a second copy was refused"),
+        (None, _) if sim.oracle.has_a_first_copy(&target.name) => (&["unknown"], "shared: a second copy was refused"),
         (None, None) => (&["failed"], "shared: one mail was refused"),
         (None, Some(_)) => (&["failed"], "shared: one was refused in a repetition"),
         // The mail was not waiting for a batch's retry, so either outcome is valid.
         (Some(_), None) => return,
         // A throttled call was certainly not accepted, so the mail can still be removed. After the other faults, the
         // batch may have been accepted and must be repeated unchanged.
-        (Some(_), Some(_)) if first == FaultKind::RateLimit => (&["canceled", "suppressed"], "shared: one was stopped"),
+        (Some(_), Some(_)) if first_fault == FaultKind::RateLimit => {
+            (&["canceled", "suppressed"], "shared: one was stopped")
+        }
         (Some(_), Some(_)) => (&["sent"], "shared: too late to stop one"),
     };
     sim.oracle.report().event(event);
-    sim.oracle.ended_as(&one.name, ends);
+    sim.oracle.check_final_state(&target.name, expected_states);
 }

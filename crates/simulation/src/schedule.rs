@@ -30,21 +30,21 @@ pub fn start(sim: &Rc<Sim>) {
     sim.kernel.spawn(0, async move {
         while !world.quiet.get() {
             // A long run sees fewer ticks: most would find nothing.
-            let sparse = world.setting.active_ms > SPARSE_FROM_MS;
+            let sparse = world.setting.fault_phase_ms > SPARSE_FROM_MS;
             world.kernel.sleep(if sparse { 10 * TICK_MS } else { TICK_MS }).await;
             let Some(mix) = world.mix() else { return };
             if world.choices.chance(Subject::Schedule, mix.skip_permille) {
                 world.count_fault(OTHER_FAULTS[2]);
                 continue;
             }
-            fire(&world);
+            start_tick(&world);
             if world.choices.chance(Subject::Schedule, mix.overlap_permille) {
                 world.count_fault(OTHER_FAULTS[3]);
-                fire(&world);
+                start_tick(&world);
             }
         }
     });
-    let active = u32::try_from(sim.setting.active_ms).expect("hours");
+    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for _ in 0..sim.setting.mix.instance_crashes {
         let at = i64::from(sim.choices.below(Subject::Crashes, active));
         let world = Rc::clone(sim);
@@ -95,7 +95,7 @@ fn count_versions(sim: &Rc<Sim>) {
 }
 
 /// Starts one tick of the relay on a random instance. During the fault phase, the tick may crash.
-pub fn fire(sim: &Rc<Sim>) -> TaskId {
+pub fn start_tick(sim: &Rc<Sim>) -> TaskId {
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Relay, instance);
     let invocation = worker.who.invocation;
@@ -115,7 +115,7 @@ pub fn fire(sim: &Rc<Sim>) -> TaskId {
         .spawn_crashable(instance.group, crashes_in, Some(on_crash), async move {
             let config = worker.config();
             tick(&worker, &worker.broker(), &config).await;
-            apps::wake(&worker.sim);
+            apps::start_webhook(&worker.sim);
         })
 }
 

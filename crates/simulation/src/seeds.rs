@@ -20,9 +20,9 @@ use super::stop;
 const SHRUNK_MAX: usize = 3;
 /// From this many seeds on, a case that was never exercised is an error. Rare faults occur once in several hundred
 /// seeds.
-const ZEROS_COUNT_FROM: u64 = 2_000;
+const FULL_COVERAGE_SEEDS: u64 = 2_000;
 /// This many seeds, starting at 0, are known to check every invariant. If they do not, the simulation itself is broken.
-const UNCHECKED_COUNT_FROM: u64 = 100;
+const ALL_INVARIANTS_SEEDS: u64 = 100;
 
 /// The combined results of all seeds.
 struct Total {
@@ -34,8 +34,8 @@ struct Total {
 /// Runs the seeds that the arguments select, and returns the exit code.
 pub fn run(args: &SeedArgs) -> ExitCode {
     let total = match args.seed {
-        Some(seed) => one(seed, args),
-        None => Ok(range(args)),
+        Some(seed) => run_one_seed(seed, args),
+        None => Ok(run_range(args)),
     };
     match total {
         Ok(total) => summarise(&total, args),
@@ -58,12 +58,12 @@ fn summarise(total: &Total, args: &SeedArgs) -> ExitCode {
         report.steps,
         report.violations
     );
-    let zeros = report.seeds >= ZEROS_COUNT_FROM && !report.zeros().is_empty();
-    let has_unchecked = args.from == 0 && report.seeds >= UNCHECKED_COUNT_FROM && report.unchecked().next().is_some();
+    let coverage_gaps = report.seeds >= FULL_COVERAGE_SEEDS && !report.coverage_gaps().is_empty();
+    let has_unchecked = args.from == 0 && report.seeds >= ALL_INVARIANTS_SEEDS && report.unchecked().next().is_some();
     if has_unchecked {
         println!("the world stood still: some promise was never put to the test");
     }
-    if report.violations > 0 || ((zeros || has_unchecked) && !interrupted) {
+    if report.violations > 0 || ((coverage_gaps || has_unchecked) && !interrupted) {
         ExitCode::FAILURE
     } else if *interrupted {
         ExitCode::from(stop::INTERRUPTED)
@@ -73,7 +73,7 @@ fn summarise(total: &Total, args: &SeedArgs) -> ExitCode {
 }
 
 /// Runs a range of seeds, and prints progress and violations as they come.
-fn range(args: &SeedArgs) -> Total {
+fn run_range(args: &SeedArgs) -> Total {
     println!(
         "to repeat this run: npm run simulate -- --seeds {} --from {}{}",
         args.seeds,
@@ -90,16 +90,19 @@ fn range(args: &SeedArgs) -> Total {
         &ended,
         |update| {
             let late = args.minutes.is_some_and(|minutes| progress.took(minutes));
-            ended.fetch_or(late || stop::was_asked(), Ordering::Relaxed);
+            ended.fetch_or(late || stop::is_requested(), Ordering::Relaxed);
             if let Update::Done(chunk) = update {
                 progress.add(chunk.report.seeds, chunk.report.violations);
                 report.add(&chunk.report);
-                for one in chunk.found {
+                for failure in chunk.found {
                     // Report each kind of failure once per seed. Seeds arrive in order, so this seed's are at the end.
-                    let mut of_seed = found.iter().rev().take_while(|other: &&Found| other.seed == one.seed);
-                    if of_seed.all(|other| other.broken.kind != one.broken.kind) {
-                        print_failure(&one);
-                        found.push(one);
+                    let mut of_seed = found
+                        .iter()
+                        .rev()
+                        .take_while(|other: &&Found| other.seed == failure.seed);
+                    if of_seed.all(|other| other.broken.kind != failure.broken.kind) {
+                        print_failure(&failure);
+                        found.push(failure);
                     }
                 }
             }
@@ -109,7 +112,7 @@ fn range(args: &SeedArgs) -> Total {
     let total = Total {
         report,
         found,
-        interrupted: stop::was_asked(),
+        interrupted: stop::is_requested(),
     };
     conclude(&total, args, &progress);
     total
@@ -132,12 +135,12 @@ fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
     for line in total.report.lines() {
         println!("{line}");
     }
-    let zeros = total.report.zeros();
-    let judged = total.report.seeds >= ZEROS_COUNT_FROM;
-    for zero in &zeros {
+    let coverage_gaps = total.report.coverage_gaps();
+    let gaps_are_errors = total.report.seeds >= FULL_COVERAGE_SEEDS;
+    for zero in &coverage_gaps {
         println!(
             "{} {zero}",
-            if judged {
+            if gaps_are_errors {
                 "NEVER EXERCISED:"
             } else {
                 "not in so few seeds:"
@@ -159,7 +162,7 @@ fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
             let mut lane = args.lane();
             // Run the seed again, without keeping its trace, to get its tapes.
             let ran = lane.seed(found.seed, false);
-            show(
+            print_shrunk(
                 found.seed,
                 args,
                 &ran,
@@ -170,7 +173,7 @@ fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
 }
 
 /// Runs a single seed, and handles `--trace`, `--shrink` and `--keep`.
-fn one(seed: u64, args: &SeedArgs) -> Result<Total, String> {
+fn run_one_seed(seed: u64, args: &SeedArgs) -> Result<Total, String> {
     let mut lane = args.lane();
     let ran = lane.seed(seed, true);
     if args.trace {
@@ -191,7 +194,7 @@ fn one(seed: u64, args: &SeedArgs) -> Result<Total, String> {
         let first = ran.broken.first().ok_or(format!("seed {seed} breaks nothing"))?;
         let shrunk = shrink(&mut lane, &ran.tapes, first.kind, shrink::RUNS_MAX);
         let shrunk = shrunk.ok_or(format!("seed {seed} breaks nothing when it runs from its tapes"))?;
-        show(seed, args, &ran, Some(&shrunk));
+        print_shrunk(seed, args, &ran, Some(&shrunk));
         if let Some(name) = &args.keep {
             let find = Find {
                 broke: first.kind,
@@ -212,7 +215,7 @@ fn one(seed: u64, args: &SeedArgs) -> Result<Total, String> {
 }
 
 /// Prints the shrunk trace, how much smaller it is than the original run, and the commands that repeat it.
-fn show(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) {
+fn print_shrunk(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) {
     if let Some(shrunk) = shrunk {
         println!(
             "seed {seed}, shrunk in {} runs from {} lines and {} decisions to {} and {}; it breaks {}: {}",

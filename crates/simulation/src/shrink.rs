@@ -146,7 +146,7 @@ impl Shrinker<'_> {
     }
 
     /// Returns a copy of the best tapes, with `change` applied to the tape at index `subject`.
-    fn with(&self, subject: usize, change: impl FnOnce(&mut Vec<u32>)) -> Tapes {
+    fn changed_tapes(&self, subject: usize, change: impl FnOnce(&mut Vec<u32>)) -> Tapes {
         let mut tapes = self.best.clone();
         change(&mut tapes[subject]);
         tapes
@@ -155,7 +155,7 @@ impl Shrinker<'_> {
     /// Tries to clear each whole tape.
     fn empty(&mut self) {
         for subject in 0..SUBJECTS {
-            self.try_one(self.with(subject, Vec::clear));
+            self.try_one(self.changed_tapes(subject, Vec::clear));
         }
     }
 
@@ -165,7 +165,7 @@ impl Shrinker<'_> {
             let mut cut = self.best[subject].len() / 2;
             while cut > 0 && !self.is_out_of_runs() {
                 let keep = self.best[subject].len().saturating_sub(cut);
-                if !self.try_one(self.with(subject, |tape| tape.truncate(keep))) {
+                if !self.try_one(self.changed_tapes(subject, |tape| tape.truncate(keep))) {
                     cut /= 2;
                 }
                 cut = cut.min(self.best[subject].len());
@@ -175,17 +175,17 @@ impl Shrinker<'_> {
 
     /// Tries to zero ranges of entries, halving their length down to one.
     fn zero(&mut self) {
-        self.pieces(|tape, from, to| tape[from..to].fill(0));
+        self.try_on_ranges(|tape, from, to| tape[from..to].fill(0));
     }
 
     /// Tries to delete ranges of entries, halving their length down to one.
     fn drop(&mut self) {
-        self.pieces(|tape, from, to| {
+        self.try_on_ranges(|tape, from, to| {
             tape.drain(from..to);
         });
     }
 
-    fn pieces(&mut self, change: impl Fn(&mut Vec<u32>, usize, usize)) {
+    fn try_on_ranges(&mut self, change: impl Fn(&mut Vec<u32>, usize, usize)) {
         for subject in 0..SUBJECTS {
             let mut piece = self.best[subject].len().div_ceil(2);
             while piece > 0 && !self.is_out_of_runs() {
@@ -193,7 +193,7 @@ impl Shrinker<'_> {
                 while from < self.best[subject].len() {
                     let to = (from + piece).min(self.best[subject].len());
                     let harmless = self.best[subject][from..to].iter().all(|value| *value == 0);
-                    let kept = !harmless && self.try_one(self.with(subject, |tape| change(tape, from, to)));
+                    let kept = !harmless && self.try_one(self.changed_tapes(subject, |tape| change(tape, from, to)));
                     // After a deletion, the next range has moved to this position.
                     from = if kept { from } else { to };
                 }
@@ -212,7 +212,7 @@ impl Shrinker<'_> {
                 let lowered = lower
                     .into_iter()
                     .filter(|lower| *lower > 0 && *lower < value)
-                    .any(|lower| self.try_one(self.with(subject, |tape| tape[at] = lower)));
+                    .any(|lower| self.try_one(self.changed_tapes(subject, |tape| tape[at] = lower)));
                 // Stay on an entry while it shrinks. A 2 has just become 1, and zero is tried by another pass.
                 if !lowered || value <= 2 {
                     at += 1;
@@ -230,7 +230,7 @@ impl Shrinker<'_> {
                 let rest = self.best[subject].len() - at - 1;
                 let fewer = self.best[subject][at] > 0
                     && (1..=rest.min(COUNTED_MAX)).any(|count| {
-                        self.try_one(self.with(subject, |tape| {
+                        self.try_one(self.changed_tapes(subject, |tape| {
                             tape[at] -= 1;
                             tape.drain(at + 1..=at + count);
                         }))

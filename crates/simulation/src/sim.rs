@@ -79,7 +79,7 @@ pub struct Sim {
     pub dead: Queue,
     pub instances: RefCell<Vec<Instance>>,
     /// By mail id, the last time at which the mail had a valid reason to wait, such as a pause.
-    pub paused_at: RefCell<std::collections::BTreeMap<String, i64>>,
+    pub last_excused_at: RefCell<std::collections::BTreeMap<String, i64>>,
     /// Maps each letterbox row's id to the name of its fact, the business event that the mail is for.
     pub letterbox_rows: RefCell<std::collections::BTreeMap<String, String>>,
     /// Whether the fault phase is over.
@@ -132,11 +132,11 @@ impl Sim {
                 &[]
             },
         });
-        oracle.rate_limited_by(super::rate_limited::Intervals::of(&setting));
+        oracle.record_rate_limits(super::rate_limited::Intervals::of(&setting));
         // Register every planned mail with the oracle, including the backlog of held mails (`crowd`).
         let crowd = super::setting::crowd(setting.crowd);
         for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
-            oracle.fact(&fact.name, fact.truth(config));
+            oracle.record_fact(&fact.name, fact.truth(config));
         }
         let instances = (0..setting.instances)
             .map(|number| Instance {
@@ -166,7 +166,7 @@ impl Sim {
             objects: RefCell::default(),
             memory: Default::default(),
             instances: RefCell::new(instances),
-            paused_at: Default::default(),
+            last_excused_at: Default::default(),
             letterbox_rows: Default::default(),
             quiet: Cell::new(false),
             recovery: Recovery::default(),
@@ -193,7 +193,7 @@ impl Sim {
     }
 
     /// Like `mix`, but `None` for the app webhook and feed in runs that exempt them from faults.
-    pub fn mix_for(&self, role: Role) -> Option<&Mix> {
+    pub fn active_faults_for(&self, role: Role) -> Option<&Mix> {
         self.mix().filter(|_| !(role.is_for_apps() && self.apps.is_calm))
     }
 
@@ -244,11 +244,11 @@ impl Sim {
         self.latency_from(Subject::Latency, self.recovery.is_timed.get())
     }
 
-    fn latency_from(&self, about: Subject, is_timed: bool) -> i64 {
-        let ms = 1 + i64::from(self.choices.below(about, 30));
+    fn latency_from(&self, subject: Subject, is_timed: bool) -> i64 {
+        let ms = 1 + i64::from(self.choices.below(subject, 30));
         if ms == 30 && !is_timed {
             // One message in 30 takes up to 3 s longer, unless a deadline is being checked.
-            ms + i64::from(self.choices.below(about, 3_000))
+            ms + i64::from(self.choices.below(subject, 3_000))
         } else {
             ms
         }
@@ -291,13 +291,13 @@ impl Sim {
             invocation: 0,
             skew: 0,
         };
-        self.oracle.committed(who, self.now(), &self.store);
+        self.oracle.check_commit(who, self.now(), &self.store);
     }
 
     /// Suppresses an address from now on.
     pub fn suppress(&self, to: &str) {
         let hash = hash_of(self.config(Program::First), to);
-        self.oracle.suppressed_by_hand(&hash);
+        self.oracle.record_manual_suppression(&hash);
         self.note(|| format!("operator suppresses {to}"));
         self.oracle.report().event("operator: recipient suppressed");
         self.operator(

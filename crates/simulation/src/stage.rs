@@ -21,7 +21,7 @@ use super::kernel::TaskId;
 use super::people;
 use super::planted::Planted;
 use super::provider_events;
-use super::run::{Outcome, finish, run_until, settle};
+use super::run::{Outcome, finish, run_until, run_until_finished};
 use super::schedule;
 use super::script::{Injection, Io, Step, Taken};
 use super::setting::{BATCH_FAMILY, Fact, Profile, Program, Setting};
@@ -123,7 +123,7 @@ impl Stage {
     }
 
     /// Sends a provider event about an accepted mail. `tagged` includes the tags that name the mail's id.
-    pub fn tell(&self, number: usize, event_type: &'static str, tagged: bool) {
+    pub fn send_event(&self, number: usize, event_type: &'static str, tagged: bool) {
         let to = self.fact(number).to;
         // "main" is the default provider account.
         let id = self.sim.with_provider("main", |model| {
@@ -132,7 +132,7 @@ impl Stage {
                 .map(|sent| sent.id.clone())
         });
         let id = id.unwrap_or_else(|| panic!("the mail of fact {number} was accepted"));
-        provider_events::tell(&self.sim, "main", &id, &to, event_type, tagged);
+        provider_events::send_event(&self.sim, "main", &id, &to, event_type, tagged);
     }
 
     /// Resolves an `unknown` mail with this JSON request body.
@@ -146,9 +146,11 @@ impl Stage {
     }
 
     /// Unsubscribes the mail's recipient.
-    pub fn click(&self, number: usize) {
+    pub fn unsubscribe_recipient(&self, number: usize) {
         let (sim, row) = (Rc::clone(&self.sim), self.row(number));
-        self.sim.kernel.spawn(0, async move { people::click(&sim, &row).await });
+        self.sim
+            .kernel
+            .spawn(0, async move { people::unsubscribe_recipient(&sim, &row).await });
     }
 
     /// Makes the mails `unknown` by losing the provider's response. Needs a provider without idempotency keys.
@@ -156,18 +158,18 @@ impl Stage {
         self.enqueued(numbers);
         self.inject(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
         self.consumed(numbers);
-        self.are(numbers, "unknown");
+        self.assert_status(numbers, "unknown");
     }
 
     /// Makes the first mail a dead letter. Its fact must be one that cannot be rendered.
     pub fn dead_letter(&self) {
         self.enqueued(&[0]);
         self.consumed(&[0]);
-        self.are(&[0], "dead_letter");
+        self.assert_status(&[0], "dead_letter");
     }
 
     pub fn tick(&self) -> TaskId {
-        schedule::fire(&self.sim)
+        schedule::start_tick(&self.sim)
     }
 
     /// Runs a consumer on these mails, and discards the messages that it leaves in the queue.
@@ -193,7 +195,7 @@ impl Stage {
             self.wait(CALM_MS);
         }
         self.sim.main.take();
-        self.are(numbers, "enqueued");
+        self.assert_status(numbers, "enqueued");
     }
 
     /// Records the mails, and crashes the intake before it publishes them.
@@ -222,22 +224,22 @@ impl Stage {
         self.enqueued(numbers);
         self.inject(Step::NthOf(Io::Provider, 0), Injection::DieBefore);
         self.consumed(numbers);
-        self.are(numbers, "processing");
+        self.assert_status(numbers, "processing");
     }
 
     /// Leaves recorded mails claimed by a consumer that crashed after the provider accepted them.
     pub fn claimed_after_acceptance(&self, numbers: &[usize]) {
         self.inject(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
         self.consumed(numbers);
-        self.are(numbers, "processing");
+        self.assert_status(numbers, "processing");
     }
 
     /// Leaves the mails claimed by a consumer that crashed right after claiming.
-    pub fn only_claimed(&self, numbers: &[usize]) {
+    pub fn claimed_without_attempt(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.inject(Step::NthOf(Io::Database, 0), Injection::DieAfter);
         self.consumed(numbers);
-        self.are(numbers, "processing");
+        self.assert_status(numbers, "processing");
     }
 
     /// Waits until the claims on these mails have expired.
@@ -269,7 +271,7 @@ impl Stage {
     }
 
     /// Asserts that the preparation has left these mails in this status.
-    pub fn are(&self, numbers: &[usize], status: &str) {
+    pub fn assert_status(&self, numbers: &[usize], status: &str) {
         for number in numbers {
             let row = self.row(*number);
             assert_eq!(row.status, status, "the preparation of fact {number} ({})", row.cause);
@@ -292,11 +294,11 @@ impl Stage {
         sim.main.hold(&sim, false);
         sim.dead.hold(&sim, false);
         run_until(&sim, sim.now() + PATH_MS);
-        settle(&sim);
+        run_until_finished(&sim);
         // Let a delayed request take effect after everything else has finished.
         if sim.kernel.next_at().is_some() {
             run_until(&sim, sim.now() + LATEST_MS + PATH_MS);
-            settle(&sim);
+            run_until_finished(&sim);
         }
         let (taken, done) = (sim.script.taken(), sim.script.done());
         (finish(&sim), taken, done)

@@ -8,7 +8,7 @@ pub const INTERRUPTED: u8 = 130;
 
 /// Returns the flag that a signal sets. The first call installs the handlers.
 #[cfg(unix)]
-pub fn asked() -> &'static AtomicBool {
+pub fn stop_flag() -> &'static AtomicBool {
     use tokio::signal::unix::{SignalKind, signal};
 
     static ASKED: AtomicBool = AtomicBool::new(false);
@@ -39,12 +39,12 @@ pub fn asked() -> &'static AtomicBool {
 
 /// On other platforms no handler is installed, so Ctrl-C ends the process at once.
 #[cfg(not(unix))]
-pub fn asked() -> &'static AtomicBool {
+pub fn stop_flag() -> &'static AtomicBool {
     static NEVER: AtomicBool = AtomicBool::new(false);
     &NEVER
 }
 
 /// Whether a run was interrupted.
-pub fn was_asked() -> bool {
-    asked().load(Ordering::Relaxed)
+pub fn is_requested() -> bool {
+    stop_flag().load(Ordering::Relaxed)
 }

@@ -95,14 +95,14 @@ impl Start {
     /// Draws a fact with quiet hours, a delay or a send window. Each starts as `fact_of(.., (None, None), true)`: a
     /// mail without a window and with complete data.
     fn fact(self, choices: &Choices, number: u32) -> Fact {
-        let about = Subject::Times;
-        match choices.below(about, 8) {
+        let subject = Subject::Times;
+        match choices.below(subject, 8) {
             0..=3 if self.family == NIGHT_FAMILY => self.quiet(choices, number, NIGHT_FAMILY, NIGHT, "UTC"),
             0..=3 => self.quiet(choices, number, SHORT_FAMILY, HALF_HOUR, SHORT_ZONE),
             4 => self.quiet(choices, number, NIGHT_FAMILY, NIGHT, "UTC"),
             5 => {
                 let mut fact = fact_of(number, "notice", (None, None), true);
-                fact.set_field("delay", &json!(choices.below(about, 300_000)));
+                fact.set_field("delay", &json!(choices.below(subject, 300_000)));
                 fact
             }
             _ => self.renewal_notice(choices, number),
@@ -116,7 +116,7 @@ impl Start {
         number: u32,
         family: &'static str,
         (from, until): (u16, u16),
-        otherwise: &'static str,
+        default_zone: &'static str,
     ) -> Fact {
         let mut fact = fact_of(number, family, (None, None), true);
         let zone = match choices.below(Subject::Times, 10) {
@@ -128,7 +128,7 @@ impl Start {
             Some(zone) => fact.set_field("timeZone", &json!(zone)),
             None => fact.remove_field("timeZone"),
         }
-        let zone = zone.unwrap_or(otherwise);
+        let zone = zone.unwrap_or(default_zone);
         fact.times.quiet = Some((from, until, zone));
         // If quiet hours begin within the first 20 minutes, note when, so that callers can submit just before.
         fact.last_moment = (self.at..self.at + 20 * MINUTE)
@@ -140,10 +140,10 @@ impl Start {
 
     /// A renewal notice, which must be sent between three days and one day before the charge.
     fn renewal_notice(self, choices: &Choices, number: u32) -> Fact {
-        let about = Subject::Times;
+        let subject = Subject::Times;
         let charge = self.at
             + choices.one(
-                about,
+                subject,
                 &[
                     // The window opens in three minutes, is open, closes soon, has closed.
                     72 * HOUR + 3 * MINUTE,
@@ -157,11 +157,11 @@ impl Start {
         fact.set_field("businessAt", &json!(Millis::new(charge).to_string()));
         let (mut opens, mut closes) = (charge + WINDOW.0, charge + WINDOW.1);
         // Sometimes the intent narrows the family's window by a few minutes, with ISO 8601 offsets from the charge.
-        if choices.chance(about, 300) {
+        if choices.chance(subject, 300) {
             fact.set_field("notBefore", &json!("-PT71H58M"));
             opens = opens.max(charge - 71 * HOUR - 58 * MINUTE);
         }
-        if choices.chance(about, 300) {
+        if choices.chance(subject, 300) {
             fact.set_field("notAfter", &json!("-P1DT5M"));
             closes = closes.min(charge - 24 * HOUR - 5 * MINUTE);
         }

@@ -16,7 +16,7 @@ pub struct Trace(Rc<Lines>);
 
 #[derive(Default)]
 struct Lines {
-    kept: Option<RefCell<Vec<String>>>,
+    stored_lines: Option<RefCell<Vec<String>>>,
     count: Cell<usize>,
     started_at: i64,
     now: Cell<i64>,
@@ -27,7 +27,7 @@ struct Lines {
 impl Trace {
     fn new(keep: bool, started_at: i64) -> Self {
         Self(Rc::new(Lines {
-            kept: keep.then(RefCell::default),
+            stored_lines: keep.then(RefCell::default),
             started_at,
             now: Cell::new(started_at),
             ..Lines::default()
@@ -49,14 +49,15 @@ impl Trace {
     pub fn line(&self, now: i64, text: impl FnOnce() -> String) {
         self.0.now.set(now);
         self.0.count.set(self.0.count.get() + 1);
-        if let Some(kept) = &self.0.kept {
-            kept.borrow_mut()
-                .push(format!("{} {}", since(now - self.0.started_at), text()));
+        if let Some(stored_lines) = &self.0.stored_lines {
+            stored_lines
+                .borrow_mut()
+                .push(format!("{} {}", format_elapsed(now - self.0.started_at), text()));
         }
     }
 
     /// Adds a `BROKEN` line for a violated invariant.
-    pub fn broken(&self, invariant: Invariant, what: &str) {
+    pub fn add_violation(&self, invariant: Invariant, what: &str) {
         self.append_line(&format!("BROKEN {invariant:?}: {what}"));
         let mut broken = self.0.broken.borrow_mut();
         if !broken.iter().any(|(known, _)| *known == invariant) {
@@ -84,15 +85,15 @@ impl Trace {
 
     pub fn lines(&self) -> Vec<String> {
         self.0
-            .kept
+            .stored_lines
             .as_ref()
-            .map(|kept| kept.borrow().clone())
+            .map(|stored_lines| stored_lines.borrow().clone())
             .unwrap_or_default()
     }
 }
 
 /// `1d 02:03:04.005`, or without the day.
-fn since(ms: i64) -> String {
+fn format_elapsed(ms: i64) -> String {
     let (days, ms) = (ms / 86_400_000, ms % 86_400_000);
     let clock = format!(
         "{:02}:{:02}:{:02}.{:03}",

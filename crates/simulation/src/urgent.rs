@@ -112,7 +112,7 @@ pub fn start(sim: &Rc<Sim>) {
         return;
     }
     let shared = facts(SHARED_FACTS, urgency.shared()[0]);
-    let one = shared[sim.choices.below(SUBJECT, SHARED_FACTS.len() as u32) as usize].clone();
+    let target = shared[sim.choices.below(SUBJECT, SHARED_FACTS.len() as u32) as usize].clone();
     let (world, stop) = (Rc::clone(sim), sim.choices.one(SUBJECT, &STOPS));
     let at = i64::from(sim.choices.below(SUBJECT, 20_000));
     sim.kernel.spawn(0, async move {
@@ -120,7 +120,7 @@ pub fn start(sim: &Rc<Sim>) {
         world.kernel.sleep(i64::from(world.choices.below(SUBJECT, 2_000))).await;
         callers::submit(&world, facts(URGENT_FACTS, urgency.urgent()[0]));
         world.kernel.sleep(at).await;
-        stop.the_mail(&world, &one).await;
+        stop.apply_to(&world, &target).await;
     });
 }
 
@@ -135,14 +135,14 @@ pub enum Stop {
 pub const STOPS: [Stop; 3] = [Stop::Cancel, Stop::Suppress, Stop::Unsubscribe];
 
 impl Stop {
-    pub async fn the_mail(self, sim: &Rc<Sim>, fact: &Fact) {
+    pub async fn apply_to(self, sim: &Rc<Sim>, fact: &Fact) {
         let Some(row) = sim.oracle.row_of(&fact.name) else {
             return;
         };
         match self {
             Self::Cancel => people::cancel(sim, &row).await,
             Self::Suppress => sim.suppress(&fact.to),
-            Self::Unsubscribe => people::click(sim, &row).await,
+            Self::Unsubscribe => people::unsubscribe_recipient(sim, &row).await,
         }
     }
 }
@@ -157,10 +157,10 @@ pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reser
     // Dropped when this function ends, so that the timer below can detect that.
     let alive = Rc::new(());
     if sends {
-        let dies = sim
+        let crashes = sim
             .mix()
             .is_some_and(|mix| sim.choices.chance(SUBJECT, mix.crash_permille));
-        let (lives, event) = if dies {
+        let (lifetime_ms, event) = if crashes {
             (
                 i64::from(sim.choices.below(SUBJECT, SENDING_MS)),
                 "at once: died after the answer",
@@ -170,7 +170,7 @@ pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reser
         };
         let (world, task, alive) = (Rc::clone(sim), sim.kernel.current(), Rc::downgrade(&alive));
         sim.kernel.spawn(0, async move {
-            world.kernel.sleep(lives).await;
+            world.kernel.sleep(lifetime_ms).await;
             if alive.strong_count() > 0 {
                 world.oracle.report().event(event);
                 world.kernel.kill(task);

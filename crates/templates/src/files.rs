@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use minijinja::machinery::{ast::Stmt, parse};
 use minijinja::syntax::SyntaxConfig;
 
-use sealpost_languages::{IsOwn, keys};
+use sealpost_languages::{IsDefaultLanguage, keys};
 
 use crate::{Folder, encoding, mistake, rewrite};
 
@@ -93,17 +93,17 @@ impl Files {
         })
     }
 
-    /// Returns a file's best translation for a language, or else the file itself. `is_own` is true if the untranslated
+    /// Returns a file's best translation for a language, or else the file itself. `is_default_language` is true if the untranslated
     /// files are written in that language.
-    pub(crate) fn in_language(&self, name: &str, language: &str, is_own: bool) -> Option<&str> {
+    pub(crate) fn in_language(&self, name: &str, language: &str, is_default_language: bool) -> Option<&str> {
         // `keys` lists the languages to try, best first: for example `de-at`, `de`, and "" for the untranslated file.
-        keys(language, IsOwn(is_own))
+        keys(language, IsDefaultLanguage(is_default_language))
             .iter()
-            .find_map(|key| self.exactly(name, key))
+            .find_map(|key| self.exact_translation(name, key))
     }
 
     /// Returns the file's translation into exactly this language, without a fallback.
-    pub(crate) fn exactly(&self, name: &str, language: &str) -> Option<&str> {
+    pub(crate) fn exact_translation(&self, name: &str, language: &str) -> Option<&str> {
         if language.is_empty() {
             return self.0.get_key_value(name).map(|(name, _)| name.as_str());
         }

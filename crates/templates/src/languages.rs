@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use sealpost_languages::{IsOwn, is_same_language, keys};
+use sealpost_languages::{IsDefaultLanguage, is_same_language, keys};
 
 use crate::Compiled;
 use crate::families::FILE;
@@ -35,7 +35,7 @@ pub(crate) struct Plural {
 }
 
 /// The placeholder for the description in a prepared warning.
-pub(crate) const WHAT: &str = "\0";
+pub(crate) const DESCRIPTION_PLACEHOLDER: &str = "\0";
 
 /// The formats and plural forms that a family's template uses in one language.
 pub(crate) struct LocaleRequirement {
@@ -50,15 +50,15 @@ pub(crate) struct LocaleRequirement {
 /// `family` is the kind of mail, from `families.toml`, that uses the template.
 pub(crate) fn check(
     family: &str,
-    own: &str,
-    name: &str,
+    default_language: &str,
+    template_name: &str,
     template: &Template<'_>,
     warnings: &mut BTreeSet<String>,
 ) -> Vec<LocaleRequirement> {
     let mut requirements = Vec::new();
     // Find the translation that serves the default language. `keys` lists the candidates, best first, such as `de-at`,
     // `de` and "". The empty key stands for the untranslated files.
-    let default = keys(own, IsOwn(true))
+    let default = keys(default_language, IsDefaultLanguage(true))
         .into_iter()
         .find(|key| template.part_features.contains_key(key));
     for (key, parts @ [subject, bodies @ ..]) in &template.part_features {
@@ -66,18 +66,18 @@ pub(crate) fn check(
         if key.is_empty() && default.as_ref() != Some(key) {
             continue;
         }
-        let language = if key.is_empty() { own } else { key };
+        let language = if key.is_empty() { default_language } else { key };
         // Look for a translated file that is in the template's folder, or that the body imports. Layouts and
         // other shared files do not count, because they may be translated for other templates.
-        let is_of_template = |file: &&String| file.starts_with(&format!("{name}/"));
+        let is_of_template = |file: &&String| file.starts_with(&format!("{template_name}/"));
         let body = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);
         let body = body.or(bodies.iter().flat_map(|body| &body.imports).next());
         let is_untranslated = subject.has_words && subject.translations.is_empty() && !subject.reads_language;
-        if let Some(body) = body.filter(|_| is_untranslated && !is_same_language(language, own)) {
+        if let Some(body) = body.filter(|_| is_untranslated && !is_same_language(language, default_language)) {
             // Spell the language as the body's file name does: `de-AT` in `body.de-AT.html`.
             let spelt = body.rsplit('.').nth(1).unwrap_or(language);
             warnings.insert(format!(
-                "templates/{body}: the body is translated, and the subject is not. Write templates/{name}/subject.{spelt}.txt."
+                "templates/{body}: the body is translated, and the subject is not. Write templates/{template_name}/subject.{spelt}.txt."
             ));
         }
         let file = body.or(parts.iter().flat_map(|part| &part.translations).next());
@@ -116,7 +116,7 @@ impl Compiled {
                 if !lacking.is_empty() {
                     let hint = Vec::from_iter(lacking.iter().map(|form| format!("{form}=\"…\""))).join(", ");
                     let what = format!("this plural lacks forms that {language} needs. Add {hint}.");
-                    warnings.insert(plural.warning.replacen(WHAT, &what, 1));
+                    warnings.insert(plural.warning.replacen(DESCRIPTION_PLACEHOLDER, &what, 1));
                 }
             }
         }

@@ -101,21 +101,21 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
                 Usage::new(&files, &parsed, is_known, &mut findings),
             )
         });
-        let own = default_language(family);
+        let family_language = default_language(family);
         requirements.extend(languages::check(
             family_name,
-            &own,
+            &family_language,
             name,
             template,
             &mut findings.warnings,
         ));
-        let file_errors = template.file_errors(name, &files, &own);
+        let file_errors = template.file_errors(name, &files, &family_language);
         // If the template is usable in no language, its name may be misspelt, so point to the family's entry.
-        let named = |file_error: String| match template.languages.is_empty() {
+        let with_location = |file_error: String| match template.languages.is_empty() {
             true => format!("{FILE}: family {family_name:?}: {file_error}"),
             false => file_error,
         };
-        findings.mistakes.extend(file_errors.into_iter().map(named));
+        findings.mistakes.extend(file_errors.into_iter().map(with_location));
     }
     let page = page::read(&files, &mut mistakes);
     let samples = templates.iter().map(|(name, template)| {
@@ -160,8 +160,8 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
 /// # Errors
 /// As [`compile`].
 pub fn compile_folder(root: &Path) -> Result<Compiled, String> {
-    let (mut open, mut templates) = (vec![String::new()], Vec::new());
-    while let Some(folder) = open.pop() {
+    let (mut pending_folders, mut templates) = (vec![String::new()], Vec::new());
+    while let Some(folder) = pending_folders.pop() {
         for entry in fs::read_dir(root.join("templates").join(&folder))
             .into_iter()
             .flatten()
@@ -169,7 +169,7 @@ pub fn compile_folder(root: &Path) -> Result<Compiled, String> {
         {
             let name = format!("{folder}{}", entry.file_name().display());
             if entry.path().is_dir() {
-                open.push(name + "/")
+                pending_folders.push(name + "/")
             } else {
                 templates.push(name)
             }
@@ -202,23 +202,23 @@ fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json
         let all = template.languages.keys();
         all.map(|language| (language.clone(), template.own_languages.contains(language)))
     });
-    let of = |(language, is_own): (String, bool)| {
+    let replacements_for = |(language, is_default_language): (String, bool)| {
         let chosen = used
             .iter()
-            .filter_map(|name| Some((*name, files.in_language(name, &language, is_own)?)));
+            .filter_map(|name| Some((*name, files.in_language(name, &language, is_default_language)?)));
         (
-            format!("{language}{}", if is_own { " own" } else { "" }),
+            format!("{language}{}", if is_default_language { " own" } else { "" }),
             chosen.filter(|(name, file)| name != file).collect::<Json>(),
         )
     };
-    languages.map(of).collect()
+    languages.map(replacements_for).collect()
 }
 
 /// Reads a template's `sample.json`, or generates placeholder data if there is none.
 fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples, String> {
-    let own = format!("{name}/{SAMPLE_FILE}");
-    let file = format!("templates/{own}");
-    let samples = match files.0.get(&own) {
+    let sample_path = format!("{name}/{SAMPLE_FILE}");
+    let file = format!("templates/{sample_path}");
+    let samples = match files.0.get(&sample_path) {
         Some(Ok(saved)) => {
             serde_json::from_str(&saved.text).map_err(|error| format!("{file}: {error}. Write JSON."))?
         }
@@ -235,7 +235,7 @@ fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples
         ));
     }
     Ok(Samples {
-        file: files.get(&own).map(|_| file),
+        file: files.get(&sample_path).map(|_| file),
         samples,
         languages: template
             .languages

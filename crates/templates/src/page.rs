@@ -18,8 +18,8 @@ pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String
     let mut default = parse(ENGLISH).unwrap_or_default();
     let mut languages = BTreeMap::new();
     // Read the project's untranslated file first, because the translations fall back to its texts.
-    let own = files.exactly(FILE, "").map(|file| (String::new(), file));
-    for (language, file) in own.into_iter().chain(files.translations(FILE)) {
+    let untranslated_file = files.exact_translation(FILE, "").map(|file| (String::new(), file));
+    for (language, file) in untranslated_file.into_iter().chain(files.translations(FILE)) {
         let texts = match files.0.get(file) {
             Some(Err(mistake)) => Err(mistake.clone()),
             Some(Ok(_)) | None => parse(files.text(file)).map_err(|error| format!("templates/{file}: {error}")),
@@ -29,9 +29,9 @@ pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String
             .keys()
             .filter(|name| !default.contains_key(*name) && !name.starts_with(TITLES))
         {
-            let known = Vec::from_iter(default.keys().map(String::as_str)).join(", ");
+            let valid_names = Vec::from_iter(default.keys().map(String::as_str)).join(", ");
             mistakes.push(format!(
-                "templates/{file}: the page has no text {name}. It has {known}."
+                "templates/{file}: the page has no text {name}. It has {valid_names}."
             ));
         }
         if language.is_empty() {

@@ -18,11 +18,11 @@ pub(crate) enum Kind {
     #[default]
     Tested,
     /// The value is passed to something that the compiler does not analyse.
-    Passed,
+    Forwarded,
     /// The value is added to something other than a string literal, so it is probably a number.
     Summand,
     /// The value is printed.
-    Word,
+    Printable,
     /// A number, or a numeric string such as `"19.99"`.
     Amount,
     Number,
@@ -87,22 +87,22 @@ impl Shape {
         // `< Kind::List` excludes `List` and `Map`, the last two variants.
         let is_object = self.kind < Kind::List && !self.members.is_empty() && !self.members.contains_key(ITEM);
         let any_object = if is_object { " | Record<string, unknown>" } else { "" };
-        self.own_type() + any_object
+        self.base_type() + any_object
     }
 
     /// The type of a nested member, which may also be null if it is optional.
     fn member_type(&self) -> String {
-        match self.own_type() {
+        match self.base_type() {
             ts_type if self.is_required || ts_type == "unknown" => ts_type,
             ts_type => ts_type + " | null",
         }
     }
 
-    fn own_type(&self) -> String {
+    fn base_type(&self) -> String {
         let ts_type = match self.kind {
             Kind::Map => "object",
             _ if self.is_list() => {
-                let item = self.members.get(ITEM).map_or("unknown".to_owned(), Self::own_type);
+                let item = self.members.get(ITEM).map_or("unknown".to_owned(), Self::base_type);
                 return format!("ReadonlyArray<{item}>");
             }
             _ if !self.members.is_empty() => {
@@ -122,8 +122,8 @@ impl Shape {
             }
             // `Word` is the client's TypeScript type for a printable value.
             Kind::Tested if !self.choices.is_empty() => "Word",
-            Kind::Tested | Kind::Passed | Kind::Summand | Kind::Choice | Kind::List => "unknown",
-            Kind::Word => "Word",
+            Kind::Tested | Kind::Forwarded | Kind::Summand | Kind::Choice | Kind::List => "unknown",
+            Kind::Printable => "Word",
             Kind::Amount => "number | string",
             Kind::Number => "number",
             Kind::Time => "Date | string | number",

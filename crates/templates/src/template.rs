@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sealpost_languages::{IsOwn, is_same_language, keys};
+use sealpost_languages::{IsDefaultLanguage, is_same_language, keys};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
@@ -61,13 +61,13 @@ impl<'a> Template<'a> {
     /// Analyses the template in each language that any of its files is translated into. `locales` are the default
     /// languages of the families that use it.
     pub(crate) fn compile(name: &str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
-        let own = PARTS.map(|part| format!("{name}/{part}"));
+        let part_files = PARTS.map(|part| format!("{name}/{part}"));
         let (mut languages, mut part_features, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
         let mut own_languages = BTreeSet::new();
         let mut needs: Option<Needs> = None;
         // Analysing one language can reveal more included files, whose translations add more languages.
         loop {
-            let names = own.iter().map(String::as_str).chain(usage.used.iter().copied());
+            let names = part_files.iter().map(String::as_str).chain(usage.used.iter().copied());
             let mut all = [String::new()]
                 .into_iter()
                 .chain(with_traditional(files.languages(names)));
@@ -75,24 +75,26 @@ impl<'a> Template<'a> {
                 break;
             };
             seen.insert(language.clone());
-            let is_own = locales.iter().any(|locale| is_same_language(locale, &language));
-            let [subject, html, text] = &own;
+            let is_default_language = locales.iter().any(|locale| is_same_language(locale, &language));
+            let [subject, html, text] = &part_files;
             // Both bodies come from one language: a missing text part is made from the HTML, not taken from another language.
-            let mut bodies = keys(&language, IsOwn(is_own))
+            let mut bodies = keys(&language, IsDefaultLanguage(is_default_language))
                 .into_iter()
-                .map(|key| [html, text].map(|body| files.exactly(body, &key)));
+                .map(|key| [html, text].map(|body| files.exact_translation(body, &key)));
             let bodies = bodies.find(|bodies| bodies.iter().any(Option::is_some));
-            if let (Some(subject), Some([html, text])) = (files.in_language(subject, &language, is_own), bodies) {
+            if let (Some(subject), Some([html, text])) =
+                (files.in_language(subject, &language, is_default_language), bodies)
+            {
                 let parts = [Some(subject), html, text];
-                let (more, features) = usage.mail(parts, &language, is_own);
-                own_languages.extend(is_own.then(|| language.clone()));
+                let (language_needs, features) = usage.visit_mail(parts, &language, is_default_language);
+                own_languages.extend(is_default_language.then(|| language.clone()));
                 part_features.insert(language.clone(), features);
                 // A mail is rendered in one language only, so the languages' required values merge like the branches of
                 // an `if`.
                 needs = Some(if let Some(needs) = needs {
-                    needs.either(more)
+                    needs.either(language_needs)
                 } else {
-                    more
+                    language_needs
                 });
                 languages.insert(language.clone(), parts);
             }
@@ -127,7 +129,7 @@ impl<'a> Template<'a> {
         let mut file_errors: Vec<String> = empty
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
-        if !keys(language, IsOwn(true))
+        if !keys(language, IsDefaultLanguage(true))
             .iter()
             .any(|key| self.languages.contains_key(key))
         {
@@ -209,14 +211,15 @@ impl<'a> Template<'a> {
 
     /// A sample for a template that has none.
     pub(crate) fn placeholder(&self) -> Json {
-        let of = |shape: &Shape| -> Json {
-            let own = shape
+        let placeholders_for = |shape: &Shape| -> Json {
+            let data_members = shape
                 .members
                 .iter()
                 .filter(|(name, _)| !LANGUAGE_VALUES.contains(&name.as_str()));
-            own.map(|(name, member)| (name.clone(), member.placeholder(name)))
+            data_members
+                .map(|(name, member)| (name.clone(), member.placeholder(name)))
                 .collect()
         };
-        json!({ "data": of(&self.data), "secret": of(&self.secret) })
+        json!({ "data": placeholders_for(&self.data), "secret": placeholders_for(&self.secret) })
     }
 }

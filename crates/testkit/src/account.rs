@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use sealpost::mail::time::Millis;
-use sealpost::ports::proxy::{Passed, Proxy, Returned};
+use sealpost::ports::proxy::{Proxy, ProxyRequest, ProxyResponse};
 
 use super::clock::TestClock;
 
@@ -18,15 +18,15 @@ pub struct AccountCall {
 /// Records every request in `calls`, and returns `response`. `None` simulates a missing response.
 pub struct TestAccount {
     clock: TestClock,
-    pub response: RefCell<Option<Returned>>,
+    pub response: RefCell<Option<ProxyResponse>>,
     pub calls: RefCell<Vec<AccountCall>>,
 }
 
 impl TestAccount {
     pub fn new(clock: TestClock) -> Self {
-        let response = Returned {
+        let response = ProxyResponse {
             status: 200,
-            ..Returned::default()
+            ..ProxyResponse::default()
         };
         Self {
             clock,
@@ -37,7 +37,7 @@ impl TestAccount {
 }
 
 impl Proxy for TestAccount {
-    async fn pass(&self, request: Passed<'_>) -> Option<Returned> {
+    async fn pass(&self, request: ProxyRequest<'_>) -> Option<ProxyResponse> {
         self.calls.borrow_mut().push(AccountCall {
             line: [request.method, request.url, str::from_utf8(request.body).unwrap()].join(" "),
             headers: request.headers.to_vec(),

@@ -36,7 +36,7 @@ pub struct TestApp {
     /// Returns the response time of the endpoint at a URL.
     pub latency: Cell<fn(&str) -> Duration>,
     /// Each post in flight holds a clone, so the reference count shows how many there are.
-    open: Rc<()>,
+    in_flight: Rc<()>,
     /// The most posts that were open at once.
     pub open_max: Cell<usize>,
 }
@@ -48,7 +48,7 @@ impl TestApp {
             response: RefCell::new(Box::new(|_| Ok(200))),
             posted: RefCell::default(),
             latency: Cell::new(|_| Duration::ZERO),
-            open: Rc::default(),
+            in_flight: Rc::default(),
             open_max: Cell::new(0),
         }
     }
@@ -75,9 +75,10 @@ impl WebhookSender for TestApp {
         };
         let response = self.response.borrow()(&posted);
         self.posted.borrow_mut().push(posted);
-        let open = Rc::clone(&self.open);
+        let in_flight = Rc::clone(&self.in_flight);
         // The `- 1` excludes the reference that `self` holds.
-        self.open_max.set(self.open_max.get().max(Rc::strong_count(&open) - 1));
+        self.open_max
+            .set(self.open_max.get().max(Rc::strong_count(&in_flight) - 1));
         let latency = match response {
             Err(PostError::TimedOut) => post.timeout,
             _ => self.latency.get()(post.url),
@@ -92,18 +93,18 @@ impl WebhookSender for TestApp {
 impl TestWorld {
     /// Runs the webhook, including the follow-up runs that it starts, and returns the requests that the app received.
     pub async fn run_webhook(&self) -> Vec<Posted> {
-        let started = RefCell::new(vec![RunState::default()]);
+        let runs_to_start = RefCell::new(vec![RunState::default()]);
         // The state passes through its text form, as it does when the Worker calls itself to start a run.
-        let start = async |next: RunState| started.borrow_mut().extend(RunState::from_text(&next.to_text()));
+        let start = async |next: RunState| runs_to_start.borrow_mut().extend(RunState::from_text(&next.to_text()));
         let mut runs: Vec<Pin<Box<dyn Future<Output = ()>>>> = Vec::new();
         // A minimal executor: it polls all runs concurrently, adds those that they start, and ends when none is left.
         poll_fn(|context| {
             loop {
-                for before in started.take() {
-                    runs.push(Box::pin(deliver_events(self, &self.config, before, start)));
+                for run_state in runs_to_start.take() {
+                    runs.push(Box::pin(deliver_events(self, &self.config, run_state, start)));
                 }
                 runs.retain_mut(|run| run.as_mut().poll(context).is_pending());
-                if started.borrow().is_empty() {
+                if runs_to_start.borrow().is_empty() {
                     return if runs.is_empty() {
                         Poll::Ready(())
                     } else {

@@ -30,7 +30,7 @@ struct Sleepers {
     in_order: Cell<bool>,
     count: Cell<u64>,
     /// The wake time and sequence number of each sleep. The number comes from `count`, and breaks ties.
-    all: RefCell<BTreeSet<(i64, u64)>>,
+    wake_times: RefCell<BTreeSet<(i64, u64)>>,
 }
 
 /// Removes its entry from the sleepers when the sleep ends or its future is dropped.
@@ -38,7 +38,7 @@ struct SleepGuard(Rc<Sleepers>, (i64, u64));
 
 impl Drop for SleepGuard {
     fn drop(&mut self) {
-        self.0.all.borrow_mut().remove(&self.1);
+        self.0.wake_times.borrow_mut().remove(&self.1);
     }
 }
 
@@ -57,11 +57,11 @@ impl TestClock {
         let until = self.now().plus(duration).get();
         self.1.count.set(self.1.count.get() + 1);
         let guard = SleepGuard(Rc::clone(&self.1), (until, self.1.count.get()));
-        self.1.all.borrow_mut().insert(guard.1);
+        self.1.wake_times.borrow_mut().insert(guard.1);
         let mut rounds = 0;
         while rounds < ROUNDS {
             tokio::task::yield_now().await;
-            let is_next = self.1.all.borrow().first() == Some(&guard.1);
+            let is_next = self.1.wake_times.borrow().first() == Some(&guard.1);
             // Without ordering, one yield is enough. With it, this sleep must be the earliest `ROUNDS` times in a row.
             rounds = match (self.1.in_order.get(), is_next) {
                 (false, _) => ROUNDS,
@@ -79,7 +79,7 @@ impl TestClock {
     /// Abandons the current sleeps, as if the platform had ended their invocations. With `wake_in_order`, they never
     /// end.
     pub fn forget_sleepers(&self) {
-        self.1.all.borrow_mut().clear();
+        self.1.wake_times.borrow_mut().clear();
     }
 
     /// Makes concurrent sleeps end in the order of their wake times. By default, each ends as soon as it is polled

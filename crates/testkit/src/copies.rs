@@ -6,11 +6,11 @@ use super::world::{TestWorld, text};
 ///
 /// `unique_columns` lists the columns that must stay unique, as SQL strings such as `'id', 'hash'`. In each copy, their
 /// values get the suffix `x1`, `x2` and so on. The column `seq` is left to the database.
-pub async fn copy_rows(world: &TestWorld, table: &str, differ: &str, copies: usize) {
+pub async fn copy_rows(world: &TestWorld, table: &str, unique_columns: &str, copies: usize) {
     // This query returns two SQL fragments: the column names, such as `id,status`, and the expressions for a copy's
     // values, such as `id||'x'||n.value,status`.
     let columns = format!(
-        "SELECT group_concat(name), group_concat(CASE WHEN name IN ({differ}) THEN name || '||''x''||n.value' ELSE name END) \
+        "SELECT group_concat(name), group_concat(CASE WHEN name IN ({unique_columns}) THEN name || '||''x''||n.value' ELSE name END) \
          FROM pragma_table_info(?1) WHERE name <> 'seq'"
     );
     // Statements must be `&'static str`, so the generated ones are leaked.

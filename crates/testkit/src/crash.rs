@@ -8,11 +8,11 @@ use std::task::Poll;
 /// crash.
 ///
 /// A predicate that counts its calls lets a test crash at each `await` in turn.
-pub async fn crash_when<F: Future>(mut marker: impl FnMut() -> bool, work: F) -> Option<F::Output> {
+pub async fn crash_when<F: Future>(mut should_crash: impl FnMut() -> bool, work: F) -> Option<F::Output> {
     let mut work = pin!(work);
     poll_fn(move |context| match work.as_mut().poll(context) {
         Poll::Ready(output) => Poll::Ready(Some(output)),
-        Poll::Pending if marker() => Poll::Ready(None),
+        Poll::Pending if should_crash() => Poll::Ready(None),
         Poll::Pending => Poll::Pending,
     })
     .await

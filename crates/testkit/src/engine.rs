@@ -32,7 +32,7 @@ const RESPONSE_BYTES_MAX: usize = 10_000_000;
 #[derive(Default)]
 struct Cost {
     rows_read: u64,
-    bytes_given: usize,
+    bytes_returned: usize,
 }
 
 /// Opens an empty database.
@@ -83,8 +83,8 @@ fn borrowed(value: &Sql) -> ValueRef<'_> {
     }
 }
 
-fn owned(cell: ValueRef<'_>) -> Sql {
-    match cell {
+fn owned(value: ValueRef<'_>) -> Sql {
+    match value {
         ValueRef::Null => Sql::Null,
         ValueRef::Integer(number) => Sql::Integer(number),
         ValueRef::Real(number) => Sql::Real(number),
@@ -127,30 +127,30 @@ fn batch(connection: &Connection, batch: &Value, cost: &mut Cost) -> String {
     let (mut results, mut errors) = (Vec::new(), Vec::new());
     for step in batch["steps"].as_array().expect("steps") {
         let condition = &step["condition"];
-        let runs = condition.is_null() || holds(condition, &results, connection.is_autocommit());
+        let runs = condition.is_null() || condition_holds(condition, &results, connection.is_autocommit());
         let done = runs.then(|| run(connection, &step["stmt"], cost)).transpose();
         errors.push(done.as_ref().map_or_else(error_of, |_| Value::Null));
         results.push(done.ok().flatten());
     }
-    let results = list(results.into_iter().map(|result| result.unwrap_or("null".into())));
+    let results = json_array(results.into_iter().map(|result| result.unwrap_or("null".into())));
     let errors = Value::Array(errors);
     format!(r#"{{"type":"batch","result":{{"step_results":{results},"step_errors":{errors}}}}}"#)
 }
 
-fn list(items: impl Iterator<Item = String>) -> String {
+fn json_array(items: impl Iterator<Item = String>) -> String {
     format!("[{}]", items.collect::<Vec<_>>().join(","))
 }
 
-fn holds(condition: &Value, results: &[Option<String>], autocommit: bool) -> bool {
+fn condition_holds(condition: &Value, results: &[Option<String>], autocommit: bool) -> bool {
     match text(&condition["type"]) {
         "ok" => {
             let step = condition["step"].as_u64().expect("the number of a step");
             results[usize::try_from(step).expect("an index")].is_some()
         }
-        "not" => !holds(&condition["cond"], results, autocommit),
+        "not" => !condition_holds(&condition["cond"], results, autocommit),
         "and" => {
             let mut all = condition["conds"].as_array().expect("conditions").iter();
-            all.all(|one| holds(one, results, autocommit))
+            all.all(|one| condition_holds(one, results, autocommit))
         }
         "is_autocommit" => autocommit,
         other => panic!("a condition that the client does not have: {other}"),
@@ -165,10 +165,13 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
         "a step is one statement: {sql}"
     );
     let mut statement = connection.prepare_cached(sql)?;
-    let given = |name: &str| step[name].as_array().map_or(&[][..], Vec::as_slice);
-    let names: Vec<&str> = given("named_args").iter().map(|one| text(&one["name"])).collect();
-    let values = given("named_args").iter().map(|one| &one["value"]);
-    let args: Vec<Sql> = given("args").iter().chain(values).map(argument).collect();
+    let array_member = |name: &str| step[name].as_array().map_or(&[][..], Vec::as_slice);
+    let names: Vec<&str> = array_member("named_args")
+        .iter()
+        .map(|one| text(&one["name"]))
+        .collect();
+    let values = array_member("named_args").iter().map(|one| &one["value"]);
+    let args: Vec<Sql> = array_member("args").iter().chain(values).map(decode_argument).collect();
     for (name, value) in names.iter().zip(&args).filter(|(name, _)| **name != "long_text") {
         let bytes = borrowed(value).as_bytes().map_or(0, <[u8]>::len);
         assert!(
@@ -178,15 +181,15 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
     }
     let places = places(&statement, sql, &names, args.len());
     let rows = rows(&mut statement, &places, &args)?.into_iter();
-    let rows = list(rows.map(|row| list(row.into_iter().map(|one| cell(one, cost)))));
+    let rows = json_array(rows.map(|row| json_array(row.into_iter().map(|one| encode_cell(one, cost)))));
     assert!(
-        cost.bytes_given <= RESPONSE_BYTES_MAX,
+        cost.bytes_returned <= RESPONSE_BYTES_MAX,
         "a real server refuses so long an answer: {sql}"
     );
     cost.rows_read += u64::from(statement.reset_status(StatementStatus::RowsRead).cast_unsigned());
     // Read the column names after execution, because a schema change recompiles a cached statement at its first row.
     let columns = statement.column_names().into_iter();
-    let columns = list(columns.map(|name| format!(r#"{{"name":{}}}"#, Value::from(name))));
+    let columns = json_array(columns.map(|name| format!(r#"{{"name":{}}}"#, Value::from(name))));
     let affected = if statement.readonly() { 0 } else { connection.changes() };
     Ok(format!(
         r#"{{"cols":{columns},"rows":{rows},"affected_row_count":{affected}}}"#
@@ -197,7 +200,7 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_else(|| panic!("no text: {value}"))
 }
 
-fn argument(value: &Value) -> Sql {
+fn decode_argument(value: &Value) -> Sql {
     let inner = &value["value"];
     match text(&value["type"]) {
         "null" => Sql::Null,
@@ -209,8 +212,8 @@ fn argument(value: &Value) -> Sql {
     }
 }
 
-fn cell(value: Sql, cost: &mut Cost) -> String {
-    cost.bytes_given += borrowed(&value).as_bytes().map_or(0, <[u8]>::len);
+fn encode_cell(value: Sql, cost: &mut Cost) -> String {
+    cost.bytes_returned += borrowed(&value).as_bytes().map_or(0, <[u8]>::len);
     match value {
         Sql::Null => r#"{"type":"null"}"#.to_owned(),
         Sql::Integer(number) => format!(r#"{{"type":"integer","value":"{number}"}}"#),

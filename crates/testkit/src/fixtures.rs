@@ -72,11 +72,11 @@ pub fn config_without_family(family: &str, config: &Config) -> Config {
 /// Creates `count` dead letters (mails that wait for an operator), by consuming mails while their family is not
 /// configured. Their class is `pipeline`, because the deployment is at fault and not the mail.
 pub async fn pipeline_dead_letters(world: &mut TestWorld, count: usize) -> Vec<String> {
-    let known = world.config.clone();
+    let original_config = world.config.clone();
     let ids = world.notices(count).await;
-    world.config = config_without_family("notice", &known);
+    world.config = config_without_family("notice", &original_config);
     world.deliver().await;
-    world.config = known;
+    world.config = original_config;
     for id in &ids {
         assert_eq!(world.status(id).await, "dead_letter");
     }

@@ -53,8 +53,8 @@ impl TestLog {
 impl Log for TestLog {
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         // A field must not have the name of a member that every line has, or one of the two would be lost.
-        let lost = fields.iter().find(|(name, _)| LINE_MEMBERS.contains(name));
-        assert_eq!(lost, None, "the line of {code} has a member of this name");
+        let clashing_field = fields.iter().find(|(name, _)| LINE_MEMBERS.contains(name));
+        assert_eq!(clashing_field, None, "the line of {code} has a member of this name");
         // Find this code's text in the manual. The three common fields below are documented once for all codes.
         let (text, _) = LogCode::ROWS
             .iter()
@@ -84,12 +84,12 @@ impl AlarmSink for TestLog {
         self.posted_alarms
             .borrow_mut()
             .push((url.to_owned(), alarms.to_owned()));
-        !self.refuses.get() && chat_shows(url, &serde_json::from_str(alarms).expect("JSON"))
+        !self.refuses.get() && chat_accepts(url, &serde_json::from_str(alarms).expect("JSON"))
     }
 }
 
 /// Whether the chat service that this test host stands for would accept the message. Other hosts accept anything.
-fn chat_shows(url: &str, body: &serde_json::Value) -> bool {
+fn chat_accepts(url: &str, body: &serde_json::Value) -> bool {
     let chars = |member: &str| body[member].as_str().map_or(0, |text| text.chars().count());
     let card = &body["attachments"][0];
     match url.split('/').nth(2).unwrap_or_default() {

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use sealpost::ports::{CallResult, LookUp, MailRequest, Mailer};
-use sealpost_provider_model::ledger::Seen;
+use sealpost_provider_model::ledger::RecordedRequest;
 use sealpost_provider_model::model::{Model, Next, Outcome, Ticket};
 use serde_json::{Value as Json, json};
 
@@ -116,7 +116,7 @@ impl ModelMailer {
     }
 
     /// All send requests that the provider received, whether or not it accepted them.
-    pub fn sends(&self) -> Vec<Seen> {
+    pub fn sends(&self) -> Vec<RecordedRequest> {
         let model = self.model.borrow();
         let seen = model.ledger().requests().iter();
         seen.filter(|seen| seen.method == "POST").cloned().collect()
@@ -172,7 +172,7 @@ impl ModelMailer {
         self.clock.sleep(self.latency.get()).await;
         let outcome = match work {
             Ok(outcome) => outcome,
-            Err(mut working) => working.finish().expect("it is finished once"),
+            Err(mut pending_send) => pending_send.finish().expect("it is finished once"),
         };
         // A crash at this `await` loses the response, after the provider has processed the request.
         tokio::task::yield_now().await;

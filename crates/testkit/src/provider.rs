@@ -33,12 +33,12 @@ pub fn is_binding(request: &MailRequest<'_>) -> bool {
 /// Resend's format, and has no key.
 pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Option<&str>, body: &str) -> Next {
     let is_binding = is_binding(request);
-    let bound = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
+    let converted_body = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
     let call = Call {
         authorization: Some("Bearer re_test"),
         user_agent: USER_AGENT,
         idempotency_key: key.filter(|_| !is_binding),
-        body: bound.as_deref().unwrap_or(body.as_bytes()),
+        body: converted_body.as_deref().unwrap_or(body.as_bytes()),
         list: request.batch.then_some(Validation::Strict),
         is_binding,
     };

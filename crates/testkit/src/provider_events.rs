@@ -6,7 +6,7 @@ use sealpost::http::Response;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::provider_events::consume_events;
 use sealpost::provider::cloudflare::Cloudflare;
-use sealpost_provider_model::binding::event_of;
+use sealpost_provider_model::binding::to_cloudflare_event;
 use sealpost_provider_model::webhook::sign;
 use serde_json::{Map, Value as Json};
 
@@ -59,7 +59,7 @@ pub async fn post_provider_event(
 /// Delivers an event of Cloudflare Email Service. `kind` is Resend's name for the event type, such as `email.bounced`.
 pub async fn queue_provider_event(world: &TestWorld, message_id: &str, kind: &str) -> AckOrRetry {
     let id = format!("{message_id}-{kind}");
-    let event = event_of(&event(world, message_id, kind, &Json::Null), &id).expect("it tells that");
+    let event = to_cloudflare_event(&event(world, message_id, kind, &Json::Null), &id).expect("it tells that");
     let delivery = ReceivedMessage {
         body: Some(event),
         attempts: 1,

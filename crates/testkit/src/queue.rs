@@ -101,9 +101,9 @@ impl TestWorld {
     /// Delivers one batch, and crashes the consumer at the first `await` at which `should_crash` returns true.
     ///
     /// Returns whether the crash happened. If so, the messages are redelivered after `delay`.
-    pub async fn crash_in_batch_when(&self, marker: impl FnMut() -> bool, delay: Duration) -> bool {
+    pub async fn crash_in_batch_when(&self, should_crash: impl FnMut() -> bool, delay: Duration) -> bool {
         let batch = self.broker.queue.take_due(self.clock.now());
-        let decisions = super::crash_when(marker, consume(self, &self.config, &received(&batch))).await;
+        let decisions = super::crash_when(should_crash, consume(self, &self.config, &received(&batch))).await;
         let (crashed, delay_seconds) = (decisions.is_none(), delay.as_secs().try_into().unwrap());
         let decisions = decisions.unwrap_or(vec![AckOrRetry::Retry { delay_seconds }; batch.len()]);
         self.broker.queue.put_back(batch, &decisions, self.clock.now());

@@ -177,11 +177,11 @@ pub async fn release(count: usize) -> Measurements {
             let before = visited();
             let tick = world.tick().await;
             part.visited += visited() - before;
-            let used = world.transport.take_requests() + world.broker.batches.get();
+            let request_count = world.transport.take_requests() + world.broker.batches.get();
             // A tick's budget: three database or queue requests for each 100 mails that it queues, plus two.
             assert!(
-                used <= 3 * tick.published.div_ceil(100) + 2,
-                "{used} requests for {tick:?}"
+                request_count <= 3 * tick.published.div_ceil(100) + 2,
+                "{request_count} requests for {tick:?}"
             );
             ticks += 1;
         }
@@ -195,9 +195,9 @@ pub async fn release(count: usize) -> Measurements {
                 break;
             }
         } else {
-            let used = world.transport.take_requests();
-            assert!(used <= 3, "{used} round trips for a batch");
-            part.consumer += used;
+            let request_count = world.transport.take_requests();
+            assert!(request_count <= 3, "{request_count} round trips for a batch");
+            part.consumer += request_count;
             part.visited += visited() - visited_before;
             part.rows += calls(&world) - before;
             batches += 1;
@@ -219,14 +219,14 @@ pub async fn release(count: usize) -> Measurements {
         )
         .await;
     let model = world.mailer.model.borrow();
-    let (mut all, mut announcements) = (Vec::new(), Vec::new());
+    let (mut call_times, mut announcements) = (Vec::new(), Vec::new());
     let mut by_domain: BTreeMap<&str, Vec<i64>> = BTreeMap::new();
     let mut calls_by_recipient: BTreeMap<&str, usize> = BTreeMap::new();
     let mut slowest = Duration::ZERO;
     for seen in model.ledger().requests() {
         let (at, to) = (seen.at.get(), seen.to[0].as_str());
         let (name, domain) = to.rsplit_once('@').expect("an address");
-        all.push(at);
+        call_times.push(at);
         *calls_by_recipient.entry(to).or_default() += 1;
         by_domain.entry(domain).or_default().push(at);
         if let Some(recorded) = urgent.get(to) {
@@ -237,12 +237,12 @@ pub async fn release(count: usize) -> Measurements {
     }
     Measurements {
         rows: count,
-        calls: all.len(),
+        calls: call_times.len(),
         twice: calls_by_recipient.values().filter(|mails| **mails > 1).count(),
         unsent: integer(&unsent[0][0]),
         took: last_call.since(began),
-        second: most_within(&mut all, 1_000),
-        minute: most_within(&mut all, 60_000),
+        second: most_within(&mut call_times, 1_000),
+        minute: most_within(&mut call_times, 60_000),
         family: most_within(&mut announcements, 60_000),
         domain: by_domain
             .values_mut()

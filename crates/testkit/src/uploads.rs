@@ -70,10 +70,10 @@ impl TestWorld {
     }
 
     /// Sends a body after `delay`. Returns the response, and how long it took. Its mail stays `pending`.
-    pub async fn upload(&self, delay: Duration, sending: &Upload) -> (Response, Duration) {
+    pub async fn upload(&self, delay: Duration, plan: &Upload) -> (Response, Duration) {
         self.clock.sleep(delay).await;
-        let (began, token) = (self.clock.now(), format!("Bearer {}", sending.app));
-        let length = sending.length.map(|length| length.to_string());
+        let (began, token) = (self.clock.now(), format!("Bearer {}", plan.app));
+        let length = plan.length.map(|length| length.to_string());
         let headers: Vec<_> = length.iter().map(|length| ("content-length", &**length)).collect();
         let request = Request {
             method: "POST",
@@ -85,9 +85,9 @@ impl TestWorld {
         };
         let parts = Parts {
             clock: &self.clock,
-            rest: sending.body.as_bytes(),
-            arrived: sending.start,
-            per_second: sending.per_second,
+            rest: plan.body.as_bytes(),
+            arrived: plan.start,
+            per_second: plan.per_second,
         };
         // `with_body` reads the parts under the Worker's limits, and then calls this closure. `uploads` holds the
         // attachments that it took out of the text while reading.

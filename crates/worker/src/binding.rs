@@ -28,20 +28,21 @@ pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -
     let Some(message) = message(body) else {
         return response_of(THROWN, json!({ "code": "E_VALIDATION_ERROR" }).to_string());
     };
-    let promise = match begin(env, name, &message) {
+    let promise = match start_send(env, name, &message) {
         Ok(promise) => promise,
         Err(thrown) => {
             // An error without a code means that the binding is missing or of the wrong kind.
-            let code = text(&thrown, "code").unwrap_or_else(|| BINDING_MISSING.to_owned());
+            let code = string_member(&thrown, "code").unwrap_or_else(|| BINDING_MISSING.to_owned());
             return response_of(THROWN, json!({ "code": code }).to_string());
         }
     };
     match select(pin!(JsFuture::from(promise)), pin!(Delay::from(timeout))).await {
-        Either::Left((Ok(given), _)) => {
-            response_of(RETURNED, json!({ "messageId": text(&given, "messageId") }).to_string())
-        }
+        Either::Left((Ok(returned), _)) => response_of(
+            RETURNED,
+            json!({ "messageId": string_member(&returned, "messageId") }).to_string(),
+        ),
         Either::Left((Err(thrown), _)) => {
-            let error = json!({ "code": text(&thrown, "code"), "message": text(&thrown, "message") });
+            let error = json!({ "code": string_member(&thrown, "code"), "message": string_member(&thrown, "message") });
             response_of(THROWN, error.to_string())
         }
         Either::Right(_) => CallResult::TimedOut,
@@ -53,16 +54,16 @@ fn message(body: &str) -> Option<JsValue> {
     let message = JSON::parse(body).ok()?;
     let files = Reflect::get(&message, &"attachments".into()).ok()?;
     for file in files.dyn_into::<Array>().unwrap_or_default() {
-        let bytes = STANDARD.decode(text(&file, "content")?).ok()?;
+        let bytes = STANDARD.decode(string_member(&file, "content")?).ok()?;
         Reflect::set(&file, &"content".into(), &Uint8Array::from(bytes.as_slice())).ok()?;
     }
     Some(message)
 }
 
 /// Begins the call. Fails where there is no such binding, or one of another kind.
-fn begin(env: &Env, name: &str, message: &JsValue) -> Result<Promise, JsValue> {
+fn start_send(env: &Env, name: &str, message: &JsValue) -> Result<Promise, JsValue> {
     let binding = Reflect::get(env, &name.into())?;
-    if text(&Reflect::get(&binding, &"constructor".into())?, "name").as_deref() == Some(QUEUE_CLASS) {
+    if string_member(&Reflect::get(&binding, &"constructor".into())?, "name").as_deref() == Some(QUEUE_CLASS) {
         return Err(JsValue::UNDEFINED);
     }
     let send: Function = Reflect::get(&binding, &"send".into())?.dyn_into()?;
@@ -74,7 +75,7 @@ fn begin(env: &Env, name: &str, message: &JsValue) -> Result<Promise, JsValue> {
     )?))
 }
 
-fn text(object: &JsValue, member: &str) -> Option<String> {
+fn string_member(object: &JsValue, member: &str) -> Option<String> {
     Reflect::get(object, &member.into()).ok()?.as_string()
 }
 

@@ -23,7 +23,7 @@ impl QueueBroker {
 
 /// Converts a count or a time of the platform, which is a whole number that a double holds exactly.
 #[allow(clippy::cast_possible_truncation, reason = "casts from floats saturate")]
-fn whole(number: f64) -> i64 {
+fn to_integer(number: f64) -> i64 {
     number as i64
 }
 
@@ -61,8 +61,8 @@ impl Broker for QueueBroker {
             None => value.as_f64(),
         });
         Some(Backlog {
-            messages: whole(number("backlogCount")?.as_f64()?),
-            oldest_at: oldest.filter(|at| *at > 0.0).map(|at| Millis::new(whole(at))),
+            messages: to_integer(number("backlogCount")?.as_f64()?),
+            oldest_at: oldest.filter(|at| *at > 0.0).map(|at| Millis::new(to_integer(at))),
         })
     }
 }

@@ -6,9 +6,9 @@ use std::borrow::Cow;
 use web_sys::TextDecoder;
 
 /// The field in which a browser names the page's character set, where the form has it.
-const FIELD: &[u8] = b"_charset_";
+const CHARSET_FIELD: &[u8] = b"_charset_";
 /// The character set to assume if a form is not valid UTF-8 and names no other.
-const USUAL: &str = "windows-1252";
+const FALLBACK_CHARSET: &str = "windows-1252";
 
 /// Returns a URL-encoded form in UTF-8, and any other body unchanged.
 pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
@@ -35,16 +35,16 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
                     let (name, value) = field.split_at(at);
                     (name, value.get(1..).unwrap_or_default())
                 });
-            [name, value].map(decoded)
+            [name, value].map(url_decode)
         })
         .collect();
-    let from_field = fields.iter().find(|[name, _]| name == FIELD);
+    let from_field = fields.iter().find(|[name, _]| name == CHARSET_FIELD);
     let from_field = from_field.and_then(|[_, value]| String::from_utf8(value.clone()).ok());
     let is_utf8 = || fields.iter().flatten().all(|text| core::str::from_utf8(text).is_ok());
     let label = match from_header.or(from_field).filter(|label| !label.is_empty()) {
         Some(label) => label,
         None if is_utf8() => return body,
-        None => USUAL.to_owned(),
+        None => FALLBACK_CHARSET.to_owned(),
     };
     let Ok(decoder) = TextDecoder::new_with_label(&label) else {
         return body;
@@ -61,7 +61,7 @@ pub(super) fn in_utf8(content_type: Option<&str>, body: Vec<u8>) -> Vec<u8> {
 }
 
 /// Decodes `+` and percent escapes into raw bytes.
-fn decoded(text: &[u8]) -> Vec<u8> {
+fn url_decode(text: &[u8]) -> Vec<u8> {
     let spaced: Vec<u8> = text
         .iter()
         .map(|byte| if *byte == b'+' { b' ' } else { *byte })

@@ -46,7 +46,7 @@ pub(super) struct Object {
     /// send it itself right after the commit.
     offered: RefCell<Option<(String, bool)>>,
     /// Whether the object has accepted that offer, so that the Worker need not send the mail.
-    has_taken: Cell<bool>,
+    has_accepted_offer: Cell<bool>,
     /// How full the object was at its last response.
     space: Cell<SpaceReport>,
 }
@@ -61,32 +61,32 @@ impl Transport for DatabaseTransport {
 
     /// `kind` determines how much space must still be free after the transaction; `Kind::Other` requires none.
     async fn post_transaction(&self, body: String, kind: Kind) -> Result<Reply, TransportError> {
-        let responded = match self {
+        let response_body = match self {
             Self::Server(server) => return server.post_transaction(body, kind).await,
             // Version 0 accepts any schema, and no mail is offered.
             Self::Unmigrated(object) => object.call(&body, kind, 0, None).await?,
             Self::Object(object) => {
                 let offered = object.offered.borrow().clone();
-                let mut responded = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
+                let mut response_body = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
                 // No response means that the schema is too old: migrate, and call again.
-                if responded.is_none() {
+                if response_body.is_none() {
                     if let Err(status) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
                         return Ok(Reply {
                             status,
                             body: Vec::new(),
                         });
                     }
-                    responded = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
+                    response_body = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
                 }
                 // An offer applies to one transaction only, so clear it.
                 object.offered.take();
-                responded
+                response_body
             }
         };
-        let status = if responded.is_some() { 200 } else { TRY_AGAIN };
+        let status = if response_body.is_some() { 200 } else { TRY_AGAIN };
         Ok(Reply {
             status,
-            body: responded.unwrap_or_default(),
+            body: response_body.unwrap_or_default(),
         })
     }
 }
@@ -117,7 +117,7 @@ impl Object {
             timeout,
             limit_bytes: limit_mb.saturating_mul(1_000_000),
             offered: RefCell::default(),
-            has_taken: Cell::default(),
+            has_accepted_offer: Cell::default(),
             space: Cell::default(),
         }
     }
@@ -145,10 +145,10 @@ impl Object {
             kind.free_bytes_min().into(),
         ];
         let response = script::call("callObject", &arguments).await;
-        let response = response.map_err(|fault| failed(&fault))?;
+        let response = response.map_err(|fault| log_and_convert_fault(&fault))?;
         let member = |name: &str| Reflect::get(&response, &name.into()).unwrap_or_default();
-        self.has_taken
-            .set(self.has_taken.get() || member("hasTaken").is_truthy());
+        self.has_accepted_offer
+            .set(self.has_accepted_offer.get() || member("hasTaken").is_truthy());
         let number = |name: &str| member(name).as_f64().filter(|number| number.is_finite());
         self.space.set(SpaceReport {
             bytes: number("bytes").map_or(0, az::saturating_cast),
@@ -162,7 +162,7 @@ impl Object {
 }
 
 /// Logs a `Fault` of `object/calls.ts`, and converts it into the transport's error.
-fn failed(fault: &JsValue) -> TransportError {
+fn log_and_convert_fault(fault: &JsValue) -> TransportError {
     let (line, error) = match fault.as_string().as_deref() {
         Some("overloaded") => (LogCode::DatabaseOverloaded, TransportError::Overloaded),
         Some("full") => (LogCode::DatabaseFull, TransportError::Disconnected),
@@ -178,8 +178,8 @@ impl DatabaseObject for Object {
         self.offered.replace(Some((id.to_owned(), is_urgent)));
     }
 
-    fn has_taken(&self) -> bool {
-        self.has_taken.get()
+    fn has_accepted_offer(&self) -> bool {
+        self.has_accepted_offer.get()
     }
 
     fn space(&self) -> SpaceReport {

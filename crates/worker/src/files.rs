@@ -26,7 +26,7 @@ impl EdgeFileStore {
     }
 }
 
-async fn in_time<T>(request: impl Future<Output = worker::Result<T>>) -> Result<T, StoreError> {
+async fn with_timeout<T>(request: impl Future<Output = worker::Result<T>>) -> Result<T, StoreError> {
     match select(pin!(request), pin!(Delay::from(TIMEOUT))).await {
         Either::Left((Ok(response), _)) => Ok(response),
         Either::Left((Err(_), _)) | Either::Right(_) => Err(StoreError),
@@ -36,7 +36,7 @@ async fn in_time<T>(request: impl Future<Output = worker::Result<T>>) -> Result<
 impl FileStore for EdgeFileStore {
     async fn put(&self, key: &str, bytes: &Bytes) -> Result<(), StoreError> {
         let put = with_stream(bytes.len(), bytes.pieces(), async |stream| {
-            in_time(self.0.put(key, stream).execute()).await
+            with_timeout(self.0.put(key, stream).execute()).await
         });
         // `None` means that the stream could not be created.
         put.await.ok_or(StoreError)?.map(drop)
@@ -44,7 +44,7 @@ impl FileStore for EdgeFileStore {
 
     /// Stops reading once the file exceeds `bytes_max`, so the caller can recognise an oversized file by its length.
     async fn get(&self, key: &str, bytes_max: usize) -> Result<Option<Bytes>, StoreError> {
-        in_time(async {
+        with_timeout(async {
             let Some(object) = self.0.get(key).execute().await? else {
                 return Ok(None);
             };
@@ -61,12 +61,12 @@ impl FileStore for EdgeFileStore {
     }
 
     async fn delete(&self, keys: &[String]) -> Result<(), StoreError> {
-        in_time(self.0.delete_multiple(keys.to_vec())).await
+        with_timeout(self.0.delete_multiple(keys.to_vec())).await
     }
 
     async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError> {
         let list = self.0.list().prefix(prefix).limit(limit.saturating_as::<u32>());
-        let page = in_time(
+        let page = with_timeout(
             if after.is_empty() {
                 list
             } else {

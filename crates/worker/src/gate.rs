@@ -58,17 +58,17 @@ impl Gate for EdgeGate {
         let passed = result.get("success")?.as_bool()?;
         let codes = result.get("error-codes").and_then(serde_json::Value::as_array);
         // These errors are our fault or Turnstile's, so they are no verdict on the visitor.
-        let ours = [
+        let service_errors = [
             "missing-input-secret",
             "invalid-input-secret",
             "bad-request",
             "internal-error",
         ];
-        let asked_wrongly = codes
+        let has_service_error = codes
             .into_iter()
             .flatten()
             .filter_map(serde_json::Value::as_str)
-            .any(|code| ours.contains(&code));
-        (passed || !asked_wrongly).then_some(passed)
+            .any(|code| service_errors.contains(&code));
+        (passed || !has_service_error).then_some(passed)
     }
 }

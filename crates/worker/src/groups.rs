@@ -38,14 +38,17 @@ thread_local! {
 /// Returns the shared state for this database, or `None` if the runtime lacks the flag.
 pub(super) fn of(env: &Env) -> Option<Rc<Groups>> {
     let database = DATABASE.map(|name| settings::of(env).get(name));
-    CACHED.with_borrow_mut(|kept| {
-        if kept.as_ref().is_none_or(|(known, _)| *known != database) {
+    CACHED.with_borrow_mut(|cache| {
+        if cache
+            .as_ref()
+            .is_none_or(|(cached_database, _)| *cached_database != database)
+        {
             let member = |object: JsValue, name: &str| Reflect::get(&object, &name.into()).unwrap_or_default();
             // Follow the path `FLAG` from `globalThis`.
             let can_wake = FLAG.into_iter().fold(js_sys::global().into(), member).is_truthy();
-            *kept = can_wake.then(|| (database, Rc::new(Groups::new(signal))));
+            *cache = can_wake.then(|| (database, Rc::new(Groups::new(signal))));
         }
-        kept.as_ref().map(|(_, groups)| Rc::clone(groups))
+        cache.as_ref().map(|(_, groups)| Rc::clone(groups))
     })
 }
 

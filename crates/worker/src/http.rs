@@ -36,7 +36,7 @@ pub(super) async fn handle(
         .and_then(|url| url.split_once('?'))
         .map(|(_, query)| query);
     // The body is read later. Until then it is empty, because `None` would mean that it is too large.
-    let plain = Request {
+    let core_request = Request {
         method: &method,
         path: &path,
         query,
@@ -45,46 +45,46 @@ pub(super) async fn handle(
         body: Some(&[]),
         ..Request::default()
     };
-    let plain = Request {
-        authorization: plain.header("authorization"),
-        content_type: plain.header("content-type"),
-        origin: plain.header("origin"),
-        visitor: plain.header("cf-connecting-ip"),
-        cookie: plain.header("cookie"),
-        ..plain
+    let core_request = Request {
+        authorization: core_request.header("authorization"),
+        content_type: core_request.header("content-type"),
+        origin: core_request.header("origin"),
+        visitor: core_request.header("cf-connecting-ip"),
+        cookie: core_request.header("cookie"),
+        ..core_request
     };
     let config = match settings::config(&env).await {
         Ok(config) => config,
-        Err(error) => return to_platform(&not_configured(&error, &settings::of(&env), &plain)),
+        Err(error) => return to_platform(&not_configured(&error, &settings::of(&env), &core_request)),
     };
     // A second handle to the context, which the background tasks below can own.
-    let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
+    let context_handle: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
     // The Worker calls itself at an internal URL to deliver events to the app's webhook in a separate invocation.
     if let Some(run_state) = webhook::run_state(&url).filter(|_| bound_app.is_none()) {
-        context.wait_until(async move { webhook::run(&config, &env, &own, run_state).await });
+        context.wait_until(async move { webhook::run(&config, &env, &context_handle, run_state).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }
     // The world bundles the database, providers and clock for the core.
-    let world = EdgeWorld::with_form_users(&config, &env).sharing(&env);
+    let world = EdgeWorld::with_form_limiter(&config, &env).with_group_commit(&env);
     // Backups and restores transfer their files as streams, so those requests are handled before the body is read.
     // `file_key` authorises such a request and returns the file's key in R2; for any other request it returns `None`.
-    match file_key(&world, &config, &plain).await {
+    match file_key(&world, &config, &core_request).await {
         Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
         Some(Err(refusal)) => return to_platform(&refusal),
         None => {}
     }
     let parts = RequestBody(request.inner().body().map(|body| Chunks::of(&body)));
     let handle = async |Body { text, uploads }| {
-        let body = text.map(|body| in_utf8(plain.content_type, body));
-        let whole = Request {
+        let body = text.map(|body| in_utf8(core_request.content_type, body));
+        let request_with_body = Request {
             body: body.as_deref(),
             uploads: &uploads,
-            ..plain.clone()
+            ..core_request.clone()
         };
-        respond(&world, &config, &whole).await
+        respond(&world, &config, &request_with_body).await
     };
     // Read the body, extracting attachments into `uploads`, and then call `handle`.
-    let mut response = with_body(&world, &config, &plain, parts, handle).await;
+    let mut response = with_body(&world, &config, &core_request, parts, handle).await;
     // The response is the download of an attachment in R2: stream it from there.
     if let Some(RawBody::File(file)) = response.content.as_deref()
         && let FileContent::Stored(file) = &file.content
@@ -106,7 +106,7 @@ pub(super) async fn handle(
             let broker = QueueBroker::of(&env);
             publish_and_send(&world, &broker, &config, &to_publish).await;
             if starts_webhook {
-                webhook::start(&config, &env, &own).await;
+                webhook::start(&config, &env, &context_handle).await;
             }
             if sweeps {
                 sweep(&world, &broker, &config).await;

@@ -46,7 +46,7 @@ use sealpost::ports::{Field, Level, Log as _};
 #[event(start)]
 fn start() {
     console_error_panic_hook::set_once();
-    if let Err(reason) = project::take() {
+    if let Err(reason) = project::load() {
         // The platform refuses to deploy a Worker that does not start, and shows the reason.
         wasm_bindgen::throw_val(js_sys::Error::new(&reason).into());
     }

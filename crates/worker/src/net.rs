@@ -17,7 +17,7 @@ use super::stream::{Chunks, with_stream};
 use sealpost::db::hrana::{Reply, Transport, TransportError};
 use sealpost::mail::proof::frozen::Assembled;
 use sealpost::ports::handover::Handover;
-use sealpost::ports::proxy::{Passed, Proxy, Returned};
+use sealpost::ports::proxy::{Proxy, ProxyRequest, ProxyResponse};
 use sealpost::ports::{CallResult, Clock as _, LookUp, MailRequest, Mailer};
 use sealpost::provider::{self, Access, Call, smtp};
 
@@ -29,7 +29,7 @@ const LOOK_UP_RESPONSE_BYTES_MAX: usize = 6 * 1024 * 1024;
 /// more than double.
 const DATABASE_RESPONSE_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// The size limit for a Resend response that is passed on to an app, such as a long list of contacts.
-const PASSED_RESPONSE_BYTES_MAX: usize = 8 * 1024 * 1024;
+const PROXIED_RESPONSE_BYTES_MAX: usize = 8 * 1024 * 1024;
 /// Providers and many firewalls refuse requests without a `User-Agent`.
 const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
 
@@ -64,24 +64,30 @@ impl Transport for DatabaseServer {
         }
         set.map_err(|_| TransportError::Disconnected)?;
         let signal = time_limit(self.timeout);
-        let response = post(&url, headers, body, &signal).await.map_err(|_| failure(&signal))?;
+        let response = post(&url, headers, body, &signal)
+            .await
+            .map_err(|_| transport_error(&signal))?;
         let status = response.status();
         match read(response, DATABASE_RESPONSE_BYTES_MAX).await {
             Some(body) => Ok(Reply { status, body }),
-            None => Err(failure(&signal)),
+            None => Err(transport_error(&signal)),
         }
     }
 }
 
 impl Mailer for ProviderMailer {
     async fn send(&self, request: MailRequest<'_>) -> CallResult {
-        self.make(self.sending(&request), Some(request.body), PROVIDER_RESPONSE_BYTES_MAX)
-            .await
+        self.execute(
+            self.send_call(&request),
+            Some(request.body),
+            PROVIDER_RESPONSE_BYTES_MAX,
+        )
+        .await
     }
 
     /// Sends by SMTP. The client calls `handover` just before the final dot, which commits the server to the mail.
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
-        let Some(Call::Smtp(server, mail)) = self.sending(&request) else {
+        let Some(Call::Smtp(server, mail)) = self.send_call(&request) else {
             return CallResult::Disconnected;
         };
         self.smtp
@@ -94,7 +100,7 @@ impl Mailer for ProviderMailer {
         let call = provider::named(provider)
             .zip(self.access.get(provider))
             .and_then(|(provider, access)| provider.look_up_call(access, &query));
-        self.make(call, None, LOOK_UP_RESPONSE_BYTES_MAX).await
+        self.execute(call, None, LOOK_UP_RESPONSE_BYTES_MAX).await
     }
 
     async fn get(&self, url: &str) -> CallResult {
@@ -104,22 +110,22 @@ impl Mailer for ProviderMailer {
             url,
             headers,
         };
-        self.make(Some(call), None, PROVIDER_RESPONSE_BYTES_MAX).await
+        self.execute(Some(call), None, PROVIDER_RESPONSE_BYTES_MAX).await
     }
 }
 
 impl ProviderMailer {
     /// Builds the provider's call for sending this mail; `None` if the provider is unknown or not configured.
-    fn sending<'a>(&self, request: &MailRequest<'a>) -> Option<Call<'a>> {
-        provider::named(request.provider)?.sending(self.access.get(request.provider)?, request, EdgeClock.now())
+    fn send_call<'a>(&self, request: &MailRequest<'a>) -> Option<Call<'a>> {
+        provider::named(request.provider)?.send_call(self.access.get(request.provider)?, request, EdgeClock.now())
     }
 
     /// Makes a call once, without retries. A call that could not be built (`None`) is reported as `Disconnected`.
     ///
     /// `body` is the mail's stored request together with its files. `Call::Http` sends it unchanged, whereas
     /// `Call::Post` brings a body that the provider's adapter has derived from it.
-    async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
-        let (method, url, further, own_body) = match call {
+    async fn execute(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> CallResult {
+        let (method, url, extra_headers, derived_body) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers, None),
             Some(Call::Post {
                 url,
@@ -136,7 +142,7 @@ impl ProviderMailer {
             }
             None => return CallResult::Disconnected,
         };
-        let Ok(headers) = headers_with(&further) else {
+        let Ok(headers) = headers_with(&extra_headers) else {
             return CallResult::Disconnected;
         };
         let signal = time_limit(self.timeout);
@@ -144,13 +150,13 @@ impl ProviderMailer {
             async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
         // Without files, the body is sent as one string (the first two arms). With files it may be large, so it is
         // streamed piece by piece. A derived body takes precedence over the stored one.
-        let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) = match (own_body, body.filter(Assembled::has_files))
-        {
-            (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
-            (Some((_, pieces)), None) => return call(Some(pieces.collect::<String>().into())).await,
-            (None, Some(body)) => (body.size(), Box::new(body.pieces().map(|piece| piece.into_owned()))),
-            (Some(own), Some(_)) => own,
-        };
+        let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) =
+            match (derived_body, body.filter(Assembled::has_files)) {
+                (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
+                (Some((_, pieces)), None) => return call(Some(pieces.collect::<String>().into())).await,
+                (None, Some(body)) => (body.size(), Box::new(body.pieces().map(|piece| piece.into_owned()))),
+                (Some(derived), Some(_)) => derived,
+            };
         let response = with_stream(bytes, pieces, async |stream| call(Some(stream.into())).await);
         response.await.unwrap_or(CallResult::Disconnected)
     }
@@ -158,23 +164,25 @@ impl ProviderMailer {
 
 impl Proxy for ProviderMailer {
     /// Forwards an app's request to Resend, for an endpoint that Sealpost does not implement.
-    async fn pass(&self, request: Passed<'_>) -> Option<Returned> {
+    async fn pass(&self, request: ProxyRequest<'_>) -> Option<ProxyResponse> {
         let (headers, signal) = (headers_with(request.headers).ok()?, time_limit(self.timeout));
         let body = (!request.body.is_empty()).then(|| js_sys::Uint8Array::from(request.body).into());
         let response = fetch(request.url, request.method, headers, body, &signal).await.ok()?;
-        Some(Returned {
+        Some(ProxyResponse {
             status: response.status(),
             headers: Headers(response.headers()).entries().collect(),
-            body: read(response, PASSED_RESPONSE_BYTES_MAX).await?,
+            body: read(response, PROXIED_RESPONSE_BYTES_MAX).await?,
         })
     }
 }
 
 /// Builds the given headers plus `User-Agent`.
-pub(super) fn headers_with(further: &[(&str, String)]) -> worker::Result<Headers> {
+pub(super) fn headers_with(extra_headers: &[(&str, String)]) -> worker::Result<Headers> {
     let headers = Headers::new();
     headers.set("user-agent", USER_AGENT)?;
-    further.iter().try_for_each(|(name, value)| headers.set(name, value))?;
+    extra_headers
+        .iter()
+        .try_for_each(|(name, value)| headers.set(name, value))?;
     Ok(headers)
 }
 
@@ -201,7 +209,7 @@ pub(super) fn time_limit(timeout: Duration) -> AbortSignal {
     AbortSignal::from(web_sys::AbortSignal::timeout_with_u32(ms))
 }
 
-fn failure(signal: &AbortSignal) -> TransportError {
+fn transport_error(signal: &AbortSignal) -> TransportError {
     if signal.aborted() {
         TransportError::TimedOut
     } else {

@@ -17,7 +17,7 @@ const NAME: &str = "sealpost";
 ///
 /// # Errors
 /// A message for the person who deploys, if the global is missing or unreadable.
-pub(super) fn take() -> Result<(), String> {
+pub(super) fn load() -> Result<(), String> {
     let project = Reflect::get(&js_sys::global(), &NAME.into()).unwrap_or(JsValue::UNDEFINED);
     if project.is_undefined() {
         return Err(

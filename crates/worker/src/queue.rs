@@ -55,7 +55,7 @@ async fn route_batch(name: &str, env: &Env, context: &Context, received: &[Recei
             return retry_all(received);
         }
     };
-    let world = EdgeWorld::new(&config, env).sharing(env);
+    let world = EdgeWorld::new(&config, env).with_group_commit(env);
     let decisions = if name == config.queue_name {
         consume(&world, &config, received).await
     } else if name == config.dead_letter_queue_name {
@@ -100,21 +100,21 @@ fn text_of(body: &JsValue) -> String {
         Some(buffer) => Some(Uint8Array::new(buffer)),
         None => body.dyn_ref::<Uint8Array>().cloned(),
     };
-    let shown = match bytes {
+    let encoded = match bytes {
         Some(bytes) => Some(hex::encode(bytes.to_vec())),
         None => JSON::stringify(body).ok().and_then(|json| json.as_string()),
     };
-    format!("{NOT_TEXT_MARK}{}", shown.unwrap_or_default())
+    format!("{NOT_TEXT_MARK}{}", encoded.unwrap_or_default())
 }
 
 /// Applies the decision. The platform acknowledges a message that has none, so if the call throws, this logs an alarm
 /// and falls back to a retry without delay.
 fn ack_or_retry(message: &Message, decision: AckOrRetry) {
-    let done = match decision {
+    let result = match decision {
         AckOrRetry::Acknowledge => message.ack(),
-        AckOrRetry::Retry { delay_seconds } => message.retry(delayed(delay_seconds)),
+        AckOrRetry::Retry { delay_seconds } => message.retry(retry_options(delay_seconds)),
     };
-    if done.is_err() {
+    if result.is_err() {
         EdgeLog.write(Level::Alarm, LogCode::DecisionNotTaken, &[]);
         if message.retry(JsValue::UNDEFINED).is_err() {
             EdgeLog.write(Level::Alarm, LogCode::MessageWithoutDecision, &[]);
@@ -122,7 +122,7 @@ fn ack_or_retry(message: &Message, decision: AckOrRetry) {
     }
 }
 
-fn delayed(seconds: u32) -> JsValue {
+fn retry_options(seconds: u32) -> JsValue {
     let options = Object::new();
     match Reflect::set(&options, &"delaySeconds".into(), &seconds.into()) {
         Ok(_) => options.into(),

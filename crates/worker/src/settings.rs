@@ -43,12 +43,12 @@ pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
 /// Returns the configuration without querying the database. The platform passes the same `Env` until a binding changes,
 /// so its identity is the cache key.
 pub(super) fn as_set(env: &Env) -> Result<Arc<Config>, SettingError> {
-    let mut kept = CACHED.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some((_, config)) = kept.as_ref().filter(|(bindings, _)| Object::is(bindings, env)) {
+    let mut cache = CACHED.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, config)) = cache.as_ref().filter(|(bindings, _)| Object::is(bindings, env)) {
         return Ok(Arc::clone(config));
     }
     let config = Arc::new(Config::read(&of(env))?);
-    *kept = Some((env.clone(), Arc::clone(&config)));
+    *cache = Some((env.clone(), Arc::clone(&config)));
     Ok(config)
 }
 

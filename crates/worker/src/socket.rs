@@ -12,7 +12,7 @@ pub(super) struct EdgeSockets;
 pub(super) struct EdgeSocket {
     connection: JsValue,
     /// The last bytes to write when the socket is dropped.
-    last: Vec<u8>,
+    final_bytes: Vec<u8>,
 }
 
 impl Sockets for EdgeSockets {
@@ -27,7 +27,7 @@ impl Sockets for EdgeSockets {
         let connection = script::call("connectSocket", &[host.into(), port.into(), transport.into()]).await;
         let socket = EdgeSocket {
             connection: connection.map_err(|_| Broken)?,
-            last: Vec::new(),
+            final_bytes: Vec::new(),
         };
         // Wait until the connection is established.
         socket.call("opened", &[]).await?;
@@ -37,14 +37,14 @@ impl Sockets for EdgeSockets {
 
 impl EdgeSocket {
     /// Starts a method of the JavaScript connection, without awaiting it.
-    fn begin(&self, method: &str, bytes: &[u8]) -> Result<Promise, JsValue> {
+    fn start_call(&self, method: &str, bytes: &[u8]) -> Result<Promise, JsValue> {
         let function: Function = Reflect::get(&self.connection, &method.into())?.dyn_into()?;
         let promise = function.apply(&self.connection, &Array::of1(&Uint8Array::from(bytes)))?;
         Ok(promise.unchecked_into())
     }
 
     async fn call(&self, method: &str, bytes: &[u8]) -> Result<JsValue, Broken> {
-        JsFuture::from(self.begin(method, bytes).map_err(|_| Broken)?)
+        JsFuture::from(self.start_call(method, bytes).map_err(|_| Broken)?)
             .await
             .map_err(|_| Broken)
     }
@@ -66,12 +66,12 @@ impl Socket for EdgeSocket {
 
     /// Consumes the socket, so `drop` runs next: it writes these bytes and closes the connection.
     fn close_after(mut self, bytes: &[u8]) {
-        self.last = bytes.to_vec();
+        self.final_bytes = bytes.to_vec();
     }
 }
 
 impl Drop for EdgeSocket {
     fn drop(&mut self) {
-        drop(self.begin("close", &self.last));
+        drop(self.start_call("close", &self.final_bytes));
     }
 }

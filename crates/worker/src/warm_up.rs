@@ -52,7 +52,7 @@ pub(super) fn run() {
         ..config
     };
     let env: Env = js_sys::Object::new().unchecked_into();
-    let world = EdgeWorld::with_form_users(&config, &env);
+    let world = EdgeWorld::with_form_limiter(&config, &env);
     for (path, body) in [("/v1/intents", INTENTS), ("/emails", EMAIL)] {
         let request = Request {
             method: "POST",

@@ -29,9 +29,9 @@ const RUN_URL: &str = "https://sealpost.internal/deliver-events/";
 pub(super) struct EdgeWebhookSender(pub(super) Env);
 
 /// Ends a request that is dropped before its response, which would otherwise keep its connection.
-struct OpenRequest(Option<AbortController>);
+struct AbortOnDrop(Option<AbortController>);
 
-impl Drop for OpenRequest {
+impl Drop for AbortOnDrop {
     fn drop(&mut self) {
         if let Some(controller) = self.0.take() {
             controller.abort();
@@ -74,19 +74,21 @@ impl EdgeWebhookSender {
     async fn fetch(&self, event: Post<'_>) -> Result<u16, PostError> {
         let controller = AbortController::default();
         let signal = controller.signal();
-        let mut open = OpenRequest(Some(controller));
+        let mut abort_guard = AbortOnDrop(Some(controller));
         let status = async {
             let headers = headers_with(event.headers)?;
             headers.set("content-type", "application/json")?;
             let Some(binding) = event.binding else {
-                return Ok(released(post(event.url, headers, event.body, &signal).await?));
+                return Ok(status_discarding_body(
+                    post(event.url, headers, event.body, &signal).await?,
+                ));
             };
             let options = options("POST", headers, Some(event.body.into()), Some(&signal));
             call(&Reflect::get(&self.0, &binding.into())?, event.url, &options).await
         };
         let status = status.await;
         // The request has finished, so disarm the guard.
-        open.0.take();
+        abort_guard.0.take();
         status.map_err(|_: worker::Error| PostError::Unreachable)
     }
 }
@@ -95,11 +97,11 @@ impl EdgeWebhookSender {
 async fn call(worker: &JsValue, url: &str, options: &web_sys::RequestInit) -> worker::Result<u16> {
     let request = &web_sys::Request::new_with_str_and_init(url, options)?;
     let response = JsFuture::from(worker.unchecked_ref::<Fetcher>().fetch(request)?).await?;
-    Ok(released(response.unchecked_into()))
+    Ok(status_discarding_body(response.unchecked_into()))
 }
 
 /// Returns the status and cancels the unread body, which would hold one of the invocation's six connections.
-fn released(response: web_sys::Response) -> u16 {
+fn status_discarding_body(response: web_sys::Response) -> u16 {
     if let Some(body) = response.body() {
         drop(body.cancel());
     }
@@ -112,11 +114,11 @@ pub(super) fn run_state(url: &str) -> Option<RunState> {
 }
 
 /// Delivers events in this invocation. `deliver_events` calls `start_next` if another run has to continue its work.
-pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: RunState) {
+pub(super) async fn run(config: &Config, env: &Env, context: &Context, previous_run: RunState) {
     let start_next = async |next| {
         start_invocation(context, &next).await;
     };
-    deliver_events(&EdgeWorld::new(config, env), config, before, start_next).await;
+    deliver_events(&EdgeWorld::new(config, env), config, previous_run, start_next).await;
 }
 
 /// Starts a run without waiting for it, unless no app receives events or the database still awaits a restore.
@@ -128,9 +130,9 @@ pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
     // The Worker could not call itself, as when its compatibility date is too old for `ctx.exports`. Deliver in the
     // background of this invocation instead.
     let (config, env) = (config.clone(), env.clone());
-    let own: Context = JsValue::from(context).unchecked_into();
+    let context_handle: Context = JsValue::from(context).unchecked_into();
     let running = wasm_bindgen_futures::future_to_promise(core::panic::AssertUnwindSafe(async move {
-        run(&config, &env, &own, RunState::default()).await;
+        run(&config, &env, &context_handle, RunState::default()).await;
         Ok(JsValue::UNDEFINED)
     }));
     // If this fails, the run may be cut off, and the next one makes up for it.

@@ -49,7 +49,7 @@ pub(super) struct EdgeWorld {
 
 impl EdgeWorld {
     /// A world that also has the rate limiter of public forms.
-    pub(super) fn with_form_users(config: &Config, env: &Env) -> Self {
+    pub(super) fn with_form_limiter(config: &Config, env: &Env) -> Self {
         Self {
             gate: EdgeGate::of(env),
             ..Self::new(config, env)
@@ -57,7 +57,7 @@ impl EdgeWorld {
     }
 
     /// Enables group commit, in which concurrent invocations share one database transaction.
-    pub(super) fn sharing(self, env: &Env) -> Self {
+    pub(super) fn with_group_commit(self, env: &Env) -> Self {
         Self {
             groups: super::groups::of(env),
             ..self

@@ -19,12 +19,12 @@ pub(super) struct EdgeZones(RefCell<BTreeMap<String, Option<Function>>>);
 
 impl Zones for EdgeZones {
     fn offset(&self, zone: &str, at: Millis) -> Option<i32> {
-        let mut known = self.0.borrow_mut();
-        let format = match known.get(zone) {
+        let mut formatters = self.0.borrow_mut();
+        let format = match formatters.get(zone) {
             Some(format) => format.clone(),
             None => {
                 let format = formatter(zone).ok();
-                known.insert(zone.to_owned(), format.clone());
+                formatters.insert(zone.to_owned(), format.clone());
                 format
             }
         }?;
@@ -41,8 +41,8 @@ fn formatter(zone: &str) -> Result<Function, JsValue> {
     Reflect::set(&options, &"timeZoneName".into(), &"longOffset".into())?;
     let intl = Reflect::get(&js_sys::global(), &"Intl".into())?;
     let class: Function = Reflect::get(&intl, &"DateTimeFormat".into())?.dyn_into()?;
-    let made = Reflect::construct(&class, &Array::of2(&"en-US".into(), &options))?;
-    Ok(made.unchecked_into::<Intl::DateTimeFormat>().format())
+    let instance = Reflect::construct(&class, &Array::of2(&"en-US".into(), &options))?;
+    Ok(instance.unchecked_into::<Intl::DateTimeFormat>().format())
 }
 
 /// Parses the offset, in seconds, from a text that ends with `GMT`, `GMT+05:30` or `GMT-00:44:30`.
@@ -52,10 +52,10 @@ fn seconds(text: &str) -> Option<i32> {
         return Some(0);
     };
     let mut seconds = 0;
-    let mut weight = 3_600;
+    let mut seconds_per_unit = 3_600;
     for part in offset.get(1..)?.split(':') {
-        seconds += part.parse::<i32>().ok()? * weight;
-        weight /= 60;
+        seconds += part.parse::<i32>().ok()? * seconds_per_unit;
+        seconds_per_unit /= 60;
     }
     match sign {
         '+' => Some(seconds),

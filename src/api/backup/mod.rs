@@ -107,7 +107,7 @@ impl<W: World> Step<'_, W> {
     }
 
     fn require_unmoved(&self, state: &State) -> Result<(), Failure> {
-        match self.moved(state) {
+        match self.newer_move(state) {
             None => Ok(()),
             Some(_) => Err(Failure::refused(
                 RefusalCode::DatabaseMoved,
@@ -240,12 +240,12 @@ async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
         "holdsData": state.holds_data,
         "holdsFiles": state.holds_files,
         "isClosed": state.is_closed || step.awaited(&state).is_some(),
-        "expects": step.expected(&state),
+        "expects": step.expected_backup(&state),
         "awaits": step.awaited_by_move(&state),
         "isInUse": state.holds_data && !state.is_closed,
         "isLoading": state.loading.is_some(),
         "mayReopen": phase == Phase::Closed,
-        "move": step.moved(&state),
+        "move": step.newer_move(&state),
         "deployment": config.deployment,
         "createdAt": state.created_at.to_string(),
         "lastBackupAt": backup::read::last_saved_at(step.world.database()).await?,

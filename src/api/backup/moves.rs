@@ -14,24 +14,24 @@ use crate::ports::World;
 /// Closes the database to new mail, and records the move. Without `force`, the given backup must have all its mails,
 /// or, if none is given, the database must be empty.
 pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let given = &step.arguments;
+    let arguments = &step.arguments;
     step.require_deployment()?;
-    let new = given
+    let new_move = arguments
         .r#move
         .as_ref()
-        .filter(|new| new.epoch > step.config.database_epoch);
-    let (new, state) = (new.ok_or_else(invalid)?, step.state().await?);
-    if step.moved(&state) == Some(new) {
+        .filter(|new_move| new_move.epoch > step.config.database_epoch);
+    let (new_move, state) = (new_move.ok_or_else(invalid)?, step.state().await?);
+    if step.newer_move(&state) == Some(new_move) {
         // This move is already recorded, so the request is a repetition.
         return Ok(json!({}));
     }
-    let needs_empty = !given.force && given.backup.is_empty();
-    if !given.force {
+    let needs_empty = !arguments.force && arguments.backup.is_empty();
+    if !arguments.force {
         step.require_unmoved(&state)?;
         let loses_nothing = match needs_empty {
             true => step.is_empty(&state),
             // The expected backup is the only one that is known to have all the mails.
-            false => step.expected(&state) == Some(&given.backup),
+            false => step.expected_backup(&state) == Some(&arguments.backup),
         };
         if !loses_nothing {
             let detail =
@@ -42,7 +42,7 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     moves::retire(
         step.world.database(),
         &state,
-        new,
+        new_move,
         needs_empty,
         // Set if this version was deployed with `--leave-mails`, and the database has not recorded that yet.
         step.left_behind(&state),

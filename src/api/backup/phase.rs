@@ -55,7 +55,7 @@ impl<W> Step<'_, W> {
         // If the newest backup is the one that closed this very database, the database already has all its data.
         let is_up_to_date = newest_backup.is_some() && newest_backup == state.closed_by.as_ref();
         match (state.is_closed, awaited) {
-            _ if self.moved(state).is_some() => Phase::Moved,
+            _ if self.newer_move(state).is_some() => Phase::Moved,
             _ if state.loading.is_some() => Phase::Restoring,
             (false, None) if state.holds_data => Phase::InUse,
             (false, None) => Phase::Empty,
@@ -79,7 +79,7 @@ impl<W> Step<'_, W> {
 
     /// The only backup whose restore loses nothing. After a lost database this is an `any_…` id, which matches no
     /// backup.
-    pub(super) fn expected<'a>(&'a self, state: &'a State) -> Option<&'a String> {
+    pub(super) fn expected_backup<'a>(&'a self, state: &'a State) -> Option<&'a String> {
         // `NO_BACKUP` is a placeholder, stored if a move closed the database without a backup.
         let closing = self.closing_backup(state).filter(|id| *id != NO_BACKUP);
         self.awaited(state).or(closing)
@@ -88,15 +88,18 @@ impl<W> Step<'_, W> {
     /// The backup that closed the database, unless it is outdated because another database has been in use since.
     fn closing_backup<'a>(&self, state: &'a State) -> Option<&'a String> {
         // This version is at least as new as a move away from here, so the Worker has left this database and come back.
-        let has_returned = state.moves.iter().any(|left| left.epoch <= self.config.database_epoch);
+        let has_returned = state
+            .moves
+            .iter()
+            .any(|past_move| past_move.epoch <= self.config.database_epoch);
         let is_current = !has_returned && self.left_behind(state).is_none();
         state.closed_by.as_ref().filter(|_| is_current)
     }
 
     /// The latest move away from this database, if it is newer than this version of the Worker.
-    pub(super) fn moved<'a>(&self, state: &'a State) -> Option<&'a Move> {
-        let last = state.moves.iter().max_by_key(|left| left.epoch);
-        last.filter(|left| left.epoch > self.config.database_epoch)
+    pub(super) fn newer_move<'a>(&self, state: &'a State) -> Option<&'a Move> {
+        let last = state.moves.iter().max_by_key(|past_move| past_move.epoch);
+        last.filter(|past_move| past_move.epoch > self.config.database_epoch)
     }
 
     /// Whether the database has no data, and no restore is running or awaited.

@@ -29,9 +29,9 @@ pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
 }
 
 /// Whether this is the backup that closed the last database in use, so that nothing has happened since.
-fn is_expected<W: World>(step: &Step<'_, W>, state: &State) -> bool {
+fn is_up_to_date_backup<W: World>(step: &Step<'_, W>, state: &State) -> bool {
     let id = &step.arguments.backup;
-    step.expected(state) == Some(id) && !state.restored.contains(id)
+    step.expected_backup(state) == Some(id) && !state.restored.contains(id)
 }
 
 /// Deletes a batch of a table's rows. The command repeats this step until nothing is deleted.
@@ -39,7 +39,7 @@ pub(super) async fn clear<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
     let table = step.table()?;
     // This applies to the tables of suppressions (recipients who must get no mail). An outdated backup lacks the latest
     // ones, so the present rows are kept.
-    if table.outlasts_restore() && !is_expected(step, &step.state().await?) {
+    if table.outlasts_restore() && !is_up_to_date_backup(step, &step.state().await?) {
         return Ok(json!({ "deleted": 0 }));
     }
     let deleted = load::clear(step.world.database(), &step.arguments.backup, table).await?;
@@ -47,26 +47,34 @@ pub(super) async fn clear<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
 }
 
 pub(super) async fn insert<W: World>(step: &mut Step<'_, W>) -> Result<Json, Failure> {
-    let (table, given) = (step.table()?, core::mem::take(&mut step.arguments));
+    let (table, arguments) = (step.table()?, core::mem::take(&mut step.arguments));
     // The column names are interpolated into SQL.
     let is_plain = |name: &String| {
         name.bytes()
             .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
     };
-    if !given.columns.iter().all(is_plain) {
+    if !arguments.columns.iter().all(is_plain) {
         return Err(invalid());
     }
     // Deleting old mails needs an index, which `load::insert` creates before the table grows large.
-    let (database, deletes) = (step.world.database(), step.config.timing.delete_after.is_some());
-    load::insert(database, &given.backup, table, &given.columns, given.rows, deletes).await?;
+    let (database, deletes_old_mails) = (step.world.database(), step.config.timing.delete_after.is_some());
+    load::insert(
+        database,
+        &arguments.backup,
+        table,
+        &arguments.columns,
+        arguments.rows,
+        deletes_old_mails,
+    )
+    .await?;
     Ok(json!({}))
 }
 
 /// Opens the database. If the backup may be outdated, its waiting mails may have been sent since, so they first become
 /// `unknown` and sending is paused. The command repeats this step until the response has `isOpen`.
 pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
-    let (state, given, database) = (step.unmoved_state().await?, &step.arguments, step.world.database());
-    let id = &given.backup;
+    let (state, arguments, database) = (step.unmoved_state().await?, &step.arguments, step.world.database());
+    let id = &arguments.backup;
     if state.loading.is_none() && !state.is_closed && state.restored.last() == Some(id) {
         // The restore has already finished. The command repeats the step because the response was lost.
         return Ok(json!({ "isOpen": true, "isPaused": state.is_paused }));
@@ -76,26 +84,26 @@ pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
     }
     // Verify the row counts, and restore the triggers and `AUTOINCREMENT` counters.
-    load::complete(database, &state, id, &given.counts, &given.sequences).await?;
+    load::complete(database, &state, id, &arguments.counts, &arguments.sequences).await?;
     // A final backup was read to its end after its database had stopped accepting mail.
-    let is_complete = given.is_final && is_expected(step, &state);
-    if !is_complete {
+    let loses_nothing = arguments.is_final && is_up_to_date_backup(step, &state);
+    if !loses_nothing {
         // Mark one batch of waiting mails as `unknown`.
-        let unknown = load::doubt(database, id, step.by.now, step.config.timing.skew).await?;
+        let unknown = load::mark_unknown(database, id, step.by.now, step.config.timing.skew).await?;
         if unknown > 0 {
             return Ok(json!({ "unknown": unknown }));
         }
         // Urgent kinds of mail, such as sign-in codes, are not paused.
-        let held = step.config.policy.families().filter(|family| !family.urgent);
+        let families_to_pause = step.config.policy.families().filter(|family| !family.urgent);
         load::pause(
             database,
             id,
-            &Vec::from_iter(held.map(|family| family.name)),
+            &Vec::from_iter(families_to_pause.map(|family| family.name)),
             step.by.now,
         )
         .await?;
     }
-    open(step, &state, id, if is_complete { "complete" } else { PAUSED }).await
+    open(step, &state, id, if loses_nothing { "complete" } else { PAUSED }).await
 }
 
 /// Opens a closed database without restoring anything, which is allowed only if its data is still up to date.
@@ -119,9 +127,9 @@ pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
 /// Opens the database. The ids that closed it or that it was waiting for are added to `restored`, so that they do not
 /// count as current again. `id` goes last, which is how `finish` recognises a repeated request.
 async fn open<W: World>(step: &Step<'_, W>, state: &State, id: &String, result: &str) -> Result<Json, Failure> {
-    let passed = [step.awaited(state), step.left_behind(state), state.closed_by.as_ref()];
-    let passed = passed.into_iter().flatten();
-    let earlier = state.restored.iter().chain(passed).filter(|other| *other != id);
+    let obsolete_ids = [step.awaited(state), step.left_behind(state), state.closed_by.as_ref()];
+    let obsolete_ids = obsolete_ids.into_iter().flatten();
+    let earlier = state.restored.iter().chain(obsolete_ids).filter(|other| *other != id);
     let restored = Vec::from_iter(earlier.chain([id]).cloned());
     load::open(step.world.database(), state, &restored, (id, result), &step.by).await?;
     Ok(json!({ "isOpen": true, "isPaused": state.is_paused || result == PAUSED }))

@@ -44,16 +44,23 @@ pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
 /// column.
 pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let table = step.table()?;
-    let value = |part: &Json| {
+    let to_sql_value = |part: &Json| {
         let text = part.as_str().map(|text| Value::Text(text.to_owned()));
         text.or(part.as_i64().map(Value::Integer))
     };
-    let after = Vec::from_iter(step.arguments.after.as_array().into_iter().flatten().filter_map(value));
+    let after = Vec::from_iter(
+        step.arguments
+            .after
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(to_sql_value),
+    );
     if !after.is_empty() && after.len() != table.key.split(',').count() {
         return Err(invalid());
     }
     Ok(rows_to_json(
-        read::page(step.world.database(), reading(step), table, after).await?,
+        read::page(step.world.database(), read_options(step), table, after).await?,
     ))
 }
 
@@ -61,7 +68,7 @@ pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> 
 pub(super) async fn mails<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let before = step.arguments.after.as_i64().unwrap_or(SEQ_MAX);
     Ok(rows_to_json(
-        read::newest_mails(step.world.database(), before, reading(step).rows_max).await?,
+        read::newest_mails(step.world.database(), before, read_options(step).rows_max).await?,
     ))
 }
 
@@ -76,7 +83,7 @@ pub(super) async fn canceled<W: World>(step: &Step<'_, W>) -> Result<Json, Failu
 pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let after = step.arguments.after.as_i64().unwrap_or_default();
     Ok(rows_to_json(
-        read::erasures(step.world.database(), after, reading(step).rows_max).await?,
+        read::erasures(step.world.database(), after, read_options(step).rows_max).await?,
     ))
 }
 
@@ -86,7 +93,13 @@ pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failu
 /// zero and the database is closed, nothing can change any more, and the backup is final.
 pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let after = step.arguments.after.as_i64().unwrap_or_default();
-    let changes = read::changes(step.world.database(), reading(step), after, step.config.timing.skew).await?;
+    let changes = read::changes(
+        step.world.database(),
+        read_options(step),
+        after,
+        step.config.timing.skew,
+    )
+    .await?;
     let progress = changes.progress;
     let mut tables = Map::new();
     for (table, rows) in TABLES
@@ -127,7 +140,7 @@ pub(super) async fn end<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     Ok(json!({}))
 }
 
-fn reading<'a, W>(step: &'a Step<'_, W>) -> Reading<'a> {
+fn read_options<'a, W>(step: &'a Step<'_, W>) -> Reading<'a> {
     Reading {
         backup: &step.arguments.backup,
         rows_max: step.arguments.limit.clamp(1, ROWS_MAX),

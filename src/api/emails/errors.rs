@@ -27,7 +27,7 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
     };
     let (code, errors) = (problem.code, response.errors());
     let path = errors.first().map_or("", |error| &error.path);
-    let field_is = |known: FieldCode| errors.first().is_some_and(|error| error.code == known);
+    let first_error_is = |expected: FieldCode| errors.first().is_some_and(|error| error.code == expected);
     // Strip a batch's prefix: `emails[2].from` becomes `from`.
     let field = path
         .split_once("].")
@@ -59,9 +59,11 @@ pub(in crate::api) fn to_resend_error(request: &Request<'_>, response: Response)
             (409, "invalid_idempotent_request")
         }
         409 => (422, "validation_error"),
-        422 if field_is(FieldCode::IdempotencyKeyInvalid) => (400, "invalid_idempotency_key"),
+        422 if first_error_is(FieldCode::IdempotencyKeyInvalid) => (400, "invalid_idempotency_key"),
         422 if field.starts_with("attachments") => (422, "invalid_attachment"),
-        422 if field_is(FieldCode::Required) || field_is(FieldCode::ContentRequired) => (422, "missing_required_field"),
+        422 if first_error_is(FieldCode::Required) || first_error_is(FieldCode::ContentRequired) => {
+            (422, "missing_required_field")
+        }
         422 if field == "from" => (422, "invalid_from_address"),
         429 => (429, "rate_limit_exceeded"),
         status @ 500.. => (status, "internal_server_error"),

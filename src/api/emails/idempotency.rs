@@ -43,10 +43,10 @@ pub(super) struct IndexedMail {
 impl KeyedRequest {
     /// Gives the mails that are to be recorded their keys and fingerprints.
     pub(super) fn identify(&self, mails: &mut [IndexedMail]) {
-        let recorded = mails.len();
+        let recorded_count = mails.len();
         for (number, IndexedMail { index, intent }) in mails.iter_mut().enumerate() {
             intent.identity = self.identity(number);
-            intent.emails_request = Some(self.fingerprint_input(*index, recorded));
+            intent.emails_request = Some(self.fingerprint_input(*index, recorded_count));
         }
     }
 
@@ -56,11 +56,11 @@ impl KeyedRequest {
 
     /// Returns the text from which the fingerprint of the mail at `index` is computed. If only some mails are recorded,
     /// it includes the position and the number of recorded mails.
-    fn fingerprint_input(&self, index: usize, recorded: usize) -> String {
-        if recorded == self.mails || self.hash.is_empty() {
+    fn fingerprint_input(&self, index: usize, recorded_count: usize) -> String {
+        if recorded_count == self.mails || self.hash.is_empty() {
             return self.hash.clone();
         }
-        format!("{} {index} of {recorded}", self.hash)
+        format!("{} {index} of {recorded_count}", self.hash)
     }
 
     /// Returns the position and id of each mail that an identical earlier request recorded, or nothing if there was
@@ -95,30 +95,32 @@ impl KeyedRequest {
             let matches_with_secret = |secret| {
                 fingerprint_inputs
                     .iter()
-                    .any(|one| emails_fingerprint(secret, one) == row.fingerprint)
+                    .any(|input| emails_fingerprint(secret, input) == row.fingerprint)
             };
             config.keys.accepted().any(matches_with_secret)
         };
-        let (mut found, mut next) = (Vec::new(), 0);
+        let (mut found, mut next_position) = (Vec::new(), 0);
         for row in &rows {
             // The rows are in the order of the request. So this row's position follows that of the previous row, and
             // must leave one position for each remaining row. With 5 mails and 3 rows, the first row is at 0, 1 or 2.
-            let mut places = next..=self.mails.saturating_sub(rows.len()).saturating_add(found.len());
-            let place = if has_fingerprint(row, &self.hash) {
+            let mut positions = next_position..=self.mails.saturating_sub(rows.len()).saturating_add(found.len());
+            let position = if has_fingerprint(row, &self.hash) {
                 // This fingerprint has no position: either the whole request was recorded, or a release up to 1770e08
                 // recorded a part of it. Find the position by the recipient.
-                let same = recipients
+                let same_recipient = recipients
                     .iter()
-                    .find(|(index, to)| places.contains(index) && *to == row.recipient_hash);
-                Some(same.map_or(next, |(index, _)| *index))
+                    .find(|(index, to)| positions.contains(index) && *to == row.recipient_hash);
+                Some(same_recipient.map_or(next_position, |(index, _)| *index))
             } else {
-                places.find(|index| has_fingerprint(row, &self.fingerprint_input(*index, rows.len())))
+                positions.find(|index| has_fingerprint(row, &self.fingerprint_input(*index, rows.len())))
             };
             // If no position gives the row's fingerprint, the key was used for a different request.
-            let Some(place) = place else { return Ok(Vec::new()) };
+            let Some(position) = position else {
+                return Ok(Vec::new());
+            };
             let (id, cause) = (row.id.clone(), row.cause.clone());
-            found.push((place, EmailId { id, cause }));
-            next = place.saturating_add(1);
+            found.push((position, EmailId { id, cause }));
+            next_position = position.saturating_add(1);
         }
         Ok(found)
     }

@@ -10,12 +10,12 @@ use core::time::Duration;
 use crate::api::refusals::count_refusals;
 use crate::config::Config;
 use crate::db::monitoring::refusals::Refusal;
-use crate::db::passed::take_slot;
+use crate::db::proxy_rate_limit::take_slot;
 use crate::http::message::{RawBody, Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::secrets::HIDDEN_CODE;
 use crate::mail::time::rate_limit::Lane;
-use crate::ports::proxy::{Passed, Proxy as _, Returned};
+use crate::ports::proxy::{Proxy as _, ProxyRequest, ProxyResponse};
 use crate::ports::{Clock as _, Log as _, World};
 use crate::provider::resend::Resend;
 use crate::provider::resend::areas::Target;
@@ -38,7 +38,7 @@ const RESPONSE_HEADERS: [&str; 7] = [
 
 /// The rate limit bucket of proxied requests. Its slots are twice as far apart as those of mails, which leaves at least
 /// half of the rate to mails.
-const OWN_BUCKET: &str = "passed:resend";
+const PROXY_BUCKET: &str = "passed:resend";
 /// How much earlier than its slot in that bucket a request may proceed, so that a short burst need not wait.
 const BURST: Duration = Duration::from_secs(2);
 /// The longest wait for a slot in that bucket. In the mails' bucket, a request may wait this much longer than a mail.
@@ -73,8 +73,8 @@ fn allowed<'a>(
 ) -> Result<(&'a Access, &'a str), Response> {
     // `Target` classifies the path: it is either never proxied, or lies in an *area* of Resend's API, such as
     // `contacts`, that an app can be granted.
-    let open = match target {
-        Target::Open(open) if METHODS.contains(&request.method) => open,
+    let api_path = match target {
+        Target::Open(api_path) if METHODS.contains(&request.method) => api_path,
         Target::Open(_) | Target::Closed => {
             let detail = "Sealpost never passes on requests for keys, webhooks or logs, or a path that could be read as one. Use a client with Resend's own key.";
             return Err(Response::problem(RefusalCode::ResendClosed, detail));
@@ -84,8 +84,8 @@ fn allowed<'a>(
         .caller
         .as_ref()
         .map_or(("", &[][..]), |app| (&app.name, &app.resend_areas));
-    if !open.is_among(areas) {
-        let area = open.area;
+    if !api_path.is_among(areas) {
+        let area = api_path.area;
         return Err(Response::problem(RefusalCode::ResendRuleMissing, "").with_detail(format!(
             "Sealpost passes {area} on to Resend only if it has the secret RESEND_ACCOUNT_KEY, and PRODUCER_RULES has the rule `{name}: resend={area}`."
         )));
@@ -95,15 +95,15 @@ fn allowed<'a>(
         return Err(Response::problem(RefusalCode::ResendKeyMissing, detail));
     };
     // Mail that Resend sends by itself, such as a broadcast, would bypass the recipient allow-list and the daily limit.
-    if config.allowed.is_some() && open.may_send(request.method) {
+    if config.allowed.is_some() && api_path.may_send(request.method) {
         let detail = "This Sealpost has ALLOWED_RECIPIENTS, so it passes on nothing that can make Resend send mail.";
         return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
     }
-    if config.caller.as_ref().is_some_and(|app| app.per_day.is_some()) && open.may_send(request.method) {
+    if config.caller.as_ref().is_some_and(|app| app.per_day.is_some()) && api_path.may_send(request.method) {
         let detail = "This app has per_day, and Sealpost cannot count what Resend sends by itself. Use another app's token for that.";
         return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
     }
-    Ok((account, open.path))
+    Ok((account, api_path.path))
 }
 
 async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, account: &Access, path: &str) -> Response {
@@ -118,31 +118,31 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
             "Too many requests: mails and requests that are passed on share Resend's rate limit. Repeat the request.";
         return Response::problem(RefusalCode::ResendRateLimitFull, detail).with_header("retry-after", "1");
     }
-    let own = REQUEST_HEADERS
+    let app_headers = REQUEST_HEADERS
         .into_iter()
         .filter_map(|name| Some((name, request.header(name)?.to_owned())));
-    let headers: Vec<_> = own
+    let headers: Vec<_> = app_headers
         .chain([("authorization", format!("Bearer {}", account.key))])
         .collect();
     let query = request.query.map(|query| format!("?{query}")).unwrap_or_default();
-    let passed = Passed {
+    let outgoing = ProxyRequest {
         method: request.method,
         url: &format!("{}/{path}{query}", account.url),
         headers: &headers,
         body,
     };
     let detail = "Resend did not respond. It may have carried out the request.";
-    let returned = world.proxy().pass(passed).await;
+    let returned = world.proxy().pass(outgoing).await;
     returned.map_or_else(
         || Response::problem(RefusalCode::ResendUnreachable, detail),
-        |returned| as_returned(returned, &account.key),
+        |returned| to_app_response(returned, &account.key),
     )
 }
 
 /// Reserves a slot in each of the two buckets, and waits for it. Returns `false` if a wait would be too long.
 async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     // The interval between two calls for non-urgent mail. It is 0 if there is no rate limit.
-    let (clock, ms) = (
+    let (clock, interval_ms) = (
         world.clock(),
         config
             .timing_of(crate::provider::resend::NAME)
@@ -150,15 +150,20 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
     );
     // Mails reserve slots at most `rate_limit_wait` ahead. Waiting longer than that ensures that a backlog of mails
     // alone never causes a refusal.
-    let behind_mails = config.timing.rate_limit_wait.saturating_add(WAIT_MAX);
+    let shared_wait_max = config.timing.rate_limit_wait.saturating_add(WAIT_MAX);
     let buckets = [
-        (OWN_BUCKET, ms.saturating_mul(2), WAIT_MAX, BURST),
-        (&Lane::Ordinary.bucket(Resend.name()), ms, behind_mails, Duration::ZERO),
+        (PROXY_BUCKET, interval_ms.saturating_mul(2), WAIT_MAX, BURST),
+        (
+            &Lane::Ordinary.bucket(Resend.name()),
+            interval_ms,
+            shared_wait_max,
+            Duration::ZERO,
+        ),
     ];
-    for (bucket, ms, wait_max, early) in buckets.into_iter().filter(|_| ms > 0) {
+    for (bucket, interval_ms, wait_max, burst) in buckets.into_iter().filter(|_| interval_ms > 0) {
         let now = clock.now();
-        match take_slot(world.database(), bucket, ms, now, now.plus(wait_max)).await {
-            Ok(Some(at)) if at.minus(early) > now => clock.sleep(at.minus(early).since(clock.now())).await,
+        match take_slot(world.database(), bucket, interval_ms, now, now.plus(wait_max)).await {
+            Ok(Some(at)) if at.minus(burst) > now => clock.sleep(at.minus(burst).since(clock.now())).await,
             Ok(Some(_)) => {}
             Ok(None) => return false,
             // Call without a slot. While the database is down no mail goes out, so mails do not need the rate limit.
@@ -172,7 +177,7 @@ async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
 }
 
 /// Builds the app's response from Resend's, and masks the account's key if the body contains it.
-fn as_returned(returned: Returned, key: &str) -> Response {
+fn to_app_response(returned: ProxyResponse, key: &str) -> Response {
     let header = |name: &str| {
         returned
             .headers

@@ -48,12 +48,12 @@ pub(super) async fn send<W: World>(
     let mut left_out = Vec::new();
     let response = record_request(world, config, request, endpoint, &mut left_out).await;
     if let Ok(response) | Err(Failure::Refused(response)) = &response {
-        let shape = BodyLayout {
+        let layout = BodyLayout {
             body_bytes_max: BODY_BYTES_MAX,
             list: "",
             family_of,
         };
-        count_refused_mails(world, config, request, shape, response, &left_out).await;
+        count_refused_mails(world, config, request, layout, response, &left_out).await;
     }
     response
 }
@@ -65,7 +65,7 @@ async fn record_request<W: World>(
     config: &Config,
     request: &Request<'_>,
     endpoint: Emails<'_>,
-    codes: &mut Vec<(usize, &'static str)>,
+    left_out_codes: &mut Vec<(usize, &'static str)>,
 ) -> Result<Response, Failure> {
     let is_batch = matches!(endpoint, Emails::SendBatch);
     let refused = |problem: Problem| Failure::Refused(Response::refused(&problem));
@@ -92,7 +92,7 @@ async fn record_request<W: World>(
     };
     let is_permissive = is_batch && request.header("x-batch-validation") == Some("permissive");
 
-    let keyed = KeyedRequest {
+    let keyed_request = KeyedRequest {
         key,
         hash,
         former_hash,
@@ -108,7 +108,7 @@ async fn record_request<W: World>(
             Checks {
                 families: &families,
                 uploads: request.uploads,
-                emails_request: Some(&keyed.hash),
+                emails_request: Some(&keyed_request.hash),
             },
         ) {
             Ok(mut intent) => {
@@ -132,39 +132,39 @@ async fn record_request<W: World>(
         };
         // A strict batch has a single error message, which must therefore name the mail's position.
         let position = (is_batch && !is_permissive).then_some(index);
-        problems.extend(problem.map(|problem| (index, renamed(problem, position))));
+        problems.extend(problem.map(|problem| (index, with_resend_paths(problem, position))));
     }
     // Each well-formed mail's position and hashed recipient, by which the mails of an earlier request are matched.
     let recipients = recipients(config, accepted.iter().chain(&refused_by_settings));
     let recorded = match problems.first() {
         Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
-        _ => record(world, config, &keyed, accepted).await,
+        _ => record(world, config, &keyed_request, accepted).await,
     };
     let (mails, to_publish) = match recorded {
         Ok(Accepted { mails, to_publish }) if !mails.is_empty() => {
             // `recipients` begins with the accepted mails, in the order in which they were recorded.
-            let places = recipients.iter().map(|(index, _)| *index);
+            let positions = recipients.iter().map(|(index, _)| *index);
             let response = |AcceptedIntent { id, cause, .. }| EmailId { id, cause };
-            (places.zip(mails.into_iter().map(response)).collect(), to_publish)
+            (positions.zip(mails.into_iter().map(response)).collect(), to_publish)
         }
         // No mail of this permissive batch is acceptable now, but an earlier request may have recorded some.
-        Ok(_) => (keyed.recorded(world, config, &recipients).await?, Vec::new()),
+        Ok(_) => (keyed_request.recorded(world, config, &recipients).await?, Vec::new()),
         // The same request may have been accepted under earlier settings. In that case its ids are returned instead of
         // the refusal.
-        Err(IntakeError::Request(problem)) => match keyed.recorded(world, config, &recipients).await? {
-            mails if mails.len() == keyed.mails || (is_permissive && !mails.is_empty()) => (mails, Vec::new()),
+        Err(IntakeError::Request(problem)) => match keyed_request.recorded(world, config, &recipients).await? {
+            mails if mails.len() == keyed_request.mails || (is_permissive && !mails.is_empty()) => (mails, Vec::new()),
             _ => return Err(refused(problem)),
         },
         Err(IntakeError::Database(error)) => return Err(Failure::Database(error)),
     };
-    let is_left_out = |index: &usize| mails.iter().all(|(place, _)| place != index);
+    let is_left_out = |index: &usize| mails.iter().all(|(mail_index, _)| mail_index != index);
     problems.retain(|(index, _)| is_left_out(index));
-    codes.extend(
+    left_out_codes.extend(
         problems
             .iter()
             .map(|(index, problem)| (*index, code_of(problem.code, &problem.errors))),
     );
-    let left_out = (0..keyed.mails).filter(is_left_out);
+    let left_out = (0..keyed_request.mails).filter(is_left_out);
     let errors = left_out.map(|index| refused_email(index, &problems)).collect();
     let ids: Vec<_> = mails.into_iter().map(|(_, id)| id).collect();
     let response = if is_batch {
@@ -185,13 +185,13 @@ async fn record_request<W: World>(
 async fn record<W: World>(
     world: &W,
     config: &Config,
-    keyed: &KeyedRequest,
+    keyed_request: &KeyedRequest,
     mut mails: Vec<IndexedMail>,
 ) -> Result<Accepted, IntakeError> {
     if mails.is_empty() {
         return Ok(Accepted::default());
     }
-    keyed.identify(&mut mails);
+    keyed_request.identify(&mut mails);
     let mut intents: Vec<_> = mails.into_iter().map(|mail| mail.intent).collect();
     // This sets `refusal` on mails with attachments if the files together are too large to store.
     refuse_too_many_files(&mut intents, &Families::of(world, config));
@@ -203,7 +203,7 @@ async fn record<W: World>(
 }
 
 fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
-    let found = problems.iter().find(|(place, _)| *place == index);
+    let found = problems.iter().find(|(mail_index, _)| *mail_index == index);
     RefusedEmail {
         index,
         message: found.map_or_else(|| REFUSED_BEFORE.to_owned(), |(_, problem)| sentences(&problem.errors)),
@@ -228,8 +228,8 @@ fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
 
 /// Rewrites a problem's paths with Resend's field names, and prefixes them with the mail's position in a batch, if
 /// given.
-fn renamed(problem: Problem, position: Option<usize>) -> Problem {
-    let placed = |error: FieldError| match position {
+fn with_resend_paths(problem: Problem, position: Option<usize>) -> Problem {
+    let with_position = |error: FieldError| match position {
         Some(position) => FieldError {
             path: format!("emails[{position}].{}", error.path)
                 .trim_end_matches('.')
@@ -242,7 +242,7 @@ fn renamed(problem: Problem, position: Option<usize>) -> Problem {
         .errors
         .into_iter()
         .map(with_resend_field_names)
-        .map(placed)
+        .map(with_position)
         .collect();
     Problem { errors, ..problem }
 }

@@ -44,11 +44,11 @@ pub(super) async fn get<W: World>(
     names: &[String],
     id: &str,
 ) -> Result<Response, Failure> {
-    let email = emails::one(world.database(), names, id).await?;
-    let to_resend_email = email
+    let email = emails::read_email(world.database(), names, id).await?;
+    let resend_email = email
         .as_ref()
         .and_then(|email| to_resend_email(email, config, request, world.clock().now()));
-    Ok(Response::json(200, to_resend_email.ok_or_else(not_found)?))
+    Ok(Response::json(200, resend_email.ok_or_else(not_found)?))
 }
 
 /// `GET /emails`: the newest first.
@@ -58,7 +58,7 @@ pub(super) async fn list<W: World>(
     request: &Request<'_>,
     app: &str,
 ) -> Result<Response, Failure> {
-    let wrong = || {
+    let invalid_query = || {
         Response::problem(
             RefusalCode::QueryInvalid,
             "Send a limit from 1 to 100, and at most one of after and before.",
@@ -69,13 +69,13 @@ pub(super) async fn list<W: World>(
         .map_or(Some(LIMIT_DEFAULT), |limit| limit.parse().ok());
     let limit = limit
         .filter(|limit| (1..=LIMIT_MAX).contains(limit))
-        .ok_or_else(wrong)?;
+        .ok_or_else(invalid_query)?;
     let [after, before] = ["after", "before"].map(|name| request.parameter(name).map(|id| as_stored(&id)));
     // One extra row shows whether there is another page.
     let mut rows = match (&after, &before) {
         (after, None) => emails::older(world.database(), app, after.as_deref(), limit.saturating_add(1)).await?,
         (None, Some(before)) => emails::newer(world.database(), app, before, limit.saturating_add(1)).await?,
-        (Some(_), Some(_)) => return Err(wrong().into()),
+        (Some(_), Some(_)) => return Err(invalid_query().into()),
     };
     let has_more = rows.len() > limit;
     rows.truncate(limit);
@@ -107,7 +107,7 @@ pub(super) async fn update<W: World>(
 ) -> Result<Response, Failure> {
     let now = world.clock().now();
     let at = new_time_of(&request.json_body()?, now).map_err(|problem| Response::refused(&problem))?;
-    require_own(world, names, id).await?;
+    require_own_mail(world, names, id).await?;
     // The mail's expiry time, and the period in which its recipient's mails are limited, both move with it. They depend
     // on its family (kind of mail), so they are computed for all families, and the SQL picks the right one.
     let deadlines = default_deadlines(world.zones(), config, at.max(now));
@@ -115,8 +115,8 @@ pub(super) async fn update<W: World>(
     let limits = families
         .filter_map(|family| Some((family.name, Limit::of(family, at.max(now))?)))
         .gather();
-    let moved = emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await;
-    if moved
+    let rescheduled = emails::reschedule(world.database(), names, id, at, &deadlines, &limits, now).await;
+    if rescheduled
         .as_ref()
         .is_err_and(|error| error.refused_by() == Some(emails::WITHIN_RECIPIENT_LIMIT))
     {
@@ -125,7 +125,7 @@ pub(super) async fn update<W: World>(
             "The recipient has too many mails around that time (max_per_recipient). This one keeps its time.",
         ));
     }
-    if !moved? {
+    if !rescheduled? {
         return Ok(Response::problem(
             RefusalCode::TooLate,
             "Only a mail that still waits for its scheduled time can be moved.",
@@ -138,7 +138,7 @@ pub(super) async fn update<W: World>(
 
 /// `POST /emails/{id}/cancel`. It succeeds only if the mail has certainly not gone out, and never will.
 pub(super) async fn cancel<W: World>(world: &W, names: &[String], id: &str) -> Result<Response, Failure> {
-    require_own(world, names, id).await?;
+    require_own_mail(world, names, id).await?;
     // `None`: no operator is involved.
     Ok(match cancel::cancel(world, id, None).await {
         Ok(response) if response.canceled => Response::json(200, ChangedEmail { object: "email", id }),
@@ -152,7 +152,7 @@ pub(super) async fn cancel<W: World>(world: &W, names: &[String], id: &str) -> R
 }
 
 /// Fails with "not found" unless the calling app sent this mail through `/emails`.
-async fn require_own<W: World>(world: &W, names: &[String], id: &str) -> Result<(), Failure> {
+async fn require_own_mail<W: World>(world: &W, names: &[String], id: &str) -> Result<(), Failure> {
     match origin(world.database(), id, names).await? {
         Some(Origin::Emails) => Ok(()),
         Some(Origin::Intents) | None => Err(not_found().into()),
@@ -189,7 +189,7 @@ fn to_resend_email<'a>(
         subject: subject.unwrap_or_default(),
         created_at: time(email.created_at),
         scheduled_at: email.not_before.map(time),
-        last_event: readable_by(agent(request), last_event(email, now)),
+        last_event: compatible_event(agent(request), last_event(email, now)),
         sealpost: EmailState {
             status: email.status,
             cause: &email.cause,
@@ -234,7 +234,7 @@ fn last_event(email: &Email, now: Millis) -> &str {
 
 /// Replaces values that the SDKs for Rust and .NET (`resend-sdk`) do not know, because one such value makes them reject
 /// a whole list. The substitute claims no false outcome.
-fn readable_by<'a>(agent: &str, last_event: &'a str) -> &'a str {
+fn compatible_event<'a>(agent: &str, last_event: &'a str) -> &'a str {
     match (agent.split('/').next(), last_event) {
         (Some("resend-rs" | "resend-sdk"), "unknown") => "queued",
         (Some("resend-rs"), "suppressed") => "failed",

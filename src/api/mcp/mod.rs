@@ -28,7 +28,7 @@ const DEFAULT_REVISION: &str = "2025-03-26";
 /// The longest message: an operation's body and the protocol's envelope.
 const MESSAGE_BYTES_MAX: usize = 96 * 1024;
 /// How long a client may cache the list of tools, in ms. Only a deployment changes it.
-const LIST_GOOD_FOR_MS: u32 = 300_000;
+const LIST_TTL_MS: u32 = 300_000;
 
 const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
 
@@ -43,14 +43,14 @@ pub(crate) async fn respond<W: World>(
 ) -> Response {
     // This guards against DNS rebinding: a browser would send its origin, and no page has a reason to call this endpoint.
     if request.origin.is_some() {
-        return refused(&Value::Null, refusal(403, -32600, "No page may call this endpoint."));
+        return error_response(&Value::Null, refusal(403, -32600, "No page may call this endpoint."));
     }
     let body = request
         .body
         .filter(|body| body.len() <= MESSAGE_BYTES_MAX && is_json(request.content_type));
     let message = body.and_then(|body| crate::mail::json::read(body).ok());
     let Some(Value::Object(message)) = message else {
-        return refused(
+        return error_response(
             &Value::Null,
             refusal(400, -32700, "Send one JSON-RPC message as application/json."),
         );
@@ -58,27 +58,27 @@ pub(crate) async fn respond<W: World>(
     let id = message.get("id").cloned().unwrap_or(Value::Null);
     let method = message.get("method").and_then(Value::as_str);
     let (Some(method), Some("2.0")) = (method, message.get("jsonrpc").and_then(Value::as_str)) else {
-        return refused(&id, refusal(400, -32600, "Send a JSON-RPC 2.0 request."));
+        return error_response(&id, refusal(400, -32600, "Send a JSON-RPC 2.0 request."));
     };
     // A message without an id is a notification, which gets no result.
     if !message.contains_key("id") {
         return Response::json(202, Value::Null).without_body();
     }
     if !id.is_string() && !id.is_i64() && !id.is_u64() {
-        return refused(
+        return error_response(
             &Value::Null,
             refusal(400, -32600, "Send an id that is a string or an integer."),
         );
     }
-    let none = Map::new();
-    let params = message.get("params").and_then(Value::as_object).unwrap_or(&none);
+    let no_params = Map::new();
+    let params = message.get("params").and_then(Value::as_object).unwrap_or(&no_params);
     let modern = match is_modern(&McpHeaders::of(request), method, params) {
         Ok(modern) => modern,
-        Err(error) => return refused(&id, error),
+        Err(error) => return error_response(&id, error),
     };
     let done = match method {
-        "initialize" if !modern => Ok(Response::json(200, initialized(params))),
-        "server/discover" if modern => Ok(Response::json(200, discovered())),
+        "initialize" if !modern => Ok(Response::json(200, initialize_result(params))),
+        "server/discover" if modern => Ok(Response::json(200, discover_result())),
         "ping" if !modern => Ok(Response::json(200, json!({}))),
         "tools/list" => Ok(Response::json(200, tools(operator))),
         "tools/call" => call(world, config, operator, params).await,
@@ -97,11 +97,11 @@ pub(crate) async fn respond<W: World>(
             response.body = json!({ "jsonrpc": "2.0", "id": id, "result": response.body });
             response
         }
-        Err(error) => refused(&id, error),
+        Err(error) => error_response(&id, error),
     }
 }
 
-fn refused(id: &Value, error: Refusal) -> Response {
+fn error_response(id: &Value, error: Refusal) -> Response {
     let mut members = Map::new();
     members.insert("code".to_owned(), error.code.into());
     members.insert("message".to_owned(), error.message.into());
@@ -121,7 +121,7 @@ fn server() -> Value {
     json!({ "name": "sealpost", "title": "Sealpost", "version": env!("CARGO_PKG_VERSION") })
 }
 
-fn initialized(params: &Map<String, Value>) -> Value {
+fn initialize_result(params: &Map<String, Value>) -> Value {
     let wanted = params
         .get("protocolVersion")
         .and_then(Value::as_str)
@@ -139,20 +139,20 @@ fn initialized(params: &Map<String, Value>) -> Value {
     })
 }
 
-fn discovered() -> Value {
+fn discover_result() -> Value {
     let mut versions = vec![MODERN];
     versions.extend(WITH_HANDSHAKE);
     json!({
         "supportedVersions": versions,
         "capabilities": { "tools": {} },
         "instructions": INSTRUCTIONS,
-        "ttlMs": LIST_GOOD_FOR_MS,
+        "ttlMs": LIST_TTL_MS,
         "cacheScope": "private",
     })
 }
 
 /// The operations offered as tools: all but those that could show personal data.
-fn offered() -> impl Iterator<Item = &'static Operation> {
+fn offered_operations() -> impl Iterator<Item = &'static Operation> {
     OPERATIONS
         .iter()
         .filter(|operation| operation.effect != Effect::Reveals)
@@ -160,7 +160,7 @@ fn offered() -> impl Iterator<Item = &'static Operation> {
 
 /// The tools that this operator's role allows.
 fn tools(operator: &Operator) -> Value {
-    let tools: Vec<Value> = offered()
+    let tools: Vec<Value> = offered_operations()
         .filter(|operation| operation.role <= operator.role)
         .map(|operation| {
             let changes = operation.effect == Effect::Changes;
@@ -182,7 +182,7 @@ fn tools(operator: &Operator) -> Value {
             })
         })
         .collect();
-    json!({ "tools": tools, "ttlMs": LIST_GOOD_FOR_MS, "cacheScope": "private" })
+    json!({ "tools": tools, "ttlMs": LIST_TTL_MS, "cacheScope": "private" })
 }
 
 /// Calls a tool through the endpoint of its operation.
@@ -193,20 +193,20 @@ async fn call<W: World>(
     params: &Map<String, Value>,
 ) -> Result<Response, Refusal> {
     let name = params.get("name").and_then(Value::as_str).unwrap_or_default();
-    let Some(operation) = offered().find(|operation| operation.name == name) else {
+    let Some(operation) = offered_operations().find(|operation| operation.name == name) else {
         return Err(refusal(200, -32602, "There is no such tool."));
     };
-    if let Err(refused) = operator.require(operation.role) {
-        return Ok(tool_result(refused, None));
+    if let Err(forbidden) = operator.require(operation.role) {
+        return Ok(tool_result(forbidden, None));
     }
     let mut arguments = params
         .get("arguments")
         .and_then(Value::as_object)
         .cloned()
         .unwrap_or_default();
-    let given = arguments.remove(CONFIRM);
+    let confirm_argument = arguments.remove(CONFIRM);
     // The confirmation step sets these two arguments itself, so a client may not send them.
-    let hidden = [DRY_RUN, ORDER_ID].map(|name| arguments.remove(name));
+    let reserved_arguments = [DRY_RUN, ORDER_ID].map(|name| arguments.remove(name));
     let invalid_arguments = || {
         tool_result(
             Response::problem(
@@ -216,7 +216,7 @@ async fn call<W: World>(
             None,
         )
     };
-    if hidden != [None, None] {
+    if reserved_arguments != [None, None] {
         return Ok(invalid_arguments());
     }
     if operation.effect != Effect::Changes {
@@ -225,7 +225,9 @@ async fn call<W: World>(
             Err(_) => invalid_arguments(),
         });
     }
-    let proof = given.as_ref().map(|proof| proof.as_str().unwrap_or_default());
+    let proof = confirm_argument
+        .as_ref()
+        .map(|proof| proof.as_str().unwrap_or_default());
     // Without a token, this does a dry run. With one, it runs the operation, unless the token no longer fits
     // (`Changed`).
     Ok(
@@ -273,7 +275,7 @@ mod tests {
         let agreed = |wanted: &str| {
             let mut params = Map::new();
             params.insert("protocolVersion".to_owned(), wanted.into());
-            initialized(&params)["protocolVersion"].clone()
+            initialize_result(&params)["protocolVersion"].clone()
         };
         assert_eq!(agreed("2025-06-18"), "2025-06-18");
         assert_eq!(agreed("2099-01-01"), "2025-11-25");

@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn headers_and_body_must_say_the_same() {
+    fn headers_must_match_the_body() {
         let meta = json!({ VERSION_KEY: MODERN, CAPABILITIES_KEY: {} });
         let call = json!({ "name": "stats", "_meta": meta });
         let right = McpHeaders {
@@ -146,18 +146,21 @@ mod tests {
         ] {
             assert_eq!(outcome(&wrong, "tools/call", call.clone()), Err(-32020), "{wrong:?}");
         }
-        let without = json!({ "name": "stats", "_meta": { VERSION_KEY: MODERN } });
-        assert_eq!(outcome(&right, "tools/call", without), Err(-32602));
+        let without_capabilities = json!({ "name": "stats", "_meta": { VERSION_KEY: MODERN } });
+        assert_eq!(outcome(&right, "tools/call", without_capabilities), Err(-32602));
     }
 
     #[test]
-    fn clients_with_a_handshake_are_served_and_unknown_revisions_are_told_the_known_ones() {
-        let named = |version| McpHeaders {
+    fn handshake_revisions_are_accepted_and_unknown_ones_refused() {
+        let with_version = |version| McpHeaders {
             version,
             ..McpHeaders::default()
         };
-        assert_eq!(outcome(&named(None), "ping", json!({})), Ok(false));
-        assert_eq!(outcome(&named(Some("2025-06-18")), "ping", json!({})), Ok(false));
-        assert_eq!(outcome(&named(Some("1900-01-01")), "ping", json!({})), Err(-32022));
+        assert_eq!(outcome(&with_version(None), "ping", json!({})), Ok(false));
+        assert_eq!(outcome(&with_version(Some("2025-06-18")), "ping", json!({})), Ok(false));
+        assert_eq!(
+            outcome(&with_version(Some("1900-01-01")), "ping", json!({})),
+            Err(-32022)
+        );
     }
 }

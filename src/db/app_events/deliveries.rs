@@ -87,7 +87,7 @@ pub struct Share {
 }
 
 #[derive_with(row)]
-struct Taken {
+struct CursorAdvance {
     has_more: bool,
 }
 
@@ -113,7 +113,7 @@ pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Resu
         kept_apart = json(&request.kept_apart),
         apps = json(&request.apps)
     ));
-    let taken = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
+    let cursor_advance = transaction.fetch(query!("app_events/advance_webhook", window = WINDOW_ROWS));
     let mut handles = Vec::new();
     for endpoint in request
         .asked
@@ -147,7 +147,9 @@ pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Resu
             deliveries,
         });
     }
-    let has_more_events = results.first(&taken)?.is_some_and(|Taken { has_more }| has_more);
+    let has_more_events = results
+        .first(&cursor_advance)?
+        .is_some_and(|CursorAdvance { has_more }| has_more);
     Ok(Leased {
         shares,
         has_more_events,
@@ -156,7 +158,7 @@ pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Resu
 
 /// A delivery to reschedule, because it failed or was not attempted.
 #[derive(Clone, Debug, Serialize)]
-pub struct PutOff {
+pub struct PostponedDelivery {
     /// The sequence number of its event.
     pub seq: i64,
     /// When it is due (Unix ms); `None` to give it up.
@@ -175,14 +177,14 @@ pub async fn settle(
     database: &impl Database,
     token: &str,
     delivered: &[i64],
-    put_off: &[PutOff],
+    postponed: &[PostponedDelivery],
 ) -> Result<(), DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("app_events/delivered", seqs = json(&delivered)));
-    if !put_off.is_empty() {
+    if !postponed.is_empty() {
         transaction.add(query!(
             "app_events/reschedule",
-            deliveries = json(&put_off),
+            deliveries = json(&postponed),
             token = token
         ));
     }

@@ -104,10 +104,10 @@ async fn read_in(
     let matches = results.all(&matches)?;
     Ok(results
         .first(&bounds)?
-        .map(|bounds| page(request.after, &bounds, matches)))
+        .map(|bounds| build_page(request.after, &bounds, matches)))
 }
 
-fn page(after: Option<i64>, bounds: &Bounds, matches: Vec<Match>) -> Feed {
+fn build_page(after: Option<i64>, bounds: &Bounds, matches: Vec<Match>) -> Feed {
     let after = after.unwrap_or(bounds.kept_after);
     if after < bounds.kept_after {
         return Feed::Expired;

@@ -19,7 +19,7 @@ use crate::db::lists::{CONTENT_PARAMETERS, lists};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::operate::pauses::UNTIL_LIFTED;
 use crate::db::query::json;
-use crate::db::relay::delete::index_of;
+use crate::db::relay::delete::create_deletion_index;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
@@ -91,13 +91,13 @@ pub async fn insert(
     }
     // Rows are passed to SQL as JSON arrays. A long `body` is taken out of its row first, so that `lists` can pass it
     // as the item's `text` or, if it is very long, as the separate argument `:long_text`.
-    let body_at = columns
+    let body_index = columns
         .iter()
         .position(|column| column == "body" && table.has_long_bodies());
-    let bodies = Vec::from_iter(rows.iter_mut().map(|row| Some(row.get_mut(body_at?)?.take())));
+    let bodies = Vec::from_iter(rows.iter_mut().map(|row| Some(row.get_mut(body_index?)?.take())));
     let items = rows.iter().zip(&bodies);
     let items = items.map(|(row, body)| (Item { row }, body.as_ref().and_then(Json::as_str).unwrap_or_default()));
-    let value = |at: usize| match body_at {
+    let value = |at: usize| match body_index {
         Some(body) if body == at => "coalesce(value ->> 'text', :long_text)".to_owned(),
         _ => format!("value ->> '$.row[{at}]'"),
     };
@@ -107,17 +107,17 @@ pub async fn insert(
     let on_conflict = if table.name == "suppressions" {
         let changed_at =
             |row| format!("max({row}.created_at, coalesce({row}.lifted_at, 0), coalesce({row}.news_at, 0))");
-        let (given, present) = (changed_at("excluded"), changed_at(table.name));
+        let (backup_changed_at, stored_changed_at) = (changed_at("excluded"), changed_at(table.name));
         format!(
             "UPDATE SET ({names}) = (excluded.{}) WHERE iif(coalesce(excluded.lifted_at, suppressions.lifted_at) IS NULL \
-             AND (excluded.until IS NULL) <> (suppressions.until IS NULL), excluded.until IS NULL, {given} > {present})",
+             AND (excluded.until IS NULL) <> (suppressions.until IS NULL), excluded.until IS NULL, {backup_changed_at} > {stored_changed_at})",
             columns.join(", excluded.")
         )
     } else {
         "NOTHING".to_owned()
     };
     // The table `letters` holds the mails' contents. Their special parameter names make a Durable Object compress them.
-    let parameters: &[&str] = match body_at {
+    let parameters: &[&str] = match body_index {
         Some(_) if table.name == "letters" => CONTENT_PARAMETERS,
         Some(_) => &["items", "long_text"],
         None => &["items"],
@@ -131,7 +131,7 @@ pub async fn insert(
         Vec::from_iter((0..columns.len()).map(value)).join(", ")
     );
     let mut transaction = while_running(backup, true);
-    transaction.add_all(Vec::from_iter(index_of(table.name).filter(|_| deletes)));
+    transaction.add_all(Vec::from_iter(create_deletion_index(table.name).filter(|_| deletes)));
     // The table `letterbox` refuses inserts while the database is closed, so it is opened within this transaction.
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
     for list in lists(items) {
@@ -180,7 +180,12 @@ pub async fn complete(
 /// Marks a batch of mails as `unknown` because they may have been sent since the backup, and returns how many.
 ///
 /// Mails due within `skew` are included, because clocks differ. Safe to repeat: a second run marks the next batch.
-pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
+pub async fn mark_unknown(
+    database: &impl Database,
+    backup: &str,
+    now: Millis,
+    skew: Duration,
+) -> Result<u64, DatabaseError> {
     let mut transaction = while_running(backup, true);
     transaction.add(query!("backup/quarantine_letterbox", now = now));
     let mails = query!(
@@ -217,7 +222,7 @@ pub async fn pause(
 }
 
 /// The statements that merge a restore's pauses of families into one global pause, so that `lift-pause '*'` ends all.
-pub(in crate::db) fn gather_pauses(now: Millis) -> Vec<Statement> {
+pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     vec![
         query!("backup/pause_as_one"),
         query!("backup/next_pauses", now = now),

@@ -63,20 +63,23 @@ pub async fn state(database: &impl Database) -> Result<State, DatabaseError> {
 pub async fn has_file(
     database: &impl Database,
     backup: &str,
-    loads: bool,
+    is_restore: bool,
     key: &str,
     now: crate::mail::time::Millis,
 ) -> Result<bool, DatabaseError> {
-    let mut transaction = while_running(backup, loads);
+    let mut transaction = while_running(backup, is_restore);
     transaction.add(query!("backup/touch", now = now));
     let found = transaction.fetch(query!("backup/has_file", key = key));
     transaction.run(database).await?.one(&found)
 }
 
 /// Begins a repeatable transaction that aborts unless this backup is being taken or, with `is_restore`, restored.
-fn while_running(backup: &str, loads: bool) -> TransactionBuilder {
+fn while_running(backup: &str, is_restore: bool) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    transaction.guard(REPLACED, query!("backup/is_running", backup = backup, loads = loads));
+    transaction.guard(
+        REPLACED,
+        query!("backup/is_running", backup = backup, loads = is_restore),
+    );
     transaction
 }
 

@@ -36,7 +36,7 @@ json_lists!(Move);
 pub async fn retire(
     database: &impl Database,
     state: &State,
-    new: &Move,
+    new_move: &Move,
     needs_empty: bool,
     left_behind: Option<&String>,
     by: &Attribution<'_>,
@@ -52,7 +52,7 @@ pub async fn retire(
         transaction.add(query!("backup/closed_by", backup = NO_BACKUP));
         transaction.add(line(by, "backed_up", NO_BACKUP, "closed"));
     }
-    let moves = Vec::from_iter(state.moves.iter().chain([new]));
+    let moves = Vec::from_iter(state.moves.iter().chain([new_move]));
     transaction.add(query!("backup/keep_moves", moves = json(&moves), no_backup = NO_BACKUP));
     transaction.run(database).await.map(drop)
 }

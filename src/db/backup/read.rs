@@ -62,7 +62,7 @@ fn trigger(table: &Table, event: &str, rows: &[&str]) -> Statement {
     let key = |row: &&str| {
         format!(
             "SELECT json_array({}) AS key",
-            table.of_key(&|_, column| format!("{row}{column}"))
+            table.join_key_columns(&|_, column| format!("{row}{column}"))
         )
     };
     let keys = Vec::from_iter(rows.iter().map(key)).join(" UNION ");
@@ -108,24 +108,24 @@ pub async fn page(
         bytes,
         columns,
     } = table;
-    let places = table.of_key(&|_, _| "?".to_owned());
+    let placeholders = table.join_key_columns(&|_, _| "?".to_owned());
     let condition = if after.is_empty() {
         "true".to_owned()
     } else {
-        format!("({key}) > ({places})")
+        format!("({key}) > ({placeholders})")
     };
-    let next = format!(
+    let from_clause = format!(
         "FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {}",
         reading.rows_max
     );
     // A size of "0" marks a table without long texts. For other tables, a running sum of the sizes cuts the page off.
     let sql = match *bytes {
-        "0" => format!("SELECT * {next}"),
+        "0" => format!("SELECT * {from_clause}"),
         _ => format!(
             "SELECT {columns} FROM (SELECT {key}, sum(bytes) OVER (ORDER BY {key}) - bytes AS bytes_before \
-             FROM (SELECT {key}, coalesce({bytes}, 0) AS bytes {next})) AS page \
+             FROM (SELECT {key}, coalesce({bytes}, 0) AS bytes {from_clause})) AS page \
              CROSS JOIN {name} t USING ({key}) WHERE page.bytes_before < {PAGE_BYTES_MAX} ORDER BY {}",
-            table.of_key(&|_, column| format!("page.{column}"))
+            table.join_key_columns(&|_, column| format!("page.{column}"))
         ),
     };
     let mut transaction = while_running(reading.backup, false);
@@ -214,8 +214,8 @@ pub async fn changes(
         let sql = format!(
             "SELECT {columns} FROM (SELECT DISTINCT key FROM outbox_changes WHERE name = '{name}' \
              AND seq > ? AND seq <= (SELECT read_until FROM outbox_backup)) AS changed CROSS JOIN {name} t ON ({}) = ({})",
-            table.of_key(&|_, column| format!("t.{column}")),
-            table.of_key(&|at, _| format!("changed.key ->> {at}"))
+            table.join_key_columns(&|_, column| format!("t.{column}")),
+            table.join_key_columns(&|at, _| format!("changed.key ->> {at}"))
         );
         handles.push(transaction.fetch(Statement::new(sql, vec![Value::Integer(after)])));
     }

@@ -16,8 +16,8 @@ pub struct Table {
 }
 
 /// A Durable Object stores a long body outside its row, so the size is read from the mail's row in `outbox`.
-const OF_MAIL: &str = "(SELECT letter_bytes FROM outbox WHERE id = t.outbox_id)";
-const OF_REQUEST: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_id = t.id)";
+const MAIL_BYTES: &str = "(SELECT letter_bytes FROM outbox WHERE id = t.outbox_id)";
+const REQUEST_BYTES: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_id = t.id)";
 
 /// Every table with data, each after those that it refers to.
 pub const TABLES: &[Table] = &[
@@ -26,11 +26,11 @@ pub const TABLES: &[Table] = &[
     // The hashed keys that identify a repeated request.
     table("intent_keys", "key"),
     // A mail's recipients and content, including one-time codes.
-    table("letters", "outbox_id").with_bytes(OF_MAIL),
+    table("letters", "outbox_id").with_bytes(MAIL_BYTES),
     // An attachment's bytes, or its key in R2 and its SHA-256.
-    table("attachments", "outbox_id,position").with_bytes(OF_MAIL),
+    table("attachments", "outbox_id,position").with_bytes(MAIL_BYTES),
     // The exact bytes of a call to the provider, for 1 to 100 mails, stored so that a retry is identical.
-    table("provider_requests", "id").with_bytes(OF_REQUEST),
+    table("provider_requests", "id").with_bytes(REQUEST_BYTES),
     // One mail's part in one call, written before the call.
     table("attempts", "id").with_bytes("length(t.reply)"),
     // Changes of state, and events for the app.
@@ -132,11 +132,11 @@ impl Table {
 
     /// Whether its column `body` can be longer than a Durable Object allows for one value.
     pub(super) fn has_long_bodies(&self) -> bool {
-        [OF_MAIL, OF_REQUEST].contains(&self.bytes)
+        [MAIL_BYTES, REQUEST_BYTES].contains(&self.bytes)
     }
 
     /// One expression for each column of the key, separated by commas.
-    pub(super) fn of_key(&self, expression: &dyn Fn(usize, &str) -> String) -> String {
+    pub(super) fn join_key_columns(&self, expression: &dyn Fn(usize, &str) -> String) -> String {
         let columns = self.key.split(',').enumerate();
         Vec::from_iter(columns.map(|(at, column)| expression(at, column))).join(", ")
     }

@@ -134,8 +134,8 @@ pub(in crate::db) fn add(
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
     }
-    if let Some(partly) = matching(|change| change.gives_up.is_none() && !change.leaves_out.is_empty()) {
-        transaction.add(query!("consume/leave_out", changes = partly));
+    if let Some(partly_refused) = matching(|change| change.gives_up.is_none() && !change.leaves_out.is_empty()) {
+        transaction.add(query!("consume/leave_out", changes = partly_refused));
     }
     if let Some(refused) = matching(|change| !change.bounces.is_empty()) {
         transaction.add(query!("consume/suppress", changes = &refused, now = now));

@@ -141,8 +141,8 @@ pub async fn claim<'a>(
     }
     let token = request.token;
     // Each configured provider has two rate limits (lanes), one for ordinary and one for urgent mail.
-    let of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
-    let lanes: Vec<String> = program.providers.open().flat_map(of_provider).collect();
+    let buckets_of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
+    let lanes: Vec<String> = program.providers.open().flat_map(buckets_of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.set_kind(Kind::PreparesSending);
     transaction.add(query!(
@@ -194,7 +194,10 @@ pub async fn claim<'a>(
         streaks: results.all(&streaks)?,
         contents: with_attachments(results.all(&contents)?, results.all(&files)?),
         requests: results.all(&requests)?,
-        free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).gather(),
+        free_at: buckets
+            .into_iter()
+            .map(|bucket_row| (bucket_row.name, bucket_row.next_free_at))
+            .gather(),
         allowances: allowances.map_or(Ok(Vec::new()), |read| results.all(&read))?,
         states: results.all(&states)?,
     })
@@ -211,9 +214,9 @@ struct StoredAttachment {
 fn with_attachments(mut contents: Vec<StoredContent>, mut files: Vec<StoredAttachment>) -> Vec<StoredContent> {
     files.order_by_key(|file| file.position);
     for content in &mut contents {
-        let own = files.iter().filter(|file| file.outbox_id == content.id);
+        let mail_files = files.iter().filter(|file| file.outbox_id == content.id);
         // Put a comma before each attachment, then turn the first comma into the opening bracket.
-        let mut parts = Vec::from_iter(own.flat_map(|file| [",", file.body.as_str()]));
+        let mut parts = Vec::from_iter(mail_files.flat_map(|file| [",", file.body.as_str()]));
         if let Some(first) = parts.first_mut() {
             *first = "[";
             parts.push("]");

@@ -24,6 +24,6 @@ pub async fn return_to_retry(
         now = now,
         next_attempt_at = next_attempt_at
     ));
-    let known = transaction.fetch(query!("consume/known_ids", ids = ids));
-    transaction.run(database).await?.all(&known)
+    let existing_ids = transaction.fetch(query!("consume/known_ids", ids = ids));
+    transaction.run(database).await?.all(&existing_ids)
 }

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use super::change::Change;
 use super::mail_states::{self, MailState};
-use super::settle::{Settled, Written};
+use super::settle::{SettleStatements, Settled};
 use crate::db::daily;
 use crate::db::lists::lists;
 use crate::db::query::json;
@@ -40,7 +40,7 @@ pub struct Opening<'a> {
     /// Whether it uses the urgent or the ordinary rate limits. The two lanes share no bucket.
     pub lane: Lane,
     /// The slots that it reserves, one in each rate limit that applies.
-    pub takes: &'a [Take],
+    pub takes: &'a [SlotReservation],
     /// Its unfinished mails, in the order of the request.
     pub mails: Vec<OpeningMail<'a>>,
 }
@@ -73,7 +73,7 @@ pub struct OpeningMail<'a> {
 
 /// The slot that a call reserves in one rate limit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Take {
+pub struct SlotReservation {
     /// The name of the rate limit.
     pub bucket: String,
     /// The next free slot, as the claim read it (Unix ms).
@@ -131,14 +131,14 @@ pub struct Opened {
 impl<'a> OpenRequest<'a> {
     /// The mails that are to be sent, each with its request and its place in it.
     fn mails(&self) -> impl Iterator<Item = (&'a Opening<'a>, usize, &'a OpeningMail<'a>)> + use<'a> {
-        let of_one = |opening: &'a Opening<'a>| {
+        let mails_of_request = |opening: &'a Opening<'a>| {
             opening
                 .mails
                 .iter()
                 .enumerate()
                 .map(move |(at, mail)| (opening, at, mail))
         };
-        self.openings.iter().flat_map(of_one)
+        self.openings.iter().flat_map(mails_of_request)
     }
 
     /// The same list as JSON for the statements. Each mail repeats its request's members, because the engine reads
@@ -173,13 +173,13 @@ impl<'a> OpenRequest<'a> {
     }
 
     /// The reserved slots as JSON. Each identifies its call by the attempt of the call's first mail.
-    fn takes_as_json(&self) -> Value {
+    fn slots_as_json(&self) -> Value {
         #[derive(Serialize)]
         struct Item<'a> {
             attempt: &'a str,
             urgent_lane: bool,
             #[serde(flatten)]
-            take: &'a Take,
+            take: &'a SlotReservation,
         }
         let first = self.mails().filter(|(_, position, _)| *position == 0);
         let items = first.flat_map(|(opening, _, mail)| {
@@ -216,11 +216,11 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         };
         Some((members, opening.body?))
     }));
-    let opened: Vec<&str> = request.mails().map(|(_, _, mail)| mail.id).collect();
-    let (mails, takes) = (request.mails_as_json(), request.takes_as_json());
+    let mail_ids: Vec<&str> = request.mails().map(|(_, _, mail)| mail.id).collect();
+    let (mails, takes) = (request.mails_as_json(), request.slots_as_json());
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    transaction.set_kind(Kind::OpensAttempts(opened.len()));
-    let mut written = Written::add(&mut transaction, token, now, request.changes, request.findings);
+    transaction.set_kind(Kind::OpensAttempts(mail_ids.len()));
+    let mut settlement = SettleStatements::add(&mut transaction, token, now, request.changes, request.findings);
     transaction.add(query!(
         "consume/freeze",
         mails = &mails,
@@ -264,13 +264,13 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         request.mails().map(|(_, _, mail)| mail),
     );
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
-    let states = transaction.fetch(mail_states::of(&opened, token, now));
+    let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
     // Make mails due whose pause has ended. This comes last, so that it sees the probes started above.
-    written.wake(&mut transaction, now);
+    settlement.wake(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {
         attempts: results.all(&attempts)?,
-        settled: written.read(&results, now)?,
+        settled: settlement.read(&results, now)?,
         states: results.all(&states)?,
     })
 }

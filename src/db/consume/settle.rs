@@ -9,7 +9,7 @@
 
 use super::change::{self, Change};
 use super::mail_states::MailState;
-use crate::db::monitoring::alarms::{PauseAlarm, Raised};
+use crate::db::monitoring::alarms::{ActiveAlarm, PauseAlarm};
 use crate::db::operate::pauses::{passing, wake, wake_for_provider};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -32,7 +32,7 @@ pub struct Settled {
     /// The scopes whose pauses have ended.
     pub ended: Vec<String>,
     /// The alarms raised because a pause needs an operator.
-    pub alarms: Vec<Raised>,
+    pub alarms: Vec<ActiveAlarm>,
 }
 
 /// Writes the mails' new states, and the `findings`: the pauses and runs of refusals that the responses led to.
@@ -49,13 +49,13 @@ pub async fn settle(
     findings: &Findings,
 ) -> Result<Settled, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::EvenIfOverloaded);
-    let mut written = Written::add(&mut transaction, token, now, changes, findings);
-    written.wake(&mut transaction, now);
-    written.read(&transaction.run(database).await?, now)
+    let mut settlement = SettleStatements::add(&mut transaction, token, now, changes, findings);
+    settlement.wake(&mut transaction, now);
+    settlement.read(&transaction.run(database).await?, now)
 }
 
 /// Handles to the results of the settling statements.
-pub(super) struct Written {
+pub(super) struct SettleStatements {
     states: Option<Handle<MailState>>,
     ended: Option<Handle<String>>,
     begun: Vec<Handle<bool>>,
@@ -65,7 +65,7 @@ pub(super) struct Written {
     woken: Vec<Handle<String>>,
 }
 
-impl Written {
+impl SettleStatements {
     /// Adds the statements that write the changes and findings.
     pub(super) fn add(
         transaction: &mut TransactionBuilder,

@@ -1,9 +1,9 @@
 //! Reads people's applications to a programme, and stores decisions about them. A decision and the mail that announces
 //! it are written in one transaction, so neither can exist without the other.
 
-use super::forms::key_of;
+use super::forms::first_mail_key;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
-use crate::db::operate::cancel::call_off;
+use crate::db::operate::cancel::cancel_replaced_mail;
 use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
@@ -11,7 +11,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
 /// Refuses a decision about an application that has changed since it was read.
-const NOT_AS_SEEN: Guard = Guard("application_not_as_seen");
+const CHANGED_SINCE_READ: Guard = Guard("application_not_as_seen");
 
 /// The decision on an application. The same names are used in the database and in the mail's data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -142,21 +142,21 @@ pub async fn decide(
     let intents = core::slice::from_ref(intent);
     let mut transaction = TransactionBuilder::write();
     transaction.guard(
-        NOT_AS_SEEN,
+        CHANGED_SINCE_READ,
         query!("flows/application_not_as_seen", id = &seen.id, round = seen.round),
     );
     // `Recording` adds the statements that insert the mail. Its `commit` below runs the whole transaction.
     let recording = Recording::new(intents, now, Options::default());
     recording.insert(&mut transaction);
-    if let Some(before) = &seen.outbox_id {
-        call_off(&mut transaction, before, now);
+    if let Some(previous_mail_id) = &seen.outbox_id {
+        cancel_replaced_mail(&mut transaction, previous_mail_id, now);
     }
     transaction.add(query!(
         "flows/decide",
         id = &seen.id,
         decision = decision.as_str(),
         now = now,
-        key = key_of(intents)
+        key = first_mail_key(intents)
     ));
     match recording.commit(transaction, database).await {
         Ok((mails, _)) => mails
@@ -164,7 +164,7 @@ pub async fn decide(
             .next()
             .map(Decided::Committed)
             .ok_or(DatabaseError::Shape),
-        Err(error) if error.refused_by() == Some(NOT_AS_SEEN) => Ok(Decided::Changed),
+        Err(error) if error.refused_by() == Some(CHANGED_SINCE_READ) => Ok(Decided::Changed),
         Err(error) => Err(error),
     }
 }

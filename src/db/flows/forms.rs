@@ -123,12 +123,12 @@ pub async fn submit(
         ),
     );
     // If another app or page has submitted this form, point our keys at its mails, so that they are not sent twice.
-    let mails = intents.iter().zip(other_submitters_keys).map(|(intent, anybodys)| {
+    let mails = intents.iter().zip(other_submitters_keys).map(|(intent, other_keys)| {
         serde_json::json!({
             "key": intent.key(),
             "secret_id": intent.fingerprint_secret_id,
             "recipient_hash": intent.recipient_hash,
-            "anybodys": anybodys,
+            "anybodys": other_keys,
         })
     });
     transaction.add(query!(
@@ -150,7 +150,7 @@ pub async fn submit(
         request = submission.request
     ));
     let duplicate = transaction.fetch(query!("flows/submission_seen", id = id, request = submission.request));
-    if let Some(row) = row_of(submission, fact, intents, now) {
+    if let Some(row) = insert_business_record(submission, fact, intents, now) {
         transaction.add(row);
     }
     match recording.commit(transaction, database).await {
@@ -198,7 +198,12 @@ fn lead(submission: &Submission<'_>, fact: &Fact<'_>, now: Millis) -> Statement 
 }
 
 /// The statement that stores the form's application or pledge.
-fn row_of(submission: &Submission<'_>, fact: &Fact<'_>, intents: &[NewIntent], now: Millis) -> Option<Statement> {
+fn insert_business_record(
+    submission: &Submission<'_>,
+    fact: &Fact<'_>,
+    intents: &[NewIntent],
+    now: Millis,
+) -> Option<Statement> {
     let (id, email, name) = (submission.id, submission.email.hash_input(), submission.name);
     match fact {
         Fact::Lead { .. } => None,
@@ -224,13 +229,13 @@ fn row_of(submission: &Submission<'_>, fact: &Fact<'_>, intents: &[NewIntent], n
             amount = *amount,
             currency = *currency,
             beneficiary = *beneficiary,
-            key = key_of(intents)
+            key = first_mail_key(intents)
         )),
     }
 }
 
 /// The deduplication key of the first intent, by which SQL finds the recorded mail.
-pub(in crate::db) fn key_of(intents: &[NewIntent]) -> Value {
+pub(in crate::db) fn first_mail_key(intents: &[NewIntent]) -> Value {
     intents
         .first()
         .map_or(Value::Null, |intent| Value::Text(intent.key().to_owned()))

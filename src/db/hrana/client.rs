@@ -112,7 +112,7 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
     /// # Errors
     /// As [`Database::run`]; the script must open and commit its own transaction.
     pub async fn run_script(&self, script: &str) -> Result<(), DatabaseError> {
-        let mut busy = 0u32;
+        let mut lock_failures = 0u32;
         loop {
             let reply = self
                 .exchange
@@ -130,11 +130,11 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
             match outcome {
                 Ok(()) => return Ok(()),
                 // Another migration runner has the lock. Anything that ran was rolled back when the stream closed.
-                Err(WireError::BeginBusy | WireError::Aborted) if busy < BUSY_RETRIES_MAX => {
+                Err(WireError::BeginBusy | WireError::Aborted) if lock_failures < BUSY_RETRIES_MAX => {
                     self.clock
-                        .sleep(Duration::from_millis(BUSY_PAUSE_MS << busy.min(6)))
+                        .sleep(Duration::from_millis(BUSY_PAUSE_MS << lock_failures.min(6)))
                         .await;
-                    busy = busy.saturating_add(1);
+                    lock_failures = lock_failures.saturating_add(1);
                 }
                 Err(error) => return Err(database_error(error, &[])),
             }
@@ -188,44 +188,44 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
             Mode::Read | Mode::DryRun => true,
             Mode::Write => transaction.repeat != Repeat::Never,
         };
-        let (mut busy, mut lost) = (0u32, 0u32);
+        let (mut lock_failures, mut lost_responses) = (0u32, 0u32);
         loop {
             let error = match self.exchange.once(&transaction).await {
                 Ok(results) => return Ok(results),
                 Err(error) => error,
             };
-            let again = match error {
+            let should_retry = match error {
                 // BEGIN did not get the lock. Nothing ran, so any transaction can be retried.
                 WireError::BeginBusy => {
-                    busy = busy.saturating_add(1);
-                    busy <= BUSY_RETRIES_MAX
+                    lock_failures = lock_failures.saturating_add(1);
+                    lock_failures <= BUSY_RETRIES_MAX
                 }
                 // Statements ran and were rolled back. Only a repeatable transaction is retried.
                 WireError::Aborted => {
-                    busy = busy.saturating_add(1);
-                    repeatable && busy <= BUSY_RETRIES_MAX
+                    lock_failures = lock_failures.saturating_add(1);
+                    repeatable && lock_failures <= BUSY_RETRIES_MAX
                 }
                 // The response was lost, so the transaction may have been committed.
                 WireError::Database(DatabaseError::Ambiguous) => {
-                    lost = lost.saturating_add(1);
-                    repeatable && lost <= LOST_RETRIES_MAX
+                    lost_responses = lost_responses.saturating_add(1);
+                    repeatable && lost_responses <= LOST_RETRIES_MAX
                 }
                 WireError::Overloaded => {
-                    lost = lost.saturating_add(1);
-                    transaction.repeat == Repeat::EvenIfOverloaded && lost <= LOST_RETRIES_MAX
+                    lost_responses = lost_responses.saturating_add(1);
+                    transaction.repeat == Repeat::EvenIfOverloaded && lost_responses <= LOST_RETRIES_MAX
                 }
                 WireError::Constraint(_) | WireError::Failed(_) | WireError::Database(_) => false,
             };
-            if !again {
+            if !should_retry {
                 let error = database_error(error, &transaction.statements);
-                let may_have_written = lost > 0 && transaction.mode == Mode::Write;
+                let may_have_written = lost_responses > 0 && transaction.mode == Mode::Write;
                 return Err(if may_have_written && claims_nothing_written(&error) {
                     DatabaseError::Ambiguous
                 } else {
                     error
                 });
             }
-            let doublings = busy.saturating_add(lost).saturating_sub(1);
+            let doublings = lock_failures.saturating_add(lost_responses).saturating_sub(1);
             self.clock
                 .sleep(Duration::from_millis(BUSY_PAUSE_MS << doublings.min(6)))
                 .await;

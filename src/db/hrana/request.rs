@@ -79,18 +79,18 @@ pub fn transaction_request(transaction: &Transaction) -> String {
     steps.push(bare_step(Json::Null, begin));
     let statements = transaction.statements.iter().enumerate();
     steps.extend(statements.map(|(index, statement)| Step {
-        condition: after(index),
+        condition: if_step_succeeded(index),
         stmt: statement_to_wire(statement),
     }));
-    steps.push(bare_step(after(count), end));
+    steps.push(bare_step(if_step_succeeded(count), end));
     let commit = count.saturating_add(1);
     // Roll back if BEGIN succeeded, COMMIT did not, and the transaction is still open.
-    let unless_over = json!({ "type": "and", "conds": [
+    let needs_rollback = json!({ "type": "and", "conds": [
         { "type": "ok", "step": 0 },
         { "type": "not", "cond": { "type": "ok", "step": commit } },
         { "type": "not", "cond": { "type": "is_autocommit" } },
     ]});
-    steps.push(bare_step(unless_over, "ROLLBACK"));
+    steps.push(bare_step(needs_rollback, "ROLLBACK"));
     let requests = [StreamRequest::Batch { batch: Batch { steps } }, StreamRequest::Close];
     let mut body = Vec::with_capacity(estimated_bytes(transaction));
     // Structs of texts and numbers always have a JSON form.
@@ -156,7 +156,7 @@ pub(super) fn close_request(baton: &str) -> String {
 }
 
 /// The condition "step `index` is ok and the transaction is still open" (a step may have ended it by itself).
-fn after(index: usize) -> Json {
+fn if_step_succeeded(index: usize) -> Json {
     json!({ "type": "and", "conds": [
         { "type": "ok", "step": index },
         { "type": "not", "cond": { "type": "is_autocommit" } },

@@ -127,9 +127,9 @@ struct StepError {
 }
 
 /// The code of an error that a replica passes on from its primary. The cause is only in the message.
-const PASSED_ON: &str = "PROXY_ERROR";
+const PROXY_ERROR_CODE: &str = "PROXY_ERROR";
 /// Phrases in such a message, each with the code that it stands for.
-const CAUSES_PASSED_ON: [(&str, &str); 4] = [
+const PROXY_ERROR_CAUSES: [(&str, &str); 4] = [
     ("constraint", "SQLITE_CONSTRAINT"),
     ("database is locked", "SQLITE_BUSY"),
     ("database table is locked", "SQLITE_LOCKED"),
@@ -142,11 +142,11 @@ impl StepError {
         let Some(code) = self.code.as_deref() else {
             return false;
         };
-        if code != PASSED_ON {
+        if code != PROXY_ERROR_CODE {
             return code.starts_with(prefix);
         }
         let message = self.message.to_ascii_lowercase();
-        let cause = CAUSES_PASSED_ON.iter().find(|(words, _)| message.contains(words));
+        let cause = PROXY_ERROR_CAUSES.iter().find(|(words, _)| message.contains(words));
         cause.is_some_and(|(_, code)| code.starts_with(prefix))
     }
 

@@ -34,7 +34,7 @@ pub struct Former {
 
 /// The members of `NewIntent` by which its earlier mails are found. They are documented there.
 #[derive(Serialize)]
-struct Sought<'a> {
+struct LookupFields<'a> {
     keys: &'a [NewKey],
     fingerprint: &'a str,
     fingerprint_version: u32,
@@ -50,8 +50,8 @@ struct Sought<'a> {
 }
 
 /// The argument `:intents` of statements that look for earlier mails.
-pub(in crate::db) fn sought(intents: &[NewIntent]) -> Value {
-    let list = intents.iter().map(|intent| Sought {
+pub(in crate::db) fn lookup_json(intents: &[NewIntent]) -> Value {
+    let list = intents.iter().map(|intent| LookupFields {
         keys: &intent.keys,
         fingerprint: &intent.fingerprint,
         fingerprint_version: intent.fingerprint_version,
@@ -76,27 +76,28 @@ pub(in crate::db) fn owners(intents: &[NewIntent]) -> Value {
 /// Returns the statements that link earlier mails to the current hashes. Unneeded ones are left out.
 ///
 /// Repeatable: a second run finds the links of the first.
-pub(super) fn claims(intents: &[NewIntent]) -> Vec<Statement> {
-    let any = |hashes: fn(&Former) -> &Vec<String>| intents.iter().any(|intent| !hashes(&intent.former).is_empty());
+pub(super) fn link_earlier_mails(intents: &[NewIntent]) -> Vec<Statement> {
+    let any_intent_has =
+        |hashes: fn(&Former) -> &Vec<String>| intents.iter().any(|intent| !hashes(&intent.former).is_empty());
     let mut statements = Vec::new();
-    if any(|former| &former.shared_keys) {
+    if any_intent_has(|former| &former.shared_keys) {
         statements.push(query!(
             "intake/link_shared_keys",
-            intents = sought(intents),
+            intents = lookup_json(intents),
             owners = owners(intents)
         ));
     }
-    if any(|former| &former.former_facts) {
+    if any_intent_has(|former| &former.former_facts) {
         statements.push(query!(
             "intake/link_former_facts",
-            intents = sought(intents),
+            intents = lookup_json(intents),
             owners = owners(intents)
         ));
     }
-    if any(|former| &former.former_send_ids) {
+    if any_intent_has(|former| &former.former_send_ids) {
         statements.push(query!(
             "intake/update_former_send_ids",
-            intents = sought(intents),
+            intents = lookup_json(intents),
             owners = owners(intents)
         ));
     }

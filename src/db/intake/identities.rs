@@ -23,7 +23,7 @@ struct Identity<'a> {
     /// Whether an earlier intent of the request has the same key, but another recipient or content.
     contradicts: bool,
     #[serde(flatten)]
-    send: Option<Named<'a>>,
+    send: Option<WithSendId<'a>>,
     #[serde(flatten)]
     secret: Option<WithSecret<'a>>,
     #[serde(flatten)]
@@ -40,7 +40,7 @@ struct Shadowed<'a> {
 
 /// Present if the app gave the intent an `id`, which merges it with a waiting mail that has the same one.
 #[derive(Serialize)]
-struct Named<'a> {
+struct WithSendId<'a> {
     send_id: &'a str,
     /// When the mail is queued if it is still waiting (Unix ms).
     relay_at: Option<i64>,
@@ -66,7 +66,7 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
         fingerprint_version: intent.fingerprint_version,
         copies: intent.copies,
         contradicts: intent.contradicts,
-        send: intent.send_id.as_deref().map(|send_id| Named {
+        send: intent.send_id.as_deref().map(|send_id| WithSendId {
             send_id,
             relay_at: intent.relay_at,
         }),

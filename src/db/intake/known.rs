@@ -4,8 +4,8 @@
 
 use serde::Serialize;
 
-use super::former::{owners, sought};
-use super::record::{EMAILS_KEY_TIME, NewIntent, NewKey};
+use super::former::{lookup_json, owners};
+use super::record::{EMAILS_KEY_LIFETIME, NewIntent, NewKey};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
@@ -20,7 +20,7 @@ pub async fn conflicting_positions(
 ) -> Result<Vec<usize>, DatabaseError> {
     let statement = query!(
         "intake/fingerprint_conflicts",
-        intents = sought(intents),
+        intents = lookup_json(intents),
         owners = owners(intents)
     );
     read_all(database, statement).await
@@ -38,7 +38,7 @@ pub struct Known {
 
 /// Returns the intents that are recorded already. It is called only if the current settings refuse some.
 pub async fn known(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<Known>, DatabaseError> {
-    let statement = query!("intake/known", intents = sought(intents), owners = owners(intents));
+    let statement = query!("intake/known", intents = lookup_json(intents), owners = owners(intents));
     read_all(database, statement).await
 }
 
@@ -68,7 +68,7 @@ pub async fn keyed_emails(
     }
     let list: Vec<_> = keys.iter().map(|keys| Keys { keys }).collect();
     // Keys of Resend's API expire after a day, so mails recorded up to this time are ignored.
-    let recorded_until = now.minus(EMAILS_KEY_TIME);
+    let recorded_until = now.minus(EMAILS_KEY_LIFETIME);
     let statement = query!(
         "intake/keyed_emails",
         intents = json(&list),

@@ -182,7 +182,7 @@ pub struct RecordedIntent {
 }
 
 /// How long a key of Resend's API is remembered, as at Resend.
-pub(super) const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
+pub(super) const EMAILS_KEY_LIFETIME: Duration = Duration::from_secs(24 * 3_600);
 
 /// Options for corrections, replays (backlogs that an app submits) and other special callers.
 #[derive(Default)]
@@ -213,7 +213,7 @@ struct ContentRow<'a> {
 }
 
 #[derive(Serialize)]
-struct Attached<'a> {
+struct AttachmentRow<'a> {
     id: &'a str,
     position: usize,
     object: Option<&'a str>,
@@ -239,30 +239,30 @@ impl<'a> Recording<'a> {
     pub(in crate::db) fn begin(&self) -> TransactionBuilder {
         let mut transaction = TransactionBuilder::repeatable_write();
         if self.intents.iter().any(|intent| intent.via_emails) {
-            let recorded_until = self.now.minus(EMAILS_KEY_TIME);
+            let recorded_until = self.now.minus(EMAILS_KEY_LIFETIME);
             transaction.add(query!(
                 "intake/expire_keys",
                 intents = &self.identities,
                 recorded_until = recorded_until
             ));
         }
-        transaction.add_all(former::claims(self.intents));
+        transaction.add_all(former::link_earlier_mails(self.intents));
         transaction
     }
 
     /// Adds the statements that insert the new mails with their keys, contents and attachments.
     pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
         let (intents, now) = (self.intents, self.now);
-        let recorded = || intents.iter().filter(|intent| !intent.again);
-        let contents = recorded()
+        let intents_to_insert = || intents.iter().filter(|intent| !intent.again);
+        let contents = intents_to_insert()
             .filter(|intent| !intent.content.is_empty())
             .map(|intent| (ContentRow { id: &intent.id }, &*intent.content));
-        let attached = recorded().flat_map(|intent| {
+        let attached = intents_to_insert().flat_map(|intent| {
             let bodies = intent.attachments.iter().enumerate();
             bodies.map(|(position, file)| {
                 let object = file.object.as_ref().map(|(key, _)| key.as_str());
                 (
-                    Attached {
+                    AttachmentRow {
                         id: &intent.id,
                         position,
                         object,
@@ -271,8 +271,10 @@ impl<'a> Recording<'a> {
                 )
             })
         });
-        let several = recorded().filter(|intent| !intent.recipients.is_empty());
-        let recipients: Vec<_> = several.map(|intent| (&intent.id, &intent.recipients)).collect();
+        let with_several_recipients = intents_to_insert().filter(|intent| !intent.recipients.is_empty());
+        let recipients: Vec<_> = with_several_recipients
+            .map(|intent| (&intent.id, &intent.recipients))
+            .collect();
         transaction.add(query!(
             "intake/record_mails",
             intents = json(&intents),

@@ -97,7 +97,7 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
         if list.len() == intents.len() {
             (intake.when_alone)();
         }
-        let ids = Vec::from_iter(list.iter().filter(|one| !one.via_emails).map(|one| one.id.as_str()));
+        let ids = Vec::from_iter(list.iter().filter(|mail| !mail.via_emails).map(|mail| mail.id.as_str()));
         let holds = (!ids.is_empty()).then(|| HoldsHandle::fetch(&mut transaction, &ids, None));
         let (rows, results) = recording.commit(transaction, world.database()).await?;
         Ok((rows, holds.map(|holds| holds.read(&results)).transpose()?))
@@ -111,7 +111,7 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
             let (rows, holds) = &*shared.result;
             // The rows cover all requests. Pick this request's, which start at `shared.first`, and renumber them from
             // 0.
-            let own = rows.iter().filter_map(|row| {
+            let rows_of_request = rows.iter().filter_map(|row| {
                 let position = row.position.checked_sub(shared.first)?;
                 (position < intents.len()).then(|| RecordedIntent {
                     position,
@@ -119,7 +119,7 @@ pub async fn record(world: &impl World, intake: Intake<'_>, now: Millis) -> Resu
                 })
             });
             Ok(Recorded::Committed {
-                rows: own.collect(),
+                rows: rows_of_request.collect(),
                 requests: shared.callers,
                 holds: holds.clone().unwrap_or_default(),
             })

@@ -47,7 +47,7 @@ pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Milli
         // A mail that cannot be canceled at once is marked for later cancellation. `also_claimed` includes mails that a
         // Worker is sending.
         query!(
-            "intake/call_off_replaced",
+            "intake/mark_replaced",
             also_claimed = true,
             keys = &keys,
             owners = &owners,

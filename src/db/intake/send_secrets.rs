@@ -13,14 +13,18 @@ use crate::ports::database::Statement;
 /// their JSON form.
 ///
 /// Safe to repeat: a second run finds the rows of the first, and the same earliest content.
-pub(in crate::db) fn statements(intents: &[NewIntent], list: &Value) -> Vec<Statement> {
+pub(in crate::db) fn statements(intents: &[NewIntent], identities: &Value) -> Vec<Statement> {
     // `facts` has the hashes that all revisions of a mail share. It is empty if the mail cannot contain a secret.
     if intents.iter().all(|intent| intent.facts.is_empty()) {
         return Vec::new();
     }
-    let keep = query!("intake/link_secrets", intents = &list);
+    let link_secrets = query!("intake/link_secrets", intents = &identities);
     // `link_secrets` links a new mail to those hashes if it has a secret, or if an earlier revision is linked. It runs
     // twice because one request may bring both revisions, and only the second run sees the first's link.
     // `reuse_secrets` then copies the earlier secret into the new content.
-    vec![keep.clone(), keep, query!("intake/reuse_secrets", intents = &list)]
+    vec![
+        link_secrets.clone(),
+        link_secrets,
+        query!("intake/reuse_secrets", intents = &identities),
+    ]
 }

@@ -32,7 +32,7 @@ const LIMITED_FOR_MS: i64 = 3_600_000;
 /// An active alarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
-pub struct Raised {
+pub struct ActiveAlarm {
     /// The kind of alarm.
     pub code: Alarm,
     /// The measured value: a count, or a delay in ms.
@@ -62,7 +62,7 @@ const POST_FAILED: i64 = 1;
 /// posted once the URL is set.
 const NOT_POSTED: i64 = 2;
 
-impl Raised {
+impl ActiveAlarm {
     /// Whether `ALARM_URL` has yet to accept its last report.
     pub const fn is_to_be_posted(&self) -> bool {
         matches!(self.unheard, POST_FAILED | NOT_POSTED)
@@ -129,7 +129,7 @@ struct EndedAlarm {
 /// A tick's check of all alarms.
 pub(in crate::db) struct AlarmCheck {
     over: Handle<EndedAlarm>,
-    raised: Handle<Raised>,
+    raised: Handle<ActiveAlarm>,
 }
 
 impl AlarmCheck {
@@ -181,16 +181,16 @@ impl AlarmCheck {
     }
 
     /// The alarms that are new or still have to be posted, and the reported alarms that are over.
-    pub(in crate::db) fn read(&self, results: &Results) -> Result<(Vec<Raised>, Vec<Alarm>), DatabaseError> {
+    pub(in crate::db) fn read(&self, results: &Results) -> Result<(Vec<ActiveAlarm>, Vec<Alarm>), DatabaseError> {
         let mut raised = results.all(&self.raised)?;
-        raised.retain(Raised::is_to_be_posted);
+        raised.retain(ActiveAlarm::is_to_be_posted);
         let over = results.all(&self.over)?.into_iter().filter(|alarm| alarm.told);
         Ok((raised, over.map(|alarm| alarm.code).collect()))
     }
 }
 
 /// The alarm of a pause that has just begun.
-pub(in crate::db) struct PauseAlarm(Handle<Raised>);
+pub(in crate::db) struct PauseAlarm(Handle<ActiveAlarm>);
 
 impl PauseAlarm {
     /// Adds the statements that raise it.
@@ -200,7 +200,7 @@ impl PauseAlarm {
     }
 
     /// The alarm if this transaction raised it, and nothing if it was raised before.
-    pub(in crate::db) fn read(&self, results: &Results) -> Result<Vec<Raised>, DatabaseError> {
+    pub(in crate::db) fn read(&self, results: &Results) -> Result<Vec<ActiveAlarm>, DatabaseError> {
         let mut raised = results.all(&self.0)?;
         raised.retain(|alarm| alarm.code == Alarm::SendingPaused && alarm.is_new);
         Ok(raised)
@@ -208,7 +208,7 @@ impl PauseAlarm {
 }
 
 /// Lists the raised alarms.
-pub async fn raised(database: &impl Database) -> Result<Vec<Raised>, DatabaseError> {
+pub async fn raised(database: &impl Database) -> Result<Vec<ActiveAlarm>, DatabaseError> {
     read_all(database, all(None)).await
 }
 
@@ -234,7 +234,7 @@ pub enum Posted {
 /// [`DatabaseError`]; the next tick then posts the alarms again, even if this post was accepted.
 pub async fn record_post(
     database: &impl Database,
-    alarms: &[Raised],
+    alarms: &[ActiveAlarm],
     posted: Posted,
     now: Millis,
 ) -> Result<(), DatabaseError> {

@@ -73,16 +73,16 @@ pub async fn stats(
     now: Millis,
 ) -> Result<(Stats, Vec<Waiting>), DatabaseError> {
     // One extra row shows whether there are more than `COUNT_MAX`.
-    let looked_at = COUNT_MAX.saturating_add(1);
+    let scan_limit = COUNT_MAX.saturating_add(1);
     let mut transaction = TransactionBuilder::read();
-    let others_max = if counted == Counted::Everything { looked_at } else { 0 };
+    let others_max = if counted == Counted::Everything { scan_limit } else { 0 };
     let stats = transaction.fetch(query!(
         "monitoring/stats",
         now = now,
-        rows_max = looked_at,
+        rows_max = scan_limit,
         others_max = others_max
     ));
-    let families = transaction.fetch(query!("monitoring/waiting_by_family", now = now, rows_max = looked_at));
+    let families = transaction.fetch(query!("monitoring/waiting_by_family", now = now, rows_max = scan_limit));
     let results = transaction.run(database).await?;
     Ok((results.one(&stats)?, results.all(&families)?))
 }

@@ -78,7 +78,7 @@ pub async fn count(database: &impl Database, app: &str, refused: &[Refusal], now
 }
 
 /// Lists the counts whose last refusal was within `SHOWN_FOR`.
-pub async fn lately(database: &impl Database, now: Millis) -> Result<Vec<Refused>, DatabaseError> {
+pub async fn list_recent(database: &impl Database, now: Millis) -> Result<Vec<Refused>, DatabaseError> {
     read_all(
         database,
         query!("monitoring/refusals", shown_since = now.minus(SHOWN_FOR)),

@@ -26,7 +26,7 @@ pub struct Sample {
 }
 
 /// Adds a tick's statements: they sample what happened since the last tick, and delete old samples.
-pub(in crate::db) fn take(transaction: &mut TransactionBuilder, now: Millis) {
+pub(in crate::db) fn record_sample(transaction: &mut TransactionBuilder, now: Millis) {
     transaction.add(query!(
         "monitoring/take_sample",
         // Round down to the start of the current interval.

@@ -79,7 +79,7 @@ pub async fn cancel(
 
 /// Adds an app's [`cancel`] to a transaction that records a replacement mail. A mail that is being sent is marked to be
 /// canceled later, because no caller will repeat the request.
-pub(in crate::db) fn call_off(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
+pub(in crate::db) fn cancel_replaced_mail(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
     transaction.add_all(statements(id, now, BY_APP, true));
 }
 
@@ -89,7 +89,7 @@ fn statements(id: &str, now: Millis, cause: &'static str, also_claimed: bool) ->
     vec![
         query!("operate/cancel", id = id, now = now, cause = cause),
         query!(
-            "operate/call_off_held",
+            "operate/mark_held_canceled",
             id = id,
             now = now,
             cause = cause,

@@ -219,12 +219,12 @@ pub async fn retry_dead(
         note = by.note,
         selection = by.selection
     ));
-    let moved = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));
+    let changed_ids = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));
     // A mail whose stored provider request was deleted when it ended has to be rendered again.
     transaction.add(query!(
         "operate/detach_deleted_requests",
         decisions = &list,
         now = by.now
     ));
-    transaction.run(database).await?.all(&moved)
+    transaction.run(database).await?.all(&changed_ids)
 }

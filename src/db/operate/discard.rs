@@ -35,13 +35,13 @@ pub async fn discard(
         note = by.note
     ));
     let closed = transaction.fetch(query!("operate/discard", hash = hash, now = by.now));
-    let whole = transaction.fetch::<EntryWithBody>(entry_with_body(hash));
+    let stored_entry = transaction.fetch::<EntryWithBody>(entry_with_body(hash));
     transaction.add(cancel_discarded_mails(by));
     let results = transaction.run(database).await?;
     let closed = results.count(&closed)?;
-    Ok(results.first(&whole)?.map(|whole| match closed {
+    Ok(results.first(&stored_entry)?.map(|stored_entry| match closed {
         0 => Closed::Earlier,
-        _ => Closed::Now(whole.entry.into()),
+        _ => Closed::Now(stored_entry.entry.into()),
     }))
 }
 
@@ -72,15 +72,15 @@ pub struct Discarded {
 /// response, it discards the next ones.
 pub async fn discard_many(
     database: &impl Database,
-    kind: EntryFilter<'_>,
+    filter: EntryFilter<'_>,
     rows_max: i64,
     by: &Attribution<'_>,
 ) -> Result<Discarded, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "operate/discard_lines",
-        source = kind.source,
-        reason = kind.reason,
+        source = filter.source,
+        reason = filter.reason,
         rows_max = rows_max,
         now = by.now,
         operator = by.operator,
@@ -89,15 +89,15 @@ pub async fn discard_many(
     ));
     let hashes = transaction.fetch(query!(
         "operate/discard_many",
-        source = kind.source,
-        reason = kind.reason,
+        source = filter.source,
+        reason = filter.reason,
         rows_max = rows_max,
         now = by.now
     ));
     let more = transaction.fetch(query!(
         "operate/more_quarantined",
-        source = kind.source,
-        reason = kind.reason
+        source = filter.source,
+        reason = filter.reason
     ));
     transaction.add(cancel_discarded_mails(by));
     let results = transaction.run(database).await?;

@@ -72,7 +72,7 @@ pub async fn candidates(
 }
 
 /// Stores search texts, each with the `seq` of its mail.
-pub async fn keep(database: &impl Database, texts: &[(i64, String)]) -> Result<(), DatabaseError> {
+pub async fn store_search_texts(database: &impl Database, texts: &[(i64, String)]) -> Result<(), DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("operate/keep_search_texts", texts = json(&texts)));
     transaction.run(database).await.map(drop)

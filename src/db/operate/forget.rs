@@ -311,13 +311,13 @@ async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, D
         );
         let mut bytes = 0usize;
         let texts: Vec<Text> = read_all(database, page).await?;
-        for one in texts {
-            bytes = bytes.saturating_add(one.bytes);
-            let (kind, id) = (one.kind, one.id);
+        for candidate in texts {
+            bytes = bytes.saturating_add(candidate.bytes);
+            let (kind, id) = (candidate.kind, candidate.id);
             match kind.as_str() {
-                _ if !person.address.is_in(&one.text) => {}
+                _ if !person.address.is_in(&candidate.text) => {}
                 "parked" => found.quarantined.push(id.clone()),
-                "refused" => found.refused.push((id.clone(), one.edits)),
+                "refused" => found.refused.push((id.clone(), candidate.edits)),
                 "waiting" => found.waiting = found.waiting.saturating_add(1),
                 // The remaining kind is a form notification.
                 _ => found.naming_mails.push(id.clone()),
@@ -349,12 +349,12 @@ async fn search_contents(
     let email = person.address.hash_input();
     // SQL looks only for the part before a Punycode label, because the text may spell that domain in Unicode.
     let literal = email.split("xn--").next().unwrap_or_default();
-    let mut first = i64::MAX;
+    let mut page_start = i64::MAX;
     for _ in 0..PAGES_MAX {
         let mut transaction = TransactionBuilder::read();
         let hits = transaction.fetch(query!(
             "operate/contents_to_search",
-            first = first,
+            first = page_start,
             rows_max = PAGE_CONTENTS_MAX,
             literal = literal,
             recipient_hash = person.recipient_hash,
@@ -362,7 +362,7 @@ async fn search_contents(
         ));
         let after = transaction.fetch(query!(
             "operate/content_after",
-            first = first,
+            first = page_start,
             rows_max = PAGE_CONTENTS_MAX
         ));
         let results = transaction.run(database).await?;
@@ -383,7 +383,7 @@ async fn search_contents(
             }
         }
         let Some(next) = next else { return Ok(true) };
-        first = next;
+        page_start = next;
     }
     Ok(false)
 }

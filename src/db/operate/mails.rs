@@ -2,7 +2,7 @@
 
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
-use crate::mail::recipient_results::Reach;
+use crate::mail::recipient_results::RecipientResults;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -41,13 +41,13 @@ pub struct ListedMail {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
-pub struct Latest {
+pub struct RecentMail {
     pub id: String,
     pub family: String,
     pub cause: String,
     pub created_at: i64,
     /// The mail's outcome for each of its recipients.
-    pub reach: Reach,
+    pub reach: RecipientResults,
 }
 
 /// The cursor before the first mail of this list, as (`place`, `seq`). Waiting mails are sorted in ascending order, and
@@ -76,19 +76,22 @@ pub struct MailFilter<'a> {
 pub async fn mails(
     database: &impl Database,
     which: MailList,
-    of: MailFilter<'_>,
+    filter: MailFilter<'_>,
     (after, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<ListedMail>, DatabaseError> {
-    let (from, until) = (of.from.map_or(0, Millis::get), of.until.map_or(i64::MAX, Millis::get));
+    let (from, until) = (
+        filter.from.map_or(0, Millis::get),
+        filter.until.map_or(i64::MAX, Millis::get),
+    );
     let list = match which {
         MailList::Waiting => {
             query!(
                 "operate/waiting_mails",
                 after = after,
                 after_seq = after_seq,
-                family = of.family,
-                cause = of.cause,
+                family = filter.family,
+                cause = filter.cause,
                 rows_max = rows_max
             )
         }
@@ -96,7 +99,7 @@ pub async fn mails(
             "operate/sent_mails",
             after = after,
             after_seq = after_seq,
-            family = of.family,
+            family = filter.family,
             rows_max = rows_max,
             from = from,
             until = until
@@ -105,7 +108,7 @@ pub async fn mails(
             "operate/unreached_mails",
             after = after,
             after_seq = after_seq,
-            family = of.family,
+            family = filter.family,
             rows_max = rows_max,
             from = from,
             until = until

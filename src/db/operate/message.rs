@@ -7,7 +7,7 @@ use super::reveal::reveal_line;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
-use crate::mail::recipient_results::Reach;
+use crate::mail::recipient_results::RecipientResults;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -127,11 +127,16 @@ pub struct TimelineData {
     /// The copies created by sending it again.
     pub copies: Vec<CopyRow>,
     /// The outcome for each recipient.
-    pub reach: Reach,
+    pub reach: RecipientResults,
 }
 
 /// Handles to the results that make up `TimelineData`, in the order of its fields.
-struct TimelineRead(HistoryRead, Handle<AppEventRow>, Handle<CopyRow>, Handle<Reach>);
+struct TimelineRead(
+    HistoryRead,
+    Handle<AppEventRow>,
+    Handle<CopyRow>,
+    Handle<RecipientResults>,
+);
 
 impl TimelineRead {
     fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
@@ -158,8 +163,8 @@ impl TimelineRead {
 /// Reads the data for a mail's timeline; `None` if there is no such mail.
 pub async fn course(database: &impl Database, id: &str) -> Result<Option<TimelineData>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let course = TimelineRead::add(&mut transaction, id);
-    course.read(&transaction.run(database).await?)
+    let timeline = TimelineRead::add(&mut transaction, id);
+    timeline.read(&transaction.run(database).await?)
 }
 
 /// A mail with its files, the provider's messages about it (newest first), and its timeline data.
@@ -176,12 +181,12 @@ pub async fn message(
     let original = transaction.fetch(query!("operate/original", id = id));
     let files = transaction.fetch(query!("operate/files", id = id));
     let reports = transaction.fetch(query!("operate/reports", id = id, rows_max = REPORTS_MAX));
-    let course = TimelineRead::add(&mut transaction, id);
+    let timeline = TimelineRead::add(&mut transaction, id);
     let results = transaction.run(database).await?;
     let (files, reports, mail) = (results.all(&files)?, results.all(&reports)?, results.first(&original)?);
     Ok(mail
-        .zip(course.read(&results)?)
-        .map(|(mail, course)| (mail, files, reports, course)))
+        .zip(timeline.read(&results)?)
+        .map(|(mail, timeline)| (mail, files, reports, timeline)))
 }
 
 /// Logs the access, and reads a mail with the JSON of its file at this position; `None` if either is gone.

@@ -26,7 +26,10 @@ pub async fn run_once(
     let statements = &mut transaction.statements;
     // The statement that checks the schema's version stays first, because an older schema may not have the table of
     // ids.
-    let after_schema_guard = statements.iter().take_while(|one| one.guard == Some(SCHEMA)).count();
+    let after_schema_guard = statements
+        .iter()
+        .take_while(|statement| statement.guard == Some(SCHEMA))
+        .count();
     statements.insert(
         after_schema_guard,
         query!("operate/operation_once", id = id, now = now).named(OPERATION_ID),

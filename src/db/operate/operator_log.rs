@@ -87,14 +87,14 @@ pub(in crate::db) fn unlinked() -> Statement {
 /// [`DatabaseError`]; the next tick links them.
 pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<(), DatabaseError> {
     // `lines` starts with the last linked line, if there is one. Otherwise the chain starts from a fixed value.
-    let mut before = BEGINNING.to_owned();
+    let mut previous_hash = BEGINNING.to_owned();
     let mut links = serde_json::Map::new();
     for Linked { line, chain } in lines {
         match chain {
-            Some(chain) => before.clone_from(chain),
+            Some(chain) => previous_hash.clone_from(chain),
             None => {
-                before = link(&before, line);
-                links.insert(line.seq.to_string(), before.as_str().into());
+                previous_hash = link(&previous_hash, line);
+                links.insert(line.seq.to_string(), previous_hash.as_str().into());
             }
         }
     }

@@ -15,7 +15,7 @@ use core::time::Duration;
 use libsql::Value;
 
 use super::operator_log::Attribution;
-use crate::db::backup::load::gather_pauses;
+use crate::db::backup::load::merge_restore_pauses;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
@@ -154,7 +154,7 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     let mut transaction = TransactionBuilder::write();
     if scope == "*" {
         // Restoring a backup pauses each family separately. Merge those pauses, so that lifting `*` ends them all.
-        transaction.add_all(gather_pauses(now));
+        transaction.add_all(merge_restore_pauses(now));
     }
     transaction.add(query!("operate/end_pause", scope = scope, now = now));
     transaction.add(query!(

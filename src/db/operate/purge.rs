@@ -137,7 +137,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         note = by.note,
         selection = by.selection
     ));
-    let taken = transaction.fetch::<String>(query!(
+    let canceled_ids = transaction.fetch::<String>(query!(
         "operate/purge",
         ids = &ids,
         waiting = waiting,
@@ -145,7 +145,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
         now = by.now
     ));
     let results = transaction.run(database).await?;
-    let ids = results.all(&taken)?;
+    let ids = results.all(&canceled_ids)?;
     Ok(Purged {
         scheduled: found.first().map_or(0, |found| found.scheduled),
         remaining: matching.saturating_sub(ids.len().saturating_as::<i64>()),

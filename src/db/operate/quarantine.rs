@@ -167,8 +167,8 @@ pub async fn show(
         result = "shown",
         note = by.note
     ));
-    let whole = transaction.fetch(entry_with_body(hash));
-    transaction.run(database).await?.first(&whole)
+    let entry = transaction.fetch(entry_with_body(hash));
+    transaction.run(database).await?.first(&entry)
 }
 
 /// Reads an entry with its body, in order to replay it.
@@ -230,7 +230,7 @@ pub async fn replay_envelope(
 }
 
 /// Marks an entry as replayed once its provider event has been recorded. Returns the entry if it was still open.
-pub async fn understood(
+pub async fn mark_event_replayed(
     database: &impl Database,
     hash: &str,
     by: &Attribution<'_>,

@@ -4,7 +4,7 @@
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
-use crate::mail::recipient_results::Reach;
+use crate::mail::recipient_results::RecipientResults;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -25,7 +25,7 @@ pub struct FoundRow {
     pub settled_at: Option<i64>,
     pub resend_of: Option<String>,
     /// The outcome for each recipient. `newest` fills in only the overall status and delivery.
-    pub reach: Reach,
+    pub reach: RecipientResults,
 }
 
 /// The filters and the position of one page.

@@ -13,11 +13,11 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 
 /// Aborts if the original's content was erased since it was read. Content and attachments are erased together, so the
 /// copy also cannot refer to a file in R2 that is about to be deleted.
-pub const CONTENT_THERE: Guard = Guard("letter_there");
+pub const CONTENT_EXISTS: Guard = Guard("letter_there");
 /// Aborts if the recipient is on the suppression list.
 pub const NOT_SUPPRESSED: Guard = Guard("not_suppressed");
 /// Aborts if the original's state has changed since it was read.
-pub const AS_IT_WAS_READ: Guard = Guard("as_it_was_read");
+pub const ORIGINAL_UNCHANGED: Guard = Guard("as_it_was_read");
 /// Aborts if the original is a dead letter (a mail that was given up) and this recipient already has a copy.
 pub const ONE_COPY_EACH: Guard = Guard("one_copy_each");
 
@@ -51,10 +51,13 @@ pub async fn record_copy(
     let recording = Recording::new(core::slice::from_ref(new), by.now, options);
     let mut transaction = TransactionBuilder::write();
     transaction.guard(
-        AS_IT_WAS_READ,
+        ORIGINAL_UNCHANGED,
         query!("operate/refuse_changed_mail", id = id, status = status.as_str()),
     );
-    transaction.guard(CONTENT_THERE, query!("provider_events/refuse_without_content", id = id));
+    transaction.guard(
+        CONTENT_EXISTS,
+        query!("provider_events/refuse_without_content", id = id),
+    );
     transaction.guard(
         NOT_SUPPRESSED,
         query!("operate/not_suppressed", intents = json(&[new]), now = by.now),

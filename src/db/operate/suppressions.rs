@@ -3,7 +3,7 @@
 //!
 //! So that an import can be undone, a row records which imports contributed to it. These entries are its *grounds*.
 
-use super::mails::Latest;
+use super::mails::RecentMail;
 use super::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -113,7 +113,7 @@ pub async fn list(
 pub async fn look_up(
     database: &impl Database,
     recipient_hash: &str,
-) -> Result<(Vec<Entry>, Vec<Change>, Vec<Latest>), DatabaseError> {
+) -> Result<(Vec<Entry>, Vec<Change>, Vec<RecentMail>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let entries = transaction.fetch(query!("operate/suppressions_of", recipient_hash = recipient_hash));
     let history = transaction.fetch(query!(
@@ -253,8 +253,8 @@ pub async fn import(
     ));
     // A ground maps "ID REASON" to the columns that this import alone would set: `reason`, `until` (none, so permanent)
     // and `spares_from` (the time from which requested mail is exempt; 0 means always).
-    let stops = (list.reason, None::<i64>, list.spares_requested.then_some(0));
-    let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): stops }).to_string());
+    let columns = (list.reason, None::<i64>, list.spares_requested.then_some(0));
+    let ground = id.map(|id| serde_json::json!({ format!("{id} {}", list.reason): columns }).to_string());
     if let Some(ground) = ground.as_deref() {
         transaction.add(query!(
             "operate/add_import_source",
@@ -295,9 +295,9 @@ pub async fn undo_import(
     // Delete the suppressions that have no other ground, and recompute the others from their remaining grounds.
     transaction.add(query!("operate/undo_import_alone", hashes = &hashes, import = id));
     transaction.add(query!("operate/undo_import_shared", hashes = &hashes, import = id));
-    let kept = transaction.fetch(query!("operate/count_suppressed", hashes = &hashes, now = by.now));
+    let still_suppressed = transaction.fetch(query!("operate/count_suppressed", hashes = &hashes, now = by.now));
     let results = transaction.run(database).await?;
-    Ok((results.first(&undone)?.unwrap_or(0), results.one(&kept)?))
+    Ok((results.first(&undone)?.unwrap_or(0), results.one(&still_suppressed)?))
 }
 
 fn entry_of(subject: Subject<'_>) -> Statement {
@@ -344,14 +344,14 @@ pub async fn lift(
         now = by.now,
         created_at = created_at
     ));
-    let in_force = transaction.fetch::<Entry>(entry_of(subject));
+    let stored_entry = transaction.fetch::<Entry>(entry_of(subject));
     let results = transaction.run(database).await?;
     if let Some(lifted) = results.first(&lifted)? {
         return Ok(Lifted::Done(lifted));
     }
     // Nothing was lifted by this transaction. The stored row shows why.
-    let in_force = results.first(&in_force)?;
-    Ok(match (in_force, created_at) {
+    let stored_entry = results.first(&stored_entry)?;
+    Ok(match (stored_entry, created_at) {
         (Some(entry), Some(at)) if entry.created_at != at.get() => Lifted::Changed,
         (Some(entry), Some(_)) if entry.lifted_at.is_some() => Lifted::Done(entry),
         _ => Lifted::NotThere,

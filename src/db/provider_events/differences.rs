@@ -22,7 +22,7 @@ pub struct Gap {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
-pub struct Stray {
+pub struct UnmatchedEvent {
     pub message_id: Option<String>,
     pub event_type: String,
     pub at: i64,
@@ -38,7 +38,7 @@ pub struct Differences {
     /// Mails that the provider accepted on that day, and about which no event has arrived.
     pub silent: Vec<ListedMail>,
     /// That day's events that belong to no mail here.
-    pub strays: Vec<Stray>,
+    pub strays: Vec<UnmatchedEvent>,
 }
 
 /// Reads a day's discrepancies from current data, so mails that have finished since are not listed. Returns `None` if

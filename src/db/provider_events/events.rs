@@ -64,7 +64,7 @@ pub enum About<'a> {
     /// The recipient with this hash.
     Recipient(&'a str),
     /// The event names nobody, so it is about the mail's only recipient.
-    TheRow,
+    OnlyRecipient,
     /// The event names several recipients and does not say which one is meant. Nobody is suppressed on a guess.
     Unclear,
 }
@@ -168,9 +168,9 @@ pub async fn store_event(
         tagged_id: provider_event.tagged_id.map(str::to_owned),
         recipient_hash: match provider_event.about {
             About::Recipient(hash) => Some(hash.to_owned()),
-            About::TheRow | About::Unclear => None,
+            About::OnlyRecipient | About::Unclear => None,
         },
-        of_the_row: provider_event.about == About::TheRow,
+        of_the_row: provider_event.about == About::OnlyRecipient,
         is_exact: provider_event.is_exact,
         is_refusal: provider_event.is_refusal,
         details: provider_event.details.clone(),
@@ -211,7 +211,7 @@ async fn store_list(
             listed = json(&events),
             now = now
         ));
-        transaction.add_all(effects(now));
+        transaction.add_all(apply_all_effects(now));
         query!("provider_events/event_result", event_ids = ids, now = now)
     };
     let detailed = events.iter().filter(|event| !event.details.is_empty());
@@ -239,7 +239,7 @@ pub(super) fn delivery(now: Millis, event_ids: Option<&Value>, id: Option<&str>)
 /// lists the mails that have just got one.
 pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("provider_events/join_settled", changes = &settlements)];
-    statements.extend(consequences(now));
+    statements.extend(apply_delivery_effects(now));
     statements
 }
 
@@ -247,7 +247,7 @@ pub(in crate::db) fn match_early_events(settlements: &Value, now: Millis) -> Vec
 /// retry: the event ids are derived from the attempt's id.
 pub(in crate::db) fn record_smtp_bounces(changes: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("provider_events/record_bounces", changes = &changes, now = now)];
-    statements.extend(consequences(now));
+    statements.extend(apply_delivery_effects(now));
     statements
 }
 
@@ -258,12 +258,12 @@ pub(in crate::db) fn match_late_events(now: Millis) -> Vec<Statement> {
         since = now.get().saturating_sub(WAITED_MS_MAX),
         rows_max = WAITING_ROWS_MAX
     )];
-    statements.extend(effects(now));
+    statements.extend(apply_all_effects(now));
     statements
 }
 
 /// Corrects the mails' states by what the events prove about acceptance, and then updates deliveries and suppressions.
-fn effects(now: Millis) -> Vec<Statement> {
+fn apply_all_effects(now: Millis) -> Vec<Statement> {
     let mut statements = vec![
         // Undo an operator's "sent" if the message id that they entered turns out to be another mail's.
         query!("provider_events/disprove", now = now),
@@ -276,12 +276,12 @@ fn effects(now: Millis) -> Vec<Statement> {
         // A mail that was sent twice has not failed just because one copy was dropped.
         query!("provider_events/ignore_dropped_copy"),
     ];
-    statements.extend(consequences(now));
+    statements.extend(apply_delivery_effects(now));
     statements
 }
 
 /// Updates delivery and suppressions for mails that are known to be sent, and marks their events as processed.
-fn consequences(now: Millis) -> [Statement; 3] {
+fn apply_delivery_effects(now: Millis) -> [Statement; 3] {
     [
         delivery(now, None, None),
         query!("provider_events/suppress", now = now),

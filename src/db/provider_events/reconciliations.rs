@@ -68,7 +68,7 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
         now = now
     );
     let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
-    let kept = query!(
+    let store_counts = query!(
         "provider_events/store_reconciliation",
         day = day.day,
         at = day.at,
@@ -80,7 +80,7 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
         owed = day.owed
     );
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(kept);
+    transaction.add(store_counts);
     transaction.run(database).await?;
     Ok(())
 }

@@ -70,9 +70,9 @@ const MESSAGE_ID_FREE: Guard = Guard("message_id_free");
 /// Refuses `not_sent` if the provider is known to have accepted the mail.
 const NO_PROOF: Guard = Guard("no_proof");
 /// Refuses `send_again` if the mail's content has been deleted.
-const CONTENT_THERE: Guard = Guard("letter_there");
+const CONTENT_EXISTS: Guard = Guard("letter_there");
 /// Refuses `send_again` if somebody has canceled the mail.
-const NOT_CALLED_OFF: Guard = Guard("not_called_off");
+const NOT_CANCELED: Guard = Guard("not_called_off");
 
 /// The provider account that this deployment sends through.
 #[derive(Clone, Copy, Debug)]
@@ -109,8 +109,8 @@ pub async fn record_sent(
     );
     transaction.add(line(by, "unknown_resolve", id, "sent"));
     // Events about this mail may have arrived while its message id was not known.
-    let named = serde_json::json!([{ "id": id, "message_id": message_id }]);
-    transaction.add_all(match_early_events(&json(&named), by.now));
+    let sent_mails = serde_json::json!([{ "id": id, "message_id": message_id }]);
+    transaction.add_all(match_early_events(&json(&sent_mails), by.now));
     // Recompute the mail's delivery result, because a mail server may have refused some of its recipients.
     transaction.add(delivery(by.now, None, Some(id)));
     transaction
@@ -164,8 +164,11 @@ pub async fn record_send_again(
     by: &Attribution<'_>,
 ) -> Result<(VerdictResult, Option<Resend>), DatabaseError> {
     let mut transaction = while_unknown(id);
-    transaction.guard(CONTENT_THERE, query!("provider_events/refuse_without_content", id = id));
-    transaction.guard(NOT_CALLED_OFF, query!("provider_events/not_called_off", id = id));
+    transaction.guard(
+        CONTENT_EXISTS,
+        query!("provider_events/refuse_without_content", id = id),
+    );
+    transaction.guard(NOT_CANCELED, query!("provider_events/not_canceled", id = id));
     transaction.add(query!(
         "provider_events/send_again",
         id = id,
@@ -199,8 +202,8 @@ fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
         Some(STILL_UNKNOWN) => Ok(VerdictResult::NotUnknown),
         Some(MESSAGE_ID_FREE) => Ok(VerdictResult::MessageIdConflict),
         Some(NO_PROOF) => Ok(VerdictResult::ProofExists),
-        Some(CONTENT_THERE) => Ok(VerdictResult::ContentGone),
-        Some(NOT_CALLED_OFF) => Ok(VerdictResult::CalledOff),
+        Some(CONTENT_EXISTS) => Ok(VerdictResult::ContentGone),
+        Some(NOT_CANCELED) => Ok(VerdictResult::CalledOff),
         _ => Err(error),
     }
 }

@@ -40,7 +40,7 @@ const ROWS_OF_MAIL: [(&str, &str); 10] = [
 ];
 
 /// The statement that makes the deletion's index of a table, if it needs one.
-pub(in crate::db) fn index_of(table: &str) -> Option<Statement> {
+pub(in crate::db) fn create_deletion_index(table: &str) -> Option<Statement> {
     let sql = format!("CREATE INDEX IF NOT EXISTS outbox_deletion_{table} ON {table} (outbox_id)");
     INDEXED.contains(&table).then(|| Statement::new(sql, Vec::new()))
 }
@@ -67,7 +67,7 @@ pub async fn delete_page(
 ) -> Result<bool, DatabaseError> {
     let ended_until = now.minus(age);
     let mut transaction = TransactionBuilder::write();
-    transaction.add_all(Vec::from_iter(INDEXED.into_iter().filter_map(index_of)));
+    transaction.add_all(Vec::from_iter(INDEXED.into_iter().filter_map(create_deletion_index)));
     // Store the ids of this page's mails in `outbox_deletion.chosen`, where the following statements read them.
     transaction.add(query!(
         "relay/choose_deleted",

@@ -31,7 +31,7 @@ const CLOSED_ENTRIES_MAX: i64 = 1_000;
 const QUARANTINED_BODIES_MAX: i64 = 200;
 /// How long the ids of operator requests and ended dashboard sessions are kept, in ms. A request is retried promptly if
 /// at all, and a session expires after eight hours.
-const OPERATION_KNOWN_MS: i64 = 2 * 86_400_000;
+const OPERATION_ID_KEPT_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or permanent bounce that matches no mail is kept, in ms. An operator may identify its mail
 /// weeks later.
 const UNMATCHED_BOUNCE_KEPT_MS: i64 = 90 * 86_400_000;
@@ -152,7 +152,7 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
     ));
     transaction.add(query!(
         "relay/prune_operations",
-        given_until = now.get().saturating_sub(OPERATION_KNOWN_MS),
+        given_until = now.get().saturating_sub(OPERATION_ID_KEPT_MS),
         rows_max = CLOSED_ENTRIES_MAX
     ));
     transaction.add(query!(

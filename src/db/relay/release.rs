@@ -23,12 +23,12 @@ pub struct Sender<'a> {
 /// conditions.
 ///
 /// Safe to retry: a second run releases the next mails.
-pub(in crate::db) fn released(by: &Sender<'_>, now: Millis) -> Statement {
+pub(in crate::db) fn release_held_mails(sender: &Sender<'_>, now: Millis) -> Statement {
     query!(
         "relay/release",
-        held_families = by.held_families,
-        providers = by.providers,
-        provider_scope = by.provider_scope,
+        held_families = sender.held_families,
+        providers = sender.providers,
+        provider_scope = sender.provider_scope,
         now = now,
         rows_max = WAKE_ROWS_MAX
     )

@@ -4,7 +4,7 @@
 use super::release::{self, Sender};
 use super::{delete, prune};
 use crate::db::backup;
-use crate::db::monitoring::alarms::{AlarmCheck, AlarmSettings, Raised};
+use crate::db::monitoring::alarms::{ActiveAlarm, AlarmCheck, AlarmSettings};
 use crate::db::monitoring::{rates, samples};
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
@@ -62,7 +62,7 @@ pub struct TickFollowUp {
     /// Whether the daily consistency check (reconciliation) is due.
     pub is_reconciliation_due: bool,
     /// Alarms that are new, and those that `ALARM_URL` has not accepted yet.
-    pub alarms: Vec<Raised>,
+    pub alarms: Vec<ActiveAlarm>,
     /// Alarms that are over.
     pub over: Vec<Alarm>,
     /// Lines of the operator log that have yet to be added to its hash chain.
@@ -114,9 +114,9 @@ pub async fn record_tick(
     ));
     // Make mails due that are no longer held back by a pause (`None`: of any scope) or by the configuration.
     transaction.add(pauses::wake(None, now));
-    transaction.add(release::released(&tick.sender, now));
+    transaction.add(release::release_held_mails(&tick.sender, now));
     let day_due = transaction.fetch(reconciliations::due(now));
-    samples::take(&mut transaction, now);
+    samples::record_sample(&mut transaction, now);
     let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, tick.daily_limits);
     let unlinked = transaction.fetch(operator_log::unlinked());
     let abandoned = transaction.fetch(backup::read::abandoned(now));

@@ -91,25 +91,29 @@ pub const INVALID_DATA_CAUSES: [&str; 7] = [
 
 /// Explains a mail. `conditions` holds the current pauses, suppressions and settings.
 pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
-    let ended = |why, may: &[May]| Explanation {
+    let final_explanation = |why, may: &[May]| Explanation {
         why,
         until: None,
         stop: None,
         pause: None,
         may: may.to_vec(),
     };
-    let suppressed: &[May] = if conditions.suppression_of(mail, now).is_some() {
+    let lift_if_suppressed: &[May] = if conditions.suppression_of(mail, now).is_some() {
         &[May::LiftSuppression]
     } else {
         &[]
     };
     match mail.status {
-        Status::Pending | Status::Enqueued | Status::Processing | Status::Retry => open(mail, conditions, now),
+        Status::Pending | Status::Enqueued | Status::Processing | Status::Retry => {
+            explain_unfinished(mail, conditions, now)
+        }
         Status::Sent => match mail.delivery {
-            Some(EventKind::Delivered | EventKind::Opened | EventKind::Clicked) => ended(Why::Delivered, &[]),
-            Some(EventKind::Complained) => ended(Why::Unwanted, &[]),
+            Some(EventKind::Delivered | EventKind::Opened | EventKind::Clicked) => {
+                final_explanation(Why::Delivered, &[])
+            }
+            Some(EventKind::Complained) => final_explanation(Why::Unwanted, &[]),
             Some(EventKind::Failed | EventKind::Suppressed | EventKind::Bounced) => {
-                ended(Why::NotDelivered, suppressed)
+                final_explanation(Why::NotDelivered, lift_if_suppressed)
             }
             // SMTP reports no deliveries, so acceptance (`Taken`) is the last thing that will be known.
             None if !conditions
@@ -117,34 +121,38 @@ pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> 
                 .providers
                 .reports_delivery(mail.provider.as_deref().unwrap_or_default()) =>
             {
-                ended(Why::TakenWithoutReports, &[])
+                final_explanation(Why::TakenWithoutReports, &[])
             }
-            None | Some(EventKind::Scheduled | EventKind::Sent | EventKind::Delayed) => ended(Why::Taken, &[]),
+            None | Some(EventKind::Scheduled | EventKind::Sent | EventKind::Delayed) => {
+                final_explanation(Why::Taken, &[])
+            }
         },
-        Status::Failed => ended(Why::Refused, &[]),
-        Status::Suppressed if mail.cause == "recipient_limit" => ended(Why::RecipientLimit, suppressed),
-        Status::Suppressed => ended(Why::Suppressed, suppressed),
-        Status::Expired => ended(Why::Expired, &[]),
-        // Both causes come from an operator's resend: the copy proved unnecessary, or it replaced this mail.
-        Status::Canceled if mail.cause == "first_was_sent" => ended(Why::FirstWasSent, &[]),
-        Status::Canceled if mail.cause == "replaced_by_copy" => ended(Why::Replaced, &[]),
-        Status::Canceled => ended(Why::Canceled, &[]),
-        // Sealpost only recorded these mails, and sending them is up to another system.
-        Status::External | Status::Shadowed => ended(Why::NotOurs, &[]),
-        Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => {
-            ended(Why::Incomplete, &[May::Cancel])
+        Status::Failed => final_explanation(Why::Refused, &[]),
+        Status::Suppressed if mail.cause == "recipient_limit" => {
+            final_explanation(Why::RecipientLimit, lift_if_suppressed)
         }
-        Status::DeadLetter => ended(Why::Dead, &[May::RetryDead, May::Cancel]),
+        Status::Suppressed => final_explanation(Why::Suppressed, lift_if_suppressed),
+        Status::Expired => final_explanation(Why::Expired, &[]),
+        // Both causes come from an operator's resend: the copy proved unnecessary, or it replaced this mail.
+        Status::Canceled if mail.cause == "first_was_sent" => final_explanation(Why::FirstWasSent, &[]),
+        Status::Canceled if mail.cause == "replaced_by_copy" => final_explanation(Why::Replaced, &[]),
+        Status::Canceled => final_explanation(Why::Canceled, &[]),
+        // Sealpost only recorded these mails, and sending them is up to another system.
+        Status::External | Status::Shadowed => final_explanation(Why::NotOurs, &[]),
+        Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => {
+            final_explanation(Why::Incomplete, &[May::Cancel])
+        }
+        Status::DeadLetter => final_explanation(Why::Dead, &[May::RetryDead, May::Cancel]),
         // An operator's verdict changes the status, so a resolved mail that is still unknown was resent.
-        Status::Unknown if mail.resolved_at.is_some() => ended(Why::SentAgain, &[]),
-        Status::Unknown => ended(Why::Unknown, &[May::LookUp, May::Resolve]),
+        Status::Unknown if mail.resolved_at.is_some() => final_explanation(Why::SentAgain, &[]),
+        Status::Unknown => final_explanation(Why::Unknown, &[May::LookUp, May::Resolve]),
     }
 }
 
 /// Explains an unfinished mail by its next step.
-fn open<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
+fn explain_unfinished<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
     let (mut stop, mut pause) = (None, None);
-    let (why, until) = match outlook(mail, conditions, now) {
+    let (why, until) = match upcoming_step(mail, conditions, now) {
         NextStep::Stop(_, cause) => {
             stop = Some(cause);
             (Why::Stopped, None)
@@ -189,7 +197,7 @@ fn open<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explana
 }
 
 /// Returns the next step. For a mail that is not due yet, it returns what will still hold it back when it is due.
-fn outlook<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> NextStep<'a> {
+fn upcoming_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> NextStep<'a> {
     let step = next_step(mail, conditions, now);
     let NextStep::NotDue(Why::TooEarly | Why::WaitsForTry, _) = step else {
         return step;

@@ -52,7 +52,7 @@ fn the_most_important_reason_for_waiting_is_reported() {
 }
 
 #[test]
-fn a_request_for_another_account_that_was_not_accepted_keeps_nothing_back() {
+fn an_unaccepted_request_for_another_account_causes_no_wait() {
     let row = Mail {
         provider_scope: Some("other".to_owned()),
         ..frozen(in_state(Status::Enqueued))
@@ -103,7 +103,7 @@ fn cancel_is_offered_only_after_the_claim_expires() {
 }
 
 #[test]
-fn every_reason_says_what_it_means() {
+fn every_reason_has_a_text() {
     for why in Why::ALL {
         assert!(why.text().ends_with('.'), "{why:?}");
     }
@@ -111,7 +111,7 @@ fn every_reason_says_what_it_means() {
 
 #[test]
 fn an_undelivered_mail_is_never_explained_as_delivered() {
-    let after = |status, delivery, suppressed_for: Option<&str>| {
+    let reason_and_operations = |status, delivery, suppressed_for: Option<&str>| {
         let row = Mail {
             delivery,
             ..in_state(status)
@@ -126,19 +126,25 @@ fn an_undelivered_mail_is_never_explained_as_delivered() {
         (why(&row, &conditions).0, may(&row, &conditions))
     };
     // `Taken` means accepted by the provider, with no delivery result yet.
-    assert_eq!(after(Status::Sent, None, None), (Why::Taken, vec![]));
+    assert_eq!(reason_and_operations(Status::Sent, None, None), (Why::Taken, vec![]));
     assert_eq!(
-        after(Status::Sent, Some(EventKind::Opened), None),
+        reason_and_operations(Status::Sent, Some(EventKind::Opened), None),
         (Why::Delivered, vec![])
     );
     assert_eq!(
-        after(Status::Sent, Some(EventKind::Bounced), Some("*")),
+        reason_and_operations(Status::Sent, Some(EventKind::Bounced), Some("*")),
         (Why::NotDelivered, vec![May::LiftSuppression])
     );
-    assert_eq!(after(Status::Failed, None, None), (Why::Refused, vec![]));
-    assert_eq!(after(Status::Suppressed, None, None), (Why::Suppressed, vec![]));
     assert_eq!(
-        after(Status::Suppressed, None, Some("news")),
+        reason_and_operations(Status::Failed, None, None),
+        (Why::Refused, vec![])
+    );
+    assert_eq!(
+        reason_and_operations(Status::Suppressed, None, None),
+        (Why::Suppressed, vec![])
+    );
+    assert_eq!(
+        reason_and_operations(Status::Suppressed, None, Some("news")),
         (Why::Suppressed, vec![May::LiftSuppression])
     );
 }
@@ -166,9 +172,9 @@ fn a_wait_beyond_the_deadline_is_reported_as_will_expire() {
     let paused = paused_until(NOW + 10);
     assert_eq!(why(&row, &paused), (Why::WillExpire, Some(NOW + 5)));
     assert_eq!(may(&row, &paused), [May::LiftPause, May::Cancel]);
-    let open = Mail {
+    let later_deadline = Mail {
         not_after: Some(NOW + 20),
         ..row
     };
-    assert_eq!(why(&open, &paused), (Why::Paused, Some(NOW + 10)));
+    assert_eq!(why(&later_deadline, &paused), (Why::Paused, Some(NOW + 10)));
 }

@@ -115,7 +115,7 @@ impl Why {
 
     /// Returns the text for a waiting mail that the provider may already have accepted; `None` if the usual text
     /// applies.
-    pub const fn text_in_doubt(self) -> Option<&'static str> {
+    pub const fn text_if_maybe_accepted(self) -> Option<&'static str> {
         Some(match self {
             Self::ClaimLost
             | Self::TooEarly

@@ -79,9 +79,9 @@ pub trait FamilyLookup {
 ///
 /// An intent that the real configuration rejects is validated again with this one. If it passes, it may repeat a mail
 /// that was accepted before the configuration changed. If it fails, it cannot ever have been recorded.
-pub(super) struct AnySettings(FamilyShape);
+pub(super) struct PermissiveSettings(FamilyShape);
 
-impl AnySettings {
+impl PermissiveSettings {
     /// Derives the family from the intent; `None` if the intent has no valid family name.
     pub(super) fn of(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
         let name = intent.fact.family.get()?.as_str()?;
@@ -106,7 +106,7 @@ impl AnySettings {
     }
 }
 
-impl FamilyLookup for AnySettings {
+impl FamilyLookup for PermissiveSettings {
     fn shapes(&self) -> &[FamilyShape] {
         core::slice::from_ref(&self.0)
     }

@@ -77,10 +77,10 @@ pub struct Intent {
     pub content: MailContent,
     /// A substitute for the body in the fingerprint. It is set if the real body has values that depend on the
     /// recipient, such as a date in their time zone.
-    pub meant: Option<Body>,
+    pub fingerprint_body: Option<Body>,
     /// The content's optional members, such as `cc`, as canonical JSON for the fingerprint; `None` if there are none.
     /// It is captured as the app sent it, so a reply address that Sealpost adds later is not included.
-    pub further: Option<String>,
+    pub optional_members_json: Option<String>,
     /// For a mail from the Resend-compatible API: the hash of the whole request, which alone determines the
     /// fingerprint.
     pub emails_request: Option<String>,
@@ -127,7 +127,7 @@ pub fn parse_intents(body: &[u8], uploads: &[Upload], families: &dyn FamilyLooku
     // `open` reads the JSON object into the struct. It and the validators add their errors to `problems`.
     let intents = root.open(&mut problems, IntentsRequest::take).map(|request| {
         let entries = request.intents.entries(INTENTS_MAX, LIST_EXPECTED, &mut problems);
-        each(entries, &mut problems, |entry, problems| {
+        validate_entries(entries, &mut problems, |entry, problems| {
             Checks::new(families, uploads).check(entry, problems)
         })
     });
@@ -160,11 +160,14 @@ pub(crate) fn refuse_too_many_files(intents: &mut [Intent], families: &dyn Famil
 /// Merges the deferred refusals of a request's intents into one; `None` if there are none. Field errors take precedence
 /// over an error about the request's size.
 pub fn joined<'a>(refusals: impl Iterator<Item = &'a Problem>) -> Option<Problem> {
-    let (of_size, of_fields): (Vec<_>, Vec<_>) = refusals.partition(|one| one.code == RefusalCode::BodyTooLarge);
-    if of_fields.is_empty() {
-        return of_size.into_iter().next().cloned();
+    let (size_problems, field_problems): (Vec<_>, Vec<_>) =
+        refusals.partition(|problem| problem.code == RefusalCode::BodyTooLarge);
+    if field_problems.is_empty() {
+        return size_problems.into_iter().next().cloned();
     }
-    let errors = of_fields.into_iter().flat_map(|one| one.errors.iter().cloned());
+    let errors = field_problems
+        .into_iter()
+        .flat_map(|problem| problem.errors.iter().cloned());
     Some(invalid(errors.take(FIELD_ERRORS_MAX).collect()))
 }
 
@@ -191,7 +194,7 @@ pub(crate) fn read_document(body: &[u8], bytes_max: usize) -> Result<Value, Prob
 }
 
 /// Validates the entries of a list, and stops when the limit of reported errors is reached.
-fn each<E, T>(
+fn validate_entries<E, T>(
     entries: impl Iterator<Item = E>,
     problems: &mut Problems,
     check: impl Fn(&E, &mut Problems) -> Option<T>,

@@ -4,7 +4,9 @@
 
 use serde_json::Value;
 
-use super::{BODY_BYTES_MAX, Checks, FamilyLookup, Intent, IntentRequest, each, read_document, refuse_too_many_files};
+use super::{
+    BODY_BYTES_MAX, Checks, FamilyLookup, Intent, IntentRequest, read_document, refuse_too_many_files, validate_entries,
+};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::attachment::Upload;
 use crate::mail::message::fields::{self, Member, request};
@@ -131,8 +133,10 @@ fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Opti
         .optional(problems, |value| value.as_bool().ok_or(FLAG_EXPECTED));
     let entries = request.intents.entries(REPLAY_INTENTS_MAX, LIST_EXPECTED, problems);
     let replayed = match mode.unwrap_or(ReplayMode::Send) {
-        ReplayMode::Send => Replayed::Intents(each(entries, problems, |entry, problems| checks.check(entry, problems))),
-        ReplayMode::Backfill => Replayed::Facts(each(entries, problems, |entry, problems| {
+        ReplayMode::Send => Replayed::Intents(validate_entries(entries, problems, |entry, problems| {
+            checks.check(entry, problems)
+        })),
+        ReplayMode::Backfill => Replayed::Facts(validate_entries(entries, problems, |entry, problems| {
             fact(entry, checks.families, problems)
         })),
     };

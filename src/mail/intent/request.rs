@@ -7,7 +7,7 @@
 
 use serde_json::Value;
 
-use super::families::{AnySettings, FamilyLookup, FamilyShape};
+use super::families::{FamilyLookup, FamilyShape, PermissiveSettings};
 use super::schedule::{self, ScheduleRequest};
 use super::send::{self, SendRequest};
 use super::{Intent, invalid, tags};
@@ -107,9 +107,9 @@ impl FactRequest<'_> {
             };
             let allowed = families.shapes().iter().filter(|family| !family.is_forbidden);
             if error.code == FieldCode::FamilyUnknown
-                && let Some(meant) = suggest::nearest(name, allowed.map(|family| &*family.name))
+                && let Some(suggestion) = suggest::nearest(name, allowed.map(|family| &*family.name))
             {
-                error.detail = format!("{} The nearest is {meant}.", error.detail).into();
+                error.detail = format!("{} The nearest is {suggestion}.", error.detail).into();
             }
             problems.add(error);
             None
@@ -169,7 +169,7 @@ impl<'a> Checks<'a> {
         };
         // The current configuration rejects the intent. Validate it again with the most permissive one.
         let intent = request.filter(|_| is_well_formed).and_then(|request| {
-            let families = &AnySettings::of(request, self.families)?;
+            let families = &PermissiveSettings::of(request, self.families)?;
             Checks { families, ..self }.intent(request, &sent.place, &mut Problems::default())
         });
         let Some(intent) = intent else {
@@ -186,30 +186,30 @@ impl<'a> Checks<'a> {
 
     /// Validates every field against `self.families`. `problems` must not hold errors of other intents.
     fn intent(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
-        let (families, is_via_emails) = (self.families, self.emails_request.is_some());
+        let (families, is_resend_api) = (self.families, self.emails_request.is_some());
         let (family, identity, revision) = request.fact.check(families, problems);
         // An unsubscribe link belongs to one person, so such a mail may have only one recipient.
         let has_link = family.is_some_and(|family| family.has_unsubscribe_link);
         let limit = if has_link { recipients::ONE } else { recipients::MANY };
         let recipients = request.recipients.check(limit, problems);
         let sent_content = request.content.get();
-        let opened = sent_content.and_then(|_| request.content.open(problems, ContentRequest::take));
-        let ready = request.content.ready.as_ref().or(opened.as_ref());
-        let body = check_body(request, ready, family, problems);
+        let parsed_content = sent_content.and_then(|_| request.content.open(problems, ContentRequest::take));
+        let content_fields = request.content.ready.as_ref().or(parsed_content.as_ref());
+        let body = check_body(request, content_fields, family, problems);
         // Which custom headers the app may set.
-        let allowance = match (is_via_emails, has_link) {
-            (true, _) => headers::VIA_EMAILS,
-            (false, false) => headers::USUAL,
-            (false, true) => headers::BESIDE_LINK,
+        let allowance = match (is_resend_api, has_link) {
+            (true, _) => headers::FOR_RESEND_API,
+            (false, false) => headers::WITHOUT_UNSUBSCRIBE_LINK,
+            (false, true) => headers::WITH_UNSUBSCRIBE_LINK,
         };
         // The head (`from`, `replyTo` and `headers`) may be at the top level or inside `content`.
-        let inner_head = ready.map(|ready| &ready.head);
+        let inner_head = content_fields.map(|content_fields| &content_fields.head);
         let head = request.head.check(inner_head, allowance, problems);
         let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
             _ => ready_content::subject(value),
         });
-        let spelling = if is_via_emails {
+        let spelling = if is_resend_api {
             Spelling::Plain
         } else {
             Spelling::Escaped
@@ -222,7 +222,12 @@ impl<'a> Checks<'a> {
         let send_id = request.send.id.optional(problems, send::id);
         // One-time codes and links. The Resend-compatible API accepts them in any JSON shape.
         let secret = match self.emails_request {
-            Some(_) => request.send.secret.get().map(send::any_secret).unwrap_or_default(),
+            Some(_) => request
+                .send
+                .secret
+                .get()
+                .map(send::secrets_of_any_shape)
+                .unwrap_or_default(),
             None => send::check_secret(request, family, families, problems),
         };
         let rules = Rules {
@@ -267,23 +272,23 @@ impl<'a> Checks<'a> {
                 // `from`, `replyTo` and `headers` may be at the top level or in `content`. Report the path that the app
                 // used.
                 let field = error.path.split('/').nth(1).unwrap_or_default();
-                let inner = sent_content.and_then(|ready| ready.get(field));
+                let inner = sent_content.and_then(|content_fields| content_fields.get(field));
                 let holder = inner.filter(|value| !value.is_null()).map_or("", |_| "/content");
                 FieldError {
                     path: format!("{}{holder}{}", place.as_str(), error.path),
                     ..error
                 }
             });
-        let further = Some(content.optional_members()).filter(|members| !members.is_empty());
+        let optional_members_json = Some(content.optional_members()).filter(|members| !members.is_empty());
         Some(Intent {
             family: family.name.clone(),
             prefix: family.prefix.clone(),
             identity: identity?,
             revision,
-            further: further.map(|members| canonical(&Value::Object(members))),
+            optional_members_json: optional_members_json.map(|members| canonical(&Value::Object(members))),
             emails_request: self.emails_request.map(str::to_owned),
             content,
-            meant: None,
+            fingerprint_body: None,
             attachments,
             not_before: schedule.requested.opens,
             not_after: schedule.requested.closes,

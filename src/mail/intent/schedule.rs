@@ -111,16 +111,16 @@ pub(super) fn check(
         None if times.business_at.is_sent() => BusinessAt::Refused,
         None => BusinessAt::Absent,
     };
-    let moment = |value| moment(value, from);
+    let parse_time_or_duration = |value| parse_time_or_duration(value, from);
     let requested = Window {
         opens: times
             .not_before
-            .optional(problems, moment)
+            .optional(problems, parse_time_or_duration)
             .flatten()
             .or(times.not_before.ready),
-        closes: times.not_after.optional(problems, moment).flatten(),
+        closes: times.not_after.optional(problems, parse_time_or_duration).flatten(),
     };
-    let own = match (hours, business_at) {
+    let family_window = match (hours, business_at) {
         (Some((opens, closes)), Some(at)) => Window {
             opens: Some(hours_from(at, opens)),
             closes: Some(hours_from(at, closes)),
@@ -128,17 +128,17 @@ pub(super) fn check(
         (None, _) | (_, None) => Window::default(),
     };
     let is_empty = |opens: Option<Millis>, closes: Option<Millis>| matches!((opens, closes), (Some(opens), Some(closes)) if closes <= opens);
-    if is_empty(requested.opens, requested.closes) || is_empty(own.opens, requested.closes) {
+    if is_empty(requested.opens, requested.closes) || is_empty(family_window.opens, requested.closes) {
         problems.refuse(&times.not_after.place, WINDOW_EMPTY);
-    } else if is_empty(requested.opens, own.closes) {
+    } else if is_empty(requested.opens, family_window.closes) {
         problems.refuse(&times.not_before.place, WINDOW_EMPTY);
     }
     Schedule {
         requested,
         window: Window {
             // `None` sorts first, so `max` picks the later of the openings that are set.
-            opens: requested.opens.max(own.opens),
-            closes: requested.closes.into_iter().chain(own.closes).min(),
+            opens: requested.opens.max(family_window.opens),
+            closes: requested.closes.into_iter().chain(family_window.closes).min(),
         },
         delay: times.delay.optional(problems, delay),
         time_zone: times.time_zone.optional(problems, |value| time_zone(value, families)),
@@ -146,7 +146,7 @@ pub(super) fn check(
 }
 
 /// Parses a time, or a duration relative to `businessAt`. Returns `None` for a duration if `businessAt` was invalid.
-fn moment(value: &Value, from: BusinessAt) -> Result<Option<Millis>, Fault> {
+fn parse_time_or_duration(value: &Value, from: BusinessAt) -> Result<Option<Millis>, Fault> {
     let text = fields::text(value)?;
     if !looks_like_duration(text) {
         return fields::time(value).map(Some);
@@ -173,6 +173,6 @@ fn delay(value: &Value) -> Result<Duration, Fault> {
 
 fn time_zone(value: &Value, families: &dyn FamilyLookup) -> Result<String, Fault> {
     let name = fields::text(value)?;
-    let known = is_zone_name(name) && families.has_zone(name);
-    known.then(|| name.to_owned()).ok_or(TIME_ZONE_UNKNOWN)
+    let exists = is_zone_name(name) && families.has_zone(name);
+    exists.then(|| name.to_owned()).ok_or(TIME_ZONE_UNKNOWN)
 }

@@ -95,8 +95,8 @@ pub(super) fn check_secret(
                 return Err(SECRET_INVALID);
             }
             // The family (the kind of mail) determines the template. An unknown family is reported elsewhere.
-            let printed = family.is_none_or(|family| !family.has_template || families.prints_secret(family, name));
-            printed.then_some(text).ok_or(SECRET_NOT_PRINTED)
+            let is_used = family.is_none_or(|family| !family.has_template || families.prints_secret(family, name));
+            is_used.then_some(text).ok_or(SECRET_NOT_PRINTED)
         });
         // An invalid secret is reported at its path, and skipped.
         if let Some(text) = problems.keep(&place.field(name), checked) {
@@ -110,20 +110,20 @@ pub(super) fn check_secret(
 ///
 /// Any JSON shape is accepted, because treating all its values as secret is always safe. A flat object keeps its names;
 /// otherwise the values are numbered.
-pub(super) fn any_secret(secret: &Value) -> BTreeMap<String, String> {
-    let is_named =
-        |members: &&serde_json::Map<String, Value>| members.values().all(|one| !one.is_object() && !one.is_array());
+pub(super) fn secrets_of_any_shape(secret: &Value) -> BTreeMap<String, String> {
+    let is_flat =
+        |members: &&serde_json::Map<String, Value>| members.values().all(|item| !item.is_object() && !item.is_array());
     // `values_in` lists the strings and numbers in a JSON value, and `gather` is `collect` for maps.
-    if let Some(members) = secret.as_object().filter(is_named) {
+    if let Some(members) = secret.as_object().filter(is_flat) {
         return members
             .iter()
-            .filter_map(|(name, one)| Some((name.clone(), values_in(one).pop()?)))
+            .filter_map(|(name, item)| Some((name.clone(), values_in(item).pop()?)))
             .gather();
     }
     values_in(secret)
         .into_iter()
         .enumerate()
-        .map(|(at, one)| (at.to_string(), one))
+        .map(|(at, item)| (at.to_string(), item))
         .gather()
 }
 

@@ -194,7 +194,7 @@ impl<'a, T> Member<'a, T> {
         problems.keep(&self.place, object(self.value.as_deref()?))?;
         let mut object = self.members(|_| false);
         let taken = take(&mut object);
-        object.refuse_others(problems);
+        object.report_unknown_members(problems);
         Some(taken)
     }
 
@@ -249,14 +249,14 @@ impl<'a> Object<'a> {
     }
 
     /// Reports each member that was not read as unknown.
-    fn refuse_others(&self, problems: &mut Problems) {
+    fn report_unknown_members(&self, problems: &mut Problems) {
         let names = self.members.into_iter().flat_map(Map::keys);
         for name in names.filter(|name| !self.taken.contains(name)) {
             let mut error = FIELD_UNKNOWN.at(&self.place.field(name));
             if !problems.is_full()
-                && let Some(meant) = suggest::field(name, &self.declared)
+                && let Some(suggestion) = suggest::field(name, &self.declared)
             {
-                error.detail = format!("Send this as {meant}, or remove it.").into();
+                error.detail = format!("Send this as {suggestion}, or remove it.").into();
             }
             problems.add(error);
         }

@@ -125,19 +125,19 @@ fn check_headers(headers: &Member<'_>, allowance: Allowance, problems: &mut Prob
         problems.refuse(&headers.place, HEADERS_TOO_MANY);
         return BTreeMap::new();
     }
-    let mut seen = BTreeSet::new();
-    let mut kept = BTreeMap::new();
+    let mut seen_names = BTreeSet::new();
+    let mut checked_headers = BTreeMap::new();
     for (name, value) in members {
         let place = headers.place.field(name);
-        problems.keep(&place, headers::check_name(name, allowance.free));
-        if !seen.insert(name.to_ascii_lowercase()) {
+        problems.keep(&place, headers::check_name(name, allowance.exempt));
+        if !seen_names.insert(name.to_ascii_lowercase()) {
             problems.refuse(&place, HEADER_TWICE);
         }
         let value = fields::text(value)
             .and_then(|value| headers::check_value(name, value, allowance.value_bytes_max).map(|()| value));
         if let Some(value) = problems.keep(&place, value) {
-            kept.insert(name.clone(), value.to_owned());
+            checked_headers.insert(name.clone(), value.to_owned());
         }
     }
-    kept
+    checked_headers
 }

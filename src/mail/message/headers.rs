@@ -26,27 +26,27 @@ pub const MESSAGE_ID: &str = "message-id";
 #[derive(Clone, Copy)]
 pub(crate) struct Allowance {
     /// The reserved headers that the caller may set anyway, in lower case.
-    pub(crate) free: &'static [&'static str],
+    pub(crate) exempt: &'static [&'static str],
     pub(crate) count_max: usize,
     /// The maximum length of a value, unless `LONG_VALUES` allows more.
     pub(crate) value_bytes_max: usize,
 }
 
 /// The rules for a mail to which Sealpost adds its own unsubscribe link.
-pub(crate) const BESIDE_LINK: Allowance = Allowance {
-    free: &[],
+pub(crate) const WITH_UNSUBSCRIBE_LINK: Allowance = Allowance {
+    exempt: &[],
     count_max: HEADERS_MAX,
     value_bytes_max: HEADER_VALUE_BYTES_MAX,
 };
 /// The rules for a mail without Sealpost's unsubscribe link.
-pub(crate) const USUAL: Allowance = Allowance {
-    free: &UNSUBSCRIBE_HEADERS,
-    ..BESIDE_LINK
+pub(crate) const WITHOUT_UNSUBSCRIBE_LINK: Allowance = Allowance {
+    exempt: &UNSUBSCRIBE_HEADERS,
+    ..WITH_UNSUBSCRIBE_LINK
 };
 /// The rules for the Resend-compatible API, where frameworks put metadata into headers. Sealpost's unsubscribe link, if
 /// any, replaces the caller's.
-pub(crate) const VIA_EMAILS: Allowance = Allowance {
-    free: &[MESSAGE_ID, UNSUBSCRIBE_HEADERS[0], UNSUBSCRIBE_HEADERS[1]],
+pub(crate) const FOR_RESEND_API: Allowance = Allowance {
+    exempt: &[MESSAGE_ID, UNSUBSCRIBE_HEADERS[0], UNSUBSCRIBE_HEADERS[1]],
     count_max: 100,
     value_bytes_max: 8_192,
 };
@@ -112,23 +112,23 @@ const RESERVED_PREFIXES: [&str; 8] = [
 
 /// Validates a header's name. It must not be reserved, unless it is in `exempt`. It must be a token (RFC 9110, section
 /// 5.6.2), because mail servers accept less than RFC 5322 allows.
-pub(crate) fn check_name(name: &str, free: &[&str]) -> Result<(), Fault> {
+pub(crate) fn check_name(name: &str, exempt: &[&str]) -> Result<(), Fault> {
     let token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
     if name.is_empty() || name.len() > HEADER_NAME_BYTES_MAX || !name.bytes().all(token) {
         return Err(NAME_INVALID);
     }
-    if is_reserved(name, free) {
+    if is_reserved(name, exempt) {
         return Err(NAME_RESERVED);
     }
     Ok(())
 }
 
 /// Whether a caller may not set this header. `exempt` lists the reserved ones, in lower case, that this caller may set.
-pub(crate) fn is_reserved(name: &str, free: &[&str]) -> bool {
+pub(crate) fn is_reserved(name: &str, exempt: &[&str]) -> bool {
     let name = name.to_ascii_lowercase();
     let is_listed =
         RESERVED.contains(&name.as_str()) || RESERVED_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
-    is_listed && !free.contains(&name.as_str())
+    is_listed && !exempt.contains(&name.as_str())
 }
 
 /// Whether a header, named in lower case, holds message ids or a mailing list's id and links. Those may contain an `@`,
@@ -168,11 +168,11 @@ mod tests {
     use super::*;
 
     fn check_value(name: &str, value: &str) -> Result<(), Fault> {
-        super::check_value(name, value, USUAL.value_bytes_max)
+        super::check_value(name, value, WITHOUT_UNSUBSCRIBE_LINK.value_bytes_max)
     }
 
     #[test]
-    fn takes_a_callers_own_headers() {
+    fn custom_headers_are_accepted() {
         for name in [
             "X-Entity-Ref-ID",
             "x-a",
@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_is_one_line_that_says_something() {
+    fn a_value_must_be_one_non_blank_line() {
         for value in [
             "ok\r\nBcc: z@example.com",
             "a\nb",

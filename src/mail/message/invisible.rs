@@ -55,21 +55,21 @@ pub(crate) const fn is_right_to_left(character: char) -> bool {
 
 /// Removes the invisible characters that no script needs at their position.
 pub(crate) fn without_needless(text: &str) -> String {
-    let mut kept = String::with_capacity(text.len());
+    let mut cleaned = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(character) = rest.chars().next() {
         // A region's flag is spelled with invisible tag characters, so it is copied whole.
         if let Some((flag, after)) = region_flag(rest) {
-            kept.push_str(flag);
+            cleaned.push_str(flag);
             rest = after;
             continue;
         }
-        if !is_invisible(character) || is_needed(kept.chars().next_back(), character) {
-            kept.push(character);
+        if !is_invisible(character) || is_needed(cleaned.chars().next_back(), character) {
+            cleaned.push(character);
         }
         rest = rest.get(character.len_utf8()..).unwrap_or_default();
     }
-    kept
+    cleaned
 }
 
 /// Whether the text has an invisible character that no script needs at its position.
@@ -110,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_scripts_and_emoji_are_spelled_with_is_needed() {
+    fn characters_that_scripts_and_emoji_need_are_kept() {
         // In order: Persian, Sinhala, Hebrew with direction marks, Arabic digits, Khmer, Mongolian, Hebrew vowel
         // points, a kanji variant, a joined emoji and a flag.
         for text in [
@@ -130,10 +130,10 @@ mod tests {
     }
 
     #[test]
-    fn what_only_hides_or_reorders_is_needless() {
+    fn characters_that_only_hide_or_reorder_are_removed() {
         // In order: a direction override, an isolate, invisible characters between Latin letters, a doubled Khmer word
         // break, tags without a flag, an unclosed flag, and a flag whose code is too long.
-        for (text, kept) in [
+        for (text, cleaned) in [
             ("a\u{202e}b\u{202c}", "ab"),
             ("\u{2067}a\u{2069}", "a"),
             ("a\u{200b}\u{180e}\u{34f}\u{ad}\u{feff}b", "ab"),
@@ -142,7 +142,7 @@ mod tests {
             ("\u{1f3f4}\u{e0067}\u{e0062}", "\u{1f3f4}"),
             (&format!("\u{1f3f4}{}\u{e007f}", "\u{e0061}".repeat(8)), "\u{1f3f4}"),
         ] {
-            assert_eq!(without_needless(text), kept);
+            assert_eq!(without_needless(text), cleaned);
         }
     }
 }

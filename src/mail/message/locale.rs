@@ -12,28 +12,30 @@ pub fn parse(text: &str) -> Option<String> {
     let lower = Some(text)
         .filter(|text| text.len() <= LOCALE_BYTES_MAX)?
         .to_ascii_lowercase();
-    let letters = |part: &str| part.bytes().all(|byte| byte.is_ascii_lowercase());
-    let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
-    let word = |part: &str, least| (least..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric());
+    let is_letters = |part: &str| part.bytes().all(|byte| byte.is_ascii_lowercase());
+    let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
+    let is_subtag = |part: &str, length_min| {
+        (length_min..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric())
+    };
     // The parts come in a fixed order, and all but the first are optional: language (`zh`), script (`Hant`), region
     // (`TW` or `419`), and variant (`valencia` or `1996`).
     let mut parts = lower.split(['-', '_']).peekable();
     let mut tag = vec![
         parts
-            .next_if(|part| matches!(part.len(), 2 | 3) && letters(part))?
+            .next_if(|part| matches!(part.len(), 2 | 3) && is_letters(part))?
             .to_owned(),
     ];
-    let script = parts.next_if(|part| part.len() == 4 && letters(part));
+    let script = parts.next_if(|part| part.len() == 4 && is_letters(part));
     let script = script.and_then(|script| script.split_at_checked(1));
     tag.extend(script.map(|(first, rest)| first.to_ascii_uppercase() + rest));
-    let region = parts.next_if(|part| (part.len() == 2 && letters(part)) || (part.len() == 3 && digits(part)));
+    let region = parts.next_if(|part| (part.len() == 2 && is_letters(part)) || (part.len() == 3 && is_digits(part)));
     tag.extend(region.map(str::to_ascii_uppercase));
-    let variant = parts.next_if(|part| word(part, 5) || (part.len() == 4 && digits(part)));
+    let variant = parts.next_if(|part| is_subtag(part, 5) || (part.len() == 4 && is_digits(part)));
     tag.extend(variant.map(str::to_owned));
     // Unicode's extension chooses digits, calendar and clock, as in `ar-u-nu-latn`.
     if parts.next_if_eq(&"u").is_some() {
-        tag.extend(["u", parts.next_if(|key| key.len() == 2 && letters(key))?].map(str::to_owned));
-        tag.extend(core::iter::from_fn(|| parts.next_if(|part| word(part, 2))).map(str::to_owned));
+        tag.extend(["u", parts.next_if(|key| key.len() == 2 && is_letters(key))?].map(str::to_owned));
+        tag.extend(core::iter::from_fn(|| parts.next_if(|part| is_subtag(part, 2))).map(str::to_owned));
     }
     parts.next().is_none().then(|| tag.join("-"))
 }

@@ -22,23 +22,28 @@ const COMMON: &str = "a able accept accepted access account address after again 
 pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> String {
     let mail = mail.map(str::to_lowercase);
     let is_safe_word = |part: &str| {
-        let small = part.to_lowercase();
-        COMMON.split(' ').any(|common| common == small)
-            || ((is_plain(part) || is_reply_code(part)) && mail.as_ref().is_some_and(|mail| !mail.contains(&small)))
+        let lower_case = part.to_lowercase();
+        COMMON.split(' ').any(|common| common == lower_case)
+            || ((is_plain(part) || is_reply_code(part))
+                && mail.as_ref().is_some_and(|mail| !mail.contains(&lower_case)))
     };
     let lines = reply.lines().map(|line| {
         let (mut words, mut shown) = (line.split_whitespace().peekable(), Vec::new());
         while let Some(word) = words.next() {
-            let text = bare(word);
+            let text = trim_punctuation(word);
             let parts = || text.split(['-', '_', ';', '\'', '\u{2019}']);
             // Three digits could be part of a secret. They count as a status only at the start of a line, or beside an
             // enhanced status code.
             let is_status = matches!(shown.as_slice(), [] | ["smtp;"])
-                || parts().chain(words.peek().map(|next| bare(next))).any(is_enhanced_code);
-            let stays = recipients.iter().any(|one| bare(one).eq_ignore_ascii_case(text))
+                || parts()
+                    .chain(words.peek().map(|next| trim_punctuation(next)))
+                    .any(is_enhanced_code);
+            let is_safe = recipients
+                .iter()
+                .any(|recipient| trim_punctuation(recipient).eq_ignore_ascii_case(text))
                 || parts()
                     .all(|part| is_enhanced_code(part) || (is_status && is_reply_code(part)) || is_safe_word(part));
-            if stays {
+            if is_safe {
                 shown.push(word);
             // Consecutive redacted words share one placeholder.
             } else if shown.last() != Some(&HIDDEN_CODE) {
@@ -50,7 +55,7 @@ pub fn without_quotes(reply: &str, mail: Option<&str>, recipients: &[&str]) -> S
     Vec::from_iter(lines).join("\n")
 }
 
-fn bare(word: &str) -> &str {
+fn trim_punctuation(word: &str) -> &str {
     word.trim_matches(|letter: char| letter.is_ascii_punctuation())
 }
 
@@ -111,7 +116,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_text_around_a_word_of_the_mail_shows_it(
+        fn a_quoted_secret_is_hidden_whatever_surrounds_it(
             before in "(.{0,12}[ :=/\"-])?", secret in "[a-z]{2}q[a-z]{6}|[0-9]{4,8}|[a-zA-Z0-9_-]{12}", after in "([ .,&-].{0,12})?",
         ) {
             let shown = without_quotes(&format!("{before}{secret}{after}"), Some(&format!("Use {secret}.")), &[]);

@@ -89,7 +89,7 @@ impl Recipients {
     /// Returns the recipients in one of the three fields.
     pub fn of(&self, role: Role) -> impl Iterator<Item = &Address> {
         self.iter()
-            .filter(move |(own, _)| *own == role)
+            .filter(move |(its_role, _)| *its_role == role)
             .map(|(_, address)| address)
     }
 
@@ -99,7 +99,7 @@ impl Recipients {
     /// Recipients are omitted if their position is in `suppressed`, or if the allow list rejects them. The redirect
     /// address, if set, replaces the first rejected recipient.
     pub fn select(&self, suppressed: &[usize], allowed: Option<&AllowList>) -> Option<(Self, Vec<usize>)> {
-        let (mut kept, mut left_out) = (Vec::<(Role, Address)>::new(), Vec::new());
+        let (mut selected, mut left_out) = (Vec::<(Role, Address)>::new(), Vec::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
         for (position, (role, address)) in self.iter().enumerate() {
             let is_suppressed = suppressed.contains(&position);
@@ -115,14 +115,14 @@ impl Recipients {
             };
             let is_same = |other: &Address| other.email.eq_ignore_ascii_case(&address.email);
             // The redirect address is added only once.
-            if !(redirect_to.is_some_and(is_same) && kept.iter().any(|(_, other)| is_same(other))) {
-                kept.push((role, address.clone()));
+            if !(redirect_to.is_some_and(is_same) && selected.iter().any(|(_, other)| is_same(other))) {
+                selected.push((role, address.clone()));
             }
         }
-        let mut kept = kept.into_iter();
+        let mut selected = selected.into_iter();
         // The list is ordered by role, so `to` is empty unless the first entry belongs to it.
-        let (_, first) = kept.next().filter(|(role, _)| *role == Role::To)?;
-        let others = kept.collect();
+        let (_, first) = selected.next().filter(|(role, _)| *role == Role::To)?;
+        let others = selected.collect();
         Some((Self { first, others }, left_out))
     }
 }
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn suppressed_recipients_are_left_out_and_no_copy_goes_without_a_to() {
+    fn suppressed_recipients_are_omitted_and_one_must_remain_in_to() {
         let all = recipients("a@x.example b@x.example / c@x.example / d@x.example");
         // The numbers are positions (a is 0, d is 3): the suppressed ones in the argument, the omitted ones in the
         // result.
@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn everybody_else_is_replaced_once_or_left_out() {
+    fn disallowed_recipients_are_redirected_once_or_omitted() {
         let select = |text, redirect_to| recipients(text).select(&[], Some(&staging(redirect_to)));
         let all = "a@x.example b@x.example / c@team.example / d@x.example";
         assert_eq!(select(all, None), None);
@@ -244,10 +244,10 @@ mod tests {
             select(all, Some("r@r.example")),
             Some((recipients("r@r.example / c@team.example"), vec![0, 1, 3]))
         );
-        let hidden = "a@team.example // d@x.example";
-        assert_eq!(select(hidden, None), Some((recipients("a@team.example"), vec![1])));
+        let with_bcc = "a@team.example // d@x.example";
+        assert_eq!(select(with_bcc, None), Some((recipients("a@team.example"), vec![1])));
         assert_eq!(
-            select(hidden, Some("r@r.example")),
+            select(with_bcc, Some("r@r.example")),
             Some((recipients("a@team.example // r@r.example"), vec![1]))
         );
         let twice = "a@x.example / r@r.example";

@@ -17,11 +17,11 @@ const RESERVED_BYTES: usize = 48;
 /// `bcc`.
 ///
 /// To keep `bcc` private, it is listed only if the redirect address is the sole recipient in `sent_to`.
-pub fn headers(named: &Recipients, replaced: &[usize], sent_to: &Recipients) -> Vec<(String, String)> {
+pub fn headers(original: &Recipients, replaced: &[usize], sent_to: &Recipients) -> Vec<(String, String)> {
     let header = |(role, name): (Role, &str)| {
-        let all = named.iter().enumerate();
-        let own = all.filter(|(position, (own, _))| *own == role && replaced.contains(position));
-        let emails: Vec<&str> = own.map(|(_, (_, address))| address.email.as_str()).collect();
+        let all = original.iter().enumerate();
+        let listed = all.filter(|(position, (listed, _))| *listed == role && replaced.contains(position));
+        let emails: Vec<&str> = listed.map(|(_, (_, address))| address.email.as_str()).collect();
         let is_shown = !emails.is_empty() && (role != Role::Bcc || !sent_to.are_several());
         is_shown.then(|| (name.to_owned(), line(&emails)))
     };
@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_list_is_cut_and_says_so() {
+    fn a_long_list_is_truncated_with_a_count() {
         let email = format!("{}@example.org", "a".repeat(64));
         let line = line(&[email.as_str(); 50]);
         // An address and its separator take 78 bytes, so 12 fit into the available 950.

@@ -49,12 +49,12 @@ impl Secrets {
                 in_query.retain(|value| !is_url_or_path(value) && !is_name(value));
                 // The token is most likely the longest query value, or else the last path segment. Other parts count
                 // too if they are too long for an id, or look random and are at least as long as that token.
-                let likeliest = in_query.iter().max_by_key(|token| token.len()).or(in_path.last());
-                let bytes_min = likeliest.map_or(0, |token| token.len());
+                let likeliest_token = in_query.iter().max_by_key(|token| token.len()).or(in_path.last());
+                let bytes_min = likeliest_token.map_or(0, |token| token.len());
                 let is_token =
                     |part: &&&str| part.len() > ID_BYTES_MAX || (looks_random(part) && part.len() >= bytes_min);
-                let own = in_path.iter().chain(&in_query).filter(is_token).chain(likeliest);
-                all.extend(own.copied().chain([url.as_str()]).map(str::to_owned));
+                let link_tokens = in_path.iter().chain(&in_query).filter(is_token).chain(likeliest_token);
+                all.extend(link_tokens.copied().chain([url.as_str()]).map(str::to_owned));
                 // Also search the decoded parameters, including those in a fragment such as `#/verify?code=482913`.
                 let fragment = url
                     .fragment()
@@ -65,8 +65,9 @@ impl Secrets {
                     // A return URL in a parameter may contain a token of its own. Parts with a dot are taken for host
                     // or file names, unless the parameter's name marks a token.
                     let parts = value.split(['/', '?', '&', '=']).filter(|part| may_be_token(part));
-                    let own = parts.filter(|part| has_token_name || (part.len() > ID_BYTES_MAX && !part.contains('.')));
-                    all.extend(own.map(str::to_owned));
+                    let link_tokens =
+                        parts.filter(|part| has_token_name || (part.len() > ID_BYTES_MAX && !part.contains('.')));
+                    all.extend(link_tokens.map(str::to_owned));
                 }
             }
         }
@@ -76,14 +77,17 @@ impl Secrets {
     /// Adds the forms into which a template transformed the secrets. `real` is the mail rendered with the secrets, and
     /// `harmless` with placeholders, so words and tokens that only `real` has derive from a secret.
     pub fn add_difference(&mut self, real: &str, harmless: &str) {
-        let known: BTreeSet<&str> = words(harmless).gather();
-        let new: BTreeSet<&str> = words(real).filter(|word| !known.contains(word)).gather();
-        for word in new.into_iter().filter(|word| word.contains(char::is_alphanumeric)) {
+        let harmless_words: BTreeSet<&str> = words(harmless).gather();
+        let derived_words: BTreeSet<&str> = words(real).filter(|word| !harmless_words.contains(word)).gather();
+        for word in derived_words
+            .into_iter()
+            .filter(|word| word.contains(char::is_alphanumeric))
+        {
             self.0.push(word.to_owned());
             if let Ok(url) = Url::parse(word) {
-                let own = tokens(&url).into_iter().flatten();
+                let link_tokens = tokens(&url).into_iter().flatten();
                 self.0
-                    .extend(own.filter(|token| !harmless.contains(token)).map(str::to_owned));
+                    .extend(link_tokens.filter(|token| !harmless.contains(token)).map(str::to_owned));
             }
         }
     }
@@ -92,9 +96,9 @@ impl Secrets {
     pub fn add_other_links(&mut self, text: &str, harmless: &str) {
         let is_link = |word: &&str| word.contains("://");
         let spelling = |word| bytes_of(&letters(word));
-        let known: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(spelling).gather();
-        let other = words(text).filter(|word| is_link(word) && !known.contains(&spelling(word)));
-        self.0.extend(other.map(str::to_owned));
+        let harmless_links: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(spelling).gather();
+        let other_links = words(text).filter(|word| is_link(word) && !harmless_links.contains(&spelling(word)));
+        self.0.extend(other_links.map(str::to_owned));
     }
 
     /// Adds each word of `text` that has a digit and the length of a secret, and so may be another code of its kind.
@@ -112,22 +116,22 @@ impl Secrets {
             return text.to_owned();
         }
         let letters = letters(text);
-        let mut found = Vec::new();
+        let mut occurrences = Vec::new();
         for secret in &self.0 {
-            found.extend(places(secret, text, &letters).map(|place| (place, stand_in(secret))));
+            occurrences.extend(find_occurrences(secret, text, &letters).map(|place| (place, stand_in(secret))));
         }
         // Matches can overlap, as when a link contains a code. Sort them by start, longest first, so that overlapping
         // ones share the first one's placeholder.
-        found.order_by_key(|(place, _)| (place.start, core::cmp::Reverse(place.end)));
-        let (mut hidden, mut done) = (String::new(), 0);
-        for (place, stand_in) in found {
-            if place.start >= done {
-                hidden.push_str(text.get(done..place.start).unwrap_or_default());
+        occurrences.order_by_key(|(place, _)| (place.start, core::cmp::Reverse(place.end)));
+        let (mut hidden, mut copied_up_to) = (String::new(), 0);
+        for (place, stand_in) in occurrences {
+            if place.start >= copied_up_to {
+                hidden.push_str(text.get(copied_up_to..place.start).unwrap_or_default());
                 hidden.push_str(stand_in);
             }
-            done = done.max(place.end);
+            copied_up_to = copied_up_to.max(place.end);
         }
-        hidden + text.get(done..).unwrap_or_default()
+        hidden + text.get(copied_up_to..).unwrap_or_default()
     }
 }
 
@@ -208,14 +212,14 @@ fn tokens(url: &Url) -> [Vec<&str>; 2] {
 }
 
 /// Returns the byte ranges of `text` that match `secret`, literally or after decoding. `letters` is the decoded `text`.
-fn places(secret: &str, text: &str, letters: &[DecodedByte]) -> impl Iterator<Item = Range<usize>> {
-    let sought = bytes_of(&self::letters(secret));
-    let as_written = (secret.len() >= IN_WORD_BYTES_MIN).then(|| text.match_indices(secret));
-    let as_written = as_written.into_iter().flatten();
+fn find_occurrences(secret: &str, text: &str, letters: &[DecodedByte]) -> impl Iterator<Item = Range<usize>> {
+    let needle = bytes_of(&self::letters(secret));
+    let literal_matches = (secret.len() >= IN_WORD_BYTES_MIN).then(|| text.match_indices(secret));
+    let literal_matches = literal_matches.into_iter().flatten();
     // Slide a window over the decoded text. A match of whole words always counts; any other needs a minimum length.
-    let spelled = letters.windows(sought.len().max(1)).enumerate();
-    let spelled = spelled.filter_map(move |(at, window)| {
-        if !window.iter().map(|letter| &letter.byte).eq(&sought) {
+    let decoded_matches = letters.windows(needle.len().max(1)).enumerate();
+    let decoded_matches = decoded_matches.filter_map(move |(at, window)| {
+        if !window.iter().map(|letter| &letter.byte).eq(&needle) {
             return None;
         }
         let (first, rest) = window.split_first()?;
@@ -228,7 +232,9 @@ fn places(secret: &str, text: &str, letters: &[DecodedByte]) -> impl Iterator<It
         };
         (is_whole || window.len() >= bytes_min).then_some(first.place.start..window.last()?.place.end)
     });
-    as_written.map(|(at, found)| at..at + found.len()).chain(spelled)
+    literal_matches
+        .map(|(at, found)| at..at + found.len())
+        .chain(decoded_matches)
 }
 
 /// One byte of decoded text, with its range in the original text.
@@ -392,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_template_made_of_a_secret_is_found_by_the_difference() {
+    fn a_secret_that_a_template_transformed_is_hidden() {
         let mut secrets = Secrets::of(["482913"]);
         let mail = |code| format!(r#"Order 100200: <a href="https://a.example/100200?c={code}">go</a>"#);
         // The template has printed the code backwards.
@@ -405,7 +411,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn no_text_around_a_secret_keeps_it_from_being_hidden(
+        fn a_secret_is_hidden_whatever_surrounds_it(
             before in "[%&#;\\\\u0-9a-f\u{e9} ]{0,12}", secret in "[%&;g-z4-9\u{e9}]{4,12}", after in "[%&#;0-9a-f ]{0,12}",
         ) {
             let hidden = Secrets::of([secret.as_str()]).hide(&format!("{before}{secret}{after}"));

@@ -47,12 +47,12 @@ pub(super) fn read_texts(value: Option<&Value>) -> BTreeMap<String, String> {
 pub(super) fn read_addresses(value: Option<&Value>) -> Vec<Address> {
     let list = match value {
         Some(Value::Array(list)) => list.as_slice(),
-        one => one.map(core::slice::from_ref).unwrap_or_default(),
+        entry => entry.map(core::slice::from_ref).unwrap_or_default(),
     };
-    let read = |one: &Value| {
+    let read = |entry: &Value| {
         Some(Address {
-            email: read_text(one.get("email"))?,
-            name: read_text(one.get("name")),
+            email: read_text(entry.get("email"))?,
+            name: read_text(entry.get("name")),
         })
     };
     list.iter().filter_map(read).collect()

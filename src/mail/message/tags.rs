@@ -131,7 +131,7 @@ pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result
         // The comparison ignores case, because the provider does not document whether it tells cases apart.
         if [ENVIRONMENT_TAG, OUTBOX_ID_TAG]
             .iter()
-            .any(|own| own.eq_ignore_ascii_case(name))
+            .any(|reserved_name| reserved_name.eq_ignore_ascii_case(name))
         {
             return Err(TagError::Reserved);
         }
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn other_characters_are_spelled_out() {
+    fn other_characters_are_escaped() {
         let cases = [
             ("user@example.com", "user--40example--2ecom"),
             ("v1.2", "v1--2e2"),
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_a_tag_is_refused() {
+    fn empty_and_overlong_texts_are_refused() {
         assert_eq!(clean(""), Err(TagError::Empty));
         assert_eq!(clean(&"a".repeat(256)).unwrap().len(), 256);
         assert_eq!(clean(&"a".repeat(257)), Err(TagError::TooLong));
@@ -286,7 +286,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn every_text_comes_back(text in "\\PC{1,64}") {
+        fn every_text_survives_a_round_trip(text in "\\PC{1,64}") {
             let cleaned = clean(&text);
             prop_assume!(cleaned.is_ok());
             let cleaned = cleaned.unwrap();
@@ -302,7 +302,7 @@ mod tests {
         }
 
         #[test]
-        fn what_is_restored_is_the_only_origin(cleaned in "[-2de4aA_]{1,12}") {
+        fn a_restored_text_escapes_to_the_same_tag(cleaned in "[-2de4aA_]{1,12}") {
             if let Some(text) = restore(&cleaned) {
                 prop_assert_eq!(clean(&text).unwrap(), cleaned);
             }

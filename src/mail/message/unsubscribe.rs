@@ -32,21 +32,21 @@ pub fn token(secret: &Secret, outbox_id: &str) -> String {
 
 /// The outbox id of a token that we made; `None` for every other text.
 pub fn verify<'a>(secret: &Secret, token: &'a str) -> Option<&'a str> {
-    verified(Parts::new(secret, LABEL), token).filter(|id| is_outbox_id(id))
+    verify_proof(Parts::new(secret, LABEL), token).filter(|id| is_outbox_id(id))
 }
 
 /// Returns the subject of one mail's link. It is safe in a URL as it is.
 pub fn subject(secret: &Secret, outbox_id: &str, family: &str, recipient_hash: &str) -> String {
-    signed(of_mail(secret, outbox_id), &format!("{family}.{recipient_hash}"))
+    signed(subject_hmac(secret, outbox_id), &format!("{family}.{recipient_hash}"))
 }
 
 /// The family and the recipient's hash of a subject that we made for this mail; `None` for every other text.
 pub fn verify_subject<'a>(secret: &Secret, outbox_id: &str, subject: &'a str) -> Option<(&'a str, &'a str)> {
-    verified(of_mail(secret, outbox_id), subject)?.rsplit_once('.')
+    verify_proof(subject_hmac(secret, outbox_id), subject)?.rsplit_once('.')
 }
 
 /// Starts the HMAC of a subject. It covers the mail's id, so that the subject is valid only with that mail's token.
-fn of_mail(secret: &Secret, outbox_id: &str) -> Parts {
+fn subject_hmac(secret: &Secret, outbox_id: &str) -> Parts {
     let mut parts = Parts::new(secret, SUBJECT_LABEL);
     parts.text(outbox_id);
     parts
@@ -61,7 +61,7 @@ fn signed(mut parts: Parts, text: &str) -> String {
 }
 
 /// Returns the text of `{text}.{proof}` if the proof is valid. The comparison takes constant time.
-fn verified(mut parts: Parts, signed: &str) -> Option<&str> {
+fn verify_proof(mut parts: Parts, signed: &str) -> Option<&str> {
     let (text, proof) = signed.rsplit_once('.')?;
     let proof = URL_SAFE_NO_PAD.decode(proof).ok()?;
     // `verify_truncated_left` accepts any prefix, and a short one could be guessed.
@@ -94,10 +94,10 @@ mod tests {
     #[test]
     fn a_foreign_truncated_or_extended_proof_is_rejected() {
         let secret = secret();
-        let ours = token(&secret, ID);
-        let (_, proof) = ours.split_once('.').unwrap();
+        let genuine = token(&secret, ID);
+        let (_, proof) = genuine.split_once('.').unwrap();
         let other = format!("ann_0123456789abcdefghjkmnpr.{proof}");
-        let doubled = format!("{ours}{proof}");
+        let doubled = format!("{genuine}{proof}");
         let mut wrong: Vec<String> = vec![
             String::new(),
             ".".to_owned(),
@@ -105,21 +105,25 @@ mod tests {
             format!("{ID}."),
             other,
             doubled,
-            format!("{ours}="),
-            format!("{ours}."),
-            format!(" {ours}"),
-            ours.to_uppercase(),
+            format!("{genuine}="),
+            format!("{genuine}."),
+            format!(" {genuine}"),
+            genuine.to_uppercase(),
             format!("x.{proof}"),
         ];
         // Also every truncation of the valid token.
-        wrong.extend(ours.char_indices().map(|(end, _)| ours.get(..end).unwrap().to_owned()));
+        wrong.extend(
+            genuine
+                .char_indices()
+                .map(|(end, _)| genuine.get(..end).unwrap().to_owned()),
+        );
         for token in wrong {
             assert_eq!(verify(&secret, &token), None, "{token:?}");
         }
     }
 
     #[test]
-    fn another_secret_proves_nothing() {
+    fn a_token_is_invalid_under_another_secret() {
         let other = Secret::parse("recipient:MDEyMzQ1Njc4OWFiY2RlZg==").unwrap();
         assert_eq!(verify(&other, &token(&secret(), ID)), None);
     }
@@ -133,16 +137,16 @@ mod tests {
         }
 
         #[test]
-        fn a_subject_holds_only_unchanged_and_for_its_mail(
-            family in "[a-z_]{1,20}", hash in "[0-9a-f]{64}", at in 0_usize..200, with in "[A-Za-z0-9_.-]"
+        fn a_subject_is_valid_only_unchanged_and_for_its_mail(
+            family in "[a-z_]{1,20}", hash in "[0-9a-f]{64}", at in 0_usize..200, replacement in "[A-Za-z0-9_.-]"
         ) {
-            let ours = subject(&secret(), ID, &family, &hash);
-            prop_assert_eq!(verify_subject(&secret(), ID, &ours), Some((family.as_str(), hash.as_str())));
-            prop_assert_eq!(verify_subject(&secret(), "ann_0123456789", &ours), None);
-            let at = at % ours.len();
-            let mut changed = ours.clone();
-            changed.replace_range(at..=at, &with);
-            prop_assert_eq!(verify_subject(&secret(), ID, &changed).is_some(), changed == ours);
+            let genuine = subject(&secret(), ID, &family, &hash);
+            prop_assert_eq!(verify_subject(&secret(), ID, &genuine), Some((family.as_str(), hash.as_str())));
+            prop_assert_eq!(verify_subject(&secret(), "ann_0123456789", &genuine), None);
+            let at = at % genuine.len();
+            let mut changed = genuine.clone();
+            changed.replace_range(at..=at, &replacement);
+            prop_assert_eq!(verify_subject(&secret(), ID, &changed).is_some(), changed == genuine);
         }
 
         #[test]
@@ -151,12 +155,12 @@ mod tests {
         }
 
         #[test]
-        fn a_changed_character_is_noticed(at in 0_usize..50, with in "[A-Za-z0-9_-]") {
-            let ours = token(&secret(), ID);
-            let at = at % ours.len();
-            let mut changed = ours.clone();
-            changed.replace_range(at..=at, &with);
-            prop_assert_eq!(verify(&secret(), &changed).is_some(), changed == ours);
+        fn a_changed_character_is_noticed(at in 0_usize..50, replacement in "[A-Za-z0-9_-]") {
+            let genuine = token(&secret(), ID);
+            let at = at % genuine.len();
+            let mut changed = genuine.clone();
+            changed.replace_range(at..=at, &replacement);
+            prop_assert_eq!(verify(&secret(), &changed).is_some(), changed == genuine);
         }
     }
 }

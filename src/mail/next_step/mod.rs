@@ -167,7 +167,7 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
     // `copied_recipients` counts the recipients to whom an operator has resent this mail.
     let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
-    if program.repeated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
+    if program.deduplicated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
         Some(StopCause::ProviderWindowClosed)
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         Some(StopCause::FirstWasSent)
@@ -204,7 +204,10 @@ fn needs_second_copy(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> b
         mail.provider.as_deref().is_some_and(is_paused)
             && !program.providers.candidates_for(&mail.family).all(is_paused)
     };
-    program.repeated_until(mail).is_some_and(|end| end <= now || is_stuck()) && program.may_go_twice(mail)
+    program
+        .deduplicated_until(mail)
+        .is_some_and(|end| end <= now || is_stuck())
+        && program.may_go_twice(mail)
 }
 
 /// Returns `at` if it is in the future.

@@ -156,7 +156,7 @@ fn for_another_account(mail: Mail) -> Mail {
     }
 }
 
-fn waits(cause: &str, next_attempt_at: Option<i64>) -> Mail {
+fn awaiting_retry(cause: &str, next_attempt_at: Option<i64>) -> Mail {
     Mail {
         status: Status::Retry,
         cause: cause.to_owned(),
@@ -190,7 +190,7 @@ fn a_mail_that_is_due_is_sent() {
         vec![
             ("a new one", mail(), Send(Payload::New)),
             ("a frozen one", frozen(mail()), Send(Payload::Frozen)),
-            ("a retry that is due", frozen(waits("timed_out", PAST)), Send(Payload::Frozen)),
+            ("a retry that is due", frozen(awaiting_retry("timed_out", PAST)), Send(Payload::Frozen)),
             ("its Worker crashed", claimed(PAST), Send(Payload::New)),
             ("frozen for another account", for_another_account(frozen(mail())), Send(Payload::New)),
             ("repeated, of an unknown family", of_family("gone", maybe_accepted(mail())), Send(Payload::Frozen)),
@@ -200,7 +200,7 @@ fn a_mail_that_is_due_is_sent() {
 
 #[test]
 #[rustfmt::skip]
-fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
+fn a_mail_waits_until_it_is_due_and_unblocked() {
     use NextStep::NotDue;
     let held = |wait| NextStep::Wait(Waiting::open_ended(wait));
     let soon = SOON.map(Millis::new);
@@ -215,8 +215,8 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
         vec![
             ("a worker has it", claimed(SOON), NotDue(Why::BeingSent, soon)),
             ("its window opens soon", opens_soon, NotDue(Why::TooEarly, soon)),
-            ("its retry is soon", waits("timed_out", SOON), NotDue(Why::WaitsForTry, soon)),
-            ("it is night", waits("outside_hours", SOON), NotDue(Why::WaitsForTry, soon)),
+            ("its retry is soon", awaiting_retry("timed_out", SOON), NotDue(Why::WaitsForTry, soon)),
+            ("it is night", awaiting_retry("outside_hours", SOON), NotDue(Why::WaitsForTry, soon)),
             ("its family is on hold", of_family("held", mail()), held(Wait::OnHold)),
             ("unknown family", of_family("gone", frozen(mail())), held(Wait::OnHold)),
             ("another account may have it", accepted_elsewhere, held(Wait::OtherAccount)),
@@ -232,7 +232,7 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
 }
 
 #[test]
-fn the_longest_pause_of_its_family_or_of_everything_keeps_a_mail_back() {
+fn a_mail_waits_for_the_longest_pause_that_covers_it() {
     let paused = Conditions {
         pauses: vec![pause("*", NOW + 5), pause("news", NOW + 9), pause("held", NOW + 99)],
         ..conditions()
@@ -252,7 +252,7 @@ fn the_longest_pause_of_its_family_or_of_everything_keeps_a_mail_back() {
 
 #[test]
 #[rustfmt::skip]
-fn what_must_not_be_sent_any_more_is_stopped() {
+fn each_reason_to_stop_a_mail_gives_its_final_state() {
     let lifted = Suppression {
         lifted_at: PAST,
         ..suppression("bob", "*")
@@ -270,20 +270,20 @@ fn what_must_not_be_sent_any_more_is_stopped() {
         earlier_was_sent: true,
         ..mail()
     };
-    let called_off = Mail {
+    let canceled = Mail {
         called_off_at: PAST,
         ..mail()
     };
     let too_late = Mail {
         not_after: PAST,
-        ..waits("timed_out", SOON)
+        ..awaiting_retry("timed_out", SOON)
     };
-    let deadly = Mail {
+    let crashing = Mail {
         // This reaches `isolated_crashes_max`.
         isolated_crashes: 3,
         ..claimed(PAST)
     };
-    let forgotten = Mail {
+    let key_expired = Mail {
         // The attempt was a whole `WINDOW` ago.
         window_anchor_at: Some(NOW - 1_000),
         ..maybe_accepted(mail())
@@ -294,14 +294,14 @@ fn what_must_not_be_sent_any_more_is_stopped() {
         &conditions,
         vec![
             ("first sent", repeats_a_sent_one, stopped(Status::Canceled, StopCause::FirstWasSent)),
-            ("canceled", called_off, stopped(Status::Canceled, StopCause::CanceledByProducer)),
+            ("canceled", canceled, stopped(Status::Canceled, StopCause::CanceledByProducer)),
             ("suppressed", to("eve", mail()), stopped(Status::Suppressed, StopCause::RecipientSuppressed)),
             ("suppressed for another family", to("kim", mail()), sent),
             ("a lifted suppression", to("bob", mail()), sent),
             ("too late", too_late, stopped(Status::Expired, StopCause::WindowMissed)),
-            ("crashes Workers", deadly, stopped(Status::DeadLetter, StopCause::ClaimsExhausted)),
+            ("crashes Workers", crashing, stopped(Status::DeadLetter, StopCause::ClaimsExhausted)),
             ("unknown", of_family("gone", mail()), stopped(Status::DeadLetter, StopCause::OutboxIdUnclaimed)),
-            ("key forgotten", forgotten, stopped(Status::Unknown, StopCause::ProviderWindowClosed)),
+            ("key forgotten", key_expired, stopped(Status::Unknown, StopCause::ProviderWindowClosed)),
             ("suppressed too late", maybe_sent_to_eve, stopped(Status::Unknown, StopCause::RecipientSuppressed)),
         ],
     );
@@ -353,7 +353,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(4_000))]
 
     #[test]
-    fn whatever_the_mail_nothing_is_lost_sent_twice_or_falsely_said_to_have_failed(
+    fn no_mail_is_lost_duplicated_or_falsely_reported_as_failed(
         mail in any_mail(),
         conditions in any_conditions(),
     ) {

@@ -32,38 +32,38 @@ pub struct ConfirmedRequest<'a> {
 }
 
 /// Returns the token for this request, valid until `ends`.
-pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, ends: Millis) -> String {
-    let ends = ends.get();
-    let digest = parts(secret, request, ends).into_mac().finalize().into_bytes();
+pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, expires_at: Millis) -> String {
+    let expires_at = expires_at.get();
+    let digest = parts(secret, request, expires_at).into_mac().finalize().into_bytes();
     let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
-    format!("{ends}.{}", URL_SAFE_NO_PAD.encode(proof))
+    format!("{expires_at}.{}", URL_SAFE_NO_PAD.encode(proof))
 }
 
 /// Whether `given` is an unexpired token for this request. The proof is compared in constant time.
-pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, given: &str, now: Millis) -> bool {
+pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, token: &str, now: Millis) -> bool {
     let read = || {
-        let (ends, proof) = given.split_once('.')?;
-        let at = ends.parse::<i64>().ok()?;
+        let (expires_at, proof) = token.split_once('.')?;
+        let at = expires_at.parse::<i64>().ok()?;
         // A token must have only one spelling, because a used token is recognised by its text.
-        (at.to_string() == ends).then_some((at, URL_SAFE_NO_PAD.decode(proof).ok()?))
+        (at.to_string() == expires_at).then_some((at, URL_SAFE_NO_PAD.decode(proof).ok()?))
     };
-    let Some((ends, proof)) = read() else {
+    let Some((expires_at, proof)) = read() else {
         return false;
     };
     // The length is checked because `verify_truncated_left` accepts any prefix, and a short one could be guessed.
-    ends > now.get()
+    expires_at > now.get()
         && proof.len() == PROOF_BYTES
-        && parts(secret, request, ends)
+        && parts(secret, request, expires_at)
             .into_mac()
             .verify_truncated_left(&proof)
             .is_ok()
 }
 
 /// Feeds the signed values into an HMAC. `Parts` prefixes each with its length, so that they cannot run together.
-fn parts(secret: &Secret, request: &ConfirmedRequest<'_>, ends: i64) -> Parts {
+fn parts(secret: &Secret, request: &ConfirmedRequest<'_>, expires_at: i64) -> Parts {
     let mut parts = Parts::new(secret, LABEL);
     parts.text(request.operator);
-    parts.text(&ends.to_string());
+    parts.text(&expires_at.to_string());
     parts.text(request.path);
     parts.text(request.body);
     parts
@@ -83,8 +83,8 @@ mod tests {
         };
         let now = Millis::new(1_000);
         let proof = confirmation(&secret, &request, now.plus(GOOD_FOR));
-        let good = |request: &ConfirmedRequest<'_>, given: &str, at| is_confirmed(&secret, request, given, at);
-        assert!(good(&request, &proof, now));
+        let is_valid = |request: &ConfirmedRequest<'_>, token: &str, at| is_confirmed(&secret, request, token, at);
+        assert!(is_valid(&request, &proof, now));
         for other in [
             ConfirmedRequest {
                 operator: "two",
@@ -99,22 +99,22 @@ mod tests {
                 ..request
             },
         ] {
-            assert!(!good(&other, &proof, now), "{other:?}");
+            assert!(!is_valid(&other, &proof, now), "{other:?}");
         }
-        assert!(!good(&request, &proof, now.plus(GOOD_FOR)));
-        let (ends, text) = proof.split_once('.').unwrap();
+        assert!(!is_valid(&request, &proof, now.plus(GOOD_FOR)));
+        let (expires_at, text) = proof.split_once('.').unwrap();
         // Missing parts, a changed expiry, other spellings of the expiry, and a proof that is too short or too long.
         for wrong in [
             String::new(),
             ".".to_owned(),
-            format!("{ends}."),
-            format!("9{ends}.{text}"),
-            format!("0{ends}.{text}"),
-            format!("+{ends}.{text}"),
-            format!("{ends}.{}", text.get(..4).unwrap()),
+            format!("{expires_at}."),
+            format!("9{expires_at}.{text}"),
+            format!("0{expires_at}.{text}"),
+            format!("+{expires_at}.{text}"),
+            format!("{expires_at}.{}", text.get(..4).unwrap()),
             format!("{proof}{text}"),
         ] {
-            assert!(!good(&request, &wrong, now), "{wrong}");
+            assert!(!is_valid(&request, &wrong, now), "{wrong}");
         }
     }
 }

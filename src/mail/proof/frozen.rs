@@ -30,7 +30,7 @@ pub struct FrozenBody {
 
 /// Freezes a request body.
 pub fn freeze(body: String) -> FrozenBody {
-    let files: Vec<StoredFile> = parts(&body).filter_map(|(_, file)| file).collect();
+    let files: Vec<StoredFile> = split_at_references(&body).filter_map(|(_, file)| file).collect();
     // The prefix makes verification fail in an older release without file references, which would otherwise send the
     // reference as if it were the file.
     let label = if files.is_empty() { "" } else { "with files " };
@@ -43,7 +43,7 @@ pub fn freeze(body: String) -> FrozenBody {
 }
 
 /// Splits a body at its file references. Each item is a piece of text and the file after it, if any.
-fn parts(body: &str) -> impl Iterator<Item = (&str, Option<StoredFile>)> {
+fn split_at_references(body: &str) -> impl Iterator<Item = (&str, Option<StoredFile>)> {
     let mut rest = Some(body);
     core::iter::from_fn(move || {
         let text = rest.take()?;
@@ -81,13 +81,16 @@ impl<'a> Assembled<'a> {
     /// Its length in bytes.
     pub fn size(&self) -> usize {
         let files = self.files.iter().map(|file| base64_len(file.len()));
-        parts(self.body).map(|(text, _)| text.len()).chain(files).sum()
+        split_at_references(self.body)
+            .map(|(text, _)| text.len())
+            .chain(files)
+            .sum()
     }
 
     /// Yields the body in pieces, encoding files lazily to save memory.
     pub fn pieces(&self) -> impl Iterator<Item = Cow<'a, str>> + use<'a> {
         let mut files = self.files.iter();
-        parts(self.body).flat_map(move |(text, _)| {
+        split_at_references(self.body).flat_map(move |(text, _)| {
             let file = files.next().into_iter().flat_map(Bytes::base64_pieces);
             core::iter::once(Cow::Borrowed(text)).chain(file.map(Cow::Owned))
         })
@@ -157,14 +160,14 @@ mod tests {
     const ABC: &str = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 
     #[test]
-    fn seals_with_sha_256() {
+    fn freezing_hashes_with_sha_256() {
         let frozen = freeze("abc".to_owned());
         assert_eq!(frozen.sha256_hex(), ABC);
         assert_eq!(frozen.body(), "abc");
     }
 
     #[test]
-    fn only_the_sealed_bytes_verify() {
+    fn only_the_frozen_bytes_verify() {
         assert_eq!(FrozenBody::verify("abc".to_owned(), ABC), Ok(freeze("abc".to_owned())));
         assert_eq!(
             FrozenBody::verify("abd".to_owned(), ABC),
@@ -182,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stored_file_is_put_where_its_reference_stands_and_nowhere_else() {
+    fn only_real_references_are_replaced_by_files() {
         use crate::mail::message::attachment::FileContent;
         let bytes = [Bytes::from(&[7; 500_000][..]), Bytes::from(&b"hi"[..])];
         let stored = bytes.clone().map(|bytes| StoredFile {

@@ -20,7 +20,7 @@ pub const CALLER_KEY_BYTES_MAX: usize = 256;
 /// The most key fields for which all permutations are looked up. Three fields have six.
 const REORDERED_FIELDS_MAX: usize = 3;
 
-const ONE_OF_TWO: Fault = Fault::new(
+const EXACTLY_ONE_KEY: Fault = Fault::new(
     FieldCode::IdentityRequired,
     "Send exactly one of key and idempotencyKey; it identifies a repeated request.",
 );
@@ -62,39 +62,39 @@ impl Identity {
         let Self::Tuple(fields) = self else {
             return None;
         };
-        let usual = |value: &KeyValue| match value {
+        let normal_form = |value: &KeyValue| match value {
             KeyValue::Text(text) if !text.trim().is_empty() => {
                 let text = ComposingNormalizerBorrowed::new_nfc().normalize(text.trim());
                 KeyValue::Text(text.into_owned())
             }
             KeyValue::Text(_) | KeyValue::Integer(_) => value.clone(),
         };
-        let usual: Vec<_> = fields
+        let normal_form: Vec<_> = fields
             .iter()
-            .map(|(name, value)| (name.clone(), usual(value)))
+            .map(|(name, value)| (name.clone(), normal_form(value)))
             .collect();
-        (usual != *fields).then_some(Self::Tuple(usual))
+        (normal_form != *fields).then_some(Self::Tuple(normal_form))
     }
 
     /// Returns every permutation of the key fields. A key's hash depends on their order, and the original order is
     /// unknown once a family was removed or changed. The result is empty for an `idempotencyKey` or too many fields.
-    pub(crate) fn orders(&self) -> Vec<Self> {
+    pub(crate) fn permutations(&self) -> Vec<Self> {
         let fields = match self {
             Self::Tuple(fields) if fields.len() <= REORDERED_FIELDS_MAX => fields,
             Self::Tuple(_) | Self::Caller(_) => return Vec::new(),
         };
-        let mut orders = vec![Vec::new()];
+        let mut permutations = vec![Vec::new()];
         // Insert each field at every position of every permutation so far.
         for field in fields {
-            for order in core::mem::take(&mut orders) {
+            for order in core::mem::take(&mut permutations) {
                 for at in 0..=order.len() {
                     let mut longer = order.clone();
                     longer.insert(at, field.clone());
-                    orders.push(longer);
+                    permutations.push(longer);
                 }
             }
         }
-        orders.into_iter().map(Self::Tuple).collect()
+        permutations.into_iter().map(Self::Tuple).collect()
     }
 }
 
@@ -142,17 +142,21 @@ impl IdentityRequest<'_> {
     /// On an error, `keep`, `optional` and `required` add it to `problems` and return `None`.
     pub(crate) fn check(&self, key_fields: Option<&[String]>, problems: &mut Problems) -> Option<Identity> {
         match (self.key.is_sent(), self.idempotency_key.is_sent()) {
-            (true, true) | (false, false) => problems.keep(&self.key.place, Err(ONE_OF_TWO)),
+            (true, true) | (false, false) => problems.keep(&self.key.place, Err(EXACTLY_ONE_KEY)),
             (false, true) => self
                 .idempotency_key
                 .optional(problems, caller_key)
                 .map(Identity::Caller),
-            (true, false) => tuple(&self.key, key_fields?, problems).map(Identity::Tuple),
+            (true, false) => parse_key_fields(&self.key, key_fields?, problems).map(Identity::Tuple),
         }
     }
 }
 
-fn tuple(key: &Member<'_>, key_fields: &[String], problems: &mut Problems) -> Option<Vec<(String, KeyValue)>> {
+fn parse_key_fields(
+    key: &Member<'_>,
+    key_fields: &[String],
+    problems: &mut Problems,
+) -> Option<Vec<(String, KeyValue)>> {
     if key_fields.is_empty() {
         // With an empty tuple, all mails of the family would be duplicates of each other.
         return problems.keep(&key.place, Err(NOT_DECLARED));

@@ -76,16 +76,16 @@ pub fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
         let for_good = mail.refusals_by(provider).is_some_and(|refusals| refusals.for_good);
         for_good && providers.is_fallback_of(&mail.family, provider)
     };
-    let mut all = Vec::from_iter(
+    let mut candidates = Vec::from_iter(
         providers
             .candidates_for(&mail.family)
             .filter(|provider| !is_ruled_out(provider)),
     );
     // `mail.refusals` has the provider that refused most recently last. One that has not failed gets the key `None`,
     // which sorts first.
-    let turn = |provider: &str| mail.refusals.iter().position(|entry| entry.provider == provider);
-    all.order_by_key(|provider| has_failed(mail, provider).then(|| turn(provider)));
-    all
+    let refusal_order = |provider: &str| mail.refusals.iter().position(|entry| entry.provider == provider);
+    candidates.order_by_key(|provider| has_failed(mail, provider).then(|| refusal_order(provider)));
+    candidates
 }
 
 /// Returns the interval until the next risky probe. It starts at `first` and grows with the `age` of the pause, so that
@@ -100,13 +100,13 @@ impl<'a> Route<'_, 'a> {
     ///
     /// # Errors
     /// The wait that ends first, if every provider is blocked.
-    pub fn choose(&self, may_move: bool) -> Result<&'static str, Waiting<'a>> {
+    pub fn choose(&self, may_switch: bool) -> Result<&'static str, Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
-        let frozen_for = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
-        let present = program.providers.of_mail(&mail.family, frozen_for);
-        let providers = match may_move && program.mode_of(&mail.family).is_some() {
+        let stored_request_provider = mail.provider.as_deref().filter(|_| mail.request_sha256.is_some());
+        let current_provider = program.providers.of_mail(&mail.family, stored_request_provider);
+        let providers = match may_switch && program.mode_of(&mail.family).is_some() {
             true => providers_of(mail, program.providers),
-            false => vec![present],
+            false => vec![current_provider],
         };
         let mut waits = Vec::new();
         for provider in &providers {
@@ -121,7 +121,7 @@ impl<'a> Route<'_, 'a> {
         waits
             .into_iter()
             .min_by_key(|waiting| waiting.until)
-            .map_or(Ok(present), Err)
+            .map_or(Ok(current_provider), Err)
     }
 
     /// Returns how soon the mail could switch away from `provider`: zero if its other provider is available now, and
@@ -132,7 +132,9 @@ impl<'a> Route<'_, 'a> {
         let other = all.find(|other| *other != provider && !has_refused(self.mail, other))?;
         let until = self.conditions.pause(&pause_scope(other)).and_then(|pause| {
             // If the pause has expired but followed a failure such as a timeout, allow time for a health check first.
-            let checked_at = providers.is_unclear(pause).then(|| self.now.plus(HEALTH_CHECK_POLL));
+            let checked_at = providers
+                .is_for_ambiguous_failure(pause)
+                .then(|| self.now.plus(HEALTH_CHECK_POLL));
             self.for_pause(Wait::ProviderDown, pause, other)
                 .map_or(checked_at, |waiting| waiting.until)
         });
@@ -180,14 +182,14 @@ impl<'a> Route<'_, 'a> {
         // and as a probe would renew the pause wrongly. So it waits `PAUSE_MS` (`program.pause`) longer for each
         // refusal, which lets other mails probe first. It does not wait if an operator has lifted the pause.
         let is_suspect = pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
-        let yielded = program
+        let extra_wait = program
             .pause
-            .saturating_mul(mail.plain_refusals_by(provider).min(YIELDED_PAUSES_MAX));
-        let turn = Millis::new(pause.until).plus(yielded);
-        (is_suspect && !pause.is_lifted() && turn > self.now).then_some(Waiting::for_pause(
+            .saturating_mul(mail.refusals_unless_deferred_by(provider).min(YIELDED_PAUSES_MAX));
+        let may_probe_at = Millis::new(pause.until).plus(extra_wait);
+        (is_suspect && !pause.is_lifted() && may_probe_at > self.now).then_some(Waiting::for_pause(
             Wait::ProviderRefuses,
             pause,
-            turn,
+            may_probe_at,
         ))
     }
 
@@ -195,7 +197,7 @@ impl<'a> Route<'_, 'a> {
     fn provider_wait(&self, provider: &str, providers: &[&str]) -> Option<Waiting<'a>> {
         let (mail, now) = (self.mail, self.now);
         let pause = self.conditions.pause(&pause_scope(provider))?;
-        let waits = |until| Waiting::for_pause(Wait::ProviderDown, pause, until);
+        let wait_until = |until| Waiting::for_pause(Wait::ProviderDown, pause, until);
         if let Some(waiting) = self.for_pause(Wait::ProviderDown, pause, provider) {
             return Some(waiting);
         }
@@ -214,15 +216,15 @@ impl<'a> Route<'_, 'a> {
             // Skip this provider, by an endless wait, so that `choose` picks the safer one. The exception is a mail in
             // its first claim when a real probe is needed. A consumer sends probes last and may run out of rate limit
             // before them, so a mail that was chosen as the probe in every claim might never be sent.
-            return (!needs_real_probe || mail.claim_count > 1).then(|| waits(Millis::new(i64::MAX)));
+            return (!needs_real_probe || mail.claim_count > 1).then(|| wait_until(Millis::new(i64::MAX)));
         }
         // No provider is safer. If the pause followed a failure such as a timeout, probing could leave the mail in
         // doubt, so a mail that has another provider still avoids this one: as long as health checks fail, or for its
         // first few claims if they cannot detect the fault.
         let avoids_probing =
             !needs_real_probe && (pause.mail_probes_at.is_none() || mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE);
-        (avoids_probing && providers.len() > 1 && self.conditions.program.providers.is_unclear(pause))
-            .then(|| waits(now.plus(HEALTH_CHECK_POLL)))
+        (avoids_probing && providers.len() > 1 && self.conditions.program.providers.is_for_ambiguous_failure(pause))
+            .then(|| wait_until(now.plus(HEALTH_CHECK_POLL)))
     }
 
     /// Ranks a provider by the risk of an attempt there; lower is safer. The order is: not paused, partially paused,

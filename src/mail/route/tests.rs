@@ -19,28 +19,31 @@ const NOW: Millis = Millis::new(facts::NOW);
 
 /// Routes the case that `words` describe. Returns the provider or the wait, and the seconds until the fallback is
 /// available.
-fn routed(words: &str) -> (String, Option<u64>) {
+fn route_case(words: &str) -> (String, Option<u64>) {
     let pause = |scope: &str, ends_in| facts::pause(scope, NOW.get() + ends_in);
     let (mut mail, mut pauses) = (mail(), Vec::new());
     // The number of times that a queue consumer has picked the mail up.
     mail.claim_count = 1;
-    for (provider, fact) in words.split_whitespace().filter_map(|word| word.split_once(':')) {
-        let ran_out = pause(&pause_scope(provider), 0);
-        match fact {
-            "paused" => pauses.push(pause(&ran_out.scope, if provider == "smtp" { 7_000 } else { 9_000 })),
-            "expired" => pauses.push(ran_out),
+    for (provider, condition) in words.split_whitespace().filter_map(|word| word.split_once(':')) {
+        let expired_pause = pause(&pause_scope(provider), 0);
+        match condition {
+            "paused" => pauses.push(pause(
+                &expired_pause.scope,
+                if provider == "smtp" { 7_000 } else { 9_000 },
+            )),
+            "expired" => pauses.push(expired_pause),
             "probing" => pauses.push(Pause {
                 probing: true,
-                ..pause(&ran_out.scope, 9_000)
+                ..pause(&expired_pause.scope, 9_000)
             }),
             // Health checks cannot detect the fault, so a real mail has to probe.
             "needs_mail" => pauses.push(Pause {
                 mail_probes_at: Some(NOW.get()),
-                ..ran_out
+                ..expired_pause
             }),
             "needs_mail_soon" => pauses.push(Pause {
                 mail_probes_at: Some(NOW.get() + 4_000),
-                ..ran_out
+                ..expired_pause
             }),
             // The pause of this kind of mail, `news`, has expired.
             "pause_expired" => pauses.push(pause("news", 0)),
@@ -69,7 +72,7 @@ fn routed(words: &str) -> (String, Option<u64>) {
             "waited_long" => mail.claim_count = 5,
             "waited_very_long" => mail.claim_count = 121,
             "waited" => mail.claim_count = 2,
-            _ => panic!("{fact}"),
+            _ => panic!("{condition}"),
         }
     }
     let mut conditions = Conditions { pauses, ..conditions() };
@@ -130,7 +133,7 @@ fn a_mail_takes_the_provider_that_is_not_paused_and_whose_turn_it_is() {
         ("resend:paused smtp:paused", "provider_down 7s"),
         ("resend:probing smtp:paused", "provider_down 2s"),
     ] {
-        assert_eq!(routed(words).0, expected, "{words}");
+        assert_eq!(route_case(words).0, expected, "{words}");
     }
 }
 
@@ -185,14 +188,14 @@ fn a_mail_probes_only_if_there_is_no_safer_option() {
             "provider_refuses 60s",
         ),
     ] {
-        assert_eq!(routed(words).0, expected, "{words}");
+        assert_eq!(route_case(words).0, expected, "{words}");
     }
 }
 
 #[test]
 #[rustfmt::skip]
 fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
-    let often = format!("resend:expired resend:partial smtp:refused_for_good{}", " resend:refused".repeat(9));
+    let refused_nine_times = format!("resend:expired resend:partial smtp:refused_for_good{}", " resend:refused".repeat(9));
     for (words, expected) in [
         ("resend:paused resend:partial", "smtp"),
         ("resend:paused resend:partial smtp:refused", "resend"),
@@ -207,9 +210,9 @@ fn a_partial_pause_holds_only_bulk_mail_and_retries_that_are_not_urgent() {
         ("resend:expired resend:partial smtp:refused_for_good resend:refused", "provider_refuses 60s"),
         ("resend:expired resend:partial resend:lifted smtp:refused_for_good resend:refused", "resend"),
         ("resend:paused resend:partial smtp:expired smtp:lifted", "resend"),
-        (&often, "provider_refuses 120s"),
+        (&refused_nine_times, "provider_refuses 120s"),
     ] {
-        assert_eq!(routed(words).0, expected, "{words}");
+        assert_eq!(route_case(words).0, expected, "{words}");
     }
 }
 
@@ -222,7 +225,7 @@ fn the_other_provider_counts_until_it_has_refused_the_mail() {
         "smtp:paused",
         "smtp:refused",
     ]
-    .map(|words| routed(words).1);
+    .map(|words| route_case(words).1);
     // The seconds until the mail could switch to SMTP.
     assert_eq!(times, [Some(0), Some(0), Some(15), Some(7), None]);
 }

@@ -22,20 +22,20 @@ const SEPARATORS: &str = "\"<>()[]{},;|“”„«»‹›「」『』【】、�
 const RESPELLED_CHARS_MIN: usize = 4;
 
 /// The text without invisible characters, and with one plain space between its words.
-fn visible(text: &str) -> String {
+fn visible_text(text: &str) -> String {
     let text = text.replace(is_hidden, "");
-    let words = text.split(|one: char| one.is_whitespace() || one.is_control());
+    let words = text.split(|character: char| character.is_whitespace() || character.is_control());
     Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ")
 }
 
 /// Trims punctuation from both ends. An @ is kept, because it marks the word as part of an address.
 fn trimmed(text: &str) -> &str {
-    text.trim_matches(|one: char| !one.is_alphanumeric() && one != '@')
+    text.trim_matches(|character: char| !character.is_alphanumeric() && character != '@')
 }
 
 fn is_label(text: &str) -> bool {
     // `fold` removes case and accents.
-    let name = fold(text.trim_matches(|one: char| !one.is_alphabetic()));
+    let name = fold(text.trim_matches(|character: char| !character.is_alphabetic()));
     let is_short = (1..=SHORT_LABEL_CHARS_MAX).contains(&name.chars().count());
     // A label has no digits, except for one in brackets, with which some programs count replies: `Re[2]`.
     text.matches(char::is_numeric).count() <= usize::from(text.ends_with([']', ')']))
@@ -49,10 +49,10 @@ fn after_label(text: &str) -> Option<&str> {
         let (label, rest) = text.split_once([':', '：'])?;
         // A label needs a space after its colon, because `inv:4711` may be an idempotency key. A full-width colon
         // includes the space.
-        let is_apart = rest.starts_with(' ') || text.strip_suffix(rest)?.ends_with('：');
-        (is_apart && is_label(label)).then_some(rest)
+        let has_space = rest.starts_with(' ') || text.strip_suffix(rest)?.ends_with('：');
+        (has_space && is_label(label)).then_some(rest)
     }
-    let text = text.trim_start_matches(|one: char| !one.is_alphanumeric() && one != '[');
+    let text = text.trim_start_matches(|character: char| !character.is_alphanumeric() && character != '[');
     match text.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         Some((tag, rest)) if is_label(tag) => Some(rest),
         Some((_, rest)) => after_colon(rest),
@@ -61,7 +61,7 @@ fn after_label(text: &str) -> Option<&str> {
 }
 
 fn without_labels(text: &str) -> String {
-    let text = visible(text);
+    let text = visible_text(text);
     let mut rest = text.as_str();
     while let Some(after) = after_label(rest).filter(|after| !trimmed(after).is_empty()) {
         rest = after;
@@ -71,8 +71,8 @@ fn without_labels(text: &str) -> String {
 
 /// Splits a query into words, without labels, punctuation or a possessive `'s`. A `mailto:` link, or `rfc822;` and an
 /// address from a bounce report, is reduced to the address.
-fn pieces(text: &str) -> Vec<String> {
-    let unlinked = |piece: &str| match trimmed(piece).split_once(':') {
+fn query_words(text: &str) -> Vec<String> {
+    let unwrap_address = |piece: &str| match trimmed(piece).split_once(':') {
         Some((scheme, link)) if scheme.eq_ignore_ascii_case("mailto") => {
             let address = link.split('?').next().unwrap_or_default();
             format!("<{}>", percent_decode_str(address).decode_utf8_lossy())
@@ -80,13 +80,16 @@ fn pieces(text: &str) -> Vec<String> {
         None if piece.eq_ignore_ascii_case("rfc822;") => String::new(),
         _ => piece.to_owned(),
     };
-    let ends_word = |one: char| one == ' ' || SEPARATORS.contains(one);
+    let ends_word = |character: char| character == ' ' || SEPARATORS.contains(character);
     let text = without_labels(&String::from_iter(
-        visible(text).split_inclusive(ends_word).map(unlinked),
+        visible_text(text).split_inclusive(ends_word).map(unwrap_address),
     ));
-    let pieces = text.split(ends_word).map(trimmed);
-    let pieces = pieces.map(|piece| piece.trim_end_matches("'s").trim_end_matches("’s"));
-    pieces.filter(|piece| !piece.is_empty()).map(str::to_owned).collect()
+    let query_words = text.split(ends_word).map(trimmed);
+    let query_words = query_words.map(|piece| piece.trim_end_matches("'s").trim_end_matches("’s"));
+    query_words
+        .filter(|piece| !piece.is_empty())
+        .map(str::to_owned)
+        .collect()
 }
 
 /// Strips labels and punctuation, for looking the query up as a key or a provider's id: `Re: #4711.` becomes `4711`.
@@ -96,8 +99,8 @@ pub fn bare(query: &str) -> String {
 
 /// Returns every part of the query that could be a mail's id, for example in a dashboard link or a `Message-ID`.
 pub fn ids_in(query: &str) -> Vec<String> {
-    let text = visible(query);
-    let runs = text.split(|one: char| !one.is_ascii_alphanumeric() && one != '_' && one != '-');
+    let text = visible_text(query);
+    let runs = text.split(|character: char| !character.is_ascii_alphanumeric() && character != '_' && character != '-');
     runs.filter(|run| is_outbox_id(run)).map(as_stored).collect()
 }
 
@@ -109,27 +112,27 @@ pub fn recipient_in(query: &str) -> Option<Address> {
     if let Some(address) = address::parse(query).ok().filter(|_| ends_plainly) {
         return Some(address);
     }
-    let (addresses, others): (Vec<_>, Vec<_>) = pieces(query).into_iter().partition(|piece| piece.contains('@'));
+    let (addresses, others): (Vec<_>, Vec<_>) = query_words(query).into_iter().partition(|piece| piece.contains('@'));
     let first = addresses.first()?;
     let openings = ["<", "(", "[", "mailto:"];
     let is_bracketed = openings
         .iter()
-        .any(|opening| visible(query).contains(&format!("{opening}{first}")));
-    let is_alone = addresses.iter().all(|other| other.eq_ignore_ascii_case(first));
+        .any(|opening| visible_text(query).contains(&format!("{opening}{first}")));
+    let is_only_address = addresses.iter().all(|other| other.eq_ignore_ascii_case(first));
     address::parse(first)
         .ok()
-        .filter(|_| is_alone && (is_bracketed || others.is_empty()))
+        .filter(|_| is_only_address && (is_bracketed || others.is_empty()))
 }
 
 /// The words that a mail's search text must all contain, each in one of its two spellings.
 pub fn words_of(query: &str) -> Vec<[String; 2]> {
     // Split `order#4711` into two words.
-    let mut pieces = pieces(&query.replace('#', " #"));
-    if pieces.is_empty() {
+    let mut query_words = query_words(&query.replace('#', " #"));
+    if query_words.is_empty() {
         // The query has only symbols, such as `%` or an emoji, so search for them literally.
-        pieces.push(visible(query));
+        query_words.push(visible_text(query));
     }
-    let words = pieces.iter().map(|piece| spellings(piece));
+    let words = query_words.iter().map(|piece| spellings(piece));
     words.filter(|[word, _]| !word.is_empty()).take(WORDS_MAX).collect()
 }
 

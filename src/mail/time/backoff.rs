@@ -27,9 +27,9 @@ pub fn backoff(base: Duration, tries: u32, random: u64) -> Duration {
 }
 
 /// Adds up to `base` of jitter to a wait that the provider requested, so that the mails are not all retried at once.
-pub fn spread(named: Duration, base: Duration, random: u64) -> Duration {
+pub fn spread(requested_wait: Duration, base: Duration, random: u64) -> Duration {
     let base_ms = base.as_millis().saturating_as::<u64>();
-    named.saturating_add(Duration::from_millis(
+    requested_wait.saturating_add(Duration::from_millis(
         random.checked_rem(base_ms.saturating_add(1)).unwrap_or(0),
     ))
 }
@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn doubles_up_to_the_cap_and_stays_within_its_half() {
+    fn the_wait_doubles_up_to_the_cap_and_jitter_removes_at_most_half() {
         let base = Duration::from_secs(10);
         for (tries, full) in [
             (0, 10),
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn five_hundred_rows_do_not_return_together() {
+    fn jitter_spreads_five_hundred_retries() {
         let mut waits: Vec<u128> = (0..500u64)
             // Multiplying by a large odd constant turns the index into a pseudo-random number.
             .map(|row| backoff(Duration::from_secs(10), 1, row.wrapping_mul(0x9e37_79b9_7f4a_7c15)).as_millis())

@@ -113,7 +113,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_day_of_the_calendar_is_the_librarys() {
+    fn every_date_matches_jiff() {
         let mut day = jiff::civil::date(0, 1, 1);
         let mut days = day.until(jiff::civil::date(1970, 1, 1)).unwrap().get_days();
         days = -days;

@@ -38,8 +38,8 @@ pub fn parse_duration(text: &str) -> Result<i64, DurationError> {
         Some(_) => return Err(DurationError::Invalid),
         None => (rest, ""),
     };
-    let days = parts(date, &[('D', DAY_MS)])?;
-    let of_day = parts(time, &[('H', 3_600_000), ('M', 60_000), ('S', 1_000)])?;
+    let days = sum_units(date, &[('D', DAY_MS)])?;
+    let of_day = sum_units(time, &[('H', 3_600_000), ('M', 60_000), ('S', 1_000)])?;
     if date.is_empty() && time.is_empty() {
         return Err(DurationError::Invalid);
     }
@@ -51,7 +51,7 @@ pub fn parse_duration(text: &str) -> Result<i64, DurationError> {
 }
 
 /// Sums a text such as `2H3M` in ms. `units` has each unit's letter and length in ms, in the required order.
-fn parts(text: &str, units: &[(char, i64)]) -> Result<i64, DurationError> {
+fn sum_units(text: &str, units: &[(char, i64)]) -> Result<i64, DurationError> {
     let mut rest = text;
     let mut sum = 0i64;
     for (unit, ms) in units {
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn refuses_what_is_no_duration_or_depends_on_the_calendar() {
+    fn malformed_and_calendar_dependent_durations_are_refused() {
         for text in [
             "",
             "P",
@@ -146,7 +146,7 @@ mod tests {
         }
 
         #[test]
-        fn no_text_is_longer_than_the_longest(text in "[+-]?P?[0-9DTHMS]{0,30}") {
+        fn no_parsed_duration_exceeds_the_maximum(text in "[+-]?P?[0-9DTHMS]{0,30}") {
             if let Ok(ms) = parse_duration(&text) {
                 prop_assert!(ms.abs() <= DURATION_DAYS_MAX * DAY_MS);
             }

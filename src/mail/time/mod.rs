@@ -76,8 +76,8 @@ impl Millis {
         let local_ms = Moment::unix_ms(local).ok_or(TimeError::Invalid)?;
         match offset {
             Offset::Missing => Err(TimeError::WithoutOffset),
-            Offset::Wrong => Err(TimeError::Invalid),
-            Offset::Right { minutes } => match local_ms.saturating_sub(minutes.saturating_mul(MINUTE_MS)) {
+            Offset::Malformed => Err(TimeError::Invalid),
+            Offset::Valid { minutes } => match local_ms.saturating_sub(minutes.saturating_mul(MINUTE_MS)) {
                 at @ 0..=LAST_MS => Ok(Self(at)),
                 _ => Err(TimeError::OutOfRange),
             },
@@ -88,8 +88,8 @@ impl Millis {
 /// Returns the UTC offset of an RFC 3339 time in ms; `None` if it has none.
 pub fn written_offset_ms(text: &str) -> Option<i64> {
     match split_offset(text)?.1 {
-        Offset::Right { minutes } => Some(minutes.saturating_mul(MINUTE_MS)),
-        Offset::Missing | Offset::Wrong => None,
+        Offset::Valid { minutes } => Some(minutes.saturating_mul(MINUTE_MS)),
+        Offset::Missing | Offset::Malformed => None,
     }
 }
 
@@ -97,8 +97,8 @@ pub fn written_offset_ms(text: &str) -> Option<i64> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Offset {
     Missing,
-    Wrong,
-    Right { minutes: i64 },
+    Malformed,
+    Valid { minutes: i64 },
 }
 
 /// Milliseconds of a minute.
@@ -143,12 +143,12 @@ fn split_offset(text: &str) -> Option<(&str, Offset)> {
 fn offset_of(text: &str) -> Offset {
     let (sign, hours, minutes) = match text.trim_start_matches(' ').as_bytes() {
         [] => return Offset::Missing,
-        [b'Z' | b'z'] => return Offset::Right { minutes: 0 },
+        [b'Z' | b'z'] => return Offset::Valid { minutes: 0 },
         [sign, tens, ones] => (sign, [tens, ones], [&b'0', &b'0']),
         [sign, tens, ones, b':', minute_tens, minute_ones] | [sign, tens, ones, minute_tens, minute_ones] => {
             (sign, [tens, ones], [minute_tens, minute_ones])
         }
-        _ => return Offset::Wrong,
+        _ => return Offset::Malformed,
     };
     let number = |[tens, ones]: [&u8; 2]| match (tens, ones) {
         // The low four bits of an ASCII digit are its value.
@@ -156,13 +156,13 @@ fn offset_of(text: &str) -> Offset {
         _ => None,
     };
     match (sign, number(hours), number(minutes)) {
-        (b'+', Some(hours @ 0..=23), Some(minutes @ 0..=59)) => Offset::Right {
+        (b'+', Some(hours @ 0..=23), Some(minutes @ 0..=59)) => Offset::Valid {
             minutes: hours * 60 + minutes,
         },
-        (b'-', Some(hours @ 0..=23), Some(minutes @ 0..=59)) => Offset::Right {
+        (b'-', Some(hours @ 0..=23), Some(minutes @ 0..=59)) => Offset::Valid {
             minutes: -(hours * 60 + minutes),
         },
-        _ => Offset::Wrong,
+        _ => Offset::Malformed,
     }
 }
 
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn refuses_what_names_no_instant() {
+    fn invalid_and_ambiguous_times_are_refused() {
         assert_eq!(Millis::parse_rfc3339("2026-02-30T10:00:00Z"), Err(TimeError::Invalid));
         assert_eq!(
             Millis::parse_rfc3339("2026-02-20T10:00:00"),
@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_rfc3339_and_nothing_like_it() {
+    fn only_rfc3339_and_its_common_variants_are_accepted() {
         for text in [
             "2026-01-31T09:00:00Z[Europe/Berlin]",
             "2026-01-31T09:00:00+1",
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_with_an_offset_is_never_told_that_it_lacks_one() {
+    fn a_time_outside_the_range_is_reported_as_out_of_range() {
         for text in [
             "9999-12-31T23:59:59+00:00",
             "9999-12-31T23:59:59Z",
@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn the_ends_of_what_is_written_are_exact() {
+    fn formatting_and_parsing_stop_exactly_at_the_range_limits() {
         assert_eq!(Millis::new(LAST_MS).to_string(), "9999-12-30T22:00:00.999Z");
         assert_eq!(Millis::new(LAST_MS + 1).to_string(), "253402207201000ms");
         assert_eq!(Millis::new(FIRST_MS).to_string(), "0000-01-01T00:00:00.000Z");

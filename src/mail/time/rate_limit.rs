@@ -34,7 +34,7 @@ pub struct Buckets {
 }
 
 /// The cost of one call: pairs of a bucket's index and the milliseconds for which the call blocks that bucket.
-pub type Takes = Vec<(usize, i64)>;
+pub type CallCost = Vec<(usize, i64)>;
 
 impl Buckets {
     /// Returns the index of the bucket of this name. A new one is free from `free_at` on.
@@ -49,40 +49,40 @@ impl Buckets {
 
     /// Returns the start time of each call; `calls` is sorted by urgency. The call whose buckets are free first goes
     /// next, so that a call that waits for its own bucket does not delay the others.
-    pub fn moments(&self, calls: &[Takes]) -> Vec<i64> {
+    pub fn start_times(&self, calls: &[CallCost]) -> Vec<i64> {
         let mut free_at = self.free_at.clone();
-        let mut moments = vec![0; calls.len()];
+        let mut start_times = vec![0; calls.len()];
         // Group the calls that have the same cost. Only the first of each group, its most urgent, can go next.
-        let mut alike: BTreeMap<&Takes, VecDeque<usize>> = BTreeMap::new();
-        for (call, takes) in calls.iter().enumerate() {
-            alike.entry(takes).or_default().push_back(call);
+        let mut calls_by_cost: BTreeMap<&CallCost, VecDeque<usize>> = BTreeMap::new();
+        for (call, cost) in calls.iter().enumerate() {
+            calls_by_cost.entry(cost).or_default().push_back(call);
         }
         loop {
-            let earliest_start = |takes: &Takes| {
-                let buckets = takes.iter().filter_map(|(bucket, _)| free_at.get(*bucket));
+            let earliest_start = |cost: &CallCost| {
+                let buckets = cost.iter().filter_map(|(bucket, _)| free_at.get(*bucket));
                 buckets.max().copied().unwrap_or(0)
             };
-            let next = alike
+            let next = calls_by_cost
                 .iter()
-                .filter_map(|(takes, waiting)| Some((earliest_start(takes), *waiting.front()?, *takes)));
+                .filter_map(|(cost, waiting)| Some((earliest_start(cost), *waiting.front()?, *cost)));
             // The earliest start wins, and on a tie the lower index, which is the more urgent call.
-            let Some((at, call, takes)) = next.min() else {
-                return moments;
+            let Some((at, call, cost)) = next.min() else {
+                return start_times;
             };
-            if let Some(moment) = moments.get_mut(call) {
+            if let Some(moment) = start_times.get_mut(call) {
                 *moment = at;
             }
-            for (bucket, ms) in takes {
+            for (bucket, ms) in cost {
                 if let Some(free) = free_at.get_mut(*bucket) {
                     *free = at.saturating_add(*ms);
                 }
             }
-            let is_last = alike.get_mut(takes).is_none_or(|waiting| {
+            let is_last = calls_by_cost.get_mut(cost).is_none_or(|waiting| {
                 waiting.pop_front();
                 waiting.is_empty()
             });
             if is_last {
-                alike.remove(takes);
+                calls_by_cost.remove(cost);
             }
         }
     }
@@ -93,36 +93,36 @@ mod tests {
     use super::*;
 
     /// Returns the start times of `calls`. Each call lists its buckets by name, with the ms for which it blocks them.
-    fn moments(free_at: &[(&str, i64)], calls: &[&[(&str, i64)]]) -> Vec<i64> {
+    fn start_times(free_at: &[(&str, i64)], calls: &[&[(&str, i64)]]) -> Vec<i64> {
         let mut buckets = Buckets::default();
         for (name, at) in free_at {
             buckets.named((*name).to_owned(), *at);
         }
-        let takes = calls.iter().map(|takes| {
-            let takes = takes
+        let cost = calls.iter().map(|cost| {
+            let cost = cost
                 .iter()
                 .map(|(name, ms)| (buckets.named((*name).to_owned(), 0), *ms));
-            takes.collect()
+            cost.collect()
         });
-        let takes: Vec<Takes> = takes.collect();
-        buckets.moments(&takes)
+        let cost: Vec<CallCost> = cost.collect();
+        buckets.start_times(&cost)
     }
 
     #[test]
     fn without_a_rate_limit_all_go_at_once() {
-        assert_eq!(moments(&[], &[&[], &[]]), [0, 0]);
+        assert_eq!(start_times(&[], &[&[], &[]]), [0, 0]);
     }
 
     #[test]
     fn calls_are_spaced_and_start_when_the_bucket_is_free() {
         let provider: &[(&str, i64)] = &[("provider", 10)];
-        assert_eq!(moments(&[("provider", 120)], &[provider; 3]), [120, 130, 140]);
+        assert_eq!(start_times(&[("provider", 120)], &[provider; 3]), [120, 130, 140]);
     }
 
     #[test]
     fn a_call_that_waits_for_its_own_bucket_delays_no_other() {
         let slow: &[(&str, i64)] = &[("provider", 10), ("slow", 100)];
         let fast: &[(&str, i64)] = &[("provider", 10)];
-        assert_eq!(moments(&[], &[slow, slow, fast, fast]), [0, 100, 10, 20]);
+        assert_eq!(start_times(&[], &[slow, slow, fast, fast]), [0, 100, 10, 20]);
     }
 }

@@ -39,16 +39,20 @@ const DESCRIPTIVE: [&str; 19] = [
 const LAST: &str = "chain";
 
 /// Whether a member identifies an entry.
-pub fn names_entry(name: &str) -> bool {
+pub fn is_identifying(name: &str) -> bool {
     IDENTIFYING.contains(&name)
 }
 
 /// Returns a member's sort key. Unlisted members come before `chain`, sorted by name.
 pub fn place(name: &str) -> (usize, &str) {
-    let known = IDENTIFYING.iter().chain(&DESCRIPTIVE).position(|other| *other == name);
-    let others = IDENTIFYING.len().saturating_add(DESCRIPTIVE.len());
-    let place = known.unwrap_or(if name == LAST { others.saturating_add(1) } else { others });
-    (place, name)
+    let listed_rank = IDENTIFYING.iter().chain(&DESCRIPTIVE).position(|other| *other == name);
+    let unlisted_rank = IDENTIFYING.len().saturating_add(DESCRIPTIVE.len());
+    let rank = listed_rank.unwrap_or(if name == LAST {
+        unlisted_rank.saturating_add(1)
+    } else {
+        unlisted_rank
+    });
+    (rank, name)
 }
 
 /// Explicit labels for members whose names are not self-explanatory.
@@ -105,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_come_first_and_links_last() {
+    fn identifying_fields_come_first_and_the_hash_last() {
         let mut members = ["chain", "zone", "status", "cause", "seq", "id", "at"];
         members.sort_by_key(|name| place(name));
         assert_eq!(members, ["id", "seq", "at", "status", "cause", "zone", "chain"]);

@@ -15,7 +15,7 @@ use serde_json::{Map, Value, json};
 
 use crate::config::Role;
 
-pub use columns::{label, names_entry, place};
+pub use columns::{is_identifying, label, place};
 pub use list::OPERATIONS;
 #[cfg(feature = "schemas")]
 pub(crate) use list::response_schema;
@@ -182,11 +182,11 @@ impl Operation {
 
     /// Builds the request that runs it with these arguments.
     pub fn call(&self, arguments: &Map<String, Value>) -> Result<Call, ArgumentError> {
-        let known = |name: &String| {
+        let is_declared = |name: &String| {
             self.arguments.iter().any(|argument| argument.name == name)
                 || (self.effect == Effect::Changes && (name == DRY_RUN || name == ORDER_ID))
         };
-        if !arguments.keys().all(known) {
+        if !arguments.keys().all(is_declared) {
             return Err(ArgumentError::Unknown);
         }
         let mut path = self.path.to_owned();
@@ -196,15 +196,15 @@ impl Operation {
             let given = arguments.get(argument.name).filter(|value| !value.is_null());
             if argument.is_in(self.path) {
                 let text = match (given, argument.need) {
-                    (Some(value), _) => plain(value).ok_or(ArgumentError::NotPlain(argument.name))?,
+                    (Some(value), _) => scalar_text(value).ok_or(ArgumentError::NotPlain(argument.name))?,
                     (None, Need::Default(text)) => text.to_owned(),
                     (None, Need::Required | Need::Optional) => return Err(ArgumentError::Missing(argument.name)),
                 };
-                path = path.replace(&argument.place(), &segment(&text));
+                path = path.replace(&argument.place(), &escape_segment(&text));
             } else if let Some(value) = given {
                 match self.method {
                     Method::Get => {
-                        let text = plain(value).ok_or(ArgumentError::NotPlain(argument.name))?;
+                        let text = scalar_text(value).ok_or(ArgumentError::NotPlain(argument.name))?;
                         query.append_pair(argument.name, &text);
                     }
                     Method::Post | Method::Patch => {
@@ -291,7 +291,7 @@ pub(crate) fn value_in<'a>(template: &str, path: &'a str) -> Option<&'a str> {
 }
 
 /// Formats a scalar for a path or a query string; `None` for any other JSON value.
-fn plain(value: &Value) -> Option<String> {
+fn scalar_text(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
         Value::Number(number) => Some(number.to_string()),
@@ -301,7 +301,7 @@ fn plain(value: &Value) -> Option<String> {
 }
 
 /// Escapes a path segment, so that it cannot end early or lead to another endpoint (RFC 3986, section 2.3).
-fn segment(text: &str) -> String {
+fn escape_segment(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for byte in text.bytes() {
         // Dots are escaped in very short segments, which could be `.` or `..`.

@@ -15,11 +15,11 @@ use crate::mail::status::STATES;
 macro_rules! operations {
     ($(
         $kind:ident($role:ident, $name:literal, $path:literal, $handler:path => $variant:ident($response:ty), $about:literal, [$($argument:expr),* $(,)?])
-        $(.$more:ident())*
+        $(.$modifier:ident())*
     ),* $(,)?) => {
         /// Every operation.
         pub const OPERATIONS: &[Operation] = &[
-            $($kind(Role::$role, $name, $path, $about, &[$($argument),*])$(.$more())*),*
+            $($kind(Role::$role, $name, $path, $about, &[$($argument),*])$(.$modifier())*),*
         ];
 
         /// The response of any operation.
@@ -160,7 +160,7 @@ pub(super) const fn choice(name: &'static str, words: &'static [&'static str], a
     argument(name, ArgumentType::Word(words), need, about)
 }
 
-const WHY_TEXT: &str = "Your reason, for the operator log; include no personal data";
+const NOTE_HELP: &str = "Your reason, for the operator log; include no personal data";
 
 pub(super) const LIMIT: Argument = optional("limit", ArgumentType::Number(1, 100), "The maximum number of entries");
 pub(super) const AFTER: Argument = optional(
@@ -168,10 +168,10 @@ pub(super) const AFTER: Argument = optional(
     ArgumentType::Text,
     "The cursor that the previous page returned as next",
 );
-pub(super) const NOTE: Argument = optional("note", ArgumentType::Text, WHY_TEXT);
-pub(super) const WHY: Argument = required("note", ArgumentType::Text, WHY_TEXT);
+pub(super) const NOTE: Argument = optional("note", ArgumentType::Text, NOTE_HELP);
+pub(super) const REQUIRED_NOTE: Argument = required("note", ArgumentType::Text, NOTE_HELP);
 pub(super) const QUEUE: Argument = argument("queue", ArgumentType::Text, Need::Default("main"), "The queue");
-pub(super) const INTENT: Argument = required("id", ArgumentType::Text, "The intent's id");
+pub(super) const MAIL_ID: Argument = required("id", ArgumentType::Text, "The intent's id");
 pub(super) const HASH: Argument = required("hash", ArgumentType::Text, "The entry's hash, as the list has it");
 pub(super) const DAY: Argument = required("day", ArgumentType::Text, "The day, as 2026-12-24");
 pub(super) const FAMILY: Argument = optional("family", ArgumentType::Text, "Only mails of this family");

@@ -14,9 +14,9 @@ fn names_are_unique_and_arguments_of_the_path_are_declared() {
     for (at, operation) in OPERATIONS.iter().enumerate() {
         assert!(OPERATIONS[..at].iter().all(|other| other.name != operation.name));
         assert!(operation.about.ends_with('.'), "{}", operation.name);
-        let places = operation.path.matches('{').count();
+        let placeholders = operation.path.matches('{').count();
         assert!(
-            places <= 1,
+            placeholders <= 1,
             "{}: a handler is given one value of the path",
             operation.name
         );
@@ -25,7 +25,7 @@ fn names_are_unique_and_arguments_of_the_path_are_declared() {
             .arguments
             .iter()
             .take_while(|argument| argument.is_in(operation.path));
-        assert_eq!(in_path.count(), places, "{}", operation.name);
+        assert_eq!(in_path.count(), placeholders, "{}", operation.name);
         let changes = operation.effect == Effect::Changes;
         assert!(!changes || operation.method == Method::Post, "{}", operation.name);
     }
@@ -46,13 +46,13 @@ fn every_operation_is_found_at_its_path_and_a_fixed_segment_wins() {
     assert_eq!(name("GET", "/v1/parking/discard"), None, "no entry has this hash");
     // An empty value still matches. Refusing it is the handler's job.
     assert_eq!(name("GET", "/v1/parking/"), Some("parked"));
-    for nothing in [
+    for unmatched_path in [
         "/v1/parking/a/b",
         "/v1/parking/a/replay/",
         "/v1/queues/stats",
         "v1/pauses",
     ] {
-        assert_eq!(name("GET", nothing), None, "{nothing}");
+        assert_eq!(name("GET", unmatched_path), None, "{unmatched_path}");
     }
 }
 

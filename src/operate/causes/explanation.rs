@@ -48,11 +48,11 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
     let cause = group.cause.as_str();
     // With several providers, a recent response does not prove recovery, because it may be from another provider.
     let has_one_provider = !providers.are_several();
-    let family = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
-    let paused_provider = family.strip_prefix(PAUSE_PREFIX);
+    let family_or_scope = group.family.as_deref().or(group.scope.as_deref()).unwrap_or_default();
+    let paused_provider = family_or_scope.strip_prefix(PAUSE_PREFIX);
     let is_unexplained = group.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
     // Get specific advice from the provider concerned: the paused one, or else the one that this family uses.
-    let remedy = provider::named(paused_provider.unwrap_or(providers.of_family(family)))
+    let remedy = provider::named(paused_provider.unwrap_or(providers.of_family(family_or_scope)))
         .and_then(|provider| provider.remedy(group.reason.as_deref().unwrap_or(cause)))
         .or(is_unexplained.then_some(REFUSES_ALL));
     match group.category.as_str() {
@@ -82,7 +82,7 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
             &[May::LiftPause],
         ),
-        "paused" => paused(group, remedy),
+        "paused" => explain_pause(group, remedy),
         "held" => explained_as(
             Class::OnPurpose,
             "A family is on hold",
@@ -104,7 +104,7 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
         ),
         // The next three arms are dead letters, mails that were given up. `pipeline` is a fault on our side, and
         // `recipient` means that the provider declined the mail.
-        "pipeline" => unsendable(cause),
+        "pipeline" => explain_dead_letters(cause),
         "recipient" if cause == "suppressed_recipient_unclear" => explained_as(
             Class::Ours,
             "The provider suppresses one of several recipients",
@@ -123,12 +123,12 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             remedy.unwrap_or(FIX_THE_SET_UP),
             &[May::TryNow],
         ),
-        _ => late(cause),
+        _ => explain_lateness(cause),
     }
 }
 
 /// Explains a pause by its reason. `remedy` is the provider-specific advice for that reason.
-fn paused(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation {
+fn explain_pause(group: &HeldGroup, remedy: Option<&'static str>) -> Explanation {
     let remedy = remedy.unwrap_or(FIX_THE_SET_UP);
     let mut class = Class::Paused;
     let (title, text) = match group.reason.as_deref().unwrap_or_default() {
@@ -204,7 +204,7 @@ fn is_provider_code(code: &str) -> bool {
 }
 
 /// Explains mails that are late for a reason other than a provider outage.
-fn late(cause: &str) -> Explanation {
+fn explain_lateness(cause: &str) -> Explanation {
     match cause {
         // A mail is `published` once it is on the queue, and `claimed` once a Worker has locked it for sending.
         "published" => explained_as(
@@ -291,7 +291,7 @@ fn late(cause: &str) -> Explanation {
 }
 
 /// Explains dead letters (mails that were given up) whose fault is on our side, which is the class `pipeline`.
-fn unsendable(cause: &str) -> Explanation {
+fn explain_dead_letters(cause: &str) -> Explanation {
     const TITLE: &str = "Mails cannot be sent as they are";
     let (text, may): (_, &[May]) = match cause {
         "template_missing" | "template_failed" | "outbox_id_unclaimed" => (

@@ -54,32 +54,32 @@ const DEAD: [&str; 2] = ["pipeline", "recipient"];
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
     let world = context.world;
     let (database, now) = (world.database(), world.clock().now());
-    let (group, refused) = try_join(causes(database, now), refusals::lately(database, now)).await?;
+    let (group, refused) = try_join(causes(database, now), refusals::list_recent(database, now)).await?;
     let providers = &context.config.providers;
     let mut items: Vec<_> = group
         .iter()
         .map(|group| {
-            shown(
+            group_entry(
                 &explanation(group, providers),
                 group,
                 context.config.public_url.as_deref(),
             )
         })
         .collect();
-    items.extend(refused.into_iter().map(of_refusals));
+    items.extend(refused.into_iter().map(refusal_entry));
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
     items.order_by_key(|holdup| (holdup.class, holdup.title));
     if context.config.alarm_url.is_some() {
         let raised = alarms::raised(world.database()).await?;
-        let unheard = explained_as(Class::Ours, "Alarms reach nobody", ALARM_URL_FAILS_TEXT, &[]);
+        let post_failure = explained_as(Class::Ours, "Alarms reach nobody", ALARM_URL_FAILS_TEXT, &[]);
         let alarm = raised.iter().find(|alarm| alarm.has_post_failed());
-        items.extend(alarm.map(|alarm| without_mails(&unheard, ALARM_URL_FAILS.to_owned(), alarm.since)));
+        items.extend(alarm.map(|alarm| base_entry(&post_failure, ALARM_URL_FAILS.to_owned(), alarm.since)));
     }
     Ok(Items { items })
 }
 
 /// An entry with only the common fields set.
-fn without_mails(explanation: &Explanation, cause: String, since: i64) -> Holdup {
+fn base_entry(explanation: &Explanation, cause: String, since: i64) -> Holdup {
     Holdup {
         cause,
         class: explanation.class,
@@ -103,7 +103,7 @@ fn without_mails(explanation: &Explanation, cause: String, since: i64) -> Holdup
 }
 
 /// The entry for a group of stored mails.
-fn shown(explanation: &Explanation, group: &HeldGroup, public_url: Option<&str>) -> Holdup {
+fn group_entry(explanation: &Explanation, group: &HeldGroup, public_url: Option<&str>) -> Holdup {
     // A scope is `*`, `provider:NAME`, or a family (kind of mail). Keep it only if it is a family.
     let scope = group
         .scope
@@ -119,13 +119,13 @@ fn shown(explanation: &Explanation, group: &HeldGroup, public_url: Option<&str>)
         pause_reason: group.reason.clone(),
         until: group.until.map(time),
         link: group.caused_by.as_ref().map(|id| mail_page(public_url, id)),
-        ..without_mails(explanation, group.cause.clone(), group.since)
+        ..base_entry(explanation, group.cause.clone(), group.since)
     }
 }
 
 /// The entry for an app's refused requests. Codes that start with `PASSED_ON` belong to requests that Sealpost only
 /// proxies to Resend, such as for contacts, so they count no mails.
-fn of_refusals(refused: Refused) -> Holdup {
+fn refusal_entry(refused: Refused) -> Holdup {
     let is_about_mails = !refused.code.starts_with(PASSED_ON);
     let (title, text) = match refused.code.as_str() {
         code if code == RefusalCode::ResendRateLimitFull.as_str() => (
@@ -151,7 +151,7 @@ fn of_refusals(refused: Refused) -> Holdup {
         app: Some(refused.app),
         explanation: is_about_mails.then(|| refused::explanation(&refused.code)),
         last_at: Some(time(refused.last_at)),
-        ..without_mails(
+        ..base_entry(
             &explained_as(Class::Refused, title, text, &[]),
             refused.code,
             refused.first_at,

@@ -49,14 +49,14 @@ const OTHER: &str =
 pub(super) fn explanation(code: &str) -> String {
     // A `RefusalCode` is about the whole request, and a `FieldCode` about one field. `ROWS` pairs each documentation
     // text with the codes that it describes. A code of both kinds, or of neither, is tried as a field error first.
-    let of_request = RefusalCode::ROWS
+    let request_row = RefusalCode::ROWS
         .iter()
-        .find(|(_, codes)| codes.iter().any(|one| *one == code));
-    let is_field = of_request.is_none() || FieldCode::ALL.iter().any(|one| *one == code);
-    let of_field = FIELDS
+        .find(|(_, codes)| codes.iter().any(|candidate| *candidate == code));
+    let is_field = request_row.is_none() || FieldCode::ALL.iter().any(|candidate| *candidate == code);
+    let field_row = FIELDS
         .iter()
-        .find(|(starts, _)| is_field && starts.split(' ').any(|start| code.starts_with(start)));
-    let text = of_field.map(|(_, text)| *text).or(of_request.map(|(text, _)| *text));
+        .find(|(prefixes, _)| is_field && prefixes.split(' ').any(|prefix| code.starts_with(prefix)));
+    let text = field_row.map(|(_, text)| *text).or(request_row.map(|(text, _)| *text));
     // The documentation is Markdown. Keep the text of each link, and drop its target and all backticks.
     let mut parts = text.unwrap_or(OTHER).trim().split("](");
     let first = parts.next();
@@ -97,10 +97,10 @@ mod tests {
 
     #[test]
     fn each_row_explains_a_code_and_none_points_to_a_file_of_the_docs() {
-        for (starts, text) in FIELDS {
+        for (prefixes, text) in FIELDS {
             assert!(
                 FieldCode::ALL.iter().any(|code| explanation(code.as_str()) == *text),
-                "{starts}"
+                "{prefixes}"
             );
         }
         for code in RefusalCode::ALL {

@@ -49,21 +49,21 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         ));
     }
     let note = note(arguments.note.clone())?;
-    let by = context.operator.attribution(note.as_deref(), world.clock().now());
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let hash = |text: &String| Some(recipient_hash(&config.recipient_secret, &address::parse(text).ok()?));
     let hashes: Vec<Option<String>> = arguments.addresses.iter().map(hash).collect();
     let valid: Vec<&str> = hashes.iter().filter_map(Option::as_deref).collect();
     // Returns the indexes of the addresses whose hash meets a condition. An invalid address has no hash.
-    let positions = |is_meant: &dyn Fn(Option<&str>) -> bool| {
+    let positions = |condition: &dyn Fn(Option<&str>) -> bool| {
         Vec::from_iter(
             (0..)
                 .zip(&hashes)
-                .filter_map(|(at, hash)| is_meant(hash.as_deref()).then_some(at)),
+                .filter_map(|(index, hash)| condition(hash.as_deref()).then_some(index)),
         )
     };
     let invalid = positions(&|hash| hash.is_none());
     if let Some(id) = id.filter(|_| is_undo) {
-        let (undone, unchanged) = suppressions::undo_import(world.database(), &valid, id, &by).await?;
+        let (undone, unchanged) = suppressions::undo_import(world.database(), &valid, id, &attribution).await?;
         return Ok(ImportedSuppressions {
             undone: Some(undone),
             unchanged,
@@ -79,7 +79,7 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         // A complaint does not block mail that the person requests, such as a password reset.
         spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
     };
-    let counts = suppressions::import(world.database(), list, id, &by).await?;
+    let counts = suppressions::import(world.database(), list, id, &attribution).await?;
     // The hashes that the import skipped, because their suppression had been lifted (ended) in Sealpost before.
     let lifted: Vec<&str> = counts.lifted.split(',').collect();
     Ok(ImportedSuppressions {

@@ -14,7 +14,7 @@ use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
 use crate::db::monitoring::refusals;
-use crate::db::operate::mails::Latest;
+use crate::db::operate::mails::RecentMail;
 use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
@@ -57,7 +57,7 @@ pub(crate) async fn list<W: World>(
             let at = at.map(|_| format!(".{}", entry.created_at)).unwrap_or_default();
             format!("{}.{}{at}", entry.recipient_hash, entry.family)
         },
-        |entry| shown(entry, now),
+        |entry| describe_suppression(entry, now),
     ))
 }
 
@@ -173,7 +173,7 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppre
         &attribution,
     )
     .await?;
-    Ok(shown(&entry, now))
+    Ok(describe_suppression(&entry, now))
 }
 
 /// Ends a suppression. With `createdAt`, it fails if a newer suppression has replaced the one that the operator saw.
@@ -200,7 +200,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppressio
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
     match suppressions::lift(world.database(), subject, created_at, &attribution).await? {
-        Lifted::Done(entry) => Ok(shown(&entry, now)),
+        Lifted::Done(entry) => Ok(describe_suppression(&entry, now)),
         Lifted::Changed => Err(Failure::refused(
             RefusalCode::SuppressionChanged,
             "The suppression does not match createdAt. Nothing was lifted; look it up and decide anew.",
@@ -230,14 +230,14 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipie
     .await?;
     Ok(Recipient {
         recipient_hash: hash.clone(),
-        entries: entries.iter().map(|entry| shown(entry, now)).collect(),
+        entries: entries.iter().map(|entry| describe_suppression(entry, now)).collect(),
         history: history.iter().map(change).collect(),
-        mails: mails.iter().map(|one| mail(one, &hash)).collect(),
+        mails: mails.iter().map(|row| mail(row, &hash)).collect(),
         refused: refused.into_iter().map(RefusedMail::from).collect(),
     })
 }
 
-fn shown(entry: &Entry, now: Millis) -> Suppression {
+fn describe_suppression(entry: &Entry, now: Millis) -> Suppression {
     Suppression {
         recipient_hash: entry.recipient_hash.clone(),
         family: entry.family.clone(),
@@ -262,14 +262,14 @@ fn change(change: &Change) -> SuppressionChange {
 }
 
 /// Describes a mail with its result for the recipient `hash`, which can differ from that of its other recipients.
-fn mail(mail: &Latest, hash: &str) -> RecipientMail {
-    let reached = mail.reach.of(Some(hash));
+fn mail(mail: &RecentMail, hash: &str) -> RecipientMail {
+    let outcome = mail.reach.of(Some(hash));
     RecipientMail {
         id: mail.id.clone(),
         family: mail.family.clone(),
-        status: reached.status,
-        cause: reached.cause(&mail.cause).to_owned(),
-        delivery: reached.delivery.map(EventKind::as_str),
+        status: outcome.status,
+        cause: outcome.cause(&mail.cause).to_owned(),
+        delivery: outcome.delivery.map(EventKind::as_str),
         created_at: time(mail.created_at),
     }
 }

@@ -45,11 +45,14 @@ pub async fn forward<W: World>(
         // not recorded. Forwarding it would notify the app twice and could expose the mail's secrets, so the provider
         // has to retry later. The closure derives each candidate's subject from its stored content.
         let hash = recipient_hash(&config.recipient_secret, &mail.to);
-        let ours = ambiguous_mails(world.database(), provider, &hash, &mail.message_id, |own| {
-            MailView::of(own, config)?.sent_subject()
+        let candidates = ambiguous_mails(world.database(), provider, &hash, &mail.message_id, |our_mail| {
+            MailView::of(our_mail, config)?.sent_subject()
         })
         .await?;
-        if ours.iter().any(|own| may_be_same_mail(mail, own, config.timing.skew)) {
+        if candidates
+            .iter()
+            .any(|our_mail| may_be_same_mail(mail, our_mail, config.timing.skew))
+        {
             let fields = [("error", Field::Code("may_be_own_mail"))];
             world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);
             return Ok(false);
@@ -65,8 +68,8 @@ pub async fn forward<W: World>(
 
 /// Whether the event's mail could be ours: the subjects match, and it was created while we may have been sending. A
 /// missing time counts as a match. `skew` is the tolerated difference between clocks.
-fn may_be_same_mail(mail: &UnlabelledMail, own: &AmbiguousMail, skew: Duration) -> bool {
-    let times = mail.created_at.zip(own.first_call_at.map(Millis::new));
+fn may_be_same_mail(mail: &UnlabelledMail, our_mail: &AmbiguousMail, skew: Duration) -> bool {
+    let times = mail.created_at.zip(our_mail.first_call_at.map(Millis::new));
     let is_in_time = times.is_none_or(|(at, first)| first <= at.plus(skew) && at.since(first) <= REPEATED_FOR);
-    is_in_time && own.subject.as_deref().map(str::trim) == Some(mail.subject.trim())
+    is_in_time && our_mail.subject.as_deref().map(str::trim) == Some(mail.subject.trim())
 }

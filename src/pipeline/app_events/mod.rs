@@ -50,14 +50,14 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
 /// Builds the members that come from the mail's content. If the event concerns one recipient, `to` lists only that one.
 fn of_content(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
     let mut to = view.recipients();
-    let named = row.recipient_hash.as_ref().and_then(|hash| {
+    let event_recipient = row.recipient_hash.as_ref().and_then(|hash| {
         // A recipient whom the mail server refused is missing from `to`, so for a bounce all the addresses that the app
         // specified are searched as well.
         let refused = view.named().filter(|_| row.word == EventKind::Bounced.as_str());
         let mut all = to.iter().map(|(role, address)| (*role, address)).chain(refused);
         all.find(|(_, address)| recipient_hash(&config.recipient_secret, address) == *hash)
     });
-    if let Some((role, address)) = named {
+    if let Some((role, address)) = event_recipient {
         to = vec![(role, address.clone())];
     } else if to.iter().any(|(role, _)| *role == Role::To) {
         // Like a `To` header, the event omits `cc` and `bcc` recipients.
@@ -86,9 +86,9 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
     let details = view.and(row.details.as_deref());
     let details: Details = serde_json::from_str(details.unwrap_or("{}")).unwrap_or_default();
     // Both `verbatim` and `masked` read one of the provider's details. `masked` is for those that may quote a secret.
-    let word = |name: &str, default: &str| details.get(name).map_or(default, String::as_str).to_owned();
+    let verbatim = |name: &str, default: &str| details.get(name).map_or(default, String::as_str).to_owned();
     let hidden = |name: &str| Some(view?.hide_in_report(details.get(name)?));
-    let text = |name: &str, default: &str| hidden(name).unwrap_or_else(|| default.to_owned());
+    let masked = |name: &str, default: &str| hidden(name).unwrap_or_else(|| default.to_owned());
     Some(match event_type {
         AppEventType::Bounced => Detail::Bounce {
             r#type: match BounceKind::of(&row.cause) {
@@ -96,31 +96,31 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
                 Some(BounceKind::Transient) => "Transient",
                 Some(BounceKind::Undetermined) | None => "Undetermined",
             },
-            sub_type: word("subType", "General"),
-            message: text("message", ""),
+            sub_type: verbatim("subType", "General"),
+            message: masked("message", ""),
         },
         AppEventType::Opened => Detail::Open {
-            timestamp: word("timestamp", created_at),
-            ip_address: word("ipAddress", ""),
-            user_agent: word("userAgent", ""),
+            timestamp: verbatim("timestamp", created_at),
+            ip_address: verbatim("ipAddress", ""),
+            user_agent: verbatim("userAgent", ""),
         },
         AppEventType::Clicked => Detail::Click {
             // If masking changes the link, it contains a secret and is hidden entirely, since the remainder could
             // reveal too much. So is every link of a mail whose content is withheld as sensitive.
-            link: match text("link", "") {
-                link if link == word("link", "") && !view.is_some_and(MailView::is_withheld) => link,
+            link: match masked("link", "") {
+                link if link == verbatim("link", "") && !view.is_some_and(MailView::is_withheld) => link,
                 _ => HIDDEN_LINK.to_owned(),
             },
-            timestamp: word("timestamp", created_at),
-            ip_address: word("ipAddress", ""),
-            user_agent: word("userAgent", ""),
+            timestamp: verbatim("timestamp", created_at),
+            ip_address: verbatim("ipAddress", ""),
+            user_agent: verbatim("userAgent", ""),
         },
         AppEventType::Failed => Detail::Failed {
-            reason: text("reason", &row.cause),
+            reason: masked("reason", &row.cause),
         },
         AppEventType::Suppressed if row.is_provider_event => Detail::Suppressed {
-            r#type: word("type", "OnAccountSuppressionList"),
-            message: text("message", "The recipient is on the provider's suppression list."),
+            r#type: verbatim("type", "OnAccountSuppressionList"),
+            message: masked("message", "The recipient is on the provider's suppression list."),
         },
         AppEventType::Suppressed if Cause::RecipientLimit == row.cause.as_str() => Detail::Suppressed {
             r#type: "RecipientLimit".to_owned(),

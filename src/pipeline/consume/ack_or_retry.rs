@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn no_delay_is_beyond_the_platform() {
+    fn delays_are_rounded_up_and_clamped() {
         assert_eq!(
             retry_after(Duration::from_secs(200_000)),
             AckOrRetry::Retry { delay_seconds: 3_600 }

@@ -32,14 +32,20 @@ pub(super) fn merge_into_batches(
             return None;
         }
         // Unless the family sets `batch`, only mails that the app submitted together share a call.
-        let came_with = mail.batch_of.clone().filter(|_| !family.batch);
+        let app_batch_id = mail.batch_of.clone().filter(|_| !family.batch);
         // The window is how long the provider honours an idempotency key, and so how long retries may go on.
         let window = config.providers.window(request.provider);
-        let (hours, between) = (claimed.hours.as_ref(), (now, now.plus(window.usable())));
-        let offsets = hours.map(|hours| hours.utc_offsets(world.zones(), between));
-        let repeated_until = now.plus(window.length).get();
-        let near_end = mail.not_after.filter(|end| !mail.bulk && *end < repeated_until);
-        (family.batch || came_with.is_some()).then_some((family.name, request.provider, came_with, offsets, near_end))
+        let (hours, retry_period) = (claimed.hours.as_ref(), (now, now.plus(window.usable())));
+        let offsets = hours.map(|hours| hours.utc_offsets(world.zones(), retry_period));
+        let key_expires_at = now.plus(window.length).get();
+        let early_expiry = mail.not_after.filter(|end| !mail.bulk && *end < key_expires_at);
+        (family.batch || app_batch_id.is_some()).then_some((
+            family.name,
+            request.provider,
+            app_batch_id,
+            offsets,
+            early_expiry,
+        ))
     };
     let mut groups: Vec<(_, Vec<ProviderRequest>)> = Vec::new();
     for request in requests {

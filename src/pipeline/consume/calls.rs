@@ -20,7 +20,7 @@ use super::handover::{Dialogue, Handovers};
 use super::next_state::{NotCalled, after_response, release};
 use super::request::ProviderRequest;
 use super::run::Claim;
-use super::send_or_wait::withheld;
+use super::send_or_wait::changes_if_withheld;
 use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::mail::codes::{Cause, LogCode};
@@ -83,7 +83,7 @@ pub(super) async fn call_all<W: World>(
         }
         let now = world.clock().now();
         // A blocked request makes no call, so it need not delay the next one.
-        if shared.stop(request, now).is_none() {
+        if shared.blocked_by(request, now).is_none() {
             let next = now.plus(config.timing_of(request.provider).call_distance(lane));
             shared.next_call_at.borrow_mut().insert((request.provider, lane), next);
         }
@@ -100,7 +100,7 @@ impl<W: World> CallRound<'_, '_, W> {
     /// of a short rate limit. `None` means that it may start.
     fn wait_for_turn(&self, request: &ProviderRequest, lane: Lane, planned_at: Millis) -> Option<Duration> {
         let now = self.world.clock().now();
-        let turn = match self.stop(request, now) {
+        let turn = match self.blocked_by(request, now) {
             None => planned_at,
             Some(NotCalled::CoolingDown(until)) if until.since(now) <= COOLDOWN_WAIT_MAX => planned_at.max(until),
             // Waiting is useless: the mail will be released without a call.
@@ -111,7 +111,7 @@ impl<W: World> CallRound<'_, '_, W> {
     }
 
     /// Returns the pause or cooldown, caused by an earlier response, that blocks this request.
-    fn stop(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
+    fn blocked_by(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
         let breaker = self.breaker.borrow();
         let cooldown = breaker.cooldowns.get(request.provider).filter(|until| now < **until);
         request
@@ -129,18 +129,18 @@ impl<W: World> CallRound<'_, '_, W> {
         let history = request.history(world);
         // The call must time out before the claim ends, allowing for the difference between clocks (`skew`).
         let is_late = history.now.plus(timing.provider_timeout).plus(timing.skew) > claim.ends;
-        let stop = self.stop(request, history.now);
-        if let Some(reason) = stop.or(is_late.then_some(NotCalled::LeaseTooShort)) {
+        let blocked_by = self.blocked_by(request, history.now);
+        if let Some(reason) = blocked_by.or(is_late.then_some(NotCalled::LeaseTooShort)) {
             return release(request, reason, &history, config);
         }
         // While it waited for its slot, a mail or the key may have expired, or quiet hours may have begun.
-        if let Some(changes) = withheld(request, self.conditions, world, config) {
+        if let Some(changes) = changes_if_withheld(request, self.conditions, world, config) {
             return changes;
         }
         let Some((provider, claimed)) = provider::named(request.provider).zip(request.mails.first()) else {
             return Vec::new();
         };
-        let sent = MailRequest {
+        let mail_request = MailRequest {
             provider: request.provider,
             body: Assembled::new(request.body(), &request.files),
             idempotency_key: &request.id,
@@ -154,15 +154,15 @@ impl<W: World> CallRound<'_, '_, W> {
             claim,
             shared: &self.handovers,
             claimed,
-            is_canceled_on_request: Cell::new(false),
+            is_aborted: Cell::new(false),
         };
         let response = match provider.has_dialogue() {
-            true => world.mailer().send_in_dialogue(sent, &dialogue).await,
-            false => world.mailer().send(sent).await,
+            true => world.mailer().send_in_dialogue(mail_request, &dialogue).await,
+            false => world.mailer().send(mail_request).await,
         };
         let now = world.clock().now();
         let history = History { now, ..history };
-        if dialogue.is_canceled_on_request.get() {
+        if dialogue.is_aborted.get() {
             return release(request, NotCalled::LeaseTooShort, &history, config);
         }
         let mut breaker = self.breaker.borrow_mut();

@@ -20,14 +20,14 @@ pub(super) struct DailyQuota {
     /// The app's limit and usage, for each claimed mail that is subject to a limit.
     allowances: Vec<Allowance>,
     /// The number of recipients that this claim has added so far, by app.
-    taken: BTreeMap<usize, i64>,
+    added_by_app: BTreeMap<usize, i64>,
 }
 
 impl DailyQuota {
     pub(super) const fn new(allowances: Vec<Allowance>) -> Self {
         Self {
             allowances,
-            taken: BTreeMap::new(),
+            added_by_app: BTreeMap::new(),
         }
     }
 
@@ -41,26 +41,30 @@ impl DailyQuota {
             return None;
         }
         // Count on a copy. `take` updates the real counts, once the request is certain to go out.
-        let (mut taken, mut reasons, is_urgent) = (self.taken.clone(), Vec::new(), request.is_urgent());
+        let (mut added_by_app, mut reasons, is_urgent) = (self.added_by_app.clone(), Vec::new(), request.is_urgent());
         for claimed in &mut request.mails {
             // A deliberate second copy of a mail is exempt, since its first copy was counted.
-            let own = self
-                .of(&claimed.mail.id)
+            let allowance = self
+                .allowance_of(&claimed.mail.id)
                 .filter(|_| claimed.mail.first_copy_provider.is_none());
-            let over = own.filter(|own| {
-                let next = || own.used.saturating_add(add(&mut taken, own.app, claimed.recipients()));
-                let used_before = own.place.unwrap_or_else(next);
+            let exceeded_allowance = allowance.filter(|allowance| {
+                let next_place = || {
+                    allowance
+                        .used
+                        .saturating_add(fetch_and_add(&mut added_by_app, allowance.app, claimed.recipients()))
+                };
+                let used_before = allowance.place.unwrap_or_else(next_place);
                 claimed.place = Some(Place {
-                    app: own.app,
-                    day: own.day,
+                    app: allowance.app,
+                    day: allowance.day,
                     used_before,
                 });
-                used_before >= own.ceiling
+                used_before >= allowance.ceiling
             });
-            reasons.push(match over {
+            reasons.push(match exceeded_allowance {
                 // `counted` is the app's stored count, and `used` adds the mails that other consumers hold. If only
                 // those exceed the limit, they may yet be released, so an urgent mail checks again shortly.
-                Some(own) if is_urgent && own.counted < own.ceiling.min(own.used) => {
+                Some(allowance) if is_urgent && allowance.counted < allowance.ceiling.min(allowance.used) => {
                     NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
                 }
                 // The mail gets no due time. The scheduled job wakes it when quota is available.
@@ -78,20 +82,22 @@ impl DailyQuota {
     /// Charges the quota for a request that is ready to go out.
     pub(super) fn take(&mut self, request: &ProviderRequest) {
         for claimed in &request.mails {
-            let is_new = self.of(&claimed.mail.id).is_some_and(|own| own.place.is_none());
+            let is_new = self
+                .allowance_of(&claimed.mail.id)
+                .is_some_and(|allowance| allowance.place.is_none());
             if let Some(place) = claimed.place.filter(|_| is_new) {
-                add(&mut self.taken, place.app, claimed.recipients());
+                fetch_and_add(&mut self.added_by_app, place.app, claimed.recipients());
             }
         }
     }
 
-    fn of(&self, id: &str) -> Option<&Allowance> {
-        self.allowances.iter().find(|one| one.id == id)
+    fn allowance_of(&self, id: &str) -> Option<&Allowance> {
+        self.allowances.iter().find(|allowance| allowance.id == id)
     }
 }
 
 /// Adds to an app's count, and returns the previous count.
-fn add(taken: &mut BTreeMap<usize, i64>, app: usize, recipients: i64) -> i64 {
-    let sum = taken.entry(app).or_default();
+fn fetch_and_add(added_by_app: &mut BTreeMap<usize, i64>, app: usize, recipients: i64) -> i64 {
+    let sum = added_by_app.entry(app).or_default();
     core::mem::replace(sum, sum.saturating_add(recipients))
 }

@@ -47,7 +47,7 @@ pub(super) struct Dialogue<'a, W> {
     pub(super) shared: &'a Handovers,
     pub(super) claimed: &'a ClaimedMail,
     /// Whether we aborted the dialogue before its last step. Its result must then be ignored.
-    pub(super) is_canceled_on_request: Cell<bool>,
+    pub(super) is_aborted: Cell<bool>,
 }
 
 impl<W: World> Handover for Dialogue<'_, W> {
@@ -57,16 +57,22 @@ impl<W: World> Handover for Dialogue<'_, W> {
         let mail = &self.claimed.mail;
         let (now, deferrals) = (
             self.world.clock().now(),
-            mail.refusals.iter().find_map(|those| those.deferrals),
+            mail.refusals.iter().find_map(|refusals| refusals.deferrals),
         );
         let (tries, time) = deferrals.map_or_else(Default::default, |(tries, since)| {
             (tries, now.since(Millis::new(since)))
         });
         // The time until the mail expires, minus one run of the scheduled job, by which a retry may be late.
-        let left = mail
+        let time_left = mail
             .not_after
             .map(|end| Millis::new(end).since(now).saturating_sub(self.timing.tick));
-        Waited::of(tries, time, left, self.claimed.is_last_try(), self.timing.backoff_base)
+        Waited::of(
+            tries,
+            time,
+            time_left,
+            self.claimed.is_last_try(),
+            self.timing.backoff_base,
+        )
     }
 
     /// Records the handover. Returns the timeout for the server's final reply, or `None` if the client must abort.
@@ -74,8 +80,8 @@ impl<W: World> Handover for Dialogue<'_, W> {
         let (shared, clock, attempt) = (self.shared, self.world.clock(), &self.claimed.attempt);
         shared.waiting.borrow_mut().push(attempt.clone());
         let next = Rc::clone(&shared.next.borrow());
-        let mut begun = next.lock().await;
-        if begun.is_none() {
+        let mut recorded_attempts = next.lock().await;
+        if recorded_attempts.is_none() {
             let _running = shared.running.lock().await;
             // Taking `next` leaves an empty one, so that dialogues that arrive from now on wait for a new transaction.
             let (attempts, finished, _) = (shared.waiting.take(), shared.finished.take(), shared.next.take());
@@ -89,12 +95,14 @@ impl<W: World> Handover for Dialogue<'_, W> {
             .await;
             let result = result.inspect_err(|error| self.world.log().warn(LogCode::OpenFailed, error.code()));
             // After a database error, no attempt may proceed.
-            *begun = Some(result.unwrap_or_default());
+            *recorded_attempts = Some(result.unwrap_or_default());
         }
-        let left = self.claim.expires_at.minus(self.timing.skew).since(clock.now());
-        let counts = begun.as_ref().is_some_and(|begun| begun.contains(attempt));
-        let goes_on = counts && left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
-        self.is_canceled_on_request.set(!goes_on);
-        goes_on.then(|| left.min(self.timing.last_reply_time()))
+        let claim_time_left = self.claim.expires_at.minus(self.timing.skew).since(clock.now());
+        let is_recorded = recorded_attempts
+            .as_ref()
+            .is_some_and(|recorded_attempts| recorded_attempts.contains(attempt));
+        let may_proceed = is_recorded && claim_time_left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
+        self.is_aborted.set(!may_proceed);
+        may_proceed.then(|| claim_time_left.min(self.timing.last_reply_time()))
     }
 }

@@ -24,13 +24,12 @@
 //! transaction that opens a round also writes the results of the previous one.
 //!
 //! An inline send (`pipeline/inline_send.rs`) runs steps 1 to 4 in the invocation that recorded the mails
-//! (`at_once.rs`).
+//! (`inline.rs`).
 //!
 //! A *poison message* is that of a mail whose last claim ended without a settle, so the mail may be what crashed the
 //! Worker. Each goes through steps 1 to 4 in isolation, after all other mails.
 
 mod ack_or_retry;
-mod at_once;
 mod batch_requests;
 mod breaker;
 mod calls;
@@ -39,6 +38,7 @@ mod decide;
 mod files;
 mod handover;
 mod health_check;
+mod inline;
 mod next_state;
 mod queue_batch;
 mod refused_recipients;
@@ -52,6 +52,6 @@ mod settle;
 mod slots;
 
 pub use ack_or_retry::{AckOrRetry, redelivery_delay};
-pub(super) use at_once::send_inline;
 pub(super) use health_check::check_paused_providers;
+pub(super) use inline::send_inline;
 pub use queue_batch::{ReceivedMessage, consume};

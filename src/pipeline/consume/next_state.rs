@@ -139,7 +139,7 @@ pub(super) fn after_response(
         provider.summarize(request.body())
     };
     // The provider's reply is stored with the mail, except for a batch, where it may quote another person's mail.
-    let reply = provider.reply(raw).filter(|_| !history.is_a_batch);
+    let reply = provider.error_text(raw).filter(|_| !history.is_a_batch);
     let refused = provider.refused_recipients(raw);
     let (mut changes, mut signals) = (Vec::new(), Vec::new());
     for claimed in &request.mails {
@@ -188,19 +188,26 @@ fn case(
             domain
         })
     };
-    let usual = [
+    let configured_senders = [
         Some(config.sender.from.as_str()),
         claimed.family.and_then(|family| family.from),
     ];
-    let is_usual = |sender: &str| usual.iter().flatten().any(|usual| identity(sender) == identity(usual));
-    let named = sent.iter().flat_map(|mail| &mail.recipients);
-    let named: BTreeSet<String> = named.map(|address| address.to_ascii_lowercase()).gather();
+    let is_usual = |sender: &str| {
+        configured_senders
+            .iter()
+            .flatten()
+            .any(|configured_senders| identity(sender) == identity(configured_senders))
+    };
+    let addresses = sent.iter().flat_map(|mail| &mail.recipients);
+    let addresses: BTreeSet<String> = addresses.map(|address| address.to_ascii_lowercase()).gather();
     let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
     Case {
         history,
         // The candidates are the family's primary provider (position 0), and then the fallback.
         role: match (
-            providers.candidates_for(&mail.family).position(|way| way == name),
+            providers
+                .candidates_for(&mail.family)
+                .position(|candidate| candidate == name),
             providers.fallback,
         ) {
             (None, _) => Role::Former,
@@ -219,7 +226,10 @@ fn case(
             (false, false) => Sender::Former,
         },
         // Matches on the number of recipients, and whether the request is free of `cc` and `bcc` recipients.
-        recipients: match (named.len(), claimed.copies().all(|at| claimed.left_out.contains(&at))) {
+        recipients: match (
+            addresses.len(),
+            claimed.copies().all(|at| claimed.left_out.contains(&at)),
+        ) {
             (..2, _) => Recipients::One,
             (_, true) => Recipients::Several,
             (_, false) => Recipients::WithCopies,
@@ -227,7 +237,7 @@ fn case(
         is_probe: breaker.probed_by(mail, name).next().is_some(),
         is_last_try: claimed.is_last_try(),
         was_refused: refused_at.is_some(),
-        was_overtaken: breaker.has_overtaken(mail, name),
+        others_accepted_since: breaker.has_accepted_others_since(mail, name),
         may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
         other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
         may_go_twice: config.program().may_go_twice(mail) && !history.is_a_batch,

@@ -23,15 +23,16 @@ pub(super) fn with_refused(
     if refused.is_empty() || change.status == Status::Retry {
         return change;
     }
-    change.bounces = Vec::from_iter(refused.iter().map(|one| Bounce {
-        hash: recipient_hash(secret, &one.address),
-        is_unknown: one.is_unknown,
-        reply: Reply::of(&one.reply),
+    change.bounces = Vec::from_iter(refused.iter().map(|recipient| Bounce {
+        hash: recipient_hash(secret, &recipient.address),
+        is_unknown: recipient.is_unknown,
+        reply: Reply::of(&recipient.reply),
     }));
     if matches!(change.outcome, Some(Outcome::Accepted | Outcome::Ambiguous)) {
         let is_refused = |hash: &str| change.bounces.iter().any(|bounce| bounce.hash == hash);
         let recipients = claimed.mail.recipients.iter().enumerate();
-        let left_out = recipients.filter(|(at, one)| claimed.left_out.contains(at) || is_refused(&one.hash));
+        let left_out =
+            recipients.filter(|(at, recipient)| claimed.left_out.contains(at) || is_refused(&recipient.hash));
         change.leaves_out = left_out.map(|(at, _)| at).collect();
     }
     change

@@ -51,7 +51,7 @@ pub(super) fn route_and_render(
             return stays.then_some(()).ok_or(NotCalled::RequestOutdated);
         }
     };
-    let write = |request: &mut ProviderRequest, content, provider| {
+    let render_for = |request: &mut ProviderRequest, content, provider| {
         let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
         let template = claimed.mail.template.as_deref();
         claimed.template_version = template.and_then(|name| config.policy.version_of(name));
@@ -70,15 +70,15 @@ pub(super) fn route_and_render(
     };
     // An unrendered request starts with its family's provider, so a different choice is the fallback. Keep a copy of
     // the content, to return to the family's provider if the fallback does not support this mail.
-    let spare = (chosen != request.provider).then(|| content.clone());
-    let written = match (write(request, content, chosen), spare) {
+    let content_copy = (chosen != request.provider).then(|| content.clone());
+    let rendered = match (render_for(request, content, chosen), content_copy) {
         (Err(Cause::NotCarried | Cause::ContentTooLarge), Some(content)) => {
-            let own = choose(request, false)?;
-            write(request, content, own)
+            let primary = choose(request, false)?;
+            render_for(request, content, primary)
         }
-        (written, _) => written,
+        (rendered, _) => rendered,
     };
-    written.map_err(
+    rendered.map_err(
         |cause| match [Cause::RecipientSuppressed, Cause::RecipientNotAllowed].contains(&cause) {
             true => NotCalled::Ends(Status::Suppressed, cause),
             false => NotCalled::Ends(Status::DeadLetter, cause),

@@ -10,7 +10,7 @@ use super::decide::History;
 use super::next_state::NotCalled;
 use crate::config::Config;
 use crate::db::consume::claim::{Claimed, FrozenRequest, StoredContent};
-use crate::db::consume::open::{Opening, OpeningMail, Take};
+use crate::db::consume::open::{Opening, OpeningMail, SlotReservation};
 use crate::mail::codes::Cause;
 use crate::mail::daily::Place;
 use crate::mail::facts::Mail;
@@ -91,8 +91,8 @@ pub(super) struct ClaimedMail {
 /// Groups the claimed mails by their frozen requests, the most urgent first. A mail without one gets a request of its
 /// own.
 pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, config: &Config) -> Vec<ProviderRequest> {
-    let mut contents: BTreeMap<_, _> = read.contents.drain(..).map(|one| (one.id.clone(), one)).gather();
-    let mut frozen: BTreeMap<_, _> = read.requests.drain(..).map(|one| (one.id.clone(), one)).gather();
+    let mut contents: BTreeMap<_, _> = read.contents.drain(..).map(|row| (row.id.clone(), row)).gather();
+    let mut frozen: BTreeMap<_, _> = read.requests.drain(..).map(|row| (row.id.clone(), row)).gather();
     let mut requests: Vec<ProviderRequest> = Vec::new();
     for mail in read.mails.drain(..) {
         let id = mail.request_id.as_ref().unwrap_or(&mail.idempotency_key).clone();
@@ -115,8 +115,8 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             place: None,
             mail,
         };
-        if let Some(known) = requests.iter_mut().find(|request| request.id == id) {
-            known.mails.push(claimed);
+        if let Some(existing_request) = requests.iter_mut().find(|request| request.id == id) {
+            existing_request.mails.push(claimed);
             continue;
         }
         let mut earlier = frozen.remove(&id).filter(|_| claimed.mail.request_sha256.is_some());
@@ -236,7 +236,7 @@ impl ProviderRequest {
     ///
     /// `at` is the planned time of the call, `lane` the urgent or ordinary share of the provider's rate limit, and
     /// `takes` how much it uses of each rate limit.
-    pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, takes: &'a [Take]) -> Option<Opening<'a>> {
+    pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, takes: &'a [SlotReservation]) -> Option<Opening<'a>> {
         let frozen = self.ready()?;
         Some(Opening {
             id: &self.id,
@@ -282,6 +282,6 @@ impl ClaimedMail {
     /// The positions of its recipients in `cc` and `bcc`.
     pub(super) fn copies(&self) -> impl Iterator<Item = usize> {
         let recipients = self.mail.recipients.iter().enumerate();
-        recipients.filter(|(_, one)| !one.is_to).map(|(at, _)| at)
+        recipients.filter(|(_, recipient)| !recipient.is_to).map(|(at, _)| at)
     }
 }

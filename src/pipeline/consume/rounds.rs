@@ -33,16 +33,16 @@ pub(super) fn plan_in_turn<W>(
     run: &Run<'_, W>,
 ) -> RoundPlan {
     // Subrequests reserved for `last`: one transaction and one call.
-    const KEPT: usize = 2;
-    if first.is_empty() || last.is_empty() || calls_max <= KEPT {
+    const RESERVED_FOR_LAST: usize = 2;
+    if first.is_empty() || last.is_empty() || calls_max <= RESERVED_FOR_LAST {
         return plan(first.into_iter().chain(last).collect(), calls_max, now, run);
     }
-    let mut all = plan(first, calls_max.saturating_sub(KEPT), now, run);
+    let mut all = plan(first, calls_max.saturating_sub(RESERVED_FOR_LAST), now, run);
     // A round costs its calls plus one transaction.
     let used: usize = all.rounds.iter().map(|round| round.len().saturating_add(1)).sum();
-    let behind = plan(last, calls_max.saturating_sub(used), now, run);
-    all.rounds.extend(behind.rounds);
-    all.left_over.extend(behind.left_over);
+    let last_plan = plan(last, calls_max.saturating_sub(used), now, run);
+    all.rounds.extend(last_plan.rounds);
+    all.left_over.extend(last_plan.left_over);
     all
 }
 
@@ -66,7 +66,7 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
     // When the mails were leased, the number of calls could only be estimated: rendered mails may be larger, and quiet
     // hours may split a batch.
     let too_many = repeatable.split_off(repeatable.len().min(calls_max));
-    let mut requests_left = calls_max.saturating_sub(repeatable.len());
+    let mut subrequests_left = calls_max.saturating_sub(repeatable.len());
     let mut plan = RoundPlan::default();
     // Plan a round even if there is no request, because its transaction also stores the mails that get no call.
     if !repeatable.is_empty() || risky.is_empty() {
@@ -75,15 +75,17 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
     let mut risky = interleave_by_urgency(risky, timing.connections());
     loop {
         // The first round's transaction is part of the consumer's fixed overhead. Each further one costs a subrequest.
-        let own_request = usize::from(!plan.rounds.is_empty());
-        let size = timing.connections().min(requests_left.saturating_sub(own_request));
+        let transaction_cost = usize::from(!plan.rounds.is_empty());
+        let size = timing
+            .connections()
+            .min(subrequests_left.saturating_sub(transaction_cost));
         let mut round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
         // A round can mix urgent and other requests. The urgent ones go first.
         round.order_by_key(|request| !request.is_urgent());
         if round.is_empty() {
             break;
         }
-        requests_left = requests_left.saturating_sub(own_request.saturating_add(round.len()));
+        subrequests_left = subrequests_left.saturating_sub(transaction_cost.saturating_add(round.len()));
         plan.rounds.push(round);
     }
     plan.left_over = risky.chain(too_many).chain(too_long).collect();

@@ -17,7 +17,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::status;
 use crate::mail::time::Millis;
-use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REPEATED, REQUEST, Subrequests};
+use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REQUEST, REQUEST_WITH_RETRY, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::{self, Provider};
 
@@ -94,7 +94,7 @@ impl<'a, W: World> Run<'a, W> {
         // free, but needs a transaction (`handover.rs`), so it counts like an HTTP call.
         let calls_max = subrequests.beyond(CONSUMER.saturating_add(connections)).max(1);
         // Reserve one subrequest for quarantining messages, and one to spare.
-        subrequests.take(REPEATED);
+        subrequests.take(REQUEST_WITH_RETRY);
         Self {
             world,
             config,

@@ -18,7 +18,7 @@ use super::render::route_and_render;
 use super::request::{ClaimedMail, ProviderRequest, group_by_request};
 use super::rounds::{self, RoundPlan};
 use super::run::{Claim, ClaimKind, Run};
-use super::send_or_wait::{release_each, withheld};
+use super::send_or_wait::{changes_if_withheld, release_each};
 use super::slots::{PlannedCall, RateLimits};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
@@ -51,14 +51,14 @@ impl<W: World> Run<'_, W> {
         // Three checks can hold a request back: its mails' own state (such as expired or suppressed), the app's daily
         // limit, and routing and rendering. Each yields `changes`, the new states to store.
         for mut request in requests {
-            if let Some(next) = withheld(&request, conditions, world, config) {
+            if let Some(next) = changes_if_withheld(&request, conditions, world, config) {
                 changes.extend(next);
             } else if let Some(reasons) = daily_quota.place(&mut request, now) {
                 changes.extend(release_each(&request, reasons, world, config));
             } else if let Err(reason) = route_and_render(&mut request, &breaker, conditions, config, now) {
                 changes.extend(release(&request, reason, &request.history(world), config));
             } else if let Some(claimed) = request.mails.first() {
-                breaker.admit(&claimed.mail, request.provider);
+                breaker.register_call(&claimed.mail, request.provider);
                 daily_quota.take(&request);
                 ready.push(request);
             }
@@ -68,7 +68,7 @@ impl<W: World> Run<'_, W> {
             ready = merge_into_batches(ready, world, config, now);
         }
         // The attachments' memory stays reserved until the calls have ended.
-        let share = load_files(world, config, &mut ready, &mut changes).await;
+        let memory_reservation = load_files(world, config, &mut ready, &mut changes).await;
         if ready.is_empty() && changes.is_empty() {
             return 0;
         }
@@ -86,8 +86,8 @@ impl<W: World> Run<'_, W> {
             changes,
             conditions,
         };
-        holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
-        drop(share);
+        holding(memory_reservation.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
+        drop(memory_reservation);
         let Dispatch {
             run, changes, breaker, ..
         } = dispatch;

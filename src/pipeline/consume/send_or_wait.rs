@@ -31,7 +31,7 @@ enum Withheld {
 }
 
 /// Returns `None` if the request goes out now, and otherwise the next states of all its mails.
-pub(super) fn withheld(
+pub(super) fn changes_if_withheld(
     request: &ProviderRequest,
     conditions: &Conditions<'_>,
     world: &impl World,
@@ -106,7 +106,7 @@ fn why_not_called(
     if places.any(|place| place.day != day_of(now)) {
         return Some(Withheld::All(NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))));
     }
-    let is_forbidden = request.is_frozen() && names_somebody_not_allowed(request, config);
+    let is_forbidden = request.is_frozen() && has_forbidden_recipient(request, config);
     // `Payload::New` means that a mail has to be rendered again.
     let is_outdated = is_forbidden || (request.is_frozen() && steps.contains(&NextStep::Send(Payload::New)));
     Some(Withheld::All(match (request.is_in_doubt(), &request.body) {
@@ -120,7 +120,7 @@ fn why_not_called(
 
 /// Whether a stored request has a recipient outside `ALLOWED_RECIPIENTS`. The request may be older than the setting, or
 /// come from a copy of the production database.
-fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> bool {
+fn has_forbidden_recipient(request: &ProviderRequest, config: &Config) -> bool {
     let Some((allowed, provider)) = config.allowed.as_ref().zip(provider::named(request.provider)) else {
         return false;
     };
@@ -133,12 +133,14 @@ fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> boo
 /// If the request is in doubt, all its mails become `unknown`, with `cause` as the default cause. Otherwise the mails
 /// without a stop are retried in a new request.
 fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], cause: Cause) -> Withheld {
-    let of_one = |stop: &Option<(Status, Cause)>| match *stop {
-        _ if request.is_in_doubt() => NotCalled::Ends(Status::Unknown, stop.map_or(cause, |(_, own)| own)),
-        Some((status, own)) => NotCalled::Ends(status, own),
+    let reason_for_mail = |stop: &Option<(Status, Cause)>| match *stop {
+        _ if request.is_in_doubt() => {
+            NotCalled::Ends(Status::Unknown, stop.map_or(cause, |(_, mail_cause)| mail_cause))
+        }
+        Some((status, mail_cause)) => NotCalled::Ends(status, mail_cause),
         None => NotCalled::BatchStopped,
     };
-    Withheld::Each(stops.iter().map(of_one).collect())
+    Withheld::Each(stops.iter().map(reason_for_mail).collect())
 }
 
 /// Applies quiet hours. The mails of one request wait until all of them may go out. If their quiet hours end at
@@ -161,9 +163,9 @@ fn wait_for_quiet_hours(request: &ProviderRequest, world: &impl World, now: Mill
     if times.iter().all(|at| *at == last) || request.is_in_doubt() {
         return Some(Withheld::All(NotCalled::Waits(Wait::OutsideHours, last)));
     }
-    let own = |at: &Millis| match *at > now {
+    let reason_for_mail = |at: &Millis| match *at > now {
         true => NotCalled::Waits(Wait::OutsideHours, *at),
         false => NotCalled::BatchStopped,
     };
-    Some(Withheld::Each(times.iter().map(own).collect()))
+    Some(Withheld::Each(times.iter().map(reason_for_mail).collect()))
 }

@@ -52,8 +52,8 @@ impl<W: World> Run<'_, W> {
                 }
                 Err(error) => {
                     self.world.log().warn(LogCode::SettleFailed, error.code());
-                    let helps = may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST);
-                    if helps && changes.len() > 1 && halvings < HALVINGS_MAX {
+                    let may_split = may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST);
+                    if may_split && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
                         stack.extend([rest, changes].map(|half| (half, halvings.saturating_add(1))));
                     }

@@ -1,7 +1,7 @@
 //! Schedules a consumer's provider calls within the rate limits.
 //!
 //! Each limit is a *bucket*: one for the provider, one for each family (kind of mail) and one for each recipient
-//! domain. A call occupies each of its buckets for some time (a `Take`), such as 100 ms at ten calls a second. Its
+//! domain. A call occupies each of its buckets for some time (a `SlotReservation`), such as 100 ms at ten calls a second. Its
 //! *slot* is a time at which all of them are free. The provider's limit is split into two *lanes*, so that urgent mails
 //! need not wait behind ordinary ones.
 
@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 
 use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::Config;
-use crate::db::consume::open::Take;
+use crate::db::consume::open::SlotReservation;
 use crate::mail::time::Millis;
-use crate::mail::time::rate_limit::{Buckets, Lane, Takes};
+use crate::mail::time::rate_limit::{Buckets, CallCost, Lane};
 
 /// An urgent call borrows an ordinary slot only if that is at most this many ms away. Otherwise a flood of urgent mails
 /// could book every slot for which ordinary mails can wait.
@@ -23,7 +23,7 @@ pub(super) struct PlannedCall<'a> {
     pub(super) at: Millis,
     pub(super) lane: Lane,
     /// How long the call occupies each bucket.
-    pub(super) takes: Vec<Take>,
+    pub(super) takes: Vec<SlotReservation>,
 }
 
 /// The time from which each bucket is free (Unix ms). A bucket that is not listed is free now.
@@ -39,17 +39,17 @@ impl RateLimits {
         now: Millis,
         latest: Millis,
     ) -> Vec<PlannedCall<'a>> {
-        let (mut buckets, mut planned, mut wants) = (Buckets::default(), Vec::new(), Vec::<Takes>::new());
+        let (mut buckets, mut planned, mut demands) = (Buckets::default(), Vec::new(), Vec::<CallCost>::new());
         for (request, lane) in requests.iter().zip(self.lanes(requests, config, now)) {
             let costs = bucket_costs(request, lane, config).into_iter();
-            let takes = Vec::from_iter(costs.filter(|(_, ms)| *ms > 0).map(|(bucket, ms)| Take {
+            let takes = Vec::from_iter(costs.filter(|(_, ms)| *ms > 0).map(|(bucket, ms)| SlotReservation {
                 begins_at: self.free_at(&bucket, now),
                 bucket,
                 ms,
             }));
             // The scheduler, `Buckets`, needs each call as a list of `(bucket index, ms)`.
-            let numbered = |take: &Take| (buckets.named(take.bucket.clone(), take.begins_at), take.ms);
-            wants.push(takes.iter().map(numbered).collect());
+            let to_demand = |take: &SlotReservation| (buckets.named(take.bucket.clone(), take.begins_at), take.ms);
+            demands.push(takes.iter().map(to_demand).collect());
             planned.push(PlannedCall {
                 request,
                 at: now,
@@ -58,7 +58,7 @@ impl RateLimits {
             });
         }
         // The scheduler returns one slot for each call.
-        for (call, at) in planned.iter_mut().zip(buckets.moments(&wants)) {
+        for (call, at) in planned.iter_mut().zip(buckets.start_times(&demands)) {
             call.at = Millis::new(at).max(now);
             for take in call.takes.iter().filter(|_| call.at <= latest) {
                 let free_at = self.0.entry(take.bucket.clone()).or_default();

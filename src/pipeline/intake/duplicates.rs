@@ -33,19 +33,19 @@ pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewInten
 /// Of several that share a key, only the first is inserted. The others are marked `again`, so that the database only
 /// looks them up and gives them the result of the first.
 pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
-    let stated = |position: usize| first_of.iter().filter(|first| **first == position).count();
+    let occurrences = |position: usize| first_of.iter().filter(|first| **first == position).count();
     new.iter()
         .enumerate()
         .filter(|(position, _)| first_of.get(*position) == Some(position))
         .map(|(position, intent)| {
-            let recorded = first_with_same_key(new, intent);
+            let first_with_key = first_with_same_key(new, intent);
             NewIntent {
-                copies: stated(position).saturating_sub(1).saturating_as::<u32>(),
-                again: intent.again || recorded.id != intent.id,
-                contradicts: recorded.fingerprint != intent.fingerprint,
+                copies: occurrences(position).saturating_sub(1).saturating_as::<u32>(),
+                again: intent.again || first_with_key.id != intent.id,
+                contradicts: first_with_key.fingerprint != intent.fingerprint,
                 // An app's `send_id` can merge an intent into a waiting mail. If that happens to the first, the others
                 // must follow it.
-                send_id: recorded.send_id.clone(),
+                send_id: first_with_key.send_id.clone(),
                 ..intent.clone()
             }
         })

@@ -97,26 +97,26 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         content: &MailContent,
         attachments: &[Attachment],
     ) -> Option<FieldError> {
-        let declared = self.config.policy.family(&family.name);
+        let family_settings = self.config.policy.family(&family.name);
         let outline = Outline {
             head: &content.head,
             has_unsubscribe_link: family.has_unsubscribe_link,
             // `mailboxes` returns the sender and the reply addresses.
-            reply_addresses: self.config.sender.mailboxes(declared, &content.head).1.len(),
+            reply_addresses: self.config.sender.mailboxes(family_settings, &content.head).1.len(),
             parts: match &content.body {
                 Body::Ready(ready) => Some([&ready.html, &ready.text].map(|part| part.as_deref().unwrap_or_default())),
                 Body::Data(_) => None,
             },
             attachments,
         };
-        let not_carried = provider::named(self.config.providers.of_family(&family.name))?.cannot_carry(&outline);
-        let (Body::Data(data), None) = (&content.body, &not_carried) else {
-            return not_carried;
+        let provider_error = provider::named(self.config.providers.of_family(&family.name))?.cannot_carry(&outline);
+        let (Body::Data(data), None) = (&content.body, &provider_error) else {
+            return provider_error;
         };
         // Render the template once, so that missing or invalid data is reported to the caller before the mail is
         // recorded. If rendering succeeds, `.err()?` returns `None`.
-        let context = Context::of(content, declared, &self.config.sender.company);
-        let invalid_data = fill(declared?.template?, &content.template_data(data), &context).err()?;
+        let context = Context::of(content, family_settings, &self.config.sender.company);
+        let invalid_data = fill(family_settings?.template?, &content.template_data(data), &context).err()?;
         let fault = fault_of(invalid_data.error)?;
         // Build the JSON pointer to the bad value. In the request, `secret` is at the top level, and all other template
         // values are under `data`.

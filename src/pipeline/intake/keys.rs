@@ -50,11 +50,11 @@ impl Hashes {
         let is_declared = |fields: &[(String, _)]| {
             family.is_some_and(|family| fields.iter().map(|(name, _)| name).eq(family.key_fields))
         };
-        let orders = match identity {
-            Identity::Tuple(fields) if !is_declared(fields) => identity.orders(),
+        let permutations = match identity {
+            Identity::Tuple(fields) if !is_declared(fields) => identity.permutations(),
             Identity::Tuple(_) | Identity::Caller(_) => Vec::new(),
         };
-        for reordered in &orders {
+        for reordered in &permutations {
             let other = Self::of_key(config, owners, &spaces, reordered, revision, &|_| String::new());
             hashes.keys.extend(other.keys.into_iter().map(|key| NewKey {
                 fingerprint: None,
@@ -136,7 +136,7 @@ impl Hashes {
     }
 
     /// The key in the current space, under the secret that new mails get.
-    pub(crate) fn minted(&self) -> NewKey {
+    pub(crate) fn current_key(&self) -> NewKey {
         self.keys.iter().find(|key| !key.is_sought).cloned().unwrap_or_default()
     }
 }

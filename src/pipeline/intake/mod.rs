@@ -26,7 +26,7 @@ pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
 pub(crate) use families::Families;
 pub(crate) use keys::Hashes;
 use outlook::{Obstacle, obstacle};
-pub(crate) use rows::{default_deadlines, hashed, mark_as_bulk, new_intents, new_intents_without_store};
+pub(crate) use rows::{default_deadlines, hash_recipients, mark_as_bulk, new_intents, new_intents_without_store};
 
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known};
@@ -41,7 +41,7 @@ use crate::mail::problem::{FieldError, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
-use crate::pipeline::inline_send::{inline_send, is_urgent, leave_to_queue, offer};
+use crate::pipeline::inline_send::{disable_inline_send_if_busy, inline_send, is_urgent, offer};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -121,7 +121,7 @@ pub(crate) async fn record_parsed<W: World>(
 ) -> Result<Accepted, IntakeError> {
     let now = world.clock().now();
     let new = new_intents(world, config, intents, now);
-    refuse_unless_known(world, intents, &new).await?;
+    refuse_unless_duplicate(world, intents, &new).await?;
     refuse_two_fingerprints(&new)?;
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
@@ -151,7 +151,7 @@ pub(crate) async fn record_parsed<W: World>(
             None => {}
         }
     }
-    leave_to_queue(&mut accepted.to_publish, requests);
+    disable_inline_send_if_busy(&mut accepted.to_publish, requests);
     let duplicates = accepted
         .mails
         .iter()
@@ -189,7 +189,7 @@ pub(crate) async fn refusals<'a, W: World>(
 }
 
 /// Fails the whole request if [`refusals`] returns an error for any intent.
-pub(crate) async fn refuse_unless_known<W: World>(
+pub(crate) async fn refuse_unless_duplicate<W: World>(
     world: &W,
     intents: &[Intent],
     new: &[NewIntent],
@@ -219,7 +219,7 @@ async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewI
     match conflicting_positions(world.database(), unique).await {
         Ok(positions) => {
             // Errors are matched by key, so that a key that occurs twice in the request is reported at both positions.
-            let facts: Vec<&str> = positions
+            let conflicting_keys: Vec<&str> = positions
                 .iter()
                 .filter_map(|position| unique.get(*position))
                 .map(|intent| intent.idempotency_key.as_str())
@@ -227,7 +227,7 @@ async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewI
             let errors = all
                 .iter()
                 .enumerate()
-                .filter(|(_, intent)| facts.contains(&intent.idempotency_key.as_str()))
+                .filter(|(_, intent)| conflicting_keys.contains(&intent.idempotency_key.as_str()))
                 .map(|(position, _)| other_fingerprint(position))
                 .collect();
             IntakeError::Request(conflict_problem(errors))

@@ -50,8 +50,8 @@ pub(super) fn obstacle<'a>(
         ..Mail::default()
     };
     // Recipients are checked only if the mail is queued and due now. An unscheduled mail is due: `None` sorts first.
-    let is_next = new.publish_count > 0 && row.not_before <= Some(now.get());
-    if is_next {
+    let is_queued_and_due = new.publish_count > 0 && row.not_before <= Some(now.get());
+    if is_queued_and_due {
         mail.recipient_hash.clone_from(&new.recipient_hash);
         mail.recipients.clone_from(&new.recipients);
     }
@@ -60,7 +60,7 @@ pub(super) fn obstacle<'a>(
         NextStep::Wait(waiting) => Some(Obstacle::Waits(waiting.wait.entry().cause.as_str())),
         NextStep::NotDue(Why::WaitsForRateLimit, _) => Some(Obstacle::Waits(Cause::RateLimited.as_str())),
         NextStep::NotDue(..) => Some(Obstacle::Waits(SCHEDULED)),
-        NextStep::Send(_) if is_next => {
+        NextStep::Send(_) if is_queued_and_due => {
             // `next_step` does not apply `ALLOWED_RECIPIENTS`, so check here that it leaves a recipient.
             let suppressed = conditions.suppressed_positions(&mail, now);
             let allowed = intent.content.recipients.select(&suppressed, config.allowed.as_ref());

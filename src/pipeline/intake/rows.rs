@@ -80,9 +80,12 @@ fn rows_of<W: World>(
         let attachments = files.enumerate().map(|(position, attachment)| {
             let size = attachment.content.size();
             // Small files stay in the database, until the request has used up its allowance there.
-            let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_space);
-            database_space = database_space.saturating_sub(if stays { size } else { 0 });
-            new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
+            let stays_in_database = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_space);
+            database_space = database_space.saturating_sub(if stays_in_database { size } else { 0 });
+            new_attachment(
+                attachment,
+                (!stays_in_database).then(|| object_key(config, &id, position)),
+            )
         });
         let attachments = attachments.collect();
         let times = send_times(
@@ -129,13 +132,13 @@ fn new_attachment(attachment: &Attachment, key: Option<String>) -> NewAttachment
 }
 
 /// All recipients by their hashes.
-pub(crate) fn hashed(config: &Config, recipients: &Recipients) -> Vec<Recipient> {
-    let hashed = recipients.iter().map(|(role, address)| Recipient {
+pub(crate) fn hash_recipients(config: &Config, recipients: &Recipients) -> Vec<Recipient> {
+    let hash_recipients = recipients.iter().map(|(role, address)| Recipient {
         hash: recipient_hash(&config.recipient_secret, address),
         domain_hash: domain_hash(&config.recipient_secret, address),
         is_to: role == Role::To,
     });
-    hashed.collect()
+    hash_recipients.collect()
 }
 
 /// Marks the rows as bulk mails, whatever their family. The relay then queues them gradually, so that current mails do
@@ -215,7 +218,7 @@ fn new_intent(
     let not_before = times.not_before;
     let app = config.caller.as_ref().map(|app| app.name.clone());
     let via_emails = intent.emails_request.is_some();
-    let minted = hashes.minted();
+    let current_key = hashes.current_key();
     // If this request fails to queue the mail, the relay does so from this time on.
     let grace = now.plus(config.timing.pending_grace);
     let family = config.policy.family(&intent.family);
@@ -245,7 +248,7 @@ fn new_intent(
     let content = intent.content.to_json();
     // A revision may inherit an earlier one's codes and links, whose size is not known yet. `hashes.facts` finds those
     // earlier revisions, and is empty if the mail cannot inherit.
-    let capacity = if hashes.facts.is_empty() || intent.revision == 0 {
+    let inherited_bytes_max = if hashes.facts.is_empty() || intent.revision == 0 {
         0
     } else {
         INHERITED_SECRET_BYTES_MAX
@@ -255,7 +258,7 @@ fn new_intent(
         .iter()
         .flat_map(|file| [file.body.len(), stored_bytes(file)])
         .sum();
-    let recipients = hashed(config, &intent.content.recipients);
+    let recipients = hash_recipients(config, &intent.content.recipients);
     let (recipient_hash, domain_hash) = recipients
         .first()
         .map(|first| (first.hash.clone(), first.domain_hash.clone()))
@@ -276,15 +279,15 @@ fn new_intent(
         template,
         search_text: search_text.and_then(SearchText::into_stored),
         revision: intent.revision,
-        fingerprint: minted.fingerprint.unwrap_or_default(),
+        fingerprint: current_key.fingerprint.unwrap_or_default(),
         fingerprint_version: FINGERPRINT_VERSION,
-        fingerprint_secret_id: minted.secret_id,
+        fingerprint_secret_id: current_key.secret_id,
         recipient_hash,
         domain_hash,
         to_hashes: recipients
             .iter()
-            .filter(|one| one.is_to)
-            .map(|one| one.hash.clone())
+            .filter(|recipient| recipient.is_to)
+            .map(|recipient| recipient.hash.clone())
             .collect(),
         // A single recipient is stored only in the fields above.
         recipients: if intent.content.recipients.are_several() {
@@ -309,7 +312,7 @@ fn new_intent(
         bulk,
         // The provider's key is derived from the intent's key, so the provider recognises even a mail that was lost and
         // recorded again. Keys of `/emails` may be reused after a day, so there it is derived from the mail's id.
-        idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &minted.key }),
+        idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &current_key.key }),
         id,
         status,
         cause: cause.as_str(),
@@ -317,7 +320,10 @@ fn new_intent(
         publish_count: u8::from(publishes_now),
         not_before: not_before.map(Millis::get),
         not_after: times.not_after.map(Millis::get),
-        content_bytes: content.len().saturating_add(capacity).saturating_add(attachment_bytes),
+        content_bytes: content
+            .len()
+            .saturating_add(inherited_bytes_max)
+            .saturating_add(attachment_bytes),
         content: content.into(),
         attachments: attachments.into(),
         keys: hashes.keys,

@@ -153,21 +153,21 @@ pub async fn look_up<W: World>(
     }
     let now = world.clock().now();
     // The time at which the rate-limit slots of this many calls end.
-    let slots = |calls: u32| {
+    let end_of_slots = |calls: u32| {
         plan.first_slot_at
             .saturating_add(i64::from(calls).saturating_mul(interval))
     };
-    let first = plan.mails.first().and_then(|unknown| unknown.provider.as_deref());
+    let first_provider = plan.mails.first().and_then(|unknown| unknown.provider.as_deref());
     let unused = UnusedSlots {
-        provider: first.unwrap_or_default(),
+        provider: first_provider.unwrap_or_default(),
         // The database frees the unused slots only if the rate limit is still booked until exactly this time. If none
         // were reserved, `i64::MIN` matches nothing.
         taken_until: if plan.has_slots {
-            slots(search.calls_max())
+            end_of_slots(search.calls_max())
         } else {
             i64::MIN
         },
-        used_until: slots(search.calls()),
+        used_until: end_of_slots(search.calls()),
     };
     let findings: Vec<Finding> = plan
         .mails
@@ -241,7 +241,7 @@ impl SearchResult {
     fn finding(&self, unknown: &UnknownMail, request: &LookUpRequest<'_>, now: Millis) -> Finding {
         let made_no_call = self.calls == 0;
         // A wait of `None` selects the doubling back-off below.
-        let (message_id, ended, wait) = match &self.end {
+        let (message_id, was_full_search, wait) = match &self.end {
             SearchEnd::Found(id) => (Some(id.clone()), true, None),
             SearchEnd::Stopped(SearchStop::UsedUp) if made_no_call => (None, false, Some(RETRY_WAIT_BASE)),
             // Too little is stored about the mail to search for it, and that will hardly change soon.
@@ -254,7 +254,7 @@ impl SearchResult {
                 (None, false, Some(RETRY_WAIT_BASE))
             }
         };
-        let counts = request.attribution.is_none() && ended;
+        let counts = request.attribution.is_none() && was_full_search;
         let look_ups = unknown.look_ups.saturating_add(u32::from(counts));
         let wait = wait.unwrap_or_else(|| {
             RETRY_WAIT_BASE

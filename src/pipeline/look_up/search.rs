@@ -182,17 +182,17 @@ impl<'a, W: World> Search<'a, W> {
         let provider = unknown.provider.as_deref().unwrap_or(self.config.providers.usual);
         self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
         // Build a dummy query, without sending it, to find out whether the provider supports look-ups.
-        let any = LookUp::Page { after: None };
-        if self.provider.look_up_call(&Access::default(), &any).is_none() {
+        let dummy_query = LookUp::Page { after: None };
+        if self.provider.look_up_call(&Access::default(), &dummy_query).is_none() {
             return Err(SearchStop::NotOffered);
         }
-        let known: Vec<String> = serde_json::from_str(&unknown.message_ids).unwrap_or_default();
-        let mut complete = true;
-        for id in known.iter().filter(|id| is_message_id(id)).take(KNOWN_IDS_MAX) {
+        let stored_ids: Vec<String> = serde_json::from_str(&unknown.message_ids).unwrap_or_default();
+        let mut all_checked = true;
+        for id in stored_ids.iter().filter(|id| is_message_id(id)).take(KNOWN_IDS_MAX) {
             match self.check_candidate(unknown, id, searched).await? {
                 IsOurs::Yes => return Ok(SearchEnd::Found(id.clone())),
                 IsOurs::No => {}
-                IsOurs::CannotSay => complete = false,
+                IsOurs::CannotSay => all_checked = false,
             }
         }
         let Some(criteria) = SearchCriteria::of(unknown, self.provider, self.config) else {
@@ -203,7 +203,7 @@ impl<'a, W: World> Search<'a, W> {
         let mut cursor = unknown.cursor.as_deref().filter(|id| is_message_id(id));
         let mut after = cursor.map(str::to_owned);
         // True if the search has covered the list back to the mail's first attempt, or to its end.
-        let reached = loop {
+        let covered_period = loop {
             if searched.pages >= PAGES_MAX || self.calls_left() < PAGE_CALLS_MIN {
                 break false;
             }
@@ -220,20 +220,20 @@ impl<'a, W: World> Search<'a, W> {
                 (Err(stop), _) => return Err(stop),
             };
             searched.pages = searched.pages.saturating_add(1);
-            complete = complete && page.unreadable == 0;
+            all_checked = all_checked && page.unreadable == 0;
             for id in criteria.candidates_in(&page) {
-                if known.iter().chain(&candidates).any(|seen| seen == id) {
+                if stored_ids.iter().chain(&candidates).any(|seen| seen == id) {
                     continue;
                 }
                 if candidates.len() >= CANDIDATES_MAX || self.calls_left() == 0 {
-                    complete = false;
+                    all_checked = false;
                     break;
                 }
                 candidates.push(id.to_owned());
                 match self.check_candidate(unknown, id, searched).await? {
                     IsOurs::Yes => return Ok(SearchEnd::Found(id.to_owned())),
                     IsOurs::No => {}
-                    IsOurs::CannotSay => complete = false,
+                    IsOurs::CannotSay => all_checked = false,
                 }
             }
             let oldest = page.mails.last();
@@ -244,7 +244,7 @@ impl<'a, W: World> Search<'a, W> {
             let Some(oldest) = oldest else { break false };
             after = Some(oldest.id.clone());
         };
-        Ok(if complete && reached {
+        Ok(if all_checked && covered_period {
             SearchEnd::NotFound
         } else {
             SearchEnd::Incomplete
@@ -275,7 +275,7 @@ impl<'a, W: World> Search<'a, W> {
     /// One mail; `None` where the provider has none of this id.
     async fn mail(&mut self, id: &str) -> Result<Option<ProviderRecord>, SearchStop> {
         let provider = self.provider;
-        let read = |response: &CallResult, now| provider.mail(response, now);
+        let read = |response: &CallResult, now| provider.parse_record(response, now);
         match self.call(LookUp::Mail(id), read).await? {
             LookUpResult::Found(mail) => Ok(Some(mail).filter(|mail| mail.id == id)),
             LookUpResult::NotFound => Ok(None),
@@ -288,7 +288,7 @@ impl<'a, W: World> Search<'a, W> {
     /// Fetches one page; `None` if the provider does not recognise the cursor.
     async fn page(&mut self, after: Option<&str>) -> Result<Option<Page>, SearchStop> {
         let provider = self.provider;
-        let read = |response: &CallResult, now| provider.page(response, now);
+        let read = |response: &CallResult, now| provider.parse_page(response, now);
         match self.call(LookUp::Page { after }, read).await? {
             LookUpResult::Found(page) => Ok(Some(page)),
             LookUpResult::NotFound => Ok(None),

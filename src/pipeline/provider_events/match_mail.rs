@@ -36,8 +36,8 @@ pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Mill
         return MailMatch::Found(known.id.clone());
     }
     let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at.map(Millis::new)) {
-        (Some(own), Some(first)) => own.trim() == subject.trim() && first <= at.plus(skew),
-        (None, Some(first)) => first <= at.plus(skew) && at.since(first) <= LATE_MAX,
+        (Some(mail_subject), Some(first_call)) => mail_subject.trim() == subject.trim() && first_call <= at.plus(skew),
+        (None, Some(first_call)) => first_call <= at.plus(skew) && at.since(first_call) <= LATE_MAX,
         (_, None) => false,
     };
     let mut alike: Vec<AmbiguousMail> = candidates.into_iter().filter(is_alike).collect();
@@ -72,43 +72,48 @@ mod tests {
 
     #[test]
     fn an_event_matches_only_if_exactly_one_mail_has_its_subject() {
-        let (one, other) = (mail("a", Status::Unknown, "Hello"), mail("b", Status::Unknown, "Hello"));
-        let elsewhere = mail("c", Status::Processing, "Bye");
+        let (matching_mail, other) = (mail("a", Status::Unknown, "Hello"), mail("b", Status::Unknown, "Hello"));
+        let other_subject = mail("c", Status::Processing, "Bye");
         assert_eq!(
-            matched(vec![one.clone(), elsewhere.clone()]),
+            matched(vec![matching_mail.clone(), other_subject.clone()]),
             MailMatch::Found("a".to_owned())
         );
-        assert_eq!(matched(vec![one.clone(), other]), MailMatch::Undecidable);
-        assert_eq!(matched(vec![elsewhere]), MailMatch::Undecidable);
+        assert_eq!(matched(vec![matching_mail.clone(), other]), MailMatch::Undecidable);
+        assert_eq!(matched(vec![other_subject]), MailMatch::Undecidable);
         assert_eq!(
-            matched(vec![one, mail("d", Status::Processing, "Hello")]),
+            matched(vec![matching_mail, mail("d", Status::Processing, "Hello")]),
             MailMatch::CallRunning
         );
     }
 
     #[test]
     fn a_mail_declared_not_sent_prevents_a_match_for_a_week() {
-        let one = mail("a", Status::Unknown, "Hello");
-        let called_not_sent = AmbiguousMail {
+        let matching_mail = mail("a", Status::Unknown, "Hello");
+        let declared_not_sent = AmbiguousMail {
             subject: None,
             ..mail("b", Status::Failed, "")
         };
-        assert_eq!(matched(vec![called_not_sent.clone()]), MailMatch::Undecidable);
+        assert_eq!(matched(vec![declared_not_sent.clone()]), MailMatch::Undecidable);
         assert_eq!(
-            matched(vec![one.clone(), called_not_sent.clone()]),
+            matched(vec![matching_mail.clone(), declared_not_sent.clone()]),
             MailMatch::Undecidable
         );
         let days_later = Millis::new(8 * 86_400_000);
-        let matched = match_mail(vec![one, called_not_sent], "Hello", days_later, Duration::ZERO);
+        let matched = match_mail(
+            vec![matching_mail, declared_not_sent],
+            "Hello",
+            days_later,
+            Duration::ZERO,
+        );
         assert_eq!(matched, MailMatch::Found("a".to_owned()));
     }
 
     #[test]
-    fn what_happened_before_the_first_call_is_about_another_mail() {
+    fn an_event_from_before_the_first_call_does_not_match() {
         // The event happens at 999 ms, just before the mail's first call.
-        let one = mail("a", Status::Unknown, "Hello");
+        let matching_mail = mail("a", Status::Unknown, "Hello");
         assert_eq!(
-            match_mail(vec![one], "Hello", Millis::new(999), Duration::ZERO),
+            match_mail(vec![matching_mail], "Hello", Millis::new(999), Duration::ZERO),
             MailMatch::Undecidable
         );
     }

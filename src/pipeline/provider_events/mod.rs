@@ -104,7 +104,7 @@ pub async fn record_event<W: World>(
     event_id: &str,
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
-    let provider_event = match provider.event(body, &config.sender.environment) {
+    let provider_event = match provider.parse_event(body, &config.sender.environment) {
         Reading::About(provider_event) => provider_event,
         Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
         Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
@@ -118,12 +118,12 @@ pub async fn record_event<W: World>(
     // duplicates.
     let mut outcome = EventOutcome::Skipped;
     for (place, address) in addresses.iter().enumerate() {
-        let of_one = DeliveryEvent {
+        let recipient_event = DeliveryEvent {
             named: Named::One(address.clone()),
             event_id: Some(format!("{event_id}.{place}")),
             ..provider_event.clone()
         };
-        outcome = record(world, config, provider, of_one, (event_id, body)).await?;
+        outcome = record(world, config, provider, recipient_event, (event_id, body)).await?;
         if matches!(outcome, EventOutcome::Unreadable(_)) {
             break;
         }
@@ -179,7 +179,7 @@ async fn record<W: World>(
         about: match (&provider_event.named, &hash) {
             (Named::One(_), Some(hash)) => About::Recipient(hash),
             // The event names no recipient, so it concerns the mail as a whole.
-            (Named::Nobody, _) => About::TheRow,
+            (Named::Nobody, _) => About::OnlyRecipient,
             (Named::Each(_) | Named::Several, _) | (Named::One(_), None) => About::Unclear,
         },
         is_exact: hash.is_some() && provider.events_name_their_recipient(),

@@ -80,17 +80,17 @@ pub(super) async fn clean_up<W: World>(
     world: &W,
     config: &Config,
     subrequests: &mut Subrequests,
-    mut left: Cleanup,
+    mut pending_work: Cleanup,
     ends_at: Millis,
 ) {
     // Reserve a subrequest for starting the webhook after the tick.
     subrequests.take(usize::from(!config.app_endpoints.is_empty()));
     let budget = i64::from(config.timing.subrequest_budget);
-    let portion = TICK_MAILS.checked_div(budget).unwrap_or(0).max(FEW_MAILS);
+    let mails_per_transaction = TICK_MAILS.checked_div(budget).unwrap_or(0).max(FEW_MAILS);
     let clock = world.clock();
     let mut began = clock.now();
     // Sleeps before the next transaction and returns its start time, or `None` if time or subrequests are used up.
-    let mut turn = async || {
+    let mut wait_for_turn = async || {
         let rest = clock.now().since(began).saturating_mul(REST_FACTOR);
         if clock.now().plus(rest) >= ends_at || !subrequests.try_take(REQUEST) {
             return None;
@@ -102,23 +102,28 @@ pub(super) async fn clean_up<W: World>(
         Some(began)
     };
     let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
-    let mut delete_after = config.timing.delete_after.filter(|_| left.deletes);
-    while delete_after.is_some() || left.prunes.is_some() {
+    let mut delete_after = config.timing.delete_after.filter(|_| pending_work.deletes);
+    while delete_after.is_some() || pending_work.prunes.is_some() {
         if let Some(age) = delete_after {
-            let Some(now) = turn().await else { return };
-            let has_more = delete_page(world.database(), now, age, portion).await.inspect_err(warn);
+            let Some(now) = wait_for_turn().await else { return };
+            let has_more = delete_page(world.database(), now, age, mails_per_transaction)
+                .await
+                .inspect_err(warn);
             // Stop deleting after the last page or an error.
             delete_after = (has_more == Ok(true)).then_some(age);
         }
         // `prunes` is how many mails the next transaction may prune, and `None` once none is left.
-        if let Some(mails_max) = left.prunes.map(|fitting| fitting.min(portion)) {
-            let Some(now) = turn().await else { return };
+        if let Some(mails_max) = pending_work.prunes.map(|fitting| fitting.min(mails_per_transaction)) {
+            let Some(now) = wait_for_turn().await else { return };
             let next = prune(world.database(), now, now.minus(config.timing.retention), mails_max).await;
-            left.prunes = next.inspect_err(warn).unwrap_or(None);
+            pending_work.prunes = next.inspect_err(warn).unwrap_or(None);
         }
     }
-    while let Some(age) = world.database_object().and_then(|object| early_age(object.space())) {
-        let Some(now) = turn().await else { return };
+    while let Some(age) = world
+        .database_object()
+        .and_then(|object| shortened_retention(object.space()))
+    {
+        let Some(now) = wait_for_turn().await else { return };
         // Stop on an error, or when no mail was pruned.
         let Ok(mails @ 1..) = prune_early(world.database(), now, now.minus(age))
             .await
@@ -132,7 +137,7 @@ pub(super) async fn clean_up<W: World>(
 }
 
 /// The shortened retention for a Durable Object that is short of space; `None` if it has enough.
-fn early_age(space: SpaceReport) -> Option<Duration> {
+fn shortened_retention(space: SpaceReport) -> Option<Duration> {
     let is_pressing = space.bytes.saturating_mul(100) > space.limit_bytes.saturating_mul(PRESSING_PERCENT);
     space
         .is_short

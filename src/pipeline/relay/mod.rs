@@ -141,7 +141,7 @@ async fn publish_pages<W: World>(
     let clock = world.clock();
     let began = clock.now();
     let mut tick = Tick::default();
-    let (mut adopts, mut has_unadopted_rows) = (true, false);
+    let (mut may_adopt, mut has_unadopted_rows) = (true, false);
     // This reason stands unless the loop ends for another one.
     tick.stopped_by = Some("pages_used_up");
     for number in 0..PAGES_MAX {
@@ -173,16 +173,16 @@ async fn publish_pages<W: World>(
         tick.moved = tick.moved.saturating_add(page.moved);
         // `PAGE` covered the first hundred mails. Deduct one subrequest for each further hundred.
         subrequests.take(page.reserved.len().saturating_sub(1) / BATCH_MAX);
-        let letterbox_rows = page.letterbox_rows && adopts && subrequests.try_take(ADOPTION);
-        if letterbox_rows {
+        let adopts_now = page.letterbox_rows && may_adopt && subrequests.try_take(ADOPTION);
+        if adopts_now {
             // An adoption may need an extra read, to check whether a refused row is a duplicate. That is rare, so it is
             // counted but not required: step 4 has a subrequest to spare.
             subrequests.take(REQUEST);
             // A failed adoption does not stop the pages, and the next tick retries the rows.
-            adopts = adopt_and_publish(world, broker, config, &mut tick).await;
-            has_unadopted_rows = !adopts;
+            may_adopt = adopt_and_publish(world, broker, config, &mut tick).await;
+            has_unadopted_rows = !may_adopt;
         }
-        if page.reserved.is_empty() && page.moved == 0 && !letterbox_rows && !waits_for_capacity {
+        if page.reserved.is_empty() && page.moved == 0 && !adopts_now && !waits_for_capacity {
             // Nothing is left to do. `letters_wait` reports letterbox rows that this tick could not adopt.
             tick.stopped_by = (page.letterbox_rows || has_unadopted_rows).then_some("letters_wait");
             break;
@@ -234,7 +234,7 @@ async fn finish_tick<W: World>(
     config: &Config,
     subrequests: &mut Subrequests,
     tick: &mut Tick,
-    refused: Option<BrokerError>,
+    queue_error: Option<BrokerError>,
 ) -> Cleanup {
     // The tick is recorded even if the queue does not report its backlog in time.
     let backlog = match select(pin!(broker.backlog()), pin!(world.clock().sleep(BACKLOG_TIME_MAX))).await {
@@ -250,7 +250,7 @@ async fn finish_tick<W: World>(
     let record = TickRecord {
         published: tick.published,
         moved: tick.moved,
-        broker_error: refused.map(|error| error.code()),
+        broker_error: queue_error.map(|error| error.code()),
         prune_settled_until: now.minus(config.timing.retention),
         deletes: config.timing.delete_after.is_some(),
         // The current settings, by which the transaction wakes mails that earlier settings had blocked.
@@ -271,8 +271,8 @@ async fn finish_tick<W: World>(
         daily_limits: &config.daily_limits,
         has_webhook: !config.app_endpoints.is_empty(),
     };
-    let seen = match record_tick(world.database(), now, &record).await {
-        Ok(seen) => seen,
+    let follow_up = match record_tick(world.database(), now, &record).await {
+        Ok(follow_up) => follow_up,
         Err(error) => {
             tick.stopped_by = Some(error.code());
             return Cleanup::default();
@@ -280,35 +280,37 @@ async fn finish_tick<W: World>(
     };
     // Return the reserve for this step, minus the two subrequests that read the backlog and recorded the tick.
     subrequests.give_back(TICK_END - 2 * REQUEST);
-    tick.remaining = Some(seen.remaining);
-    alarms::log(world, &seen.alarms);
-    for alarm in &seen.over {
+    tick.remaining = Some(follow_up.remaining);
+    alarms::log(world, &follow_up.alarms);
+    for alarm in &follow_up.over {
         let fields = [("alarm", Field::Code(alarm.as_str()))];
         world.log().write(Level::Info, LogCode::AlarmOver, &fields);
     }
-    alarms::post(world, config, subrequests, &seen.alarms).await;
+    alarms::post(world, config, subrequests, &follow_up.alarms).await;
     // End a backup that was started and abandoned, because its change tracking slows every write.
-    if let Some(id) = &seen.abandoned_backup
+    if let Some(id) = &follow_up.abandoned_backup
         && subrequests.try_take(REQUEST)
         && let Err(error) = backup::read::end(world.database(), id, None).await
     {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }
     // Reserve a subrequest for linking the operator log, which also happens if the reconciliation fails.
-    subrequests.take(usize::from(seen.is_reconciliation_due || !seen.unlinked.is_empty()));
-    if seen.is_reconciliation_due {
+    subrequests.take(usize::from(
+        follow_up.is_reconciliation_due || !follow_up.unlinked.is_empty(),
+    ));
+    if follow_up.is_reconciliation_due {
         subrequests.take(RECONCILIATION);
         match reconcile(world.database(), now).await {
-            Ok(()) => return seen.cleanup,
+            Ok(()) => return follow_up.cleanup,
             // Every tick retries the reconciliation, so a lasting failure must not keep the operator log from being
             // linked.
             Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
         }
     }
-    if let Err(error) = link_lines(world.database(), &seen.unlinked).await {
+    if let Err(error) = link_lines(world.database(), &follow_up.unlinked).await {
         world.log().warn(LogCode::LogNotLinked, error.code());
     }
-    seen.cleanup
+    follow_up.cleanup
 }
 
 /// The tick's own line in the log.
@@ -342,7 +344,7 @@ fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize, is_first: 
         known_templates: config.policy.known_templates(),
         releases: is_first.then(|| Release {
             limits: &config.daily_limits,
-            tokens: config.producers.real_names(),
+            tokens: config.producers.usable_names(),
             held_families: config.policy.held_families(),
         }),
     }

@@ -135,13 +135,13 @@ impl<'a> MailView<'a> {
     pub(crate) fn message_id(&self, id: &str) -> Option<String> {
         // Return `None` if the provider does not let us set this header.
         provider::named(self.config.providers.of_family(&self.mail.family)).filter(|one| one.takes_message_id())?;
-        let (head, sender) = (&self.real().head, &self.config.sender);
-        if let Some((_, own)) = head
+        let (head, sender) = (&self.unmasked_content().head, &self.config.sender);
+        if let Some((_, app_message_id)) = head
             .headers
             .iter()
             .find(|(name, _)| name.eq_ignore_ascii_case(MESSAGE_ID))
         {
-            return Some(self.hide(own));
+            return Some(self.hide(app_message_id));
         }
         let (from, _) = sender.mailboxes(self.config.policy.family(&self.mail.family), head);
         sender.message_id.then(|| message_id(id, &sender.environment, &from))
@@ -156,9 +156,10 @@ impl<'a> MailView<'a> {
     ///
     /// One that `ALLOWED_RECIPIENTS` excludes is replaced by `REDIRECT_TO`, under the current settings.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
-        let (allowed, mut kept) = (self.config.allowed.as_ref(), Vec::<(Role, Address)>::new());
+        let (allowed, mut actual_recipients) = (self.config.allowed.as_ref(), Vec::<(Role, Address)>::new());
         let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
-        let is_redirect = |one: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&one.email));
+        let is_redirect =
+            |candidate: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&candidate.email));
         for (position, (role, named)) in self.named().enumerate() {
             let address = if self.mail.left_out.contains(&position) {
                 redirect_to.filter(|_| allowed.is_some_and(|allowed| !allowed.admits(&named.email)))
@@ -166,10 +167,12 @@ impl<'a> MailView<'a> {
                 Some(named)
             };
             // List the redirect address only once.
-            let address = address.filter(|one| !(is_redirect(one) && kept.iter().any(|(_, other)| is_redirect(other))));
-            kept.extend(address.map(|address| (role, address.clone())));
+            let address = address.filter(|candidate| {
+                !(is_redirect(candidate) && actual_recipients.iter().any(|(_, other)| is_redirect(other)))
+            });
+            actual_recipients.extend(address.map(|address| (role, address.clone())));
         }
-        kept
+        actual_recipients
     }
 
     /// The mailboxes in `to`, `cc` and `bcc` to which the mail went or is to go.
@@ -211,14 +214,16 @@ impl<'a> MailView<'a> {
         self.withheld.is_some()
     }
 
-    fn real(&self) -> &MailContent {
+    fn unmasked_content(&self) -> &MailContent {
         self.withheld.as_ref().unwrap_or(&self.content)
     }
 
     /// Whether the mail contains a secret. If so, its attachments are not shown, and it cannot be resent to another
     /// address.
     pub(crate) fn has_secrets(&self) -> bool {
-        self.config.policy.has_secrets(&self.mail.family, self.real())
+        self.config
+            .policy
+            .has_secrets(&self.mail.family, self.unmasked_content())
     }
 
     /// Whether the mail went out with another template than today's.
@@ -236,10 +241,10 @@ impl<'a> MailView<'a> {
     /// The unmasked subject as it was sent, only for comparison with a provider's record. `None` if it cannot be
     /// reproduced.
     pub(crate) fn sent_subject(&self) -> Option<String> {
-        let content = self.real();
+        let content = self.unmasked_content();
         match (&content.body, &content.subject) {
             (Body::Ready(ready), _) => Some(ready.subject.clone()),
-            (Body::Data(_), Some(own)) => Some(own.clone()),
+            (Body::Data(_), Some(subject)) => Some(subject.clone()),
             (Body::Data(_), None) if self.has_template_changed() => None,
             (Body::Data(_), None) => Some(self.render(content, Parts::Subject)?.subject),
         }

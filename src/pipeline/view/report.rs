@@ -18,7 +18,7 @@ impl MailView<'_> {
         let hidden = match &self.withheld {
             Some(content) => {
                 let recipients = Vec::from_iter(self.named().map(|(_, address)| address.email.as_str()));
-                without_quotes(text, self.all_words(content).as_deref(), &recipients)
+                without_quotes(text, self.full_text(content).as_deref(), &recipients)
             }
             None => self.quoted_secrets(text).hide(text),
         };
@@ -26,11 +26,11 @@ impl MailView<'_> {
     }
 
     /// The mail's entire text, for detecting quotations; `None` if it was not loaded or cannot be rendered.
-    fn all_words(&self, content: &MailContent) -> Option<String> {
+    fn full_text(&self, content: &MailContent) -> Option<String> {
         let rendered = match &content.body {
             // Ready-made HTML and text are part of the JSON below, so this only checks that they were loaded.
             Body::Ready(ready) => ready.html.as_ref().or(ready.text.as_ref()).map(|_| String::new()),
-            Body::Data(_) => self.render(content, Parts::All).map(whole),
+            Body::Data(_) => self.render(content, Parts::All).map(join_parts),
         };
         Some(rendered? + &content.to_json())
     }
@@ -44,8 +44,8 @@ impl MailView<'_> {
         let mut secrets = Secrets::of(values.iter().map(String::as_str).chain(token.rsplit('.').next()));
         if !values.is_empty() && matches!(self.content.body, Body::Data(_)) {
             let (real, redacted) = (
-                self.render(&self.content, Parts::All).map(whole),
-                self.redacted(Parts::All).map(whole),
+                self.render(&self.content, Parts::All).map(join_parts),
+                self.redacted(Parts::All).map(join_parts),
             );
             if let Some((real, redacted)) = real.as_ref().zip(redacted.as_ref()) {
                 secrets.add_difference(real, redacted);
@@ -59,6 +59,6 @@ impl MailView<'_> {
     }
 }
 
-fn whole(mail: Rendered) -> String {
+fn join_parts(mail: Rendered) -> String {
     [mail.subject, mail.html, mail.text].join("\n")
 }

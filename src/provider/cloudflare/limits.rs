@@ -15,7 +15,7 @@ use crate::render::template::{CONTENT_BYTES_MAX, SUBJECT_BYTES_MAX};
 /// Bytes of all headers, each with `: ` and its line break.
 const HEADERS_BYTES_MAX: usize = 16 * 1024;
 /// The maximum number of headers whose names do not begin with `X-`.
-const LISTED_HEADERS_MAX: usize = 20;
+const STANDARD_HEADERS_MAX: usize = 20;
 /// The size of `X-Sealpost-Id`, with the longest id and environment.
 const ID_HEADER_BYTES: usize = 146;
 /// Bytes of the two headers of an unsubscribe link, with the longest `PUBLIC_URL`.
@@ -26,7 +26,7 @@ const VALUE_BYTES_MAX: usize = 2_048;
 /// Bytes of a whole message as it is sent.
 const MESSAGE_BYTES_MAX: usize = 5 * 1024 * 1024;
 /// The allowance for everything but bodies and files: the headers, 50 recipients, and the headers of 22 MIME parts.
-const FRAME_BYTES: usize = 64 * 1024;
+const OVERHEAD_BYTES: usize = 64 * 1024;
 
 // The service's other limits are wider than those that hold for every mail.
 const _: () = assert!(HEADER_NAME_BYTES_MAX <= 100 && SUBJECT_BYTES_MAX <= 998 && ATTACHMENTS_MAX <= 32);
@@ -62,35 +62,35 @@ const VALUES_ALLOWED: [(&str, [&str; 3], Fault); 5] = [
     (
         "auto-submitted",
         ["auto-generated", "auto-replied", "auto-notified"],
-        value_not_taken(
+        unsupported_value(
             "Send auto-generated, auto-replied or auto-notified: the provider of this family allows no other value.",
         ),
     ),
     (
         "importance",
         ["high", "normal", "low"],
-        value_not_taken("Send high, normal or low: the provider of this family allows no other value."),
+        unsupported_value("Send high, normal or low: the provider of this family allows no other value."),
     ),
     (
         "precedence",
         ["bulk", "list", "junk"],
-        value_not_taken("Send bulk, list or junk: the provider of this family allows no other value."),
+        unsupported_value("Send bulk, list or junk: the provider of this family allows no other value."),
     ),
     (
         "priority",
         ["normal", "non-urgent", "urgent"],
-        value_not_taken("Send normal, non-urgent or urgent: the provider of this family allows no other value."),
+        unsupported_value("Send normal, non-urgent or urgent: the provider of this family allows no other value."),
     ),
     (
         "sensitivity",
         ["personal", "private", "company-confidential"],
-        value_not_taken(
+        unsupported_value(
             "Send personal, private or company-confidential: the provider of this family allows no other value.",
         ),
     ),
 ];
 
-const NOT_TAKEN: Fault = Fault::new(
+const UNSUPPORTED_HEADER: Fault = Fault::new(
     FieldCode::HeaderNotTaken,
     "Remove this header: the provider of this family does not support it. Names that begin with X- are allowed.",
 );
@@ -104,7 +104,7 @@ const TOO_MANY: Fault = Fault::new(
 );
 
 const VALUE_TOO_LONG: Fault =
-    value_not_taken("Send at most 2048 bytes: the provider of this family allows no longer value.");
+    unsupported_value("Send at most 2048 bytes: the provider of this family allows no longer value.");
 const ONE_REPLY_ADDRESS: Fault = Fault::new(
     FieldCode::NotCarried,
     "Send one reply address: the provider of this family allows no more.",
@@ -114,7 +114,7 @@ const MESSAGE_TOO_LARGE: Fault = Fault::new(
     "Send less, or a link: the provider of this family allows 5 MiB for an encoded message, which is about 3.6 MiB of files.",
 );
 
-const fn value_not_taken(detail: &'static str) -> Fault {
+const fn unsupported_value(detail: &'static str) -> Fault {
     Fault::new(FieldCode::HeaderNotTaken, detail)
 }
 
@@ -128,7 +128,7 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
         return Some(ONE_REPLY_ADDRESS.at(&field("replyTo")));
     }
     // The service cannot download an attachment that is given as a URL.
-    if let Some(error) = mail.file_to_fetch() {
+    if let Some(error) = mail.reject_url_attachments() {
         return Some(error);
     }
     // For a template that is not rendered yet, assume the largest output, tripled by quoted-printable.
@@ -140,8 +140,9 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
         .iter()
         .map(|file| in_base64_lines(file.content.size()))
         .sum();
-    let largest = if files > 0 { "attachments" } else { "content" };
-    (parts.saturating_add(files) > MESSAGE_BYTES_MAX - FRAME_BYTES).then(|| MESSAGE_TOO_LARGE.at(&field(largest)))
+    let blamed_field = if files > 0 { "attachments" } else { "content" };
+    (parts.saturating_add(files) > MESSAGE_BYTES_MAX - OVERHEAD_BYTES)
+        .then(|| MESSAGE_TOO_LARGE.at(&field(blamed_field)))
 }
 
 /// The encoded size: every 57 bytes become a line of 76 characters and CRLF.
@@ -160,7 +161,7 @@ fn encoded_text_bytes(text: &str) -> usize {
 /// Returns the first header that the service would refuse, or that takes the total size or count over its limit.
 fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
     // Start with the headers that Sealpost adds. An unsubscribe link needs two, which count as non-`X-` headers.
-    let (mut bytes, mut listed): (usize, usize) = if mail.has_unsubscribe_link {
+    let (mut bytes, mut standard_headers): (usize, usize) = if mail.has_unsubscribe_link {
         (ID_HEADER_BYTES + LINK_HEADERS_BYTES, 2)
     } else {
         (ID_HEADER_BYTES, 0)
@@ -172,18 +173,18 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
         headers,
     } = mail.head;
     // `Message-ID` is dropped when the request is encoded, so it is not checked.
-    let mut sent = headers
+    let mut sent_headers = headers
         .iter()
         .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
-    sent.find_map(|(name, value)| {
+    sent_headers.find_map(|(name, value)| {
         let lower = name.to_ascii_lowercase();
         bytes = [name.len(), value.len(), ": \r\n".len()]
             .into_iter()
             .fold(bytes, usize::saturating_add);
-        listed = listed.saturating_add(usize::from(!lower.starts_with("x-")));
+        standard_headers = standard_headers.saturating_add(usize::from(!lower.starts_with("x-")));
         let fault = fault_of(&lower, value)
             .or((bytes > HEADERS_BYTES_MAX).then_some(TOO_LARGE))
-            .or((listed > LISTED_HEADERS_MAX).then_some(TOO_MANY))?;
+            .or((standard_headers > STANDARD_HEADERS_MAX).then_some(TOO_MANY))?;
         Some((name.as_str(), fault))
     })
 }
@@ -196,11 +197,16 @@ fn fault_of(name: &str, value: &str) -> Option<Fault> {
         None => HEADERS_ALLOWED.contains(&name),
     };
     if !is_allowed {
-        return Some(NOT_TAKEN);
+        return Some(UNSUPPORTED_HEADER);
     }
     if value.len() > VALUE_BYTES_MAX {
         return Some(VALUE_TOO_LONG);
     }
-    let (_, values, fault) = VALUES_ALLOWED.into_iter().find(|(known, ..)| *known == name)?;
-    (!values.iter().any(|taken| value.trim().eq_ignore_ascii_case(taken))).then_some(fault)
+    let (_, values, fault) = VALUES_ALLOWED
+        .into_iter()
+        .find(|(header_name, ..)| *header_name == name)?;
+    (!values
+        .iter()
+        .any(|allowed_value| value.trim().eq_ignore_ascii_case(allowed_value)))
+    .then_some(fault)
 }

@@ -18,7 +18,7 @@ use super::file_types::type_with_charset;
 use super::outline::Outline;
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
-use super::summary::{MailSummary, leading_members, of_members, one_or_list};
+use super::summary::{MailSummary, leading_members, one_or_list, summarize_members};
 use super::webhook::{EventChannels, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Access, Call, Provider, resend};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
@@ -62,7 +62,7 @@ struct BindingMessage<'a> {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     headers: BTreeMap<&'a str, String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    attachments: Vec<Attached<'a>>,
+    attachments: Vec<AttachmentJson<'a>>,
 }
 
 /// An address, alone or with a name.
@@ -74,7 +74,7 @@ enum Mailbox {
 }
 
 #[derive(Serialize)]
-struct Attached<'a> {
+struct AttachmentJson<'a> {
     filename: &'a str,
     #[serde(rename = "type")]
     content_type: String,
@@ -84,7 +84,7 @@ struct Attached<'a> {
     content: Option<String>,
 }
 
-impl<'a> Attached<'a> {
+impl<'a> AttachmentJson<'a> {
     /// `is_shown` means that the HTML embeds the file through a `cid:` link.
     fn of((attachment, is_shown): (&'a Attachment, bool)) -> Self {
         let Attachment {
@@ -184,13 +184,13 @@ impl Provider for Cloudflare {
         } = message;
         // The service sets `Message-ID` itself. Drop the app's instead of rejecting it, because Rails sends one with
         // every mail.
-        let taken = headers
+        let sent_headers = headers
             .iter()
             .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
-        let has_own_id = taken.clone().count() < headers.len();
-        let mut headers: BTreeMap<&str, String> = taken.map(|(name, value)| (*name, value.to_string())).gather();
+        let has_app_message_id = sent_headers.clone().count() < headers.len();
+        let mut headers: BTreeMap<&str, String> = sent_headers.map(|(name, value)| (*name, value.to_string())).gather();
         // Wherever the mail would have had a `Message-ID`, ours or the app's, identify it by our own header instead.
-        if message_id.is_some() || has_own_id {
+        if message_id.is_some() || has_app_message_id {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }
         let emails = |role| recipients.of(role).map(|address| address.email.clone()).collect();
@@ -205,7 +205,7 @@ impl Provider for Cloudflare {
             text: text.as_deref(),
             headers,
             attachments: inline::with_shown(html.as_deref(), attachments)
-                .map(Attached::of)
+                .map(AttachmentJson::of)
                 .collect(),
         })
     }
@@ -217,11 +217,11 @@ impl Provider for Cloudflare {
         let named_sender = || mail.get("from")?.get("email")?.as_str().map(str::to_owned);
         vec![MailSummary {
             from: text("from").or_else(named_sender),
-            ..of_members(&mail)
+            ..summarize_members(&mail)
         }]
     }
 
-    fn sending<'a>(&self, _access: &Access, _request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, _access: &Access, _request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         Some(Call::Binding(BINDING))
     }
 
@@ -246,7 +246,7 @@ impl Provider for Cloudflare {
         resend::signature::verify_webhook(trust.secrets, webhook, now)
     }
 
-    fn event(&self, body: &[u8], _environment: &str) -> Reading {
+    fn parse_event(&self, body: &[u8], _environment: &str) -> Reading {
         events::read(body)
     }
 

@@ -25,18 +25,18 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     };
     let json = body.and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
     let text = |name: &str| json.as_ref()?.get(name)?.as_str();
-    let code = text("code").or_else(|| text("message").and_then(code_of));
+    let code = text("code").or_else(|| text("message").and_then(code_from_message));
     let words = Words::of(text("message").unwrap_or_default());
     match (text("messageId").and_then(stored_message_id), code) {
         (Some(message_id), _) => ProviderResponse::Accepted { message_id },
         // This code is generic. If its message has keywords such as "account" or "quota", the mail may not be at fault,
         // so it is kept for a retry (`Unexplained`) instead of failed.
-        (None, Some("E_VALIDATION_ERROR")) if words.may_blame_our_account() && !words.blame_the_size() => {
+        (None, Some("E_VALIDATION_ERROR")) if words.may_blame_our_account() && !words.blames_size() => {
             ProviderResponse::Unexplained {
                 code: Code::RefusalUnexplained,
             }
         }
-        (None, Some(code)) => thrown(code),
+        (None, Some(code)) => classify_error_code(code),
         // An exception without a code, such as "Network connection lost".
         (None, None) if text("message").is_some() => ambiguous(Code::Disconnected),
         (None, None) => ambiguous(Code::ResponseWithoutId),
@@ -47,7 +47,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
 ///
 /// Miniflare, the local runtime, throws "… not allowed" for addresses outside the binding's allow lists. "Does not
 /// implement the method" means that `EMAIL` is a service binding instead of a mail binding.
-fn code_of(message: &str) -> Option<&'static str> {
+fn code_from_message(message: &str) -> Option<&'static str> {
     let is_not_allowed = |beginning| message.starts_with(beginning) && message.ends_with(" not allowed");
     if is_not_allowed("email to ") {
         Some("E_RECIPIENT_NOT_ALLOWED")
@@ -62,7 +62,7 @@ fn code_of(message: &str) -> Option<&'static str> {
 
 /// Classifies an error code. The codes come from Cloudflare's Workers API documentation, except for five that older
 /// copies of it lack, which were seen in public projects.
-fn thrown(code: &str) -> ProviderResponse {
+fn classify_error_code(code: &str) -> ProviderResponse {
     let refused = |code| ProviderResponse::Refused { code };
     let misconfigured = |code| ProviderResponse::Misconfigured { code };
     match code {

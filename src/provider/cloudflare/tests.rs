@@ -49,7 +49,7 @@ fn a_request_has_the_fields_of_the_binding() {
 }
 
 /// The path of the first header that is refused.
-fn refused(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<String> {
+fn refused_header_path(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<String> {
     let head = &Head {
         headers: headers.clone(),
         ..Head::default()
@@ -66,7 +66,7 @@ fn refused(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Op
 
 #[test]
 fn unsupported_headers_and_values_are_refused() {
-    for (name, value, taken) in [
+    for (name, value, is_accepted) in [
         ("X-Any_1", "a", true),
         ("In-Reply-To", "<1@example.com>", true),
         ("x-", "a", false),
@@ -78,7 +78,11 @@ fn unsupported_headers_and_values_are_refused() {
         ("Auto-Submitted", "no", false),
     ] {
         let headers = BTreeMap::from([(name.to_owned(), value.to_owned())]);
-        assert_eq!(refused(&headers, false).is_none(), taken, "{name}: {value}");
+        assert_eq!(
+            refused_header_path(&headers, false).is_none(),
+            is_accepted,
+            "{name}: {value}"
+        );
     }
 }
 
@@ -89,16 +93,16 @@ fn the_header_size_limit_includes_our_own_headers() {
         .map(|number| (format!("X-{number}"), "a".repeat(992)))
         .collect();
     headers.insert("X-26".to_owned(), "a".repeat(230));
-    assert_eq!(refused(&headers, false), None);
+    assert_eq!(refused_header_path(&headers, false), None);
     // An unsubscribe link reserves 700 more bytes, so the sixteenth header already exceeds the limit.
-    assert_eq!(refused(&headers, true).as_deref(), Some("/headers/X-25"));
+    assert_eq!(refused_header_path(&headers, true).as_deref(), Some("/headers/X-25"));
     headers.insert("X-26".to_owned(), "a".repeat(231));
-    assert_eq!(refused(&headers, false).as_deref(), Some("/headers/X-26"));
+    assert_eq!(refused_header_path(&headers, false).as_deref(), Some("/headers/X-26"));
 }
 
 /// Classifies a result (`messageId`) or an exception (`code`, `message`) of the binding. `Ambiguous` means that the
 /// mail may have been sent.
-fn responded(body: &Json) -> ProviderResponse {
+fn classify_body(body: &Json) -> ProviderResponse {
     let response = CallResult::Response {
         status: 200,
         headers: Vec::new(),
@@ -112,10 +116,10 @@ fn a_response_is_an_acceptance_only_with_an_id() {
     let accepted = |id: &str| ProviderResponse::Accepted {
         message_id: id.to_owned(),
     };
-    assert_eq!(responded(&json!({ "messageId": "0101-msg" })), accepted("0101-msg"));
+    assert_eq!(classify_body(&json!({ "messageId": "0101-msg" })), accepted("0101-msg"));
     // The id is normalised to the characters that the database stores.
     assert_eq!(
-        responded(&json!({ "messageId": "<a+b@x.example>" })),
+        classify_body(&json!({ "messageId": "<a+b@x.example>" })),
         accepted("a_b_x.example")
     );
     for body in [
@@ -126,7 +130,7 @@ fn a_response_is_an_acceptance_only_with_an_id() {
     ] {
         let code = Code::ResponseWithoutId;
         assert_eq!(
-            responded(&body),
+            classify_body(&body),
             ProviderResponse::Ambiguous { code, wait: None },
             "{body}"
         );
@@ -135,7 +139,7 @@ fn a_response_is_an_acceptance_only_with_an_id() {
 
 #[test]
 fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
-    let thrown = |code: &str| responded(&json!({ "code": code }));
+    let classify_error = |code: &str| classify_body(&json!({ "code": code }));
     for code in [
         "E_VALIDATION_ERROR",
         "E_CONTENT_TOO_LARGE",
@@ -143,13 +147,19 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
         "E_RECIPIENT_SUPPRESSED",
         "E_TOO_MANY_ATTACHMENTS",
     ] {
-        assert!(matches!(thrown(code), ProviderResponse::Refused { .. }), "{code}");
+        assert!(
+            matches!(classify_error(code), ProviderResponse::Refused { .. }),
+            "{code}"
+        );
     }
     // This error may be our account's fault, so it must not fail the mail.
     let about_us = json!({ "code": "E_VALIDATION_ERROR", "message": "This account has no such sender" });
-    assert!(matches!(responded(&about_us), ProviderResponse::Unexplained { .. }));
+    assert!(matches!(classify_body(&about_us), ProviderResponse::Unexplained { .. }));
     for code in ["E_DELIVERY_FAILED", "E_INTERNAL_SERVER_ERROR", "E_NEW", ""] {
-        assert!(matches!(thrown(code), ProviderResponse::Ambiguous { .. }), "{code}");
+        assert!(
+            matches!(classify_error(code), ProviderResponse::Ambiguous { .. }),
+            "{code}"
+        );
     }
     for code in [
         "E_SENDER_NOT_VERIFIED",
@@ -163,7 +173,7 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
     ] {
         let has_remedy = |ours: Code| Cloudflare.remedy(ours.as_str()).is_some();
         assert!(
-            matches!(thrown(code), ProviderResponse::Misconfigured { code } if has_remedy(code)),
+            matches!(classify_error(code), ProviderResponse::Misconfigured { code } if has_remedy(code)),
             "{code}"
         );
     }
@@ -172,15 +182,15 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
         ("E_DAILY_LIMIT_EXCEEDED", ThrottleKind::Day),
     ] {
         assert!(
-            matches!(thrown(code), ProviderResponse::Throttled { kind, .. } if kind == wanted),
+            matches!(classify_error(code), ProviderResponse::Throttled { kind, .. } if kind == wanted),
             "{code}"
         );
     }
 }
 
 #[test]
-fn an_error_without_a_code_proves_something_only_by_a_known_sentence() {
-    let thrown = |message: &str| responded(&json!({ "code": null, "message": message }));
+fn an_error_without_a_code_is_ambiguous_unless_its_message_is_known() {
+    let classify_error = |message: &str| classify_body(&json!({ "code": null, "message": message }));
     for (message, code) in [
         ("email to ada@example.net not allowed", "E_RECIPIENT_NOT_ALLOWED"),
         ("email from post@example.com not allowed", "E_SENDER_NOT_VERIFIED"),
@@ -189,11 +199,15 @@ fn an_error_without_a_code_proves_something_only_by_a_known_sentence() {
             BINDING_MISSING,
         ),
     ] {
-        assert_eq!(thrown(message), responded(&json!({ "code": code })), "{message}");
+        assert_eq!(
+            classify_error(message),
+            classify_body(&json!({ "code": code })),
+            "{message}"
+        );
     }
     for message in ["Network connection lost.", "not allowed", ""] {
         assert!(
-            matches!(thrown(message), ProviderResponse::Ambiguous { .. }),
+            matches!(classify_error(message), ProviderResponse::Ambiguous { .. }),
             "{message}"
         );
     }
@@ -201,26 +215,26 @@ fn an_error_without_a_code_proves_something_only_by_a_known_sentence() {
 
 #[test]
 fn events_are_read() {
-    let event = |kind: &str, more: &Json| {
+    let event = |kind: &str, extra_payload: &Json| {
         let mut payload =
             json!({ "eventId": "0190", "messageId": "m-1", "recipient": "Ada@Example.net", "subject": "Hello" });
         payload
             .as_object_mut()
             .unwrap()
-            .extend(more.as_object().unwrap().clone());
+            .extend(extra_payload.as_object().unwrap().clone());
         let body = json!({
             "type": format!("cf.email.sending.message.{kind}"),
             "payload": payload,
             "metadata": { "eventTimestamp": "2026-06-01T02:48:57.132Z" },
         });
-        match Cloudflare.event(body.to_string().as_bytes(), "test") {
+        match Cloudflare.parse_event(body.to_string().as_bytes(), "test") {
             Reading::About(event) => event,
             Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_) => panic!("{kind}"),
         }
     };
     let plain = json!({});
     // (Cloudflare's event name, extra payload, expected event type, expected bounce kind)
-    for (kind, more, event_type, bounce) in [
+    for (kind, extra_payload, event_type, bounce) in [
         ("delivered", &plain, EventKind::Delivered, None),
         ("deferred", &plain, EventKind::Delayed, None),
         ("complained", &plain, EventKind::Complained, None),
@@ -245,7 +259,7 @@ fn events_are_read() {
             Some(BounceKind::Transient),
         ),
     ] {
-        let read = event(kind, more);
+        let read = event(kind, extra_payload);
         assert_eq!((read.event_type, read.bounce), (event_type, bounce), "{kind}");
         assert_eq!(
             (read.message_id.as_str(), read.event_id.as_deref()),
@@ -265,6 +279,10 @@ fn events_are_read() {
         ),
         (json!([]), Reading::NotUnderstood("receipt_unreadable")),
     ] {
-        assert_eq!(Cloudflare.event(body.to_string().as_bytes(), "test"), wanted, "{body}");
+        assert_eq!(
+            Cloudflare.parse_event(body.to_string().as_bytes(), "test"),
+            wanted,
+            "{body}"
+        );
     }
 }

@@ -10,7 +10,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 
-use super::header::{LINE_BYTES_MAX, folded, parameter};
+use super::header::{LINE_BYTES_MAX, fold_header, parameter};
 use crate::mail::message::address::unquote;
 use crate::mail::message::attachment::{Attachment, Bytes};
 use crate::provider::file_types::{TYPE_DEFAULT, charset_of, type_of};
@@ -79,59 +79,63 @@ impl FileMetadata {
 
     /// Whether the file's headers depend on its bytes.
     pub(super) fn needs_bytes(&self) -> bool {
-        self.is("text/") || self.is("message/")
+        self.type_starts_with("text/") || self.type_starts_with("message/")
     }
 
     /// Writes the headers of a base64 attachment and the empty line after them. `detected` has parameters derived from
     /// the bytes, which are added unless the app gave them.
-    pub(super) fn head(&self, found: &[(&str, Option<&str>)]) -> String {
+    pub(super) fn head(&self, detected: &[(&str, Option<&str>)]) -> String {
         // Composite types must not be base64-encoded (RFC 2045, section 6.4), so they are sent as a generic binary
         // file.
-        let is_composite = self.is("multipart/") || self.is("message/");
+        let is_composite = self.type_starts_with("multipart/") || self.type_starts_with("message/");
         let media_type = if is_composite { TYPE_DEFAULT } else { &self.media_type };
         // Only the extension then identifies an attached mail, so add `.eml`. A name ending in `?=` is already encoded,
         // and its extension is unknown.
-        let has_ending = [".eml", "?="]
+        let has_extension = [".eml", "?="]
             .iter()
             .any(|end| self.name.to_ascii_lowercase().ends_with(end));
-        let ending = if self.is("message/rfc822") && !has_ending {
+        let extension = if self.type_starts_with("message/rfc822") && !has_extension {
             ".eml"
         } else {
             ""
         };
-        self.headers(&format!("{}{ending}", self.name), media_type, found) + "Content-Transfer-Encoding: base64\r\n\r\n"
+        self.headers(&format!("{}{extension}", self.name), media_type, detected)
+            + "Content-Transfer-Encoding: base64\r\n\r\n"
     }
 
     /// Returns the headers and content of a file for which [`Self::needs_bytes`] is true.
-    pub(super) fn with<'a>(&self, bytes: Cow<'a, Bytes>) -> [Segment<'a>; 2] {
-        if self.is("message/") && is_7bit_mail(&bytes) {
+    pub(super) fn to_segments<'a>(&self, bytes: Cow<'a, Bytes>) -> [Segment<'a>; 2] {
+        if self.type_starts_with("message/") && is_7bit_mail(&bytes) {
             let head = self.headers(&self.name, &self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
             return [Segment::Text(head), Segment::Mail(bytes)];
         }
-        let charset = self.is("text/").then(|| charset_of(&bytes)).flatten();
+        let charset = self.type_starts_with("text/").then(|| charset_of(&bytes)).flatten();
         // Mail programs offer to accept an invitation only if its type names the method.
-        let method = self.is("text/calendar").then(|| calendar_method(&bytes)).flatten();
+        let method = self
+            .type_starts_with("text/calendar")
+            .then(|| calendar_method(&bytes))
+            .flatten();
         let head = self.head(&[("charset", charset), ("method", method.as_deref())]);
         [Segment::Text(head), Segment::Base64(bytes)]
     }
 
-    fn is(&self, kind: &str) -> bool {
+    fn type_starts_with(&self, kind: &str) -> bool {
         self.media_type.starts_with(kind)
     }
 
     /// Writes `Content-Disposition` and `Content-Type`. The app's parameters take precedence over detected ones.
-    fn headers(&self, name: &str, media_type: &str, found: &[(&str, Option<&str>)]) -> String {
+    fn headers(&self, name: &str, media_type: &str, detected: &[(&str, Option<&str>)]) -> String {
         let mut line = media_type.to_owned();
         line.extend(self.parameters.iter().map(|(key, value)| parameter(key, value)));
-        let missing = found
+        let missing = detected
             .iter()
             .filter(|(key, _)| self.parameters.iter().all(|(given, _)| given != key));
         line.extend(missing.filter_map(|(key, value)| Some(parameter(key, (*value)?))));
         let disposition = if self.is_inline { "inline" } else { "attachment" };
-        folded(
+        fold_header(
             "Content-Disposition",
             &format!("{disposition}{}", parameter("filename", name)),
-        ) + &folded("Content-Type", &(line + &parameter("name", name)))
+        ) + &fold_header("Content-Type", &(line + &parameter("name", name)))
     }
 }
 
@@ -141,18 +145,18 @@ impl<'a> Segment<'a> {
         match self {
             Self::Text(text) => Box::new(core::iter::once(text)),
             Self::Base64(bytes) => {
-                Box::new((0..).map_while(move |at| Some(in_lines(&STANDARD.encode(bytes.pieces().nth(at)?)))))
+                Box::new((0..).map_while(move |at| Some(wrap_base64(&STANDARD.encode(bytes.pieces().nth(at)?)))))
             }
             Self::Mail(bytes) => {
                 // Convert line endings to CRLF. The last line of each chunk is held back, so that every output chunk
                 // begins with a line break and the SMTP client can find each dot at the start of a line. The range has
                 // one extra index, which flushes the last line.
-                let mut left = "\n".to_owned();
+                let mut held_back = "\n".to_owned();
                 Box::new((0..=bytes.pieces().count()).map(move |at| {
                     let piece = bytes.pieces().nth(at);
-                    left += &String::from_utf8_lossy(piece.unwrap_or_default()).replace('\r', "");
-                    let end = piece.and(left.rfind('\n')).unwrap_or(left.len());
-                    left.drain(..end).as_str().replace('\n', "\r\n")
+                    held_back += &String::from_utf8_lossy(piece.unwrap_or_default()).replace('\r', "");
+                    let end = piece.and(held_back.rfind('\n')).unwrap_or(held_back.len());
+                    held_back.drain(..end).as_str().replace('\n', "\r\n")
                 }))
             }
         }
@@ -160,7 +164,7 @@ impl<'a> Segment<'a> {
 }
 
 /// Breaks base64 into lines that end with CRLF.
-pub(super) fn in_lines(base64: &str) -> String {
+pub(super) fn wrap_base64(base64: &str) -> String {
     let lines = base64.as_bytes().chunks(LINE_DIGITS);
     let lines = lines.map(|line| str::from_utf8(line).unwrap_or_default());
     lines.flat_map(|line| [line, "\r\n"]).collect()

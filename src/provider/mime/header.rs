@@ -23,12 +23,12 @@ const SECTION_BYTES: usize = 18;
 const ESCAPED_IN_PARAMETER: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'-').remove(b'_');
 
 /// Writes the subject or a custom header, choosing the encoding by the header's name.
-pub(super) fn given(name: &str, value: &str) -> String {
+pub(super) fn encode_header(name: &str, value: &str) -> String {
     let lower = name.to_ascii_lowercase();
     // For example `Disposition-Notification-To`.
-    let is_of_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
+    let has_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
     let ascii = if lower == MESSAGE_ID && !value.contains('<') {
-        structured(name, &format!("<{}>", value.trim()))
+        encode_structured(name, &format!("<{}>", value.trim()))
     } else if let ("list-id", Some((phrase, id))) = (lower.as_str(), value.rsplit_once('<'))
         && !phrase.is_ascii()
         && !phrase.starts_with('"')
@@ -36,22 +36,22 @@ pub(super) fn given(name: &str, value: &str) -> String {
         // A `List-Id` has a single display name, so commas and brackets in it are ordinary text.
         format!(
             "{} {}",
-            encoded(name, phrase.trim()),
-            structured(name, &format!("<{id}"))
+            encode_words(name, phrase.trim()),
+            encode_structured(name, &format!("<{id}"))
         )
-    } else if is_of_addresses || is_of_ids_or_links(&lower) {
-        structured(name, value)
+    } else if has_addresses || is_of_ids_or_links(&lower) {
+        encode_structured(name, value)
     } else {
-        unstructured(name, value)
+        encode_unstructured(name, value)
     };
-    folded(name, &ascii)
+    fold_header(name, &ascii)
 }
 
 /// Formats `Name <address>` on one line. The header's name only determines how long an encoded word may be.
 pub(super) fn mailbox(header: &str, address: &Address) -> String {
     let is_special = |character| "()<>[]:;@\\,.\"".contains(character);
     match &address.name {
-        Some(name) if !needs_no_encoding(name) => format!("{} <{}>", encoded(header, name), address.email),
+        Some(name) if !needs_no_encoding(name) => format!("{} <{}>", encode_words(header, name), address.email),
         // The app has already encoded this name. Leave it unquoted, because strict clients decode nothing in quotes.
         Some(name) if name.contains("=?") && !name.contains(is_special) => format!("{name} <{}>", address.email),
         Some(_) => address.mailbox(),
@@ -78,7 +78,7 @@ pub(super) fn parameter(key: &str, value: &str) -> String {
 }
 
 /// Writes `Name: value` and CRLF, folding the ASCII value into short lines.
-pub(super) fn folded(name: &str, value: &str) -> String {
+pub(super) fn fold_header(name: &str, value: &str) -> String {
     let (mut header, mut line_start) = (format!("{name}:"), 0);
     let mut push = |word: &str| {
         // Never fold directly after the colon, because some clients would keep the space as part of the value.
@@ -90,20 +90,22 @@ pub(super) fn folded(name: &str, value: &str) -> String {
         header.extend([" ", word]);
     };
     for word in words(value) {
-        if word.len() <= capacity(name) {
+        if word.len() <= word_bytes_max(name) {
             push(word);
         } else {
             // The word exceeds the hard line limit, so it must be split. Clients ignore spaces between ids, and within
             // a link (RFC 2369, section 2).
             let items = word.split_inclusive('>').flat_map(str::split_ascii_whitespace);
-            items.flat_map(|item| chunks(item, capacity(name))).for_each(&mut push);
+            items
+                .flat_map(|item| chunks(item, word_bytes_max(name)))
+                .for_each(&mut push);
         }
     }
     header + "\r\n"
 }
 
 /// Bytes of the longest word that fits a line with this name.
-const fn capacity(name: &str) -> usize {
+const fn word_bytes_max(name: &str) -> usize {
     (LINE_BYTES_MAX - ": ".len()).saturating_sub(name.len())
 }
 
@@ -126,7 +128,7 @@ fn chunks(mut text: &str, bytes: usize) -> impl Iterator<Item = &str> {
 }
 
 /// Encodes a text as encoded words, each short enough to share a line with the header's name.
-fn encoded(header: &str, text: &str) -> String {
+fn encode_words(header: &str, text: &str) -> String {
     let digits = (FOLD_BYTES - ": =?utf-8?B??=".len()).saturating_sub(header.len());
     // Four base64 digits hold three bytes.
     let chunks = chunks(text, (digits / 4 * 3).max(ENCODED_BYTES_MIN));
@@ -164,29 +166,29 @@ fn after_encoded_word(opened: &str) -> Option<&str> {
 }
 
 /// Encodes a free-text value. Leading and trailing spaces are preserved, unless the app has already encoded the text.
-fn unstructured(name: &str, text: &str) -> String {
+fn encode_unstructured(name: &str, text: &str) -> String {
     let is_encoded = text.contains("=?") && needs_no_encoding(text);
     let words = Vec::from_iter(words(if is_encoded { text.trim() } else { text }));
-    let fits = |word: &str| word.is_ascii() && word.len() <= capacity(name) && word.trim() == word;
+    let fits = |word: &str| word.is_ascii() && word.len() <= word_bytes_max(name) && word.trim() == word;
     // A stray `=?` is harmless unless a `?=` could close it, which would make it look like an encoded word.
     if words.iter().copied().all(fits) && (needs_no_encoding(text) || !text.contains("?=")) {
         return words.join(" ");
     }
     // Services that read JSON from a header are only known to accept it when it is encoded as a whole.
-    let is_one_piece = name == "Subject" || text.starts_with('{');
-    let stays = |word: &str| !is_one_piece && fits(word) && !word.contains("=?");
+    let encodes_whole_text = name == "Subject" || text.starts_with('{');
+    let stays_plain = |word: &str| !encodes_whole_text && fits(word) && !word.contains("=?");
     // Adjacent words are encoded together, because decoders drop the space between two encoded words.
-    let runs = words.chunk_by(|one, next| !stays(one) && !stays(next));
+    let runs = words.chunk_by(|one, next| !stays_plain(one) && !stays_plain(next));
     let runs = runs.map(|run| match run {
-        [word] if stays(word) => (*word).to_owned(),
-        _ => encoded(name, &run.join(" ")),
+        [word] if stays_plain(word) => (*word).to_owned(),
+        _ => encode_words(name, &run.join(" ")),
     });
     Vec::from_iter(runs).join(" ")
 }
 
 /// Encodes a list of ids, links or addresses, with names and comments. ASCII tokens are assumed to be valid, and are
 /// left unchanged.
-fn structured(name: &str, text: &str) -> String {
+fn encode_structured(name: &str, text: &str) -> String {
     let (mut ascii, mut rest) = (String::new(), text);
     while !rest.is_empty() {
         let (token, after) = rest.split_at_checked(token_bytes(rest)).unwrap_or((rest, ""));
@@ -197,7 +199,7 @@ fn structured(name: &str, text: &str) -> String {
         } else if let Some(id) = within('<', '>') {
             format!("<{}>", ascii_id(id))
         } else if let Some(comment) = within('(', ')') {
-            format!("({})", encoded(name, comment))
+            format!("({})", encode_words(name, comment))
         } else if let Ok(bare) = address::from_parts(token, None) {
             format!(" {}", bare.email)
         } else {
@@ -206,7 +208,7 @@ fn structured(name: &str, text: &str) -> String {
             let phrase = unquoted.as_ref().map_or(token.trim_matches(' '), |(phrase, _)| phrase);
             rest = rest.trim_start_matches(' ');
             let gap = if ascii.ends_with(' ') { "" } else { " " };
-            format!("{gap}{} ", encoded(name, phrase))
+            format!("{gap}{} ", encode_words(name, phrase))
         };
     }
     ascii.trim().to_owned()

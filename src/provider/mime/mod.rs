@@ -16,7 +16,7 @@ use serde_json::{Map, Value as Json};
 use self::file::{FileMetadata, Segment};
 use super::outline::Outline;
 use super::response::ProviderResponse;
-use super::summary::{MailSummary, leading_members, of_members};
+use super::summary::{MailSummary, leading_members, summarize_members};
 use crate::mail::codes::FieldCode;
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::message::attachment::{DATABASE_BYTES_MAX, base64_len, from_base64, total_bytes};
@@ -28,7 +28,7 @@ use crate::render::Message;
 use crate::render::message::REQUEST_BYTES_MAX;
 
 /// The allowance for the envelope and headers in a frozen body.
-const FRAME_BYTES: usize = 64 * 1024;
+const OVERHEAD_BYTES: usize = 64 * 1024;
 
 /// The dummy mail id and environment of a health check.
 pub(super) const HEALTH_CHECK_ID: &str = "health-check";
@@ -82,7 +82,13 @@ pub struct Mime<'a> {
 
 /// Encodes a message as a frozen body.
 pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
-    let emails = |role| message.recipients.of(role).map(|one| one.email.clone()).collect();
+    let emails = |role| {
+        message
+            .recipients
+            .of(role)
+            .map(|recipient| recipient.email.clone())
+            .collect()
+    };
     let (parts, labels) = write::parts(message);
     let headers = message.headers.iter();
     serde_json::to_string(&Frozen {
@@ -125,8 +131,8 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
         .map(encoded)
         .chain(files.map(base64_len))
         .sum();
-    let is_too_large = bytes > REQUEST_BYTES_MAX - FRAME_BYTES;
-    mail.file_to_fetch()
+    let is_too_large = bytes > REQUEST_BYTES_MAX - OVERHEAD_BYTES;
+    mail.reject_url_attachments()
         .or_else(|| is_too_large.then(|| TOO_LARGE.at(&Pointer::default().field("content"))))
 }
 
@@ -147,7 +153,7 @@ pub(super) fn health_check(from: &str) -> String {
 
 /// Reclassifies "unverified recipient" (the SES sandbox) as "unverified sender" if the error names the sender. SES uses
 /// the same errors for both, over its API and over SMTP.
-pub(super) fn sender_or_sandbox(
+pub(super) fn detect_unverified_sender(
     classification: ProviderResponse,
     response: &CallResult,
     body: &str,
@@ -168,7 +174,7 @@ fn names_sender(response: &CallResult, body: &str) -> bool {
             body: Some(error_text), ..
         },
         Some(from),
-    ) = (response, of_members(&leading_members(body)).from)
+    ) = (response, summarize_members(&leading_members(body)).from)
     else {
         return false;
     };
@@ -196,7 +202,7 @@ fn names_sender(response: &CallResult, body: &str) -> bool {
 /// Reads a frozen body back, which may be cut off.
 pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
     let members = leading_members(body);
-    let mut summary = of_members(&members);
+    let mut summary = summarize_members(&members);
     if !members.contains_key("headers") {
         summary.headers = written_headers(&members).unwrap_or_default();
     }
@@ -233,18 +239,18 @@ impl<'a> Mime<'a> {
                 Part::File(content) => content,
             };
             // A leading NUL marks a reference to a stored file.
-            let stored = if content.starts_with('\0') {
+            let stored_bytes = if content.starts_with('\0') {
                 Some(Cow::Borrowed(files.next()?))
             } else {
                 None
             };
-            if let Some(Some(label)) = labels.next() {
+            if let Some(Some(metadata)) = labels.next() {
                 // Replace the file's provisional headers, which are the previous segment, with headers based on its
                 // bytes.
                 segments.pop();
-                segments.extend(label.with(stored.or_else(|| from_base64(&content).map(Cow::Owned))?));
+                segments.extend(metadata.to_segments(stored_bytes.or_else(|| from_base64(&content).map(Cow::Owned))?));
             } else {
-                segments.push(stored.map_or_else(|| Segment::Text(file::in_lines(&content)), Segment::Base64));
+                segments.push(stored_bytes.map_or_else(|| Segment::Text(file::wrap_base64(&content)), Segment::Base64));
             }
         }
         // Merge adjacent text segments, because each segment costs a write to the socket.

@@ -11,7 +11,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::Part;
 use super::file::FileMetadata;
-use super::header::{self, folded};
+use super::header::{self, fold_header};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
@@ -45,50 +45,58 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<FileMetadat
         ("Cc", of_role(Role::Cc)),
         ("Reply-To", reply_to.iter().map(|text| mailbox(text)).collect()),
     ];
-    let mut head = folded("Date", &Date::new(date.get() / 1_000).to_rfc822());
+    let mut head = fold_header("Date", &Date::new(date.get() / 1_000).to_rfc822());
     for (name, list) in lists.into_iter().filter(|(_, list)| !list.is_empty()) {
-        let list = Vec::from_iter(list.iter().map(|one| header::mailbox(name, one)));
-        head += &folded(name, &list.join(", "));
+        let list = Vec::from_iter(list.iter().map(|entry| header::mailbox(name, entry)));
+        head += &fold_header(name, &list.join(", "));
     }
-    head += &header::given("Subject", subject);
-    head.extend(message_id.as_deref().map(|id| folded("Message-ID", id)));
-    head.extend(headers.iter().map(|(name, value)| header::given(name, value)));
+    head += &header::encode_header("Subject", subject);
+    head.extend(message_id.as_deref().map(|id| fold_header("Message-ID", id)));
+    head.extend(headers.iter().map(|(name, value)| header::encode_header(name, value)));
     head += "MIME-Version: 1.0\r\n";
 
     // The multipart boundary is a hash of the content. No content can contain its own hash, so it cannot end a part
     // early.
     let texts = [html.as_deref(), text.as_deref(), Some(*outbox_id)];
     let hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
-    let label = |file, is_shown| Some(FileMetadata::of(file, is_shown)).filter(FileMetadata::needs_bytes);
+    let send_time_metadata = |file, is_shown| Some(FileMetadata::of(file, is_shown)).filter(FileMetadata::needs_bytes);
     // An attached mail may be sent unencoded, so it is hashed too. Whether a file is inline (`false`) is irrelevant
     // here.
     let contents = attachments
         .iter()
-        .filter_map(|file| label(file, false).and_then(|_| file.content.base64()));
+        .filter_map(|file| send_time_metadata(file, false).and_then(|_| file.content.base64()));
     let hash = contents.fold(hash, Sha256::chain_update).finalize();
     let boundary = hex::encode(hash.first_chunk::<16>().unwrap_or(&[0; 16]));
 
     // A file is "shown" if the HTML embeds it through a `cid:` link.
     let files = inline::with_shown(html.as_deref(), attachments);
     let (shown, attached): (Vec<_>, Vec<_>) = files.partition(|(_, is_shown)| *is_shown);
-    let with = |first, files: &[_]| {
+    let followed_by_files = |first, files: &[_]| {
         core::iter::once(first)
             .chain(files.iter().copied().map(file_part))
             .collect()
     };
-    let plain = text.as_deref().map(|text| text_part("text/plain", text));
-    let rich = html
-        .as_deref()
-        .map(|html| multipart("related", &boundary, with(text_part("text/html", html), &shown)));
-    let content = multipart("alternative", &boundary, plain.into_iter().chain(rich).collect());
+    let plain_part = text.as_deref().map(|text| text_part("text/plain", text));
+    let html_part = html.as_deref().map(|html| {
+        multipart(
+            "related",
+            &boundary,
+            followed_by_files(text_part("text/html", html), &shown),
+        )
+    });
+    let content = multipart(
+        "alternative",
+        &boundary,
+        plain_part.into_iter().chain(html_part).collect(),
+    );
     let mut parts = vec![Part::Text(head)];
-    parts.extend(multipart("mixed", &boundary, with(content, &attached)));
+    parts.extend(multipart("mixed", &boundary, followed_by_files(content, &attached)));
     (
         parts,
         shown
             .iter()
             .chain(&attached)
-            .map(|(file, is_shown)| label(file, *is_shown))
+            .map(|(file, is_shown)| send_time_metadata(file, *is_shown))
             .collect(),
     )
 }
@@ -117,7 +125,7 @@ fn multipart(kind: &str, boundary: &str, mut children: Vec<Vec<Part>>) -> Vec<Pa
     // `multipart/related` must name the type of its main part (RFC 2387, section 3.1).
     let root = if kind == "related" { "; type=\"text/html\"" } else { "" };
     let content_type = format!("multipart/{kind}{root}; boundary=\"{kind}_{boundary}\"");
-    let mut parts = vec![Part::Text(folded("Content-Type", &content_type))];
+    let mut parts = vec![Part::Text(fold_header("Content-Type", &content_type))];
     for child in children {
         parts.push(Part::Text(format!("\r\n--{kind}_{boundary}\r\n")));
         parts.extend(child);
@@ -144,7 +152,7 @@ fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
     let id = inline::id_of(file).filter(|_| is_shown);
     vec![
         Part::Text(
-            id.map(|id| folded("Content-ID", &format!("<{id}>")))
+            id.map(|id| fold_header("Content-ID", &format!("<{id}>")))
                 .unwrap_or_default(),
         ),
         Part::Text(FileMetadata::of(file, is_shown).head(&[])),

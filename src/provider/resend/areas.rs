@@ -24,9 +24,9 @@ const AREAS: [&str; 13] = [
 pub const RULE: &str = "must have after resend= some of contacts, audiences, segments, topics, contact-properties, domains, templates, suppressions, receiving, broadcasts, automations, events, inboxes";
 
 /// Areas in which a change can make Resend send mail.
-const SENDING: [&str; 4] = ["broadcasts", "automations", "events", "inboxes"];
+const SENDING_AREAS: [&str; 4] = ["broadcasts", "automations", "events", "inboxes"];
 /// Path segments that can make Resend send mail, in any area.
-const SENDING_STEPS: [&str; 4] = ["send", "test", "reply", "forward"];
+const SENDING_SEGMENTS: [&str; 4] = ["send", "test", "reply", "forward"];
 /// Areas that are never proxied, because they give access to the whole account or show the bodies of all its mails.
 const CLOSED: [&str; 4] = ["api-keys", "webhooks", "oauth", "logs"];
 
@@ -67,7 +67,7 @@ impl<'a> Target<'a> {
             (first, _) => named(first)?,
         };
         let mut segments = path.strip_suffix('/').unwrap_or(path).split('/');
-        Some(if segments.all(|segment| is_plain(&percent_decoded(segment))) {
+        Some(if segments.all(|segment| is_safe_segment(&percent_decoded(segment))) {
             Self::Open(OpenPath { area, path })
         } else {
             Self::Closed
@@ -95,7 +95,8 @@ impl OpenPath<'_> {
             .path
             .split('/')
             .map(|segment| percent_decoded(segment).to_ascii_lowercase());
-        method != "GET" && (SENDING.contains(&self.area) || steps.any(|step| SENDING_STEPS.contains(&step.as_str())))
+        method != "GET"
+            && (SENDING_AREAS.contains(&self.area) || steps.any(|step| SENDING_SEGMENTS.contains(&step.as_str())))
     }
 }
 
@@ -107,9 +108,9 @@ pub(crate) fn percent_decoded(segment: &str) -> String {
 }
 
 /// Whether a decoded segment is safe: no server could read it as several segments, as `..`, or as the end of the path.
-fn is_plain(segment: &str) -> bool {
-    let is_odd = |character: char| character.is_control() || "/\\%;\u{fffd}".contains(character);
-    !segment.contains(is_odd) && segment.starts_with(|first: char| !matches!(first, '.' | ' ' | '?' | '#'))
+fn is_safe_segment(segment: &str) -> bool {
+    let is_forbidden = |character: char| character.is_control() || "/\\%;\u{fffd}".contains(character);
+    !segment.contains(is_forbidden) && segment.starts_with(|first: char| !matches!(first, '.' | ' ' | '?' | '#'))
 }
 
 #[cfg(test)]
@@ -126,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rule_allows_the_paths_that_the_sdks_take_for_its_area() {
+    fn an_area_covers_every_path_that_sdks_use_for_it() {
         for (path, area, is_allowed) in [
             ("//contacts/ada%2Bx%40example.org", "contacts", true),
             ("/audiences/a/contacts/a+b@example.org", "contacts", true),
@@ -142,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_and_webhooks_are_in_no_open_path() {
+    fn no_path_to_api_keys_or_webhooks_is_proxied() {
         for path in [
             "/api-keys",
             "//webhooks/1",
@@ -172,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_change_can_send() {
+    fn only_a_write_to_a_sending_path_can_send_mail() {
         for (method, path, may_send) in [
             ("POST", "/broadcasts", true),
             ("PATCH", "/automations/1", true),

@@ -43,14 +43,14 @@ pub(super) fn classify_batch(response: &CallResult, mails: usize, now: Millis) -
             .as_ref()
             .and_then(|json| json.as_object()?.get("data")?.as_array())
             .filter(|ids| ids.len() == mails);
-        let id_at = |place: usize| {
-            let id = ids?.get(place)?.as_object()?.get("id")?.as_str()?;
+        let id_at = |index: usize| {
+            let id = ids?.get(index)?.as_object()?.get("id")?.as_str()?;
             is_message_id(id).then_some(id)
         };
-        let (mut seen, mut twice) = (BTreeSet::new(), BTreeSet::new());
-        twice.extend((0..mails).filter_map(id_at).filter(|id| !seen.insert(*id)));
+        let (mut seen, mut duplicates) = (BTreeSet::new(), BTreeSet::new());
+        duplicates.extend((0..mails).filter_map(id_at).filter(|id| !seen.insert(*id)));
         return (0..mails)
-            .map(|place| match id_at(place).filter(|id| !twice.contains(id)) {
+            .map(|index| match id_at(index).filter(|id| !duplicates.contains(id)) {
                 Some(id) => ProviderResponse::Accepted {
                     message_id: id.to_owned(),
                 },
@@ -68,7 +68,7 @@ pub(super) fn classify_batch(response: &CallResult, mails: usize, now: Millis) -
 mod tests {
     use super::*;
 
-    fn responded(status: u16, body: &str) -> CallResult {
+    fn http_response(status: u16, body: &str) -> CallResult {
         CallResult::Response {
             status,
             headers: Vec::new(),
@@ -77,8 +77,8 @@ mod tests {
     }
 
     /// Returns each mail's id if it was accepted, `-` if it is ambiguous, and `?` otherwise.
-    fn read(status: u16, body: &str, mails: usize) -> Vec<String> {
-        classify_batch(&responded(status, body), mails, Millis::new(0))
+    fn outcomes(status: u16, body: &str, mails: usize) -> Vec<String> {
+        classify_batch(&http_response(status, body), mails, Millis::new(0))
             .into_iter()
             .map(|response| match response {
                 ProviderResponse::Accepted { message_id } => message_id,
@@ -98,7 +98,7 @@ mod tests {
 
     #[test]
     fn ids_are_given_in_their_order() {
-        assert_eq!(read(200, r#"{"data":[{"id":"a"},{"id":"b"}]}"#, 2), ["a", "b"]);
+        assert_eq!(outcomes(200, r#"{"data":[{"id":"a"},{"id":"b"}]}"#, 2), ["a", "b"]);
     }
 
     #[test]
@@ -113,7 +113,7 @@ mod tests {
             "",
             "<html>",
         ] {
-            assert_eq!(read(200, body, 2), ["-", "-"], "{body}");
+            assert_eq!(outcomes(200, body, 2), ["-", "-"], "{body}");
         }
         assert_eq!(
             classify_batch(
@@ -133,19 +133,19 @@ mod tests {
     #[test]
     fn a_missing_id_makes_only_that_mail_ambiguous() {
         let body = r#"{"data":[{"id":"a"},{"id":null},{},{"id":"b c"},{"id":""},"e",null,{"id":"g"}]}"#;
-        assert_eq!(read(200, body, 8), ["a", "-", "-", "-", "-", "-", "-", "g"]);
+        assert_eq!(outcomes(200, body, 8), ["a", "-", "-", "-", "-", "-", "-", "g"]);
     }
 
     #[test]
     fn mails_with_a_duplicate_id_are_ambiguous() {
         let body = r#"{"data":[{"id":"a"},{"id":"b"},{"id":"a"},{"id":"c"},{"id":"a"}]}"#;
-        assert_eq!(read(200, body, 5), ["-", "b", "-", "c", "-"]);
+        assert_eq!(outcomes(200, body, 5), ["-", "b", "-", "c", "-"]);
     }
 
     #[test]
     fn an_error_applies_to_the_whole_batch() {
-        assert_eq!(read(422, r#"{"name":"validation_error"}"#, 2), ["?", "?"]);
-        assert_eq!(read(500, r#"{"data":[{"id":"a"},{"id":"b"}]}"#, 2), ["-", "-"]);
+        assert_eq!(outcomes(422, r#"{"name":"validation_error"}"#, 2), ["?", "?"]);
+        assert_eq!(outcomes(500, r#"{"data":[{"id":"a"},{"id":"b"}]}"#, 2), ["-", "-"]);
         let all = classify_batch(&CallResult::TimedOut, 3, Millis::new(0));
         assert_eq!(all, vec![classify(&CallResult::TimedOut, Millis::new(0)); 3]);
     }

@@ -17,27 +17,30 @@ pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
             for entry in entries.iter().take(RECIPIENTS_MAX) {
                 list.add(entry);
             }
-            list.has_unread |= entries.len() > RECIPIENTS_MAX;
+            list.has_unparsed_entry |= entries.len() > RECIPIENTS_MAX;
         }
         Some(entry) => list.add(entry),
         None => {}
     }
-    let Recipients { readable, has_unread } = list;
-    if let ([one], false) = (readable.as_slice(), has_unread) {
-        return Named::One(one.clone());
+    let Recipients {
+        addresses,
+        has_unparsed_entry,
+    } = list;
+    if let ([recipient], false) = (addresses.as_slice(), has_unparsed_entry) {
+        return Named::One(recipient.clone());
     }
-    if readable.is_empty() {
+    if addresses.is_empty() {
         return Named::Nobody;
     }
     let Some(detail) = detail_of(event_type).and_then(|name| data.get(name)) else {
         return Named::Several;
     };
     let texts = texts(detail);
-    let mut mentioned = readable
+    let mut mentioned = addresses
         .into_iter()
         .filter(|address| texts.iter().any(|text| address.is_in(text)));
     match (mentioned.next(), mentioned.next()) {
-        (Some(one), None) => Named::One(one),
+        (Some(recipient), None) => Named::One(recipient),
         (Some(_), Some(_)) | (None, _) => Named::Several,
     }
 }
@@ -46,9 +49,9 @@ pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
 #[derive(Default)]
 struct Recipients {
     /// The valid addresses, without duplicates.
-    readable: Vec<Address>,
+    addresses: Vec<Address>,
     /// Whether some entry was unreadable, or beyond the limit.
-    has_unread: bool,
+    has_unparsed_entry: bool,
 }
 
 impl Recipients {
@@ -58,15 +61,15 @@ impl Recipients {
                 Ok(address) => {
                     // Compare the addresses in lower case, without display names.
                     let person = address.hash_input();
-                    if self.readable.iter().all(|other| other.hash_input() != person) {
-                        self.readable.push(address);
+                    if self.addresses.iter().all(|other| other.hash_input() != person) {
+                        self.addresses.push(address);
                     }
                 }
-                Err(_) => self.has_unread = true,
+                Err(_) => self.has_unparsed_entry = true,
             },
             // `null` is ignored, but any other value may represent a recipient.
             Json::Null => {}
-            Json::Bool(_) | Json::Number(_) | Json::Array(_) | Json::Object(_) => self.has_unread = true,
+            Json::Bool(_) | Json::Number(_) | Json::Array(_) | Json::Object(_) => self.has_unparsed_entry = true,
         }
     }
 }
@@ -89,18 +92,18 @@ const fn detail_of(event_type: EventKind) -> Option<&'static str> {
 
 /// Collects all strings in a JSON value, including object keys.
 fn texts(value: &Json) -> Vec<&str> {
-    let mut found = Vec::new();
-    let mut left = vec![value];
-    while let Some(value) = left.pop() {
+    let mut strings = Vec::new();
+    let mut pending = vec![value];
+    while let Some(value) = pending.pop() {
         match value {
-            Json::String(text) => found.push(text.as_str()),
-            Json::Array(elements) => left.extend(elements),
+            Json::String(text) => strings.push(text.as_str()),
+            Json::Array(elements) => pending.extend(elements),
             Json::Object(members) => {
-                found.extend(members.keys().map(String::as_str));
-                left.extend(members.values());
+                strings.extend(members.keys().map(String::as_str));
+                pending.extend(members.values());
             }
             Json::Null | Json::Bool(_) | Json::Number(_) => {}
         }
     }
-    found
+    strings
 }

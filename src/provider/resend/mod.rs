@@ -21,7 +21,7 @@ use serde_json::{Map, Value as Json};
 use super::look_up::{LookUpResult, Page, ProviderRecord};
 use super::response::ProviderResponse;
 use super::settings::{BadSetting, Settings};
-use super::summary::{MailSummary, leading_members, of_members, one_or_list};
+use super::summary::{MailSummary, leading_members, one_or_list, summarize_members};
 use super::webhook::{EventChannels, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Access, Batching, Call, Provider};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
@@ -62,11 +62,11 @@ struct SendBody<'a> {
     headers: BTreeMap<&'a str, &'a str>,
     tags: Vec<Tag<'a>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    attachments: Vec<Attached<'a>>,
+    attachments: Vec<AttachmentJson<'a>>,
 }
 
 #[derive(Serialize)]
-struct Attached<'a> {
+struct AttachmentJson<'a> {
     filename: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     content_type: Option<&'a str>,
@@ -78,7 +78,7 @@ struct Attached<'a> {
     path: Option<&'a str>,
 }
 
-impl<'a> Attached<'a> {
+impl<'a> AttachmentJson<'a> {
     fn of(attachment: &'a Attachment) -> Self {
         let Attachment {
             file_name,
@@ -200,7 +200,7 @@ impl Provider for Resend {
             text: text.as_deref(),
             headers,
             tags: tags.collect(),
-            attachments: attachments.iter().map(Attached::of).collect(),
+            attachments: attachments.iter().map(AttachmentJson::of).collect(),
         })
     }
 
@@ -208,12 +208,12 @@ impl Provider for Resend {
     /// truncated.
     fn summarize(&self, body: &str) -> Vec<MailSummary> {
         match serde_json::from_str::<Vec<Map<String, Json>>>(body) {
-            Ok(batch) => batch.iter().map(of_members).collect(),
-            Err(_) => vec![of_members(&leading_members(body))],
+            Ok(batch) => batch.iter().map(summarize_members).collect(),
+            Err(_) => vec![summarize_members(&leading_members(body))],
         }
     }
 
-    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         let endpoint = if request.batch { "emails/batch" } else { "emails" };
         Some(Call::Http {
             method: "POST",
@@ -248,7 +248,7 @@ impl Provider for Resend {
         signature::verify_webhook(trust.secrets, webhook, now)
     }
 
-    fn event(&self, body: &[u8], environment: &str) -> Reading {
+    fn parse_event(&self, body: &[u8], environment: &str) -> Reading {
         events::read(body, environment)
     }
 
@@ -275,12 +275,12 @@ impl Provider for Resend {
     }
 
     /// Parses the response to a look-up of one sent mail.
-    fn mail(&self, response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
+    fn parse_record(&self, response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
         look_up::mail(response, now)
     }
 
     /// Parses the response to a look-up of a page of sent mails.
-    fn page(&self, response: &CallResult, now: Millis) -> LookUpResult<Page> {
+    fn parse_page(&self, response: &CallResult, now: Millis) -> LookUpResult<Page> {
         look_up::page(response, now)
     }
 }

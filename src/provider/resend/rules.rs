@@ -40,33 +40,33 @@ pub(crate) struct Rule {
     /// Lower-case text that the error's `message` must contain, if any.
     pub(crate) message_contains: Option<&'static str>,
     /// Whether the body must be a JSON object.
-    pub(crate) readable: bool,
+    pub(crate) needs_json_body: bool,
     /// The result if the rule matches.
     pub(crate) classification: Classification,
 }
 
 /// Matches one status, with any body.
-const fn any(status: u16, classification: Classification) -> Rule {
-    range(status, status, classification)
+const fn by_status(status: u16, classification: Classification) -> Rule {
+    by_status_range(status, status, classification)
 }
 
 /// Matches a range of statuses, with any body.
-const fn range(from: u16, to: u16, classification: Classification) -> Rule {
+const fn by_status_range(from: u16, to: u16, classification: Classification) -> Rule {
     Rule {
         from,
         to,
         name: None,
         message_contains: None,
-        readable: false,
+        needs_json_body: false,
         classification,
     }
 }
 
 /// Matches a status and an error name.
-const fn named(status: u16, name: &'static str, classification: Classification) -> Rule {
+const fn by_error_name(status: u16, name: &'static str, classification: Classification) -> Rule {
     Rule {
         name: Some(name),
-        ..any(status, classification)
+        ..by_status(status, classification)
     }
 }
 
@@ -74,15 +74,15 @@ const fn named(status: u16, name: &'static str, classification: Classification) 
 const fn message_contains(status: u16, words: &'static str, classification: Classification) -> Rule {
     Rule {
         message_contains: Some(words),
-        ..any(status, classification)
+        ..by_status(status, classification)
     }
 }
 
 /// Matches a range of statuses if the body is a JSON object, which shows that Resend wrote it rather than a proxy.
-const fn readable(from: u16, to: u16, classification: Classification) -> Rule {
+const fn needs_json_body(from: u16, to: u16, classification: Classification) -> Rule {
     Rule {
-        readable: true,
-        ..range(from, to, classification)
+        needs_json_body: true,
+        ..by_status_range(from, to, classification)
     }
 }
 
@@ -114,7 +114,7 @@ use ProviderCode as Code;
 /// The table.
 pub(crate) static RULES: &[Rule] = &[
     // A redirect means that our URL is wrong, and that nothing was accepted.
-    range(300, 399, Misconfigured(Code::EndpointWrong)),
+    by_status_range(300, 399, Misconfigured(Code::EndpointWrong)),
     // 400: either the API key or the mail is invalid. An unreadable body proves nothing.
     message_contains(400, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
     // The API key is restricted to an unverified domain, so every sender would fail.
@@ -123,19 +123,19 @@ pub(crate) static RULES: &[Rule] = &[
         "with your api key is not verified",
         Misconfigured(Code::RestrictedApiKey),
     ),
-    named(400, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
-    named(400, "missing_api_key", Misconfigured(Code::MissingApiKey)),
-    named(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
-    named(400, "validation_error", NotAccepted(Code::ValidationError)),
-    readable(400, 400, NotAccepted(Code::BadRequest)),
-    any(400, Ambiguous(Code::ResponseUnreadable)),
+    by_error_name(400, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
+    by_error_name(400, "missing_api_key", Misconfigured(Code::MissingApiKey)),
+    by_error_name(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
+    by_error_name(400, "validation_error", NotAccepted(Code::ValidationError)),
+    needs_json_body(400, 400, NotAccepted(Code::BadRequest)),
+    by_status(400, Ambiguous(Code::ResponseUnreadable)),
     // 401: the key.
-    named(401, "missing_api_key", Misconfigured(Code::MissingApiKey)),
-    named(401, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
-    named(401, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
+    by_error_name(401, "missing_api_key", Misconfigured(Code::MissingApiKey)),
+    by_error_name(401, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
+    by_error_name(401, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
     message_contains(401, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
-    any(401, Misconfigured(Code::Unauthorized)),
-    any(402, Misconfigured(Code::PaymentRequired)),
+    by_status(401, Misconfigured(Code::Unauthorized)),
+    by_status(402, Misconfigured(Code::PaymentRequired)),
     // 403: our set-up.
     message_contains(403, TESTING_WORDS, Misconfigured(Code::TestingRecipient)),
     // The API key is restricted to another domain. As with an unverified domain, other senders may still work.
@@ -144,55 +144,55 @@ pub(crate) static RULES: &[Rule] = &[
         "not authorized to send emails from",
         Misconfigured(Code::DomainNotVerified),
     ),
-    named(403, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
+    by_error_name(403, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
     message_contains(403, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
-    named(403, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
-    named(403, "invalid_permission", Misconfigured(Code::RestrictedApiKey)),
-    named(403, "suspended_api_key", Misconfigured(Code::SuspendedApiKey)),
+    by_error_name(403, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
+    by_error_name(403, "invalid_permission", Misconfigured(Code::RestrictedApiKey)),
+    by_error_name(403, "suspended_api_key", Misconfigured(Code::SuspendedApiKey)),
     message_contains(403, "is not verified", Misconfigured(Code::DomainNotVerified)),
-    any(403, Misconfigured(Code::Forbidden)),
-    range(404, 405, Misconfigured(Code::EndpointWrong)),
-    any(407, Misconfigured(Code::EndpointWrong)),
-    any(408, Ambiguous(Code::RequestInterrupted)),
+    by_status(403, Misconfigured(Code::Forbidden)),
+    by_status_range(404, 405, Misconfigured(Code::EndpointWrong)),
+    by_status(407, Misconfigured(Code::EndpointWrong)),
+    by_status(408, Ambiguous(Code::RequestInterrupted)),
     // 409: two idempotency errors are known. Neither proves that the mail was sent.
-    named(409, "concurrent_idempotent_requests", InProgress),
-    named(409, "invalid_idempotent_request", PayloadConflict),
+    by_error_name(409, "concurrent_idempotent_requests", InProgress),
+    by_error_name(409, "invalid_idempotent_request", PayloadConflict),
     // Another request holds a lock, so this mail was not accepted.
-    named(409, "resource_locked", Throttle(ThrottleKind::Rate)),
-    any(409, Ambiguous(Code::ConflictUnknown)),
-    any(410, Misconfigured(Code::EndpointWrong)),
-    any(413, Refuse(Code::RequestTooLarge)),
-    any(421, Ambiguous(Code::RequestInterrupted)),
+    by_error_name(409, "resource_locked", Throttle(ThrottleKind::Rate)),
+    by_status(409, Ambiguous(Code::ConflictUnknown)),
+    by_status(410, Misconfigured(Code::EndpointWrong)),
+    by_status(413, Refuse(Code::RequestTooLarge)),
+    by_status(421, Ambiguous(Code::RequestInterrupted)),
     // 422: only Resend itself validates the body, so the mail was not accepted even if the response is unreadable.
-    named(422, "invalid_attachment", Refuse(Code::InvalidAttachment)),
-    named(422, "invalid_from_address", NotAccepted(Code::InvalidFromAddress)),
-    named(422, "invalid_access", NotAccepted(Code::InvalidAccess)),
-    named(422, "invalid_parameter", Refuse(Code::InvalidParameter)),
-    named(422, "invalid_region", NotAccepted(Code::InvalidRegion)),
-    named(422, "missing_required_field", Refuse(Code::MissingRequiredField)),
-    named(422, "missing_required_parameter", Refuse(Code::MissingRequiredField)),
-    named(422, "validation_error", NotAccepted(Code::ValidationError)),
-    any(422, NotAccepted(Code::Unprocessable)),
-    named(423, "resource_locked", Throttle(ThrottleKind::Rate)),
-    any(425, Ambiguous(Code::RequestInterrupted)),
+    by_error_name(422, "invalid_attachment", Refuse(Code::InvalidAttachment)),
+    by_error_name(422, "invalid_from_address", NotAccepted(Code::InvalidFromAddress)),
+    by_error_name(422, "invalid_access", NotAccepted(Code::InvalidAccess)),
+    by_error_name(422, "invalid_parameter", Refuse(Code::InvalidParameter)),
+    by_error_name(422, "invalid_region", NotAccepted(Code::InvalidRegion)),
+    by_error_name(422, "missing_required_field", Refuse(Code::MissingRequiredField)),
+    by_error_name(422, "missing_required_parameter", Refuse(Code::MissingRequiredField)),
+    by_error_name(422, "validation_error", NotAccepted(Code::ValidationError)),
+    by_status(422, NotAccepted(Code::Unprocessable)),
+    by_error_name(423, "resource_locked", Throttle(ThrottleKind::Rate)),
+    by_status(425, Ambiguous(Code::RequestInterrupted)),
     // 429: the two quotas have their own names; anything else is the rate limit.
-    named(429, "daily_quota_exceeded", Throttle(ThrottleKind::Day)),
-    named(429, "monthly_quota_exceeded", Throttle(ThrottleKind::Month)),
-    any(429, Throttle(ThrottleKind::Rate)),
+    by_error_name(429, "daily_quota_exceeded", Throttle(ThrottleKind::Day)),
+    by_error_name(429, "monthly_quota_exceeded", Throttle(ThrottleKind::Month)),
+    by_status(429, Throttle(ThrottleKind::Rate)),
     // Resend found this mail suspicious. Other mails are unaffected.
-    named(451, "security_error", Decline(Code::SecurityError)),
-    any(451, NotAccepted(Code::RequestRefused)),
-    any(499, Ambiguous(Code::RequestInterrupted)),
+    by_error_name(451, "security_error", Decline(Code::SecurityError)),
+    by_status(451, NotAccepted(Code::RequestRefused)),
+    by_status(499, Ambiguous(Code::RequestInterrupted)),
     // Any other 4xx.
-    readable(400, 499, NotAccepted(Code::RequestRefused)),
-    range(400, 499, Ambiguous(Code::ResponseUnreadable)),
+    needs_json_body(400, 499, NotAccepted(Code::RequestRefused)),
+    by_status_range(400, 499, Ambiguous(Code::ResponseUnreadable)),
     // 5xx: the provider may have taken the mail before it failed.
-    named(500, "application_error", Ambiguous(Code::ApplicationError)),
-    named(500, "internal_server_error", Ambiguous(Code::InternalServerError)),
-    named(500, "service_unavailable", Ambiguous(Code::ServiceUnavailable)),
-    any(502, Ambiguous(Code::GatewayError)),
-    any(503, Ambiguous(Code::ServiceUnavailable)),
-    any(504, Ambiguous(Code::GatewayError)),
-    range(520, 530, Ambiguous(Code::GatewayError)),
-    range(500, 599, Ambiguous(Code::ServerError)),
+    by_error_name(500, "application_error", Ambiguous(Code::ApplicationError)),
+    by_error_name(500, "internal_server_error", Ambiguous(Code::InternalServerError)),
+    by_error_name(500, "service_unavailable", Ambiguous(Code::ServiceUnavailable)),
+    by_status(502, Ambiguous(Code::GatewayError)),
+    by_status(503, Ambiguous(Code::ServiceUnavailable)),
+    by_status(504, Ambiguous(Code::GatewayError)),
+    by_status_range(520, 530, Ambiguous(Code::GatewayError)),
+    by_status_range(500, 599, Ambiguous(Code::ServerError)),
 ];

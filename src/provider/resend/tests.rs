@@ -90,11 +90,11 @@ fn a_template_fills_subject_html_and_text() {
 #[test]
 fn our_headers_and_custom_headers_are_sorted_together() {
     // The display name contains `@`, but the `Message-ID` must use the domain of the sender's address.
-    let none = content(
+    let without_headers = content(
         json!({ "content": { "subject": "Hi", "text": "x", "from": { "name": "a@b <c>", "email": "news@news.example.net" } } }),
     );
-    let mut own = none.clone();
-    own.head.headers = [("A", "1"), ("X", "2")]
+    let mut with_headers = without_headers.clone();
+    with_headers.head.headers = [("A", "1"), ("X", "2")]
         .map(|(name, value)| (name.to_owned(), value.to_owned()))
         .into();
     let draft = |content, unsubscribe| Draft {
@@ -107,25 +107,25 @@ fn our_headers_and_custom_headers_are_sorted_together() {
         rest.split_once(",\"tags\"").unwrap().0.to_owned()
     };
     let link = "https://mail.example.com/v1/unsubscribe/ann_01.x";
-    let body = build_request(&Resend, &sender(), &draft(&own, Some(link))).unwrap();
+    let body = build_request(&Resend, &sender(), &draft(&with_headers, Some(link))).unwrap();
     assert_eq!(
         headers(body),
         r#"{"A":"1","List-Unsubscribe":"<https://mail.example.com/v1/unsubscribe/ann_01.x>","List-Unsubscribe-Post":"List-Unsubscribe=One-Click","Message-ID":"<ann_01.staging@news.example.net>","X":"2"}"#
     );
-    let quiet = Sender {
+    let without_message_id = Sender {
         message_id: false,
         ..sender()
     };
-    let body = build_request(&Resend, &quiet, &draft(&own, None)).unwrap();
+    let body = build_request(&Resend, &without_message_id, &draft(&with_headers, None)).unwrap();
     assert_eq!(headers(body), r#"{"A":"1","X":"2"}"#);
-    let body = build_request(&Resend, &quiet, &draft(&none, None)).unwrap();
+    let body = build_request(&Resend, &without_message_id, &draft(&without_headers, None)).unwrap();
     assert!(!body.contains("\"headers\""), "{body}");
     // An unsubscribe link cannot inject a header.
     assert_eq!(
         build_request(
             &Resend,
             &sender(),
-            &draft(&none, Some("https://a\r\nBcc: z@example.com"))
+            &draft(&without_headers, Some("https://a\r\nBcc: z@example.com"))
         ),
         Err(RenderError::HeaderInvalid)
     );
@@ -174,7 +174,7 @@ fn content_without_a_template_is_validated() {
 }
 
 #[test]
-fn a_header_cannot_start_another() {
+fn a_header_cannot_inject_another() {
     for (name, value) in [
         ("X-A\r\nBcc", "z@example.com"),
         ("X-A", "ok\r\nBcc: z@example.com"),
@@ -240,7 +240,7 @@ fn attachments_come_last() {
 
 proptest! {
     #[test]
-    fn the_body_says_what_the_draft_says(
+    fn subject_text_and_tags_survive_encoding(
         subject in "[^\\p{C}\\p{Z}]{1,40}",
         text in ".{1,80}",
         tags in prop::collection::btree_map("[a-z.-]{1,9}", "\\PC{1,20}", 0..6),

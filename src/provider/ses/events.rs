@@ -60,13 +60,13 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     let Some(message_id) = text("/mail/messageId").filter(|id| is_message_id(id)) else {
         return Reading::NotUnderstood("receipt_without_mail");
     };
-    let listed = event.get(member).and_then(|member| member.get(list)?.as_array());
-    let listed = listed.map_or(&[][..], Vec::as_slice);
-    let each = listed
+    let entries = event.get(member).and_then(|member| member.get(list)?.as_array());
+    let entries = entries.map_or(&[][..], Vec::as_slice);
+    let addresses = entries
         .iter()
         .take(RECIPIENTS_MAX)
         .filter_map(|entry| address::parse(entry.get("emailAddress").unwrap_or(entry).as_str()?).ok());
-    let each = Vec::from_iter(each);
+    let addresses = Vec::from_iter(addresses);
     let is_bounce = event_type == EventKind::Bounced;
     Reading::About(DeliveryEvent {
         event_type,
@@ -76,19 +76,23 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
             _ => BounceKind::Undetermined,
         }),
         // An out-of-office reply also arrives as a bounce, with the subtype `General` and no diagnostic code.
-        is_refusal: is_bounce && (subtype != "General" || listed.iter().any(|one| one.get("diagnosticCode").is_some())),
+        is_refusal: is_bounce
+            && (subtype != "General"
+                || entries
+                    .iter()
+                    .any(|recipient| recipient.get("diagnosticCode").is_some())),
         at,
         message_id: message_id.to_owned(),
         tagged_id: tag(OUTBOX_ID_TAG).and_then(tags::restore).filter(|id| is_outbox_id(id)),
         // Match on (valid addresses, number of entries). `Each` applies the event to every address, while `Several`
         // means that the affected recipient is unknown.
-        named: match (each.as_slice(), listed.len()) {
+        named: match (addresses.as_slice(), entries.len()) {
             ([], 0) => Named::Nobody,
-            ([one], 1) => Named::One(one.clone()),
+            ([recipient], 1) => Named::One(recipient.clone()),
             ([], _) => Named::Several,
             // If the mailbox provider hides who complained, SES lists all recipients at that provider.
             _ if event_type == EventKind::Complained => Named::Several,
-            _ => Named::Each(each),
+            _ => Named::Each(addresses),
         },
         subject: None,
         event_id: None,

@@ -71,8 +71,8 @@ impl Provider for Ses {
             }
             _ => false,
         };
-        let check = |name, holds: &dyn Fn(&str) -> bool, rule| {
-            let is_right = access.other(name).is_none_or(holds);
+        let check = |name, is_valid: &dyn Fn(&str) -> bool, rule| {
+            let is_right = access.other(name).is_none_or(is_valid);
             is_right.then_some(()).ok_or(BadSetting::Invalid(name, rule))
         };
         check(REGION, &is_region, "must be a region of AWS, such as eu-west-1")?;
@@ -117,7 +117,7 @@ impl Provider for Ses {
         mime::cannot_carry(mail)
     }
 
-    fn has_events_configured(&self, access: &Access, _ways: EventChannels) -> bool {
+    fn has_events_configured(&self, access: &Access, _channels: EventChannels) -> bool {
         access.other(TOPIC).is_some()
     }
 
@@ -165,7 +165,7 @@ impl Provider for Ses {
 
     /// The body is streamed twice, first to hash it for the signature, so that a large file's base64 is never held in
     /// memory.
-    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
         let mail = Mime::of(request.body)?;
         let (mut hash, mut bytes) = (Sha256::new(), 0usize);
         for piece in body(access, &mail)? {
@@ -190,7 +190,11 @@ impl Provider for Ses {
     ) -> Vec<ProviderResponse> {
         // SES uses one error for an unverified sender and an unverified recipient, so compare it with the mail's
         // sender.
-        vec![mime::sender_or_sandbox(responses::classify(response), response, body)]
+        vec![mime::detect_unverified_sender(
+            responses::classify(response),
+            response,
+            body,
+        )]
     }
 
     fn certificate_url(&self, access: Option<&Access>, webhook: Webhook<'_>) -> Result<Option<String>, WebhookRefusal> {
@@ -210,7 +214,7 @@ impl Provider for Ses {
         sns::confirmation_url(body)
     }
 
-    fn event(&self, body: &[u8], environment: &str) -> Reading {
+    fn parse_event(&self, body: &[u8], environment: &str) -> Reading {
         events::read(body, environment)
     }
 
@@ -240,15 +244,15 @@ fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = Str
         r#"{},"Content":{{"Raw":{{"Data":""#,
         head.to_string().strip_suffix('}')?
     );
-    let mut left = Vec::new();
+    let mut remainder = Vec::new();
     let data = mail.pieces().map(Some).chain([None]).map(move |piece| {
         let Some(piece) = piece else {
-            return STANDARD.encode(&left) + r#""}}}"#;
+            return STANDARD.encode(&remainder) + r#""}}}"#;
         };
         // Base64 encodes groups of three bytes, so carry the remainder over to the next chunk.
-        left.extend_from_slice(piece.as_bytes());
-        let whole = left.len() / 3 * 3;
-        STANDARD.encode(left.drain(..whole).as_slice())
+        remainder.extend_from_slice(piece.as_bytes());
+        let whole = remainder.len() / 3 * 3;
+        STANDARD.encode(remainder.drain(..whole).as_slice())
     });
     Some(core::iter::once(start).chain(data))
 }

@@ -37,7 +37,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     );
     // A mail fails permanently only on keywords such as "virus" or "too large". Other rejections are `Unexplained`,
     // which keeps the mail for a retry.
-    let is_mail_at_fault = Words::of(&message).blame_the_mail();
+    let is_mail_at_fault = Words::of(&message).blames_mail();
     match (status, name.unwrap_or_default()) {
         (200..=299, _) => match text("MessageId").filter(|id| is_message_id(id)) {
             Some(id) => ProviderResponse::Accepted {

@@ -35,16 +35,16 @@ pub(super) fn headers(access: &Access, url: &str, body_hash: &str, now: Millis) 
         .iter()
         .flat_map(|(name, value)| [name, ":", value, "\n"])
         .collect();
-    let request = format!("POST\n{}\n\n{lines}\n{names}\n{body_hash}", url.path());
+    let canonical_request = format!("POST\n{}\n\n{lines}\n{names}\n{body_hash}", url.path());
     let scope = [day, access.other(REGION)?, "ses", "aws4_request"];
-    let signed = format!(
+    let string_to_sign = format!(
         "{ALGORITHM}\n{time}\n{}\n{}",
         scope.join("/"),
-        hex::encode(Sha256::digest(request))
+        hex::encode(Sha256::digest(canonical_request))
     );
     // The four HMACs over the scope derive the signing key, and the fifth is the signature.
     let mut key = format!("AWS4{}", access.key).into_bytes();
-    for text in scope.into_iter().chain([signed.as_str()]) {
+    for text in scope.into_iter().chain([string_to_sign.as_str()]) {
         let mac = Hmac::<Sha256>::new_from_slice(&key).ok()?;
         key = mac.chain_update(text).finalize().into_bytes().to_vec();
     }

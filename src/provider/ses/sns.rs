@@ -86,7 +86,7 @@ impl<'a> Envelope<'a> {
     }
 
     /// Builds the signed string: the name and value of each member that is present.
-    fn signed(&self) -> String {
+    fn string_to_sign(&self) -> String {
         let members = [
             ("Message", Some(self.message.as_str())),
             ("MessageId", Some(self.message_id)),
@@ -104,7 +104,7 @@ impl<'a> Envelope<'a> {
     }
 
     /// Returns `Some` if the signature matches the public key in this PEM certificate.
-    fn is_signed_by(&self, certificate: &[u8]) -> Option<()> {
+    fn verify_signature(&self, certificate: &[u8]) -> Option<()> {
         let certificate = Certificate::from_pem(certificate.trim_ascii()).ok()?;
         let key = &certificate
             .tbs_certificate()
@@ -112,8 +112,14 @@ impl<'a> Envelope<'a> {
             .subject_public_key;
         let key = PublicKey::from_pkcs1_der(key.as_bytes()?).ok()?;
         let (scheme, hash) = match self.signature_version.as_str() {
-            "1" => (Pkcs1v15Sign::new::<Sha1>(), Sha1::digest(self.signed()).to_vec()),
-            "2" => (Pkcs1v15Sign::new::<Sha256>(), Sha256::digest(self.signed()).to_vec()),
+            "1" => (
+                Pkcs1v15Sign::new::<Sha1>(),
+                Sha1::digest(self.string_to_sign()).to_vec(),
+            ),
+            "2" => (
+                Pkcs1v15Sign::new::<Sha256>(),
+                Sha256::digest(self.string_to_sign()).to_vec(),
+            ),
             _ => return None,
         };
         key.verify(scheme, &hash, &STANDARD.decode(&self.signature).ok()?).ok()
@@ -128,7 +134,7 @@ pub(super) fn certificate_url(access: Option<&Access>, body: &[u8]) -> Result<St
 /// Verifies a message's topic and signature. Its age is not checked, because a replayed event changes nothing.
 pub(super) fn verify<'a>(trust: Trust<'_>, body: &'a [u8]) -> Result<Verified<'a>, WebhookRefusal> {
     let envelope = Envelope::of(trust.access, body)?;
-    envelope.is_signed_by(trust.certificate).ok_or(INVALID)?;
+    envelope.verify_signature(trust.certificate).ok_or(INVALID)?;
     Ok(Verified {
         event_id: envelope.message_id,
     })

@@ -42,7 +42,7 @@ fn denied_access_is_about_the_sender_only_if_it_names_their_identity() {
 }
 
 #[test]
-fn what_each_error_means() {
+fn errors_are_classified_by_name_and_message() {
     let classification = |status, name, message| {
         Ses.classify(&error(status, name, message), "", None, Millis::new(0))
             .remove(0)
@@ -119,38 +119,38 @@ fn not_verified_blames_the_sender_only_if_it_names_the_sender() {
 }
 
 /// Tags an event with `environment`, wraps it in an SNS message, and parses it as the environment `test`.
-fn reading(mut event: Json, environment: &str) -> Reading {
+fn parse_event(mut event: Json, environment: &str) -> Reading {
     let tags = json!({ "sealpost_id": ["ntc_01234567"], "sealpost_env": [environment] });
     event["mail"] = json!({ "messageId": "0102-ab", "timestamp": "2026-01-01T00:00:00.000Z", "tags": tags });
     let envelope = json!({ "TopicArn": "ours", "Message": event.to_string() });
-    Ses.event(envelope.to_string().as_bytes(), "test")
+    Ses.parse_event(envelope.to_string().as_bytes(), "test")
 }
 
 #[test]
 fn an_event_applies_to_each_listed_recipient_except_for_complaints() {
     let both = json!([{ "emailAddress": "a@example.net" }, { "emailAddress": "B <b@example.net>" }]);
-    let about = |event| match reading(event, "test") {
+    let parse_mail_event = |event| match parse_event(event, "test") {
         Reading::About(event) => event,
         other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => panic!("{other:?}"),
     };
     let bounce = |subtype| json!({ "eventType": "Bounce", "bounce": { "bounceType": "Permanent", "bounceSubType": subtype, "bouncedRecipients": both } });
-    let bounced = about(bounce("General"));
+    let bounced = parse_mail_event(bounce("General"));
     assert_eq!(
         (bounced.bounce, bounced.tagged_id.as_deref()),
         (Some(BounceKind::Permanent), Some("ntc_01234567"))
     );
     assert!(matches!(bounced.named, Named::Each(each) if each.len() == 2));
     assert_eq!(
-        about(bounce("OnAccountSuppressionList")).event_type,
+        parse_mail_event(bounce("OnAccountSuppressionList")).event_type,
         EventKind::Suppressed
     );
     // `Several` means that it is unknown which of the two complained.
     assert_eq!(
-        about(json!({ "eventType": "Complaint", "complaint": { "complainedRecipients": both } })).named,
+        parse_mail_event(json!({ "eventType": "Complaint", "complaint": { "complainedRecipients": both } })).named,
         Named::Several
     );
     assert_eq!(
-        reading(json!({ "eventType": "Send" }), "staging"),
+        parse_event(json!({ "eventType": "Send" }), "staging"),
         Reading::OtherEnvironment
     );
 }

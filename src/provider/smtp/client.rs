@@ -33,13 +33,13 @@ pub struct Client<S: Sockets> {
 }
 
 /// A connection in use by one mail, with its pool slot.
-type Held<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
+type Lease<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
 
 /// A `Handover` that records nothing, reports no earlier retries, and always proceeds. The duration is the timeout for
 /// the final reply.
-struct Unrecorded(Duration);
+struct NoopHandover(Duration);
 
-impl Handover for Unrecorded {
+impl Handover for NoopHandover {
     fn waited(&self) -> Waited {
         Waited::Briefly
     }
@@ -61,7 +61,7 @@ impl<S: Sockets> Client<S> {
 
     /// Runs a dialogue without recording an attempt, as for a health check.
     pub async fn send(&self, server: &Server, mail: &Mime<'_>, clock: &impl Clock, timeout: Duration) -> CallResult {
-        self.send_in_dialogue(server, mail, clock, timeout, &Unrecorded(timeout))
+        self.send_in_dialogue(server, mail, clock, timeout, &NoopHandover(timeout))
             .await
     }
 
@@ -81,19 +81,21 @@ impl<S: Sockets> Client<S> {
             id: mail.frozen.id.clone(),
             ..Report::default()
         };
-        let mut held = None;
+        let mut lease = None;
         // Send everything but the last chunk with the final dot, which is returned. How long the mail has been retried
         // (`waited`) decides whether refused recipients are left out.
-        let offer = async {
-            let (_, connection) = held.insert(self.begin(server, mail, clock, &mut report).await?);
-            connection.offer(mail, handover.waited(), &mut report).await
+        let send_message = async {
+            let (_, connection) = lease.insert(self.begin(server, mail, clock, &mut report).await?);
+            connection
+                .send_until_final_dot(mail, handover.waited(), &mut report)
+                .await
         };
         // The outcome is `None` after a timeout.
-        let ended = match before(clock.sleep(timeout), offer).await {
-            Some(Ok(end)) => match (handover.begin().await, &mut held) {
-                (Some(wait), Some((_, connection))) => {
+        let outcome = match run_until(clock.sleep(timeout), send_message).await {
+            Some(Ok(last_chunk)) => match (handover.begin().await, &mut lease) {
+                (Some(reply_timeout), Some((_, connection))) => {
                     report.step = Step::End;
-                    before(clock.sleep(wait), connection.finish(&end)).await
+                    run_until(clock.sleep(reply_timeout), connection.finish(&last_chunk)).await
                 }
                 // The handover canceled the attempt. The connection is dropped below, so the server discards the
                 // message.
@@ -106,7 +108,7 @@ impl<S: Sockets> Client<S> {
                 None
             }
         };
-        match ended {
+        match outcome {
             Some(Ok(reply) | Err(Stop::Reply(reply))) => report.reply = reply,
             Some(Err(Stop::Insecure)) => report.step = Step::Tls,
             Some(Err(Stop::Broken)) => {}
@@ -114,9 +116,9 @@ impl<S: Sockets> Client<S> {
         }
         // After "too many connections", lower the pool's limit. Otherwise return the connection to the pool, or drop
         // it.
-        match held {
-            Some((slot, _)) if limits_connections(&report.reply) => slot.give_up(),
-            Some((slot, connection)) if report.is_connection_reusable() => slot.keep(connection),
+        match lease {
+            Some((slot, _)) if limits_connections(&report.reply) => slot.release_and_lower_limit(),
+            Some((slot, connection)) if report.is_connection_reusable() => slot.return_connection(connection),
             _ => {}
         }
         report.into_response()
@@ -132,7 +134,7 @@ impl<S: Sockets> Client<S> {
         mail: &Mime<'_>,
         clock: &impl Clock,
         report: &mut Report,
-    ) -> Result<Held<'_, S::Socket>, Stop> {
+    ) -> Result<Lease<'_, S::Socket>, Stop> {
         let pool = &self.pool;
         loop {
             report.has_waited |= pool.is_full();
@@ -152,12 +154,12 @@ impl<S: Sockets> Client<S> {
             };
             // Some servers let excess connections hang. Abandon this one if it is slow and another connection has
             // meanwhile been returned to the pool.
-            let returns = pool.returns();
+            let return_count = pool.return_count();
             let another_works = async {
                 clock.sleep(SLOW_CONNECT_WAIT).await;
-                pool.until(|| pool.returns() > returns).await;
+                pool.wait_until(|| pool.return_count() > return_count).await;
             };
-            let stop = match before(another_works, open).await {
+            let stop = match run_until(another_works, open).await {
                 Some(Ok(connection)) => return Ok((slot, connection)),
                 // The server rejects this mail's sender or size, so another connection would not help. (421 only means
                 // that this connection is closing.)
@@ -170,9 +172,9 @@ impl<S: Sockets> Client<S> {
                 None => Stop::Broken,
             };
             // Lower the pool's limit. Retry once any connection has logged in, or fail if no connection is left.
-            slot.give_up();
+            slot.release_and_lower_limit();
             report.has_waited = true;
-            pool.until(|| self.has_connected.get() || pool.size() == 0).await;
+            pool.wait_until(|| self.has_connected.get() || pool.size() == 0).await;
             if pool.size() == 0 {
                 return Err(stop);
             }
@@ -189,7 +191,7 @@ impl<S: Sockets> Drop for Client<S> {
 }
 
 /// The result of `work`, unless `limit` ends first.
-async fn before<T>(limit: impl Future<Output = ()>, work: impl Future<Output = T>) -> Option<T> {
+async fn run_until<T>(limit: impl Future<Output = ()>, work: impl Future<Output = T>) -> Option<T> {
     match select(pin!(work), pin!(limit)).await {
         Either::Left((result, _)) => Some(result),
         Either::Right(_) => None,

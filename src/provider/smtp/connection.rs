@@ -72,24 +72,24 @@ impl<S: Socket> Connection<S> {
             is_in_transaction: false,
         };
         // Here and in `command`, the number is the expected first digit of the reply code.
-        expect(connection.reply().await?, 2)?;
+        expect_class(connection.reply().await?, 2)?;
         // A Worker has no host name, so it greets with the sender's domain.
         let hello = format!("EHLO {}", mail.frozen.from.rsplit('@').next().unwrap_or_default());
-        let mut offer = connection.command(&hello, 2).await?;
+        let mut ehlo_reply = connection.command(&hello, 2).await?;
         if server.security == Security::StartTls {
-            offer.extension("STARTTLS").ok_or(Stop::Insecure)?;
+            ehlo_reply.extension("STARTTLS").ok_or(Stop::Insecure)?;
             connection.command("STARTTLS", 2).await?;
             // Discard input from before the handshake, where an attacker could have injected replies.
             connection.unread.clear();
             connection.socket.start_tls().await.map_err(|_| Stop::Insecure)?;
-            offer = connection.command(&hello, 2).await?;
+            ehlo_reply = connection.command(&hello, 2).await?;
         }
-        connection.supports_size = offer.extension("SIZE").is_some();
-        connection.supports_pipelining = offer.extension("PIPELINING").is_some();
+        connection.supports_size = ehlo_reply.extension("SIZE").is_some();
+        connection.supports_pipelining = ehlo_reply.extension("PIPELINING").is_some();
         if let Some((user, password)) = &server.login {
             *step = Step::Login;
-            let Some(mechanisms) = offer.extension("AUTH") else {
-                return Err(Stop::Reply(offer));
+            let Some(mechanisms) = ehlo_reply.extension("AUTH") else {
+                return Err(Stop::Reply(ehlo_reply));
             };
             if mechanisms.split(' ').any(|name| name == "PLAIN") {
                 let login = STANDARD.encode(format!("\0{user}\0{password}"));
@@ -116,11 +116,11 @@ impl<S: Socket> Connection<S> {
         let size = size.map(|bytes| format!(" SIZE={bytes}")).unwrap_or_default();
         let sender = format!("MAIL FROM:<{}>{size}", mail.frozen.from);
         if self.supports_pipelining {
-            let all = recipients::of(&mail.frozen);
+            let envelope = recipients::of(&mail.frozen);
             let mut group = vec![sender.clone()];
-            group.extend(all.iter().map(|one| rcpt(one.email)));
+            group.extend(envelope.iter().map(|recipient| rcpt(recipient.email)));
             // With several recipients, their replies decide whether DATA follows.
-            group.extend((all.len() == 1).then(|| "DATA".to_owned()));
+            group.extend((envelope.len() == 1).then(|| "DATA".to_owned()));
             self.socket.write((group.join("\r\n") + "\r\n").as_bytes()).await?;
             self.pipelined = group.len();
         }
@@ -132,53 +132,58 @@ impl<S: Socket> Connection<S> {
     /// `finish`.
     ///
     /// `waited` is how long the mail has been retried. Accepted and refused recipients are noted in `report`.
-    pub(super) async fn offer(&mut self, mail: &Mime<'_>, waited: Waited, report: &mut Report) -> Result<String, Stop> {
-        let mut all = recipients::of(&mail.frozen);
+    pub(super) async fn send_until_final_dot(
+        &mut self,
+        mail: &Mime<'_>,
+        waited: Waited,
+        report: &mut Report,
+    ) -> Result<String, Stop> {
+        let mut envelope = recipients::of(&mail.frozen);
         // Only a health check has no recipients. It ends here, with the reply to `RSET`.
-        if all.is_empty() {
+        if envelope.is_empty() {
             return Err(Stop::Reply(self.reset().await?));
         }
         report.step = Step::Recipient;
-        for one in &mut all {
-            match self.command(&rcpt(one.email), 2).await {
+        for recipient in &mut envelope {
+            match self.command(&rcpt(recipient.email), 2).await {
                 // Note whether anybody in `to` was accepted, as opposed to `cc` and `bcc`.
-                Ok(_) => report.reaches_to |= !one.is_copy,
+                Ok(_) => report.reaches_to |= !recipient.is_copy,
                 Err(Stop::Reply(reply)) => {
-                    report.refused.push((one.email.to_owned(), reply.clone()));
+                    report.refused.push((recipient.email.to_owned(), reply.clone()));
                     if recipients::stops_whole_mail(&reply) {
                         return Err(Stop::Reply(reply));
                     }
-                    one.refusal = Some(reply);
+                    recipient.refusal = Some(reply);
                 }
                 Err(stop) => return Err(stop),
             }
         }
         // Decide whether to send without the refused recipients, or to stop this attempt for all of them.
-        if let Some(reply) = recipients::blocking_refusal(&all, waited) {
+        if let Some(reply) = recipients::blocking_refusal(&envelope, waited) {
             return Err(Stop::Reply(reply.clone()));
         }
         report.step = Step::Content;
         self.command("DATA", 3).await?;
-        let (mut rest, mut has_line_end) = (String::new(), true);
+        let (mut buffer, mut has_line_end) = (String::new(), true);
         for piece in mail.pieces().filter(|piece| !piece.is_empty()) {
             // Double each dot at the start of a line (RFC 5321, section 4.5.2). No chunk begins with a dot.
-            rest.push_str(&piece.replace("\n.", "\n.."));
+            buffer.push_str(&piece.replace("\n.", "\n.."));
             has_line_end = piece.ends_with('\n');
-            if rest.len() >= WRITE_BYTES_MIN {
-                self.socket.write(core::mem::take(&mut rest).as_bytes()).await?;
+            if buffer.len() >= WRITE_BYTES_MIN {
+                self.socket.write(core::mem::take(&mut buffer).as_bytes()).await?;
             }
         }
         // A premature reply would be mistaken for the reply to the final dot.
         if !self.unread.is_empty() {
             return Err(Stop::Broken);
         }
-        Ok(rest + if has_line_end { ".\r\n" } else { "\r\n.\r\n" })
+        Ok(buffer + if has_line_end { ".\r\n" } else { "\r\n.\r\n" })
     }
 
     /// Writes the end of the message with the final dot, and returns the reply.
     pub(super) async fn finish(&mut self, end: &str) -> Result<Reply, Stop> {
         self.socket.write(end.as_bytes()).await?;
-        let reply = expect(self.reply().await?, 2)?;
+        let reply = expect_class(self.reply().await?, 2)?;
         self.is_in_transaction = false;
         Ok(reply)
     }
@@ -205,7 +210,7 @@ impl<S: Socket> Connection<S> {
             Some(left) => self.pipelined = left,
             None => self.socket.write(format!("{line}\r\n").as_bytes()).await?,
         }
-        expect(self.reply().await?, class)
+        expect_class(self.reply().await?, class)
     }
 
     async fn reply(&mut self) -> Result<Reply, Stop> {
@@ -222,7 +227,7 @@ impl<S: Socket> Connection<S> {
     }
 }
 
-fn expect(reply: Reply, class: u16) -> Result<Reply, Stop> {
+fn expect_class(reply: Reply, class: u16) -> Result<Reply, Stop> {
     if reply.code / 100 == class {
         Ok(reply)
     } else {

@@ -67,7 +67,7 @@ impl Provider for Smtp {
     }
 
     /// SMTP has no events, so there is nothing to set up.
-    fn has_events_configured(&self, _access: &Access, _ways: EventChannels) -> bool {
+    fn has_events_configured(&self, _access: &Access, _channels: EventChannels) -> bool {
         true
     }
 
@@ -110,7 +110,7 @@ impl Provider for Smtp {
         mime::health_check(from)
     }
 
-    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+    fn send_call<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         Some(Call::Smtp(
             Server::parse(&access.key).ok()?,
             Box::new(Mime::of(request.body)?),
@@ -126,10 +126,14 @@ impl Provider for Smtp {
     ) -> Vec<ProviderResponse> {
         // SES's SMTP server uses one error for an unverified sender and recipient, so compare it with the mail's
         // sender.
-        vec![mime::sender_or_sandbox(responses::classify(response), response, body)]
+        vec![mime::detect_unverified_sender(
+            responses::classify(response),
+            response,
+            body,
+        )]
     }
 
-    fn reply(&self, response: &CallResult) -> Option<String> {
+    fn error_text(&self, response: &CallResult) -> Option<String> {
         responses::refusing_replies(response)
     }
 

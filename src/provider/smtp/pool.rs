@@ -16,11 +16,11 @@ pub(super) struct Pool<C> {
     busy: Cell<usize>,
     limit: Cell<usize>,
     /// How many times a connection has been returned for reuse. An increase shows that the server is responding.
-    returns: Cell<usize>,
+    return_count: Cell<usize>,
     /// The callers waiting for a slot, in order of arrival. An entry's `Rc` is dropped when its caller stops waiting.
     queue: RefCell<Vec<Weak<()>>>,
     /// The tasks to wake when a slot is released.
-    waiting: RefCell<Vec<Waker>>,
+    wakers: RefCell<Vec<Waker>>,
 }
 
 /// The right to one connection, until it is dropped.
@@ -32,9 +32,9 @@ impl<C> Pool<C> {
             idle: RefCell::new(Vec::new()),
             busy: Cell::new(0),
             limit: Cell::new(CONNECTIONS_MAX),
-            returns: Cell::new(0),
+            return_count: Cell::new(0),
             queue: RefCell::new(Vec::new()),
-            waiting: RefCell::new(Vec::new()),
+            wakers: RefCell::new(Vec::new()),
         }
     }
 
@@ -50,15 +50,15 @@ impl<C> Pool<C> {
     }
 
     /// Whether the busy connections and the callers queued ahead of `place` use up the limit.
-    fn is_full_before(&self, place: &Weak<()>) -> bool {
+    fn is_full_before(&self, ticket: &Weak<()>) -> bool {
         let mut queue = self.queue.borrow_mut();
         queue.retain(|other| other.strong_count() > 0);
-        let ahead = queue.iter().take_while(|other| !other.ptr_eq(place)).count();
+        let ahead = queue.iter().take_while(|other| !other.ptr_eq(ticket)).count();
         self.busy.get().saturating_add(ahead) >= self.limit.get()
     }
 
-    pub(super) fn returns(&self) -> usize {
-        self.returns.get()
+    pub(super) fn return_count(&self) -> usize {
+        self.return_count.get()
     }
 
     pub(super) fn take_idle(&self) -> Option<C> {
@@ -67,20 +67,20 @@ impl<C> Pool<C> {
 
     /// Waits for a free slot, first come first served.
     pub(super) async fn slot(&self) -> Slot<'_, C> {
-        let place = Rc::new(());
-        self.queue.borrow_mut().push(Rc::downgrade(&place));
-        self.until(|| !self.is_full_before(&Rc::downgrade(&place))).await;
+        let ticket = Rc::new(());
+        self.queue.borrow_mut().push(Rc::downgrade(&ticket));
+        self.wait_until(|| !self.is_full_before(&Rc::downgrade(&ticket))).await;
         self.busy.set(self.busy.get().saturating_add(1));
         Slot(self)
     }
 
     /// Waits for a condition, which is checked whenever a slot is dropped.
-    pub(super) async fn until(&self, holds: impl Fn() -> bool) {
+    pub(super) async fn wait_until(&self, condition: impl Fn() -> bool) {
         poll_fn(|context| {
-            if holds() {
+            if condition() {
                 return Poll::Ready(());
             }
-            self.waiting.borrow_mut().push(context.waker().clone());
+            self.wakers.borrow_mut().push(context.waker().clone());
             Poll::Pending
         })
         .await;
@@ -89,14 +89,14 @@ impl<C> Pool<C> {
 
 impl<C> Slot<'_, C> {
     /// Returns the connection to the pool for reuse.
-    pub(super) fn keep(self, connection: C) {
+    pub(super) fn return_connection(self, connection: C) {
         self.0.idle.borrow_mut().push(connection);
-        self.0.returns.set(self.0.returns().saturating_add(1));
+        self.0.return_count.set(self.0.return_count().saturating_add(1));
     }
 
     /// Releases the slot of a connection that the server refused, and lowers the limit to the number of other
     /// connections.
-    pub(super) fn give_up(self) {
+    pub(super) fn release_and_lower_limit(self) {
         // The size still includes this slot, hence the subtraction. One connection is always allowed.
         let others = self.0.size().min(self.0.limit.get()).saturating_sub(1);
         self.0.limit.set(others.max(1));
@@ -106,6 +106,6 @@ impl<C> Slot<'_, C> {
 impl<C> Drop for Slot<'_, C> {
     fn drop(&mut self) {
         self.0.busy.set(self.0.busy.get().saturating_sub(1));
-        self.0.waiting.take().into_iter().for_each(Waker::wake);
+        self.0.wakers.take().into_iter().for_each(Waker::wake);
     }
 }

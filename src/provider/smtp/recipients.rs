@@ -28,17 +28,17 @@ pub(super) struct Recipient<'a> {
 
 /// Lists the recipients of a stored request without duplicates, those in `to` first.
 pub(super) fn of(mail: &Frozen) -> Vec<Recipient<'_>> {
-    let mut all: Vec<Recipient<'_>> = Vec::new();
-    for (place, email) in mail.to.iter().chain(&mail.cc).chain(&mail.bcc).enumerate() {
-        if !all.iter().any(|other| other.email.eq_ignore_ascii_case(email)) {
-            all.push(Recipient {
+    let mut recipients: Vec<Recipient<'_>> = Vec::new();
+    for (index, email) in mail.to.iter().chain(&mail.cc).chain(&mail.bcc).enumerate() {
+        if !recipients.iter().any(|other| other.email.eq_ignore_ascii_case(email)) {
+            recipients.push(Recipient {
                 email,
-                is_copy: place >= mail.to.len(),
+                is_copy: index >= mail.to.len(),
                 refusal: None,
             });
         }
     }
-    all
+    recipients
 }
 
 /// Whether a reply to `RCPT TO` stops the whole mail: it is a protocol error, concerns our account or the server, or
@@ -51,29 +51,31 @@ pub(super) fn stops_whole_mail(reply: &Reply) -> bool {
 
 /// Returns the refusal that stops this attempt, or `None` to send to the accepted recipients. `waited` is how long the
 /// mail has already been retried.
-pub(super) fn blocking_refusal<'a>(all: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
-    let last_accepted = all.iter().rposition(|one| one.refusal.is_none());
-    let reaches_to = all.iter().any(|one| !one.is_copy && one.refusal.is_none());
-    let holding = all.iter().enumerate().find_map(|(place, one)| {
+pub(super) fn blocking_refusal<'a>(recipients: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
+    let last_accepted = recipients.iter().rposition(|recipient| recipient.refusal.is_none());
+    let is_any_to_accepted = recipients
+        .iter()
+        .any(|recipient| !recipient.is_copy && recipient.refusal.is_none());
+    let refusal_to_wait_for = recipients.iter().enumerate().find_map(|(index, recipient)| {
         // A recipient who can never get the mail, such as an unknown user, is not worth waiting for.
-        let reply = one
+        let reply = recipient
             .refusal
             .as_ref()
             .filter(|reply| !is_final_for_the_recipient(reply))?;
         // How long the mail must have waited before this recipient is left out. It waits longer for `to` than for a
         // copy, and longer if our account may be the cause. Other accepted recipients do not rule that out: a sending
         // limit may exempt local addresses, or be reached between two recipients.
-        let needed = match (one.is_copy, may_be_account_or_server_fault(reply)) {
+        let required_wait = match (recipient.is_copy, may_be_account_or_server_fault(reply)) {
             // Always stop if nobody was accepted, or if this recipient is in `to` and only copies were accepted.
-            _ if last_accepted.is_none() || !(one.is_copy || reaches_to) => return Some(reply),
+            _ if last_accepted.is_none() || !(recipient.is_copy || is_any_to_accepted) => return Some(reply),
             // A permanent refusal followed by an accepted recipient is specific to this address, so do not wait.
-            (_, false) if reply.is_permanent() && last_accepted > Some(place) => Waited::Briefly,
+            (_, false) if reply.is_permanent() && last_accepted > Some(index) => Waited::Briefly,
             (true, false) => Waited::Tries,
             (true, true) | (false, false) => Waited::Minutes,
             (false, true) => Waited::ToTheEnd,
         };
-        (waited < needed).then_some(reply)
+        (waited < required_wait).then_some(reply)
     });
     // If every recipient was refused for good, there is nobody to send to. Report the last refusal.
-    holding.or_else(|| all.last()?.refusal.as_ref().filter(|_| last_accepted.is_none()))
+    refusal_to_wait_for.or_else(|| recipients.last()?.refusal.as_ref().filter(|_| last_accepted.is_none()))
 }

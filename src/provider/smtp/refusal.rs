@@ -33,7 +33,7 @@ const US_OR_THE_SERVER: &str =
 const NO_SUCH_USER: &str = "user unknown|unknown user|recipient unknown|unknown recipient|no such|not exist|doesn t exist|\
     not found|invalid recipient|invalid mailbox|no mailbox|mailbox unavailable";
 const GREYLISTING: &str = "greylist|graylist";
-const SENDER: &str =
+const SENDER_KEYWORDS: &str =
     "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|from address";
 
 /// Classifies the refusal that ended the dialogue at `step`.
@@ -59,9 +59,9 @@ pub(super) fn classification(step: Step, reply: &Reply) -> ProviderResponse {
         || words.contains_any("user |mailbox|domain |host |network|unavailable|disabled|locked|spoof");
     if is_recipient_fault {
         refused(Code::RefusedByServer)
-    } else if words.blame_the_size() {
+    } else if words.blames_size() {
         refused(Code::RequestTooLarge)
-    } else if step == Step::End && words.blame_the_mail() && !may_have_other_cause {
+    } else if step == Step::End && words.blames_mail() && !may_have_other_cause {
         // The content can be at fault only at `Step::End`, when the server has received the whole message.
         refused(Code::RefusedByServer)
     } else {
@@ -78,16 +78,16 @@ pub(super) fn account_or_server_fault(step: Step, reply: &Reply) -> Option<Provi
         code: Code::ServiceUnavailable,
     };
     // Gmail reports its daily limit as 5.4.5. The enhanced codes x.1.7 and x.1.8 mean a bad sender address.
-    let is_days_quota = status == "5.4.5" || words.contains_any("submissionquota|daily message quota|daily sending");
+    let is_daily_quota = status == "5.4.5" || words.contains_any("submissionquota|daily message quota|daily sending");
     let denies_relay = words.contains_any("relay") && words.contains_any("denied|not permitted|not allowed|unable");
-    let names_sender = status.ends_with(".1.7") || status.ends_with(".1.8") || words.contains_any(SENDER);
+    let names_sender = status.ends_with(".1.7") || status.ends_with(".1.8") || words.contains_any(SENDER_KEYWORDS);
     Some(match (step, reply.code) {
         _ if limits_connections(reply) || words.contains_any("maximum sending rate") => BUSY,
         (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
         // 530 is "authentication required", and 535 is "invalid credentials".
         (Step::Login, 500..) | (_, 530 | 535) => misconfigured(Code::Unauthorized),
         (Step::Greeting | Step::Login, _) => unavailable,
-        _ if is_days_quota => ProviderResponse::Throttled {
+        _ if is_daily_quota => ProviderResponse::Throttled {
             kind: ThrottleKind::Day,
             wait: QUOTA_WAIT,
         },
@@ -131,9 +131,9 @@ pub(super) fn limits_connections(reply: &Reply) -> bool {
 
 /// Whether a reply to `RCPT TO`, temporary or permanent, is clearly about that address or its mailbox.
 fn is_about_the_recipient(reply: &Reply) -> bool {
-    let words = reason(reply);
-    let is_closed = words.contains_any("full |quota|overquota|storage|disabled|inactive");
-    let is_clear = |words: &Words| {
+    let words = cause_words(reply);
+    let is_full_or_disabled = words.contains_any("full |quota|overquota|storage|disabled|inactive");
+    let has_no_other_cause = |words: &Words| {
         !words.may_blame_our_account()
             && !words.contains_any(US_OR_THE_SERVER)
             && !words.contains_any("send|spam|block|polic|denied")
@@ -146,13 +146,16 @@ fn is_about_the_recipient(reply: &Reply) -> bool {
         _ if reply.code == 556 => true,
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.contains_any(NO_SUCH_USER) => {
             // "User unknown, check your spelling" does not blame us, despite the "your".
-            is_clear(&words.without("you|account|verif"))
+            has_no_other_cause(&words.without("you|account|verif"))
         }
-        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => is_clear(&words),
-        Some("2.2") if is_closed && words.contains_any("mailbox|inbox|over quota|overquota") => {
-            is_clear(&words.without("quota|exceed"))
+        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => has_no_other_cause(&words),
+        Some("2.2") if is_full_or_disabled && words.contains_any("mailbox|inbox|over quota|overquota") => {
+            has_no_other_cause(&words.without("quota|exceed"))
         }
-        _ => (words.contains_any(NO_SUCH_USER) || (is_closed && words.contains_any("mailbox"))) && is_clear(&words),
+        _ => {
+            (words.contains_any(NO_SUCH_USER) || (is_full_or_disabled && words.contains_any("mailbox")))
+                && has_no_other_cause(&words)
+        }
     }
 }
 
@@ -160,15 +163,15 @@ fn is_about_the_recipient(reply: &Reply) -> bool {
 pub(super) fn may_be_account_or_server_fault(reply: &Reply) -> bool {
     let words = match reply.status().and_then(|status| status.get(2..)) {
         // Ignore keywords that are normal in a reply about the recipient's address or mailbox.
-        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => reason(reply).without("you|from|account|verif"),
-        Some("2.1" | "2.2") => reason(reply).without("quota|exceed"),
+        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => cause_words(reply).without("you|from|account|verif"),
+        Some("2.1" | "2.2") => cause_words(reply).without("quota|exceed"),
         _ => reply.words(),
     };
     words.may_blame_our_account() || words.contains_any(US_OR_THE_SERVER) || words.contains_any(GREYLISTING)
 }
 
 /// Returns a reply's words. For a 4xx, "temporary" and "later" are removed, because they do not indicate a cause.
-fn reason(reply: &Reply) -> Words {
+fn cause_words(reply: &Reply) -> Words {
     if reply.is_permanent() {
         reply.words()
     } else {

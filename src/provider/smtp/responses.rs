@@ -94,7 +94,8 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     else {
         return ambiguous(Code::Disconnected);
     };
-    let each_refusal = |holds: fn(&Reply) -> bool| !refused.is_empty() && refused.iter().all(|(_, reply)| holds(reply));
+    let all_refusals_match =
+        |predicate: fn(&Reply) -> bool| !refused.is_empty() && refused.iter().all(|(_, reply)| predicate(reply));
     // Code 0 means that no reply arrived, so `..400` covers both a lost connection and an out-of-sequence reply.
     let response = match (step, reply.code) {
         (Step::End, 200..=299) => ProviderResponse::Accepted {
@@ -122,7 +123,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         (_, ..400) => ProviderResponse::Unavailable {
             code: Code::Unreachable,
         },
-        (Step::Recipient, 500..) if each_refusal(is_unknown_recipient) => ProviderResponse::Refused {
+        (Step::Recipient, 500..) if all_refusals_match(is_unknown_recipient) => ProviderResponse::Refused {
             code: Code::RecipientUnknown,
         },
         _ => refusal::classification(step, &reply),
@@ -153,14 +154,14 @@ pub(super) fn refused_recipients(response: &CallResult) -> Vec<RefusedRecipient>
         .refused
         .into_iter()
         .filter(|(_, reply)| may_be_accepted || is_final_for_the_recipient(reply));
-    let each = refused.filter_map(|(email, reply)| {
+    let recipients = refused.filter_map(|(email, reply)| {
         Some(RefusedRecipient {
             address: address::parse(&email).ok()?,
             is_unknown: is_unknown_recipient(&reply),
             reply: format!("{} {}", reply.code, reply.text),
         })
     });
-    each.collect()
+    recipients.collect()
 }
 
 /// Returns the replies that refused the mail or a recipient, one per line. A reply to the login is omitted, because it

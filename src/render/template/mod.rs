@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use minijinja::{Environment, Value};
-use sealpost_languages::{IsOwn, is_same_language, keys};
+use sealpost_languages::{IsDefaultLanguage, is_same_language, keys};
 use serde::Deserialize;
 use serde_json::Value as Json;
 
@@ -127,9 +127,9 @@ impl Templates {
     /// [`InvalidData`], which shows whether the template or the data is at fault, and has the value's path.
     pub fn fill(&self, name: &str, data: &Json, context: &Context<'_>) -> Result<Rendered, InvalidData> {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
-        let own_locale = context.family.and_then(|family| family.locale);
-        let (key, lang) = template.language(context.locale, own_locale);
-        let own = if template.own_languages.contains(&key) {
+        let family_locale = context.family.and_then(|family| family.locale);
+        let (key, lang) = template.language(context.locale, family_locale);
+        let engine_suffix = if template.own_languages.contains(&key) {
             " own"
         } else {
             ""
@@ -137,12 +137,12 @@ impl Templates {
         let files = template
             .languages
             .get(&key)
-            .zip(self.engines.get(&format!("{key}{own}")));
+            .zip(self.engines.get(&format!("{key}{engine_suffix}")));
         let (files, engines) = files.ok_or(RenderError::TemplateFailed)?;
         let dir = locale::direction(&lang);
         let is_translated = template.languages.keys().any(|key| !key.is_empty());
         // If no language is set anywhere, leave the language variables undefined for a template that tests for them.
-        let has_language = is_translated || context.locale.or(own_locale).is_some() || !template.tests_language;
+        let has_language = is_translated || context.locale.or(family_locale).is_some() || !template.tests_language;
         let language = [
             ("lang", lang.as_str()),
             ("dir", dir),
@@ -158,13 +158,13 @@ impl Templates {
         let defaults = defaults.filter_map(|(name, text)| Some((name.to_owned(), Value::from(text?))));
         let mut root: BTreeMap<_, _> = defaults.gather();
         let zone = context.time_zone.or(context.family.map(|family| family.time_zone));
-        let setting = Value::from_object(FilterContext {
+        let filter_context = Value::from_object(FilterContext {
             lang: lang.clone(),
             time_zone: zone.unwrap_or("UTC").to_owned(),
             link_schemes: context.family.map_or(&[], |family| family.link_schemes),
             intl: self.intl,
         });
-        root.insert(FILTER_CONTEXT.to_owned(), setting);
+        root.insert(FILTER_CONTEXT.to_owned(), filter_context);
         // The mail's data overrides the default variables, but never the filters' options.
         let with_data = |tracer: Option<&Tracer>| {
             let members = data
@@ -187,8 +187,8 @@ impl Templates {
                     tracer.with_traced_checks(engine),
                     tracer.traced(with_data(Some(&tracer)), &[]),
                 );
-                let again = engine::render(&engine, part, file, data, capacity);
-                blame(&tracer.take(), &error, again.err().as_ref())
+                let traced_result = engine::render(&engine, part, file, data, capacity);
+                blame(&tracer.take(), &error, traced_result.err().as_ref())
             })?;
             capacity = capacity.saturating_sub(text.len());
             if part == Part::Subject {
@@ -205,7 +205,7 @@ impl Templates {
         }
         let [subject, mut html, mut text] = parts;
         // Set `lang` and `dir` on `<html>` only if a translation or the family establishes the language.
-        if !html.is_empty() && (!key.is_empty() || own_locale.is_some()) {
+        if !html.is_empty() && (!key.is_empty() || family_locale.is_some()) {
             html = marks::with_language(html, &lang, dir);
         }
         // Without a `body.txt`, generate the text part from the HTML.
@@ -228,15 +228,28 @@ impl Templates {
 
     /// Returns the page's texts and language: the first of `wanted` that is translated or is the default language, or
     /// else the default.
-    pub(super) fn unsubscribe_page(&self, wanted: &[String], own: Option<&str>) -> (Option<&Texts>, String) {
-        let (pages, own) = (&self.compiled.unsubscribe_page, own.unwrap_or(DEFAULT_LOCALE));
-        let found = wanted.iter().map(String::as_str).chain([own]).find_map(|tag| {
-            let is_own = is_same_language(tag, own);
-            translation(tag, IsOwn(is_own && self.compiled.has_own_page), |key| {
-                pages.contains_key(key)
-            })
-            .or_else(|| is_own.then(|| (String::new(), tag.to_owned())))
-        });
+    pub(super) fn unsubscribe_page(
+        &self,
+        wanted: &[String],
+        family_language: Option<&str>,
+    ) -> (Option<&Texts>, String) {
+        let (pages, family_language) = (
+            &self.compiled.unsubscribe_page,
+            family_language.unwrap_or(DEFAULT_LOCALE),
+        );
+        let found = wanted
+            .iter()
+            .map(String::as_str)
+            .chain([family_language])
+            .find_map(|tag| {
+                let is_default_language = is_same_language(tag, family_language);
+                translation(
+                    tag,
+                    IsDefaultLanguage(is_default_language && self.compiled.has_own_page),
+                    |key| pages.contains_key(key),
+                )
+                .or_else(|| is_default_language.then(|| (String::new(), tag.to_owned())))
+            });
         let (key, lang) = found.unwrap_or_default();
         (pages.get(&key), lang)
     }
@@ -246,14 +259,15 @@ impl Templates {
     /// Every template is rendered in one language before any in a second, `urgent` ones first. Returns the number of
     /// renderings.
     pub fn warm_up(&self, urgent: &[&str]) -> usize {
-        let mut wanted = Vec::new();
+        let mut renderings = Vec::new();
         for template in &self.compiled.templates {
             let languages = template.languages.keys().enumerate();
-            wanted.extend(languages.map(|(place, language)| (place, template, language)));
+            renderings.extend(languages.map(|(language_index, language)| (language_index, template, language)));
         }
-        wanted.order_by_key(|(place, template, _)| (*place, !urgent.contains(&template.name.as_str())));
-        wanted.truncate(WARM_UP_RENDERINGS_MAX);
-        for (_, template, language) in &wanted {
+        renderings
+            .order_by_key(|(language_index, template, _)| (*language_index, !urgent.contains(&template.name.as_str())));
+        renderings.truncate(WARM_UP_RENDERINGS_MAX);
+        for (_, template, language) in &renderings {
             let context = Context {
                 locale: Some(language.as_str()).filter(|language| !language.is_empty()),
                 // The output is discarded, so any company name will do.
@@ -261,26 +275,35 @@ impl Templates {
             };
             core::hint::black_box(self.fill(&template.name, &template.placeholder, &context).is_ok());
         }
-        wanted.len()
+        renderings.len()
     }
 }
 
 impl Template {
     /// Chooses a translation from the recipient's language (`wanted`) and the family's default. Returns its
     /// key, and the mail's resulting language.
-    fn language(&self, wanted: Option<&str>, own: Option<&str>) -> (String, String) {
+    fn language(&self, wanted: Option<&str>, family_language: Option<&str>) -> (String, String) {
         let has = |key: &String| self.languages.contains_key(key);
-        let default = own.unwrap_or(DEFAULT_LOCALE);
-        let is_own = wanted.is_some_and(|wanted| is_same_language(wanted, default));
-        if let Some(found) = wanted.and_then(|wanted| translation(wanted, IsOwn(is_own && has(&String::new())), has)) {
+        let default = family_language.unwrap_or(DEFAULT_LOCALE);
+        let is_default_language = wanted.is_some_and(|wanted| is_same_language(wanted, default));
+        if let Some(found) = wanted.and_then(|wanted| {
+            translation(
+                wanted,
+                IsDefaultLanguage(is_default_language && has(&String::new())),
+                has,
+            )
+        }) {
             return found;
         }
         // If neither the family nor a translation indicates the template's language, trust the locale that the app
         // gave.
-        let is_unknown = own.is_none() && self.languages.keys().all(String::is_empty);
-        let lang = wanted.filter(|_| is_unknown || is_own).unwrap_or(default);
+        let is_unknown = family_language.is_none() && self.languages.keys().all(String::is_empty);
+        let lang = wanted.filter(|_| is_unknown || is_default_language).unwrap_or(default);
         (
-            keys(default, IsOwn(true)).into_iter().find(has).unwrap_or_default(),
+            keys(default, IsDefaultLanguage(true))
+                .into_iter()
+                .find(has)
+                .unwrap_or_default(),
             lang.to_owned(),
         )
     }
@@ -288,15 +311,19 @@ impl Template {
 
 /// Returns the key of the best translation, and the mail's language. That is `wanted`, unless a related language is
 /// used instead, such as `nb` for `nn`.
-fn translation(wanted: &str, is_own: IsOwn, has: impl Fn(&String) -> bool) -> Option<(String, String)> {
-    let key = keys(wanted, is_own)
+fn translation(
+    wanted: &str,
+    is_default_language: IsDefaultLanguage,
+    has: impl Fn(&String) -> bool,
+) -> Option<(String, String)> {
+    let key = keys(wanted, is_default_language)
         .into_iter()
         .take_while(|key| !key.is_empty())
         .find(has)?;
     // `de` for `de-AT` is only a less specific tag, so the mail's language stays `de-AT`.
-    let is_wider = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
-    let neighbour = locale::parse(&key).filter(|_| !is_wider && !is_same_language(wanted, &key));
-    Some((key, neighbour.unwrap_or_else(|| wanted.to_owned())))
+    let is_less_specific = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
+    let related_language = locale::parse(&key).filter(|_| !is_less_specific && !is_same_language(wanted, &key));
+    Some((key, related_language.unwrap_or_else(|| wanted.to_owned())))
 }
 
 /// The templates compiled into the native program. A Worker installs its own.
@@ -347,8 +374,8 @@ pub fn render(template: &str, data: &Json) -> Result<Rendered, RenderError> {
 }
 
 /// The texts of the unsubscribe page in the first of these languages that the project has, and that language.
-pub fn unsubscribe_page(wanted: &[String], own: Option<&str>) -> (Option<&'static Texts>, String) {
-    templates().unsubscribe_page(wanted, own)
+pub fn unsubscribe_page(wanted: &[String], family_language: Option<&str>) -> (Option<&'static Texts>, String) {
+    templates().unsubscribe_page(wanted, family_language)
 }
 
 #[cfg(test)]

@@ -19,7 +19,7 @@ impl Intl for Lenient {
 
 /// Renders `source`, and returns the reported path, or `None` on success. Unrelated values are printed and tested
 /// first, as decoys.
-fn blamed(source: &str, data: &Json) -> Option<String> {
+fn reported_path(source: &str, data: &Json) -> Option<String> {
     let source = format!("{{{{ name }}}}{{% if absent or nothing %}}{{% endif %}}{source}");
     let macros = "{% macro row(amount, label) %}{{ label or name }}{{ amount|money('EUR') }}{% endmacro %}
         {% macro twice(amount=0, label='') %}{{ label }}{{ (amount * 2)|round }}{% endmacro %}";
@@ -59,31 +59,31 @@ fn a_wrong_amount_is_blamed_on_its_own_path() {
         "{{ row(item.cents * item.count, item.name) }}",
         "{% include 'line.txt' %}",
     ];
-    let whole = [
+    let outside_loop = [
         "{{ items|sum(attribute='cents')|money(currency) }}",
         "{{ items|map(attribute='cents')|sum }}",
         "{{ items[1].cents * items[2].cents / 100 }}",
         "{% for cents in items|map(attribute='cents') %}{{ name }}{{ cents|round }}{% endfor %}",
     ];
     let looped = in_loop.map(|source| format!("{{% for item in items %}}{source}{{% endfor %}}"));
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     // For the first two, a valid field (`name` or `note`) has the same value as the faulty one.
     for cents in [json!("Tea"), json!(null), json!({ "a": 1 })] {
         let item = |cents: &Json| json!({ "name": "Tea", "count": 2, "cents": cents, "note": null });
         let items = [item(&json!(450)), item(&cents), item(&json!(80))];
         let data = json!({ "name": "Tea", "nothing": null, "currency": "EUR", "items": items });
-        for source in looped.iter().map(String::as_str).chain(whole) {
+        for source in looped.iter().map(String::as_str).chain(outside_loop) {
             // After `map` has extracted a null, it cannot be distinguished from the other nulls.
             if cents.is_null() && source.contains("map(") {
                 continue;
             }
-            let place = blamed(source, &data);
+            let place = reported_path(source, &data);
             if place.as_deref() != Some("items.1.cents") {
-                wrong.push(format!("{source} with {cents}: {place:?}"));
+                failures.push(format!("{source} with {cents}: {place:?}"));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn no_innocent_value_is_blamed() {
         "name": "Ada", "nothing": null, "word": "a", "digits": "105", "count": 2, "zero": 0, "style": "wrong", "url": " ftp://a ",
         "at": "2027-01-08", "currency": "EUR", "tags": ["a", 7, "b"], "items": [{ "cents": 1 }, "b"], "user": { "a": "x", "b": "y" },
     });
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for (source, path) in [
         ("{{ count / zero }}", "zero"),
         ("{{ 'Hello ' + count }}", "count"),
@@ -120,15 +120,15 @@ fn no_innocent_value_is_blamed() {
         ("{% set own = 'x' %}{{ own + count }}", ""),
         ("{{ (user.a ~ user.b)|link }}", "user"),
     ] {
-        let place = blamed(source, &data);
+        let place = reported_path(source, &data);
         if place.as_deref() != Some(path) {
-            wrong.push(format!("{source}: {place:?}"));
+            failures.push(format!("{source}: {place:?}"));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     // Repeating a string, and concatenating strings or lists, are valid.
     assert_eq!(
-        blamed("{{ word * count }}{{ word + digits }}{{ tags + tags == [] }}", &data),
+        reported_path("{{ word * count }}{{ word + digits }}{{ tags + tags == [] }}", &data),
         None
     );
 }

@@ -53,7 +53,7 @@ fn text(source: &str, data: Json) -> Result<String, InvalidData> {
 }
 
 #[test]
-fn a_template_gives_what_pythons_jinja_gives() {
+fn output_matches_pythons_jinja() {
     let vectors: Json = serde_json::from_str(include_str!("jinja_cases.json")).unwrap();
     let shared = vectors["files"].as_object().unwrap().iter();
     let shared = Vec::from_iter(shared.map(|(name, text)| (name.as_str(), text.as_str().unwrap())));
@@ -139,8 +139,9 @@ fn a_value_that_would_leave_a_gap_is_refused_with_its_path() {
         assert_eq!(refused, Err((error, path.to_owned())), "{source}");
     }
     // Missing values are allowed in conditions. `range` counts as missing data, although a function has that name.
-    let asked = "{% if offer.name or count > 0 or nothing or range %}a{% else %}{{ nothing|default('b') }}{% endif %}";
-    assert_eq!(text(asked, data).as_deref(), Ok("b"));
+    let conditions =
+        "{% if offer.name or count > 0 or nothing or range %}a{% else %}{{ nothing|default('b') }}{% endif %}";
+    assert_eq!(text(conditions, data).as_deref(), Ok("b"));
 }
 
 #[test]
@@ -171,7 +172,7 @@ fn a_runaway_template_is_stopped() {
 }
 
 #[test]
-fn only_a_tag_alone_on_its_line_leaves_no_line() {
+fn a_line_is_dropped_only_if_it_has_nothing_but_tags() {
     for (source, expected) in [
         ("a\n  {% if yes %}\nb\n  {% endif %}\n{# c #}\nd", "a\nb\nd"),
         ("{% if yes %}{% if yes %}\na\n{% endif %}{% endif %}\nb", "a\nb"),
@@ -328,7 +329,7 @@ proptest! {
     }
 
     #[test]
-    fn any_html_has_a_text(html in "(</?(a|p|div|pre|li|ol|style|img|table|tr|td)( (hidden|href=é|alt=a|style=mso-hide:all))?>|é|&amp|<|\n| ){0,30}") {
+    fn arbitrary_html_converts_without_leaking_attributes(html in "(</?(a|p|div|pre|li|ol|style|img|table|tr|td)( (hidden|href=é|alt=a|style=mso-hide:all))?>|é|&amp|<|\n| ){0,30}") {
         prop_assert!(!crate::render::plain_text::of_html(&html).contains("href"));
     }
 }

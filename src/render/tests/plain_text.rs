@@ -38,7 +38,7 @@ fn a_row_stays_on_one_line_unless_it_has_columns_of_paragraphs() {
 }
 
 #[test]
-fn what_is_hidden_is_left_out() {
+fn hidden_elements_are_omitted() {
     for style in [
         "DISPLAY:\n none !important",
         "display:none!important;display:block",
@@ -79,7 +79,7 @@ fn a_hidden_element_without_its_end_tag_ends_where_a_browser_ends_it() {
 }
 
 #[test]
-fn a_style_sheet_for_screens_hides() {
+fn style_sheets_for_screens_can_hide_elements() {
     for media in ["", "all", "Screen", "print, screen"] {
         let html = format!("<style media='{media}'>.a{{display:none}}</style><p class='a'>Preview</p>Hello");
         assert_eq!(of_html(&html), "Hello", "{media}");
@@ -102,7 +102,7 @@ fn long_rules_are_not_multiplied_by_classes_or_selectors() {
 }
 
 #[test]
-fn what_only_looks_hidden_stays() {
+fn visible_elements_with_similar_styles_are_kept() {
     for html in [
         "<td style='font-size:0px;padding:0'><div style='font-size:13px'>Hello</div></td>",
         "<div style='opacity:0.5;max-height:0'>Hello</div>",

@@ -21,10 +21,10 @@ impl Intl for Names {
 }
 
 #[test]
-fn the_default_stays_unless_options_say_what_to_write() {
+fn the_default_style_applies_unless_options_select_components() {
     // (filter call, options that `Intl` receives). A component such as `year` replaces the default style. `Intl`
     // rejects a style combined with components, so a style that remains is expanded into its components.
-    for (filter, asked) in [
+    for (filter, expected_options) in [
         ("datetime(year='numeric')", "year"),
         ("datetime(month='long', day='numeric')", "day month"),
         ("datetime(hour='2-digit', minute='2-digit')", "hour minute"),
@@ -47,6 +47,6 @@ fn the_default_stays_unless_options_say_what_to_write() {
         let compiled = compile("", &[("tea/body.txt", &body)]).unwrap();
         let templates = Templates::parse(&compiled.templates, Some(&Names)).unwrap();
         let mail = templates.fill("tea", &json!({ "at": "2027-01-08T09:30:00Z" }), &Context::default());
-        assert_eq!(mail.unwrap().text, asked, "{filter}");
+        assert_eq!(mail.unwrap().text, expected_options, "{filter}");
     }
 }

@@ -13,7 +13,7 @@ use crate::render::template::Templates;
 fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
     // (the family's default language, the available translations, `recipient:expected translation` pairs). Nothing
     // after the colon means the untranslated files.
-    for (own, languages, readers) in [
+    for (default_language, languages, readers) in [
         (
             "en",
             "zh-Hant zh-Hans",
@@ -63,7 +63,7 @@ fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
             files.push((name("unsubscribe", "toml"), format!("ask = ':{language}'")));
         }
         let files = Vec::from_iter(files.iter().map(|(name, text)| (name.as_str(), text.as_str())));
-        let compiled = compile(&format!("locale = '{own}'"), &files).unwrap();
+        let compiled = compile(&format!("locale = '{default_language}'"), &files).unwrap();
         let families = family::parse(&compiled.families).unwrap();
         let templates = Templates::parse(&compiled.templates, None).unwrap();
         for expected in readers.split(' ') {
@@ -73,7 +73,7 @@ fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
                 ..Context::of_family(families.iter().find(|family| family.name == "tea"), "Us")
             };
             let mail = templates.fill("tea", &json!({}), &context).unwrap();
-            let (page, lang) = templates.unsubscribe_page(&[reader.to_owned()], Some(own));
+            let (page, lang) = templates.unsubscribe_page(&[reader.to_owned()], Some(default_language));
             assert_eq!(format!("{reader}{}", mail.text), expected, "among {languages}");
             assert_eq!((&page.unwrap()["ask"], lang), (&mail.text, mail.lang), "{expected}");
         }
@@ -134,11 +134,11 @@ fn traditional_chinese_falls_back_to_zh_but_never_to_simplified() {
 fn the_files_of_a_familys_own_language_come_before_a_neighbours() {
     // A neighbour is a related language that serves as a fallback. The untranslated body and header print "own", and
     // their translations print "neighbour".
-    for (own, neighbour) in [("nb", "nn"), ("zh-TW", "zh-HK"), ("zh-TW", "zh")] {
+    for (default_language, neighbour) in [("nb", "nn"), ("zh-TW", "zh-HK"), ("zh-TW", "zh")] {
         let names = [
             format!("tea/body.{neighbour}.txt"),
             format!("head.{neighbour}.txt"),
-            format!("foot.{own}.txt"),
+            format!("foot.{default_language}.txt"),
         ];
         let files = [
             ("tea/body.txt", "{% include 'head.txt' %} own {% include 'foot.txt' %}"),
@@ -154,10 +154,19 @@ fn the_files_of_a_familys_own_language_come_before_a_neighbours() {
         let rules = |tea: &str, jam: &str| {
             format!("locale = '{tea}'\n[family.jam]\ntemplate = 'jam'\nkey = ['id']\nlocale = '{jam}'")
         };
-        assert_eq!(text_for(own, &rules(own, "en"), &files), "own own foot");
-        assert_eq!(text_for(neighbour, &rules(own, "en"), &files), "neighbour neighbour");
+        assert_eq!(
+            text_for(default_language, &rules(default_language, "en"), &files),
+            "own own foot"
+        );
+        assert_eq!(
+            text_for(neighbour, &rules(default_language, "en"), &files),
+            "neighbour neighbour"
+        );
         // Once `tea` defaults to English, the related language is the better match.
-        assert_eq!(text_for(own, &rules("en", own), &files), "neighbour neighbour");
+        assert_eq!(
+            text_for(default_language, &rules("en", default_language), &files),
+            "neighbour neighbour"
+        );
     }
 }
 
@@ -178,7 +187,7 @@ fn a_translated_body_with_an_untranslated_subject_is_warned_of() {
     );
     // No warning if the subject is translated, has no words, tests `lang` or imports translated words; nor if the body
     // is only a regional variant, or just a shared include is translated.
-    for whole in [
+    for extra_files in [
         &[german, ("tea/subject.de.txt", "Tee")][..],
         &[german, ("tea/subject.txt", "{{ title }}: {{ total|money('EUR') }}")],
         &[german, ("tea/subject.txt", "{{ 'Tee' if lang == 'de-AT' else 'Tea' }}")],
@@ -189,6 +198,6 @@ fn a_translated_body_with_an_untranslated_subject_is_warned_of() {
         &[("tea/body.en-GB.txt", "Tea")],
         &[("foot.de.txt", "b")],
     ] {
-        assert_eq!(warnings(whole), [""; 0], "{whole:?}");
+        assert_eq!(warnings(extra_files), [""; 0], "{extra_files:?}");
     }
 }

@@ -8,7 +8,7 @@ use sealpost_testkit::{APP, DatabaseFault, MINUTE, Response, TestWorld, refusal}
 const ROUTE: &str = "/v1/flows/applications";
 
 /// A world with one application.
-async fn applied() -> TestWorld {
+async fn world_with_application() -> TestWorld {
     let world = super::world().await;
     let form = json!({ "id": "app-0001", "name": "Ada", "email": "ada@example.com", "programme": "Mentoring" });
     let response = world.post(ROUTE, APP, &form).await;
@@ -28,19 +28,22 @@ async fn decide(world: &TestWorld, decision: &str, replaces: &Json) -> Response 
 /// Returns the id of the decision's mail, and whether the request was a duplicate.
 fn mail(response: &Response) -> (Json, bool) {
     let mail = &response.body["mail"];
-    let known = mail["duplicate"].as_bool();
-    (mail["id"].clone(), known.unwrap_or_else(|| panic!("{}", response.body)))
+    let is_duplicate = mail["duplicate"].as_bool();
+    (
+        mail["id"].clone(),
+        is_duplicate.unwrap_or_else(|| panic!("{}", response.body)),
+    )
 }
 
 #[tokio::test]
 async fn a_decision_that_is_taken_back_is_not_mailed_later() {
     for while_it_is_sent in [false, true] {
-        let world = applied().await;
+        let world = world_with_application().await;
         let (first, _) = mail(&decide(&world, "accepted", &Json::Null).await);
         // The first call is rate-limited. The decision is reversed either during that call or afterwards.
         world.mailer.fault("rate_limit", 1);
         world.mailer.hold_next.set(while_it_is_sent);
-        let take_back = async {
+        let reverse_decision = async {
             while world.mailer.calls() == 0 {
                 tokio::task::yield_now().await;
             }
@@ -49,7 +52,7 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
                 world.mailer.release_held.set(true);
             }
         };
-        tokio::join!(world.deliver(), take_back);
+        tokio::join!(world.deliver(), reverse_decision);
         if !while_it_is_sent {
             assert_eq!(decide(&world, "declined", &first).await.status, 202);
         }
@@ -65,7 +68,7 @@ async fn a_decision_that_is_taken_back_is_not_mailed_later() {
 
 #[tokio::test]
 async fn repeated_or_concurrent_decisions_make_one_mail() {
-    let world = applied().await;
+    let world = world_with_application().await;
     world
         .transport
         .next_with("UPDATE applications", DatabaseFault::LoseResponse);
@@ -74,14 +77,14 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
     // The decision was stored, so its repetition is a duplicate.
     assert!(mail(&decide(&world, "accepted", &Json::Null).await).1);
 
-    let world = applied().await;
+    let world = world_with_application().await;
     let (one, other) = tokio::join!(
         decide(&world, "accepted", &Json::Null),
         decide(&world, "declined", &Json::Null)
     );
-    let mut ends = [refusal(&one), refusal(&other)];
-    ends.sort_unstable();
-    assert_eq!(ends, [(202, ""), (409, "decided_otherwise")]);
+    let mut outcomes = [refusal(&one), refusal(&other)];
+    outcomes.sort_unstable();
+    assert_eq!(outcomes, [(202, ""), (409, "decided_otherwise")]);
     world.run_for(5 * MINUTE, 5 * MINUTE).await;
     assert_eq!(world.mailer.accepted(), 1);
 }
@@ -89,21 +92,21 @@ async fn repeated_or_concurrent_decisions_make_one_mail() {
 /// The response to a decision is lost; somebody else decides otherwise; then the first one is repeated.
 #[tokio::test]
 async fn a_late_repetition_of_a_decision_does_not_reverse_a_newer_one() {
-    let world = applied().await;
+    let world = world_with_application().await;
     let (declined, _) = mail(&decide(&world, "declined", &Json::Null).await);
     let (accepted, _) = mail(&decide(&world, "accepted", &declined).await);
-    let (stands, _) = mail(&decide(&world, "declined", &accepted).await);
+    let (current, _) = mail(&decide(&world, "declined", &accepted).await);
     let repeated = decide(&world, "accepted", &declined).await;
     assert_eq!(refusal(&repeated), (409, "decided_otherwise"));
     assert_eq!(
         (&repeated.body["decision"], &repeated.body["mailId"]),
-        (&json!("declined"), &stands)
+        (&json!("declined"), &current)
     );
 }
 
 #[tokio::test]
 async fn a_decision_whose_mail_reached_nobody_is_mailed_again_only_on_purpose() {
-    let world = applied().await;
+    let world = world_with_application().await;
     let (first, _) = mail(&decide(&world, "accepted", &Json::Null).await);
     assert!(
         mail(&decide(&world, "accepted", &first).await).1,

@@ -23,7 +23,7 @@ pub async fn submit_notices(world: &TestWorld, notices: &[Json]) -> Json {
 }
 
 /// Lets every window pass, and returns the subjects of the mails that went out.
-pub async fn subjects(world: &TestWorld) -> Vec<String> {
+pub async fn run_and_list_subjects(world: &TestWorld) -> Vec<String> {
     world.run_for(12 * DAY, 12 * HOUR).await;
     let mails = world.mailer.mails();
     mails
@@ -57,7 +57,7 @@ async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
             submit_notices(&world, &notices).await;
         }
         let wanted = format!("Box renews on {day} January 2026");
-        assert_eq!(subjects(&world).await, [wanted], "{requests:?}");
+        assert_eq!(run_and_list_subjects(&world).await, [wanted], "{requests:?}");
     }
 }
 
@@ -80,7 +80,7 @@ async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
         [&late["id"], &late["duplicate"], &late["status"]],
         [&first["id"], &json!(true), &json!("canceled")]
     );
-    assert_eq!(subjects(&world).await.len(), others.len() + 1);
+    assert_eq!(run_and_list_subjects(&world).await.len(), others.len() + 1);
     assert!(world.mailer.mails().last().unwrap().contains("/cancel/1"));
 }
 
@@ -91,7 +91,7 @@ async fn a_refused_correction_cancels_nothing() {
     // The second entry changes revision 0, a conflict that refuses the whole request.
     let body = json!({ "notices": [notice(1, 10), notice(0, 7)] });
     assert_eq!(world.post("/v1/flows/renewal-notices", APP, &body).await.status, 409);
-    assert_eq!(subjects(&world).await, ["Box renews on 6 January 2026"]);
+    assert_eq!(run_and_list_subjects(&world).await, ["Box renews on 6 January 2026"]);
 }
 
 #[tokio::test]
@@ -108,7 +108,7 @@ async fn a_notice_without_a_fact_key_is_found_under_an_older_secret() {
     world.record(&[intent]).await;
     world.config = config_with(&[("KEY_SECRETS", "b:BBBBBBBBBBBBBBBBBBBBBBBB,a:AAAAAAAAAAAAAAAAAAAAAAAA")]);
     submit_notices(&world, &[notice(5, 10)]).await;
-    assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
+    assert_eq!(run_and_list_subjects(&world).await, ["Box renews on 10 January 2026"]);
 }
 
 #[tokio::test]
@@ -120,7 +120,7 @@ async fn a_notice_claimed_by_a_crashed_consumer_is_not_sent_after_its_correction
     // Lease the mail as a consumer does, and never finish.
     assert_eq!(world.claim(&[id], "clm_dead").await, [id]);
     submit_notices(&world, &[notice(1, 10)]).await;
-    assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
+    assert_eq!(run_and_list_subjects(&world).await, ["Box renews on 10 January 2026"]);
     assert_eq!(world.status(id).await, "canceled");
 }
 
@@ -131,9 +131,9 @@ async fn a_correction_replaces_the_copy_that_an_earlier_version_made_of_a_dead_l
     // Make the notice a dead letter (a mail that could not go out), and copy it. Then reset the original, which release
     // 0.3.0 left as a dead letter.
     crate::copies::reopen_as_dead_letter(&world).await;
-    let copy = crate::send_again::again(&world, first["id"].as_str().unwrap(), json!({})).await;
+    let copy = crate::send_again::request_copy(&world, first["id"].as_str().unwrap(), json!({})).await;
     assert_eq!(copy.status, 202, "{}", copy.body);
     crate::copies::reopen_as_dead_letter(&world).await;
     submit_notices(&world, &[notice(1, 10)]).await;
-    assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
+    assert_eq!(run_and_list_subjects(&world).await, ["Box renews on 10 January 2026"]);
 }

@@ -47,11 +47,11 @@ async fn play(steps: &mut [Json], file: &str) {
             }
             continue;
         }
-        let responded = ask(&world, &request, &ids).await.to_string();
+        let actual = ask(&world, &request, &ids).await.to_string();
         let recorded = step["answer"].to_string();
-        let (old, new) = (random_ids(&recorded), random_ids(&responded));
+        let (old, new) = (random_ids(&recorded), random_ids(&actual));
         // Put the recorded ids into the actual response, so that the two can be compared.
-        let mut text = responded.clone();
+        let mut text = actual.clone();
         if old.len() == new.len() {
             for (old, new) in old.into_iter().zip(new) {
                 text = text.replace(&new, &old);

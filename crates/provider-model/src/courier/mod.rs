@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::Map;
 
-use super::binding::event_of;
+use super::binding::to_cloudflare_event;
 use super::ledger::Sent;
 use super::mail::bare_address;
 use super::model::Model;
@@ -81,7 +81,7 @@ struct Event {
     svix_id: String,
     /// Built at the first attempt, and reused for every retry.
     body: Option<String>,
-    refusals: usize,
+    failed_attempts: usize,
     state: State,
 }
 
@@ -111,7 +111,7 @@ pub struct DueEvent {
 #[derive(Debug, Default)]
 pub(super) struct Courier {
     waiting: BTreeMap<u64, Event>,
-    numbers: u64,
+    last_number: u64,
     counts: EventCounts,
 }
 
@@ -119,7 +119,7 @@ impl Courier {
     /// Returns an empty schedule that continues the numbering.
     pub(super) fn after_reset(&self) -> Self {
         Self {
-            numbers: self.numbers,
+            last_number: self.last_number,
             ..Self::default()
         }
     }
@@ -158,17 +158,18 @@ impl Courier {
 fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
     let of_kind = |kind: &'static str| {
         // `email.sent` occurs once per mail, not once per recipient.
-        let has_own =
-            move |one: &str| kind != "email.sent" && (sent.is_binding || sent.mail.to.iter().any(|to| to == one));
-        let meant = sent
+        let gets_separate_event = move |address: &str| {
+            kind != "email.sent" && (sent.is_binding || sent.mail.to.iter().any(|to| to == address))
+        };
+        let affected = sent
             .mail
             .recipients()
-            .filter(move |one| events_for(one).contains(&kind));
+            .filter(move |address| events_for(address).contains(&kind));
         // The first affected recipient always gets an event. `recipients` lists `to` before `cc` and `bcc`.
-        meant
+        affected
             .enumerate()
-            .filter(move |(place, one)| *place == 0 || has_own(one))
-            .map(move |(_, one)| (kind, one.to_owned()))
+            .filter(move |(place, address)| *place == 0 || gets_separate_event(address))
+            .map(move |(_, address)| (kind, address.to_owned()))
     };
     // Cloudflare has no "sent" event.
     let is_reported = |kind: &&str| !sent.is_binding || *kind != "email.sent";
@@ -179,14 +180,14 @@ impl Model {
     /// Schedules the events of the accepted mail with the id `mail`. An unknown id is ignored.
     ///
     /// `fresh_id` generates each event's id. If it returns `None`, that event is dropped.
-    pub fn follow(&mut self, now: Millis, mail: &str, mut fresh_id: impl FnMut() -> Option<String>) {
+    pub fn schedule_events(&mut self, now: Millis, mail: &str, mut fresh_id: impl FnMut() -> Option<String>) {
         let Some(events) = self.ledger.find(mail).map(events_of) else {
             return;
         };
         let due = Millis::new(now.get().saturating_add(FIRST_WAIT_MS));
         for (kind, recipient) in events {
-            self.courier.numbers = self.courier.numbers.saturating_add(1);
-            let number = self.courier.numbers;
+            self.courier.last_number = self.courier.last_number.saturating_add(1);
+            let number = self.courier.last_number;
             match fresh_id().filter(|_| self.courier.waiting.len() < WAITING_MAX) {
                 Some(svix_id) => {
                     let event = Event {
@@ -195,7 +196,7 @@ impl Model {
                         recipient,
                         svix_id,
                         body: None,
-                        refusals: 0,
+                        failed_attempts: 0,
                         state: State::Due(due),
                     };
                     self.courier.waiting.insert(number, event);
@@ -217,7 +218,13 @@ impl Model {
                     let (mail, kind, id) = (event.mail.clone(), event.kind, event.svix_id.clone());
                     let recipient = event.recipient.clone();
                     let body = self.event_about(now, &mail, kind, &recipient, Map::new()).ok();
-                    body.and_then(|body| if is_binding { event_of(&body, &id) } else { Some(body) })
+                    body.and_then(|body| {
+                        if is_binding {
+                            to_cloudflare_event(&body, &id)
+                        } else {
+                            Some(body)
+                        }
+                    })
                 }
             };
             let (Some(body), Some(event)) = (body, self.courier.waiting.get_mut(&number)) else {
@@ -247,9 +254,9 @@ impl Model {
             return;
         }
         self.courier.counts.refused = self.courier.counts.refused.saturating_add(1);
-        match RETRY_WAITS_MS.get(event.refusals) {
+        match RETRY_WAITS_MS.get(event.failed_attempts) {
             Some(wait_ms) => {
-                event.refusals = event.refusals.saturating_add(1);
+                event.failed_attempts = event.failed_attempts.saturating_add(1);
                 event.state = State::Due(Millis::new(now.get().saturating_add(*wait_ms)));
             }
             None => self.courier.give_up(number),

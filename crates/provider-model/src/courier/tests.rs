@@ -42,14 +42,14 @@ fn accept_as(model: &mut Model, mut mail: Value, id: &str, is_binding: bool) {
     model.finish(Millis::new(0), ticket, id);
     let mut n = 0;
     // Backdate the call, so that the first attempt is due at time 0.
-    model.follow(Millis::new(-FIRST_WAIT_MS), id, || {
+    model.schedule_events(Millis::new(-FIRST_WAIT_MS), id, || {
         n += 1;
         Some(format!("msg_{id}_{n}"))
     });
 }
 
 /// Returns the event's type and its mail's id.
-fn about(due_event: &DueEvent) -> (String, String) {
+fn type_and_mail_id(due_event: &DueEvent) -> (String, String) {
     let event: Value = serde_json::from_str(&due_event.body).unwrap();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     (text(&event["type"]), text(&event["data"]["email_id"]))
@@ -59,7 +59,7 @@ fn about(due_event: &DueEvent) -> (String, String) {
 fn post_all(model: &mut Model, now: i64, status: Option<u16>) -> Vec<String> {
     let mut types = Vec::new();
     while let Some(due_event) = model.next_event(Millis::new(now)) {
-        types.push(about(&due_event).0);
+        types.push(type_and_mail_id(&due_event).0);
         model.event_responded(Millis::new(now), due_event.number, status);
     }
     types
@@ -128,9 +128,9 @@ fn a_bounce_says_that_it_is_permanent() {
 fn events_of_different_mails_do_not_block_each_other() {
     let mut model = model(&["a@acme.test", "b@acme.test"]);
     let taken: Vec<_> = std::iter::from_fn(|| model.next_event(Millis::new(0))).collect();
-    let about: Vec<_> = taken.iter().map(about).collect();
+    let type_and_mail_id: Vec<_> = taken.iter().map(type_and_mail_id).collect();
     let sent = |id: &str| ("email.sent".to_owned(), id.to_owned());
-    assert_eq!(about, [sent("id-0"), sent("id-1")]);
+    assert_eq!(type_and_mail_id, [sent("id-0"), sent("id-1")]);
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_refused_event_is_retried_unchanged_and_finally_dropped() {
 #[test]
 fn an_unknown_mail_or_one_from_before_a_reset_gets_no_events() {
     let mut model = model(&[]);
-    model.follow(Millis::new(0), "id-9", || Some("msg_1".to_owned()));
+    model.schedule_events(Millis::new(0), "id-9", || Some("msg_1".to_owned()));
     assert_eq!(model.event_counts(), EventCounts::default());
     accept(&mut model, "a@acme.test", "id-1");
     let before = model.next_event(Millis::new(0)).unwrap();
@@ -187,14 +187,14 @@ fn events_beyond_the_limit_are_dropped_and_counted() {
     let mut model = model(&["a@acme.test"]);
     // Each call schedules two events. The model already has two, so the last two exceed the limit.
     for _ in 0..WAITING_MAX / 2 {
-        model.follow(Millis::new(0), "id-0", || Some("msg_1".to_owned()));
+        model.schedule_events(Millis::new(0), "id-0", || Some("msg_1".to_owned()));
     }
     let counts = model.event_counts();
     assert_eq!((counts.waiting, counts.given_up), (20_000, 2));
 }
 
 /// A model with one mail, `id`, to four recipients of whom one bounces.
-fn with_several(is_binding: bool) -> Model {
+fn model_with_four_recipients(is_binding: bool) -> Model {
     let mut model = model(&[]);
     let mail = json!({ "to": ["a@acme.test", "b@acme.test"], "cc": "bounced@resend.dev", "bcc": ["c@acme.test"] });
     accept_as(&mut model, mail, "id", is_binding);
@@ -221,7 +221,10 @@ fn cloudflare_events_name_every_recipient_and_resend_events_only_the_to_addresse
         ["cf.email.sending.message.delivered", "c@acme.test"],
         ["cf.email.sending.message.bounced", "bounced@resend.dev"],
     ]);
-    assert_eq!(posted_events(with_several(true), "/payload/recipient"), each);
+    assert_eq!(
+        posted_events(model_with_four_recipients(true), "/payload/recipient"),
+        each
+    );
     let in_to = json!([
         ["email.sent", ["a@acme.test"]],
         ["email.delivered", ["a@acme.test"]],
@@ -229,5 +232,5 @@ fn cloudflare_events_name_every_recipient_and_resend_events_only_the_to_addresse
         // The bounced address is in `cc`, so the event lists all of `to` instead.
         ["email.bounced", ["a@acme.test", "b@acme.test"]],
     ]);
-    assert_eq!(posted_events(with_several(false), "/data/to"), in_to);
+    assert_eq!(posted_events(model_with_four_recipients(false), "/data/to"), in_to);
 }

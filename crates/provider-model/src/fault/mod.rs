@@ -136,7 +136,7 @@ impl Fault {
         }
     }
 
-    fn fits(&self, key: Option<&str>, to: &[String]) -> bool {
+    fn applies_to(&self, key: Option<&str>, to: &[String]) -> bool {
         let key_fits = self
             .matches
             .key
@@ -206,7 +206,7 @@ impl Faults {
 
     /// Undoes `take` for a request that was refused before the fault had any effect, so that the next matching request
     /// gets the fault.
-    pub fn give_back(&mut self, fault: &Fault) {
+    pub fn undo_hit(&mut self, fault: &Fault) {
         let given = self.rules.iter_mut().find(|rule| rule.hits > 0 && rule.fault == *fault);
         if let Some(rule) = given {
             rule.hits = rule.hits.saturating_sub(1);
@@ -216,7 +216,7 @@ impl Faults {
     /// Finds the rule that hits the request, and counts the request in each earlier rule that skips it.
     fn choose(&mut self, key: Option<&str>, to: &[String]) -> Option<&mut Rule> {
         for rule in &mut self.rules {
-            if rule.is_used_up() || !rule.fault.fits(key, to) {
+            if rule.is_used_up() || !rule.fault.applies_to(key, to) {
                 continue;
             }
             if rule.skipped < rule.fault.skip {

@@ -53,10 +53,10 @@ fn the_first_matching_rule_wins_until_it_is_used_up() {
 fn a_condition_looks_for_parts_of_the_key_and_of_a_recipient() {
     let rule = read(r#"{"kind":"refuse","match":{"key":"ord_","to":"ada@"}}"#);
     let to = ["bob@acme.test".to_owned(), "ada@acme.test".to_owned()];
-    assert!(rule.fits(Some("env.ord_1"), &to));
-    assert!(!rule.fits(Some("env.inv_1"), &to));
-    assert!(!rule.fits(None, &to));
-    assert!(!rule.fits(Some("env.ord_1"), &to[..1]));
+    assert!(rule.applies_to(Some("env.ord_1"), &to));
+    assert!(!rule.applies_to(Some("env.inv_1"), &to));
+    assert!(!rule.applies_to(None, &to));
+    assert!(!rule.applies_to(Some("env.ord_1"), &to[..1]));
 }
 
 #[test]

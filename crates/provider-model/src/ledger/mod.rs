@@ -37,7 +37,7 @@ pub enum RequestOutcome {
 /// A recorded request.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Seen {
+pub struct RecordedRequest {
     /// The request's number, counted from 1 since the last reset.
     pub n: u64,
     /// When it came in.
@@ -87,7 +87,7 @@ pub struct Sent {
 /// A mail in the format of `GET /_/accepted`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct SentLine<'a> {
+pub(super) struct AcceptedMailJson<'a> {
     id: &'a str,
     idempotency_key: Option<&'a str>,
     body_sha256: &'a str,
@@ -134,14 +134,14 @@ pub struct Counts {
 pub struct Ledger {
     entries_max: usize,
     mail_bytes_max: usize,
-    requests: VecDeque<Seen>,
+    requests: VecDeque<RecordedRequest>,
     sent: VecDeque<Sent>,
     /// Position of each listed mail, counted from the first mail ever.
     position: BTreeMap<String, u64>,
     counts: Counts,
     sent_bytes: usize,
     /// The position of the first mail that the inbox has not fetched.
-    taken: u64,
+    next_unfetched: u64,
     /// The positions of the mails that have had an event since the inbox fetched them.
     changed: BTreeSet<u64>,
 }
@@ -163,13 +163,13 @@ impl Ledger {
             position: BTreeMap::new(),
             counts: Counts::default(),
             sent_bytes: 0,
-            taken: 0,
+            next_unfetched: 0,
             changed: BTreeSet::new(),
         }
     }
 
     /// Records a request. Assigns `seen.n` and returns it.
-    pub fn open(&mut self, mut seen: Seen) -> u64 {
+    pub fn log_request(&mut self, mut seen: RecordedRequest) -> u64 {
         self.counts.requests = self.counts.requests.saturating_add(1);
         seen.n = self.counts.requests;
         let n = seen.n;
@@ -182,7 +182,7 @@ impl Ledger {
     }
 
     /// Records the outcome of request `n`, unless that request has been dropped.
-    pub fn close(&mut self, n: u64, outcome: RequestOutcome, status: Option<u16>, id: Option<&str>) {
+    pub fn log_outcome(&mut self, n: u64, outcome: RequestOutcome, status: Option<u16>, id: Option<&str>) {
         // Requests are numbered from 1, so this is the number of the oldest one that is still listed.
         let first = self.counts.requests_dropped.saturating_add(1);
         let index = n.checked_sub(first).and_then(|index| usize::try_from(index).ok());
@@ -209,7 +209,7 @@ impl Ledger {
     }
 
     /// Every listed request, oldest first.
-    pub fn requests(&self) -> &VecDeque<Seen> {
+    pub fn requests(&self) -> &VecDeque<RecordedRequest> {
         &self.requests
     }
 
@@ -233,8 +233,11 @@ impl Ledger {
     pub fn find_mut(&mut self, id: &str) -> Option<&mut Sent> {
         let index = self.index_of(id)?;
         // A mail that the inbox has not fetched yet needs no mark: it will be returned with its latest event.
-        self.changed
-            .extend(self.position.get(id).filter(|position| **position < self.taken));
+        self.changed.extend(
+            self.position
+                .get(id)
+                .filter(|position| **position < self.next_unfetched),
+        );
         self.sent.get_mut(index)
     }
 
@@ -247,9 +250,9 @@ impl Ledger {
                 return Some(Change::Event(sent));
             }
         }
-        let position = self.taken.max(dropped);
+        let position = self.next_unfetched.max(dropped);
         let sent = at(position)?;
-        self.taken = position.saturating_add(1);
+        self.next_unfetched = position.saturating_add(1);
         Some(Change::Accepted(sent))
     }
 
@@ -260,13 +263,13 @@ impl Ledger {
 
     /// The accepted mails as a JSON array, oldest first.
     pub fn accepted_json(&self) -> String {
-        let lines: Vec<SentLine<'_>> = self.sent.iter().map(SentLine::of).collect();
+        let lines: Vec<AcceptedMailJson<'_>> = self.sent.iter().map(AcceptedMailJson::of).collect();
         // Strings and numbers always serialise.
         serde_json::to_string(&lines).unwrap_or_default()
     }
 }
 
-impl<'a> SentLine<'a> {
+impl<'a> AcceptedMailJson<'a> {
     pub(super) fn of(sent: &'a Sent) -> Self {
         Self {
             id: &sent.id,

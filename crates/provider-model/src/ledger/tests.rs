@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::*;
 
-fn seen() -> Seen {
-    Seen {
+fn seen() -> RecordedRequest {
+    RecordedRequest {
         n: 0,
         at: Millis::new(0),
         method: "POST".into(),
@@ -51,14 +51,14 @@ fn sent(id: &str, html: usize) -> Sent {
 fn dropped_requests_are_counted_and_their_late_outcomes_are_ignored() {
     let mut ledger = Ledger::with_limits(3, 1_000);
     for _ in 0..5 {
-        ledger.open(seen());
+        ledger.log_request(seen());
     }
     assert_eq!(ledger.counts().requests, 5);
     assert_eq!(ledger.counts().requests_dropped, 2);
     assert_eq!(ledger.requests().len(), 3);
     // Only requests 3 to 5 are still listed, so the outcome of request 2 is ignored.
-    ledger.close(2, RequestOutcome::Accepted, Some(200), None);
-    ledger.close(3, RequestOutcome::Refused, Some(422), Some("id-3"));
+    ledger.log_outcome(2, RequestOutcome::Accepted, Some(200), None);
+    ledger.log_outcome(3, RequestOutcome::Refused, Some(422), Some("id-3"));
     assert_eq!(ledger.requests()[0].n, 3);
     assert_eq!(ledger.requests()[0].outcome, RequestOutcome::Refused);
     assert_eq!(ledger.requests()[1].outcome, RequestOutcome::Running);
@@ -81,7 +81,7 @@ fn dropped_mails_are_counted_and_the_others_are_still_found() {
 }
 
 #[test]
-fn one_mail_larger_than_the_memory_is_kept_all_the_same() {
+fn a_single_mail_above_the_size_limit_is_kept() {
     let mut ledger = Ledger::with_limits(100, 20);
     ledger.accept(sent("id-0", 50));
     assert!(ledger.find("id-0").is_some());

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::*;
 
-fn good() -> Value {
+fn valid_body() -> Value {
     json!({
         "from": "Shop <shop@mail.acme.test>",
         "to": ["ada@example.com"],
@@ -19,7 +19,7 @@ fn good() -> Value {
 
 /// Replaces one field of the valid body (`null` removes it), and returns the resulting status and error name.
 fn response_to(field: &str, value: Value) -> (u16, &'static str) {
-    let mut body = good();
+    let mut body = valid_body();
     body[field] = value;
     match check(Some(&body), true) {
         Ok(_) => (200, ""),
@@ -29,7 +29,7 @@ fn response_to(field: &str, value: Value) -> (u16, &'static str) {
 
 #[test]
 fn a_good_body_is_kept_whole() {
-    let mail = check(Some(&good()), true).unwrap();
+    let mail = check(Some(&valid_body()), true).unwrap();
     assert_eq!(mail.to, ["ada@example.com"]);
     assert_eq!(
         mail.tags,
@@ -132,11 +132,11 @@ fn every_field_is_validated_as_resend_does() {
 
 #[test]
 fn a_file_is_the_same_in_every_form_that_an_sdk_sends() {
-    let kept = |content: Value| attachment::check(&json!([{ "content": content }]));
-    let file = kept(json!("aP8=")).unwrap();
+    let decode = |content: Value| attachment::check(&json!([{ "content": content }]));
+    let file = decode(json!("aP8=")).unwrap();
     assert_eq!(file[0].content, Some(vec![104, 255]));
-    assert_eq!(kept(json!([104, 255])).unwrap(), file);
-    assert_eq!(kept(json!({ "type": "Buffer", "data": [104, 255] })).unwrap(), file);
+    assert_eq!(decode(json!([104, 255])).unwrap(), file);
+    assert_eq!(decode(json!({ "type": "Buffer", "data": [104, 255] })).unwrap(), file);
     for wrong in [
         json!([256]),
         json!([-1]),
@@ -147,7 +147,7 @@ fn a_file_is_the_same_in_every_form_that_an_sdk_sends() {
         json!(7),
     ] {
         assert_eq!(
-            kept(wrong.clone()).unwrap_err().name,
+            decode(wrong.clone()).unwrap_err().name,
             ErrorName::InvalidAttachment,
             "{wrong}"
         );
@@ -155,21 +155,21 @@ fn a_file_is_the_same_in_every_form_that_an_sdk_sends() {
 }
 
 #[test]
-fn a_body_that_is_no_object_is_a_400() {
+fn a_non_object_body_gets_a_400() {
     assert_eq!(check(None, true).unwrap_err().status, 400);
     assert_eq!(check(Some(&json!([])), true).unwrap_err().status, 400);
 }
 
 #[test]
 fn example_domains_are_refused_only_when_the_switch_says_so() {
-    assert!(check(Some(&good()), true).is_ok());
-    let refusal = check(Some(&good()), false).unwrap_err();
+    assert!(check(Some(&valid_body()), true).is_ok());
+    let refusal = check(Some(&valid_body()), false).unwrap_err();
     assert_eq!((refusal.status, refusal.name), (422, ErrorName::ValidationError));
-    let mut hidden = good();
-    hidden["to"] = json!("ada@acme.test");
-    assert!(check(Some(&hidden), false).is_ok());
-    hidden["bcc"] = json!("Ada <ada@TEST.com>");
-    assert!(check(Some(&hidden), false).is_err());
+    let mut request = valid_body();
+    request["to"] = json!("ada@acme.test");
+    assert!(check(Some(&request), false).is_ok());
+    request["bcc"] = json!("Ada <ada@TEST.com>");
+    assert!(check(Some(&request), false).is_err());
 }
 
 #[test]

@@ -18,7 +18,7 @@ use super::courier::Courier;
 use super::effect::{self, Wire};
 use super::fault::{Fault, FaultKind, Faults};
 use super::keys::{BodyHash, KEY_CHARS_MAX, KEYS_MAX, KeyState, Keys};
-use super::ledger::{Ledger, RequestOutcome, Seen, Sent};
+use super::ledger::{Ledger, RecordedRequest, RequestOutcome, Sent};
 use super::list::{self, MailList};
 use super::mail;
 use super::rate::{Rate, RateDecision};
@@ -33,7 +33,7 @@ struct Running {
     key: Option<String>,
     body: BodyHash,
     fault: Option<Fault>,
-    pass: RateDecision,
+    rate_decision: RateDecision,
     work: Work,
     /// Whether the request is a batch.
     is_list: bool,
@@ -135,13 +135,13 @@ impl Model {
             };
             let n = self.record_request(now, call, &body, to, Some(fault.kind));
             self.ledger
-                .close(n, RequestOutcome::Faulted, status_seen(&reply, wire), None);
+                .log_outcome(n, RequestOutcome::Faulted, status_seen(&reply, wire), None);
             return Arrival {
                 wait_ms: fault.ms,
                 next: Next::Responded(Outcome { reply, wire }),
             };
         }
-        let (pass, validated) = self.validate(now, call, parsed.as_ref(), &body);
+        let (rate_decision, validated) = self.validate(now, call, parsed.as_ref(), &body);
         match validated {
             Err(reply) => {
                 // Sealpost's health check is a request without recipients, which always fails validation. A permanent
@@ -154,7 +154,7 @@ impl Model {
                     };
                     let n = self.record_request(now, call, &body, to, Some(fault.kind));
                     self.ledger
-                        .close(n, RequestOutcome::Faulted, status_seen(&reply, wire), None);
+                        .log_outcome(n, RequestOutcome::Faulted, status_seen(&reply, wire), None);
                     return Arrival {
                         wait_ms: fault.ms,
                         next: Next::Responded(Outcome { reply, wire }),
@@ -162,10 +162,11 @@ impl Model {
                 }
                 // This fault acts only on an accepted request, so keep it for the next one.
                 if let Some(fault) = &fault {
-                    self.faults.give_back(fault);
+                    self.faults.undo_hit(fault);
                 }
                 let n = self.record_request(now, call, &body, to, None);
-                self.ledger.close(n, RequestOutcome::Refused, Some(reply.status), None);
+                self.ledger
+                    .log_outcome(n, RequestOutcome::Refused, Some(reply.status), None);
                 let wire = Wire::Whole;
                 Arrival {
                     wait_ms: 0,
@@ -188,7 +189,7 @@ impl Model {
                     key,
                     body,
                     fault,
-                    pass,
+                    rate_decision,
                     work,
                     is_list: call.list.is_some(),
                     is_binding: call.is_binding,
@@ -212,7 +213,7 @@ impl Model {
         to: Vec<String>,
         fault: Option<FaultKind>,
     ) -> u64 {
-        self.ledger.open(Seen {
+        self.ledger.log_request(RecordedRequest {
             n: 0,
             at: now,
             method: "POST".to_owned(),
@@ -234,9 +235,9 @@ impl Model {
     /// The second step of a send: accepts the mail as `id`, unless the request is a replay.
     ///
     /// The mails of a batch get their ids from [`list::id_at`]. If the outcome is [`Wire::AfterRelease`], the send
-    /// stays in progress until [`Model::released`].
+    /// stays in progress until [`Model::complete_after_release`].
     pub fn finish(&mut self, now: Millis, ticket: Ticket, id: &str) -> Outcome {
-        let first = id;
+        let first_id = id;
         let Some(run) = self.running.remove(&ticket) else {
             // A reset has discarded this send. Close the connection; the 503 is never sent.
             return Outcome {
@@ -245,16 +246,16 @@ impl Model {
             };
         };
         // For a batch, `id` becomes the whole response body, because a replay must return all of it.
-        let (id, fate, accepted) = match &run.work {
+        let (id, request_outcome, accepted_time) = match &run.work {
             Work::Accept(list) if run.is_list => {
                 let ids: Vec<String> = (0..list.mails.len()).map(|place| list::id_at(id, place)).collect();
                 (list.respond(&ids), RequestOutcome::Accepted, Some(now))
             }
             Work::Accept(_) => (id.to_owned(), RequestOutcome::Accepted, Some(now)),
-            Work::Replay(first) => (first.clone(), RequestOutcome::Replayed, None),
+            Work::Replay(first_id) => (first_id.clone(), RequestOutcome::Replayed, None),
             Work::AwaitRelease(waiting) => (waiting.id.clone(), RequestOutcome::Replayed, None),
         };
-        let normal = run.pass.mark(if run.is_list {
+        let normal = run.rate_decision.add_rate_headers(if run.is_list {
             Reply::json(200, id.clone())
         } else {
             Reply::accepted(&id)
@@ -263,11 +264,12 @@ impl Model {
             Some(fault) => effect::respond(fault, Some(normal), &[], self.settings.per_second),
             None => (normal, Wire::Whole),
         };
-        self.ledger.close(run.n, fate, status_seen(&reply, wire), Some(&id));
+        self.ledger
+            .log_outcome(run.n, request_outcome, status_seen(&reply, wire), Some(&id));
         if let Work::Accept(list) = run.work {
             for (place, mail) in list.mails.into_iter().enumerate() {
                 self.ledger.accept(Sent {
-                    id: list::id_at(first, place),
+                    id: list::id_at(first_id, place),
                     idempotency_key: run.key.clone(),
                     body_sha256: run.body.clone(),
                     accepted_at: now,
@@ -287,7 +289,7 @@ impl Model {
             let work = Work::AwaitRelease(Waiting {
                 id,
                 status: reply.status,
-                accepted,
+                accepted: accepted_time,
             });
             self.running.insert(
                 ticket,
@@ -296,20 +298,20 @@ impl Model {
                     key: run.key,
                     body: run.body,
                     fault: run.fault,
-                    pass: run.pass,
+                    rate_decision: run.rate_decision,
                     work,
                     is_list: run.is_list,
                     is_binding: run.is_binding,
                 },
             );
-        } else if let (Some(key), Some(at)) = (&run.key, accepted) {
+        } else if let (Some(key), Some(at)) = (&run.key, accepted_time) {
             self.keys.complete(at, key, &run.body, &id);
         }
         Outcome { reply, wire }
     }
 
     /// Completes a send whose response waited for a release. Returns `false` if there is none, as after a reset.
-    pub fn released(&mut self, ticket: Ticket) -> bool {
+    pub fn complete_after_release(&mut self, ticket: Ticket) -> bool {
         match self.running.remove(&ticket) {
             Some(Running {
                 n,
@@ -321,12 +323,13 @@ impl Model {
                 if let (Some(key), Some(at)) = (&key, waiting.accepted) {
                     self.keys.complete(at, key, &body, &waiting.id);
                 }
-                let fate = if waiting.accepted.is_some() {
+                let request_outcome = if waiting.accepted.is_some() {
                     RequestOutcome::Accepted
                 } else {
                     RequestOutcome::Replayed
                 };
-                self.ledger.close(n, fate, Some(waiting.status), Some(&waiting.id));
+                self.ledger
+                    .log_outcome(n, request_outcome, Some(waiting.status), Some(&waiting.id));
                 true
             }
             Some(other) => {
@@ -346,9 +349,9 @@ impl Model {
         parsed: Option<&Value>,
         body: &str,
     ) -> (RateDecision, Result<Work, Reply>) {
-        let pass = match admit(&mut self.rate, now, call, Purpose::Send) {
-            Ok(pass) => pass,
-            Err((pass, reply)) => return (pass, Err(reply)),
+        let rate_decision = match admit(&mut self.rate, now, call, Purpose::Send) {
+            Ok(rate_decision) => rate_decision,
+            Err((rate_decision, reply)) => return (rate_decision, Err(reply)),
         };
         let validated = self
             .validate_key(now, call.idempotency_key, body)
@@ -363,7 +366,10 @@ impl Model {
                 }
                 .map(Work::Accept),
             });
-        (pass, validated.map_err(|refusal| pass.mark(refusal.reply())))
+        (
+            rate_decision,
+            validated.map_err(|refusal| rate_decision.add_rate_headers(refusal.reply())),
+        )
     }
 
     /// Checks the idempotency key. Returns the earlier result if the request is a replay.
@@ -382,7 +388,7 @@ impl Model {
             KeyState::Free => Ok(None),
             KeyState::Same(id) => Ok(Some(id)),
             KeyState::Running => Err(effect::concurrent()),
-            KeyState::Other => Err(effect::other_payload()),
+            KeyState::Other => Err(effect::payload_mismatch()),
         }
     }
 }

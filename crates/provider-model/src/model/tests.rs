@@ -8,7 +8,7 @@ use super::*;
 use crate::keys::KEY_LIFE_MS;
 
 const BODY: &str = r#"{"from":"a@acme.test","to":["b@acme.test"],"subject":"s","text":"x"}"#;
-const OTHER: &str = r#"{"from":"a@acme.test","to":["b@acme.test"],"subject":"s","text":"y"}"#;
+const OTHER_BODY: &str = r#"{"from":"a@acme.test","to":["b@acme.test"],"subject":"s","text":"y"}"#;
 
 /// A model without a rate limit.
 fn model() -> Model {
@@ -43,14 +43,14 @@ fn send(model: &mut Model, key: &str, body: &str, id: &str) -> Outcome {
 }
 
 /// Runs only the first step of a send. Returns its ticket, and whether the fault `hold` has suspended it.
-fn running(model: &mut Model, key: &str, body: &str) -> (Ticket, bool) {
+fn start_send(model: &mut Model, key: &str, body: &str) -> (Ticket, bool) {
     match model.arrive(Millis::new(0), &call(key, body)).next {
         Next::Running { ticket, held } => (ticket, held),
         Next::Responded(outcome) => panic!("answered at once: {outcome:?}"),
     }
 }
 
-fn name(outcome: &Outcome) -> String {
+fn error_name(outcome: &Outcome) -> String {
     let body: Value = serde_json::from_str(&outcome.reply.body).unwrap();
     body["name"].as_str().unwrap().to_owned()
 }
@@ -64,7 +64,7 @@ fn accepted(model: &Model) -> usize {
 }
 
 /// Returns each recorded request's outcome, and the status that reached the client, if any.
-fn fates(model: &Model) -> Vec<(RequestOutcome, Option<u16>)> {
+fn request_outcomes(model: &Model) -> Vec<(RequestOutcome, Option<u16>)> {
     model
         .ledger()
         .requests()
@@ -82,7 +82,7 @@ fn the_same_bytes_under_a_key_give_the_first_id_and_send_nothing() {
     assert_eq!(first.reply, Reply::accepted("id-1"));
     assert_eq!(accepted(&model), 1);
     assert_eq!(
-        fates(&model),
+        request_outcomes(&model),
         [
             (RequestOutcome::Accepted, Some(200)),
             (RequestOutcome::Replayed, Some(200))
@@ -97,10 +97,10 @@ fn other_bytes_under_a_key_are_refused_even_when_they_mean_the_same() {
     let mut model = model();
     send(&mut model, "k", BODY, "id-1");
     let spaced = format!("{BODY} ");
-    for body in [OTHER, &spaced] {
+    for body in [OTHER_BODY, &spaced] {
         let outcome = send(&mut model, "k", body, "id-2");
         assert_eq!(
-            (outcome.reply.status, name(&outcome).as_str()),
+            (outcome.reply.status, error_name(&outcome).as_str()),
             (409, "invalid_idempotent_request")
         );
     }
@@ -125,12 +125,12 @@ fn a_key_is_forgotten_after_24_hours_and_the_same_bytes_are_a_second_mail() {
 #[test]
 fn while_the_first_request_runs_a_second_one_is_told_to_wait_whatever_its_bytes() {
     let mut model = model();
-    let (ticket, held) = running(&mut model, "k", BODY);
+    let (ticket, held) = start_send(&mut model, "k", BODY);
     assert!(!held);
-    for body in [BODY, OTHER] {
+    for body in [BODY, OTHER_BODY] {
         let outcome = send(&mut model, "k", body, "id-2");
         assert_eq!(
-            (outcome.reply.status, name(&outcome).as_str()),
+            (outcome.reply.status, error_name(&outcome).as_str()),
             (409, "concurrent_idempotent_requests")
         );
     }
@@ -162,7 +162,7 @@ fn a_key_has_1_to_256_characters() {
     for wrong in [String::new(), "k".repeat(257)] {
         let outcome = send(&mut model, &wrong, BODY, "id-2");
         assert_eq!(
-            (outcome.reply.status, name(&outcome).as_str()),
+            (outcome.reply.status, error_name(&outcome).as_str()),
             (400, "invalid_idempotency_key")
         );
     }
@@ -186,7 +186,7 @@ fn the_rate_limit_is_kept_and_shown_on_every_response() {
     assert_eq!(first.reply.header("ratelimit-remaining"), Some("0"));
     let second = send(&mut model, "b", BODY, "id-2");
     assert_eq!(
-        (second.reply.status, name(&second).as_str()),
+        (second.reply.status, error_name(&second).as_str()),
         (429, "rate_limit_exceeded")
     );
     assert_eq!(second.reply.header("retry-after"), Some("1"));
@@ -237,9 +237,9 @@ fn a_fault_before_acceptance_is_logged_and_leaves_the_key_unused() {
         inject(&mut model, kind);
         send(&mut model, "k", BODY, "id-1");
         assert_eq!(accepted(&model), 0, "{kind:?}");
-        assert_eq!(fates(&model)[0].0, RequestOutcome::Faulted, "{kind:?}");
+        assert_eq!(request_outcomes(&model)[0].0, RequestOutcome::Faulted, "{kind:?}");
         assert_eq!(
-            send(&mut model, "k", OTHER, "id-2").reply,
+            send(&mut model, "k", OTHER_BODY, "id-2").reply,
             Reply::accepted("id-2"),
             "{kind:?}"
         );
@@ -259,14 +259,14 @@ fn a_500_may_hide_a_mail_that_went_out() {
     let outcome = send(&mut model, "k", BODY, "id-1");
     assert_eq!((outcome.reply.status, accepted(&model)), (500, 1));
     // The conflict shows that the key was used despite the 500.
-    assert_eq!(send(&mut model, "k", OTHER, "id-2").reply.status, 409);
+    assert_eq!(send(&mut model, "k", OTHER_BODY, "id-2").reply.status, 409);
 }
 
 #[test]
 fn a_held_request_keeps_its_key_locked_and_accepts_nothing_before_the_release() {
     let mut model = model();
     inject(&mut model, FaultKind::Hold);
-    let (ticket, held) = running(&mut model, "k", BODY);
+    let (ticket, held) = start_send(&mut model, "k", BODY);
     assert!(held);
     assert_eq!(accepted(&model), 0);
     assert_eq!(send(&mut model, "k", BODY, "id-2").reply.status, 409);
@@ -281,14 +281,14 @@ fn a_held_request_keeps_its_key_locked_and_accepts_nothing_before_the_release() 
 fn a_mail_accepted_with_a_held_response_counts_as_running_until_the_release() {
     let mut model = model();
     inject(&mut model, FaultKind::HoldAccepted);
-    let (ticket, held) = running(&mut model, "k", BODY);
+    let (ticket, held) = start_send(&mut model, "k", BODY);
     assert!(!held);
     assert_eq!(model.finish(Millis::new(0), ticket, "id-1").wire, Wire::AfterRelease);
     assert_eq!(accepted(&model), 1);
-    assert_eq!(fates(&model), [(RequestOutcome::Accepted, None)]);
+    assert_eq!(request_outcomes(&model), [(RequestOutcome::Accepted, None)]);
     assert_eq!(send(&mut model, "k", BODY, "id-2").reply.status, 409);
-    assert!(model.released(ticket));
-    assert_eq!(fates(&model)[0], (RequestOutcome::Accepted, Some(200)));
+    assert!(model.complete_after_release(ticket));
+    assert_eq!(request_outcomes(&model)[0], (RequestOutcome::Accepted, Some(200)));
     assert_eq!(send(&mut model, "k", BODY, "id-3").reply, Reply::accepted("id-1"));
     assert_eq!(accepted(&model), 1);
 }
@@ -303,7 +303,7 @@ fn a_held_response_of_a_replay_does_not_lengthen_the_life_of_its_key() {
         panic!("refused")
     };
     assert_eq!(model.finish(late, ticket, "id-2").wire, Wire::AfterRelease);
-    assert!(model.released(ticket));
+    assert!(model.complete_after_release(ticket));
     assert_eq!(
         send_at(&mut model, KEY_LIFE_MS, "k", BODY, "id-3").reply,
         Reply::accepted("id-3")
@@ -314,9 +314,9 @@ fn a_held_response_of_a_replay_does_not_lengthen_the_life_of_its_key() {
 fn a_reset_aborts_sends_in_progress() {
     let mut model = model();
     inject(&mut model, FaultKind::Hold);
-    let (before, _) = running(&mut model, "k", BODY);
+    let (before, _) = start_send(&mut model, "k", BODY);
     model.reset();
-    let (after, held) = running(&mut model, "k", OTHER);
+    let (after, held) = start_send(&mut model, "k", OTHER_BODY);
     assert!(!held);
     assert_eq!(model.finish(Millis::new(0), before, "id-1").wire, Wire::Cut);
     assert_eq!(accepted(&model), 0);
@@ -324,7 +324,7 @@ fn a_reset_aborts_sends_in_progress() {
         model.finish(Millis::new(0), after, "id-2").reply,
         Reply::accepted("id-2")
     );
-    assert!(!model.released(before));
+    assert!(!model.complete_after_release(before));
 }
 
 #[test]

@@ -120,14 +120,14 @@ impl Model {
         mut extra: Map<String, Value>,
     ) -> Result<String, WebhookError> {
         let sent = self.ledger.find(id).ok_or(WebhookError::UnknownMail)?;
-        let is_meant = |one: &&str| bare_address(one).eq_ignore_ascii_case(bare_address(recipient));
-        let meant = sent
+        let is_recipient = |address: &&str| bare_address(address).eq_ignore_ascii_case(bare_address(recipient));
+        let matched_address = sent
             .mail
             .recipients()
-            .find(is_meant)
+            .find(is_recipient)
             .ok_or(WebhookError::UnknownRecipient)?;
-        if sent.is_binding || sent.mail.to.iter().any(|one| one == meant) {
-            extra.entry("to").or_insert(json!([meant]));
+        if sent.is_binding || sent.mail.to.iter().any(|address| address == matched_address) {
+            extra.entry("to").or_insert(json!([matched_address]));
         }
         self.event(now, id, kind, extra)
     }

@@ -20,7 +20,7 @@ use crate::schedule::TICK_MS;
 use crate::sim::Sim;
 
 /// The most times that a reader polls during the fault phase.
-const VISITS_MAX: u32 = 8;
+const POLLS_MAX: u32 = 8;
 /// The most pages of one poll. No run has this many events.
 const PAGES_MAX: u32 = 2_000;
 /// The minutes (cron ticks) allowed for the final poll, which may have to wait for an earlier, suspended request.
@@ -44,7 +44,7 @@ pub struct Reader {
 
 /// Gives each of the two apps a reader in 60% of the runs, and schedules its polls at random times.
 pub fn start(sim: &Rc<Sim>) {
-    let active = u32::try_from(sim.setting.active_ms).expect("hours");
+    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for is_shop in [false, true] {
         if !sim.choices.chance(SUBJECT, 600) {
             continue;
@@ -55,9 +55,9 @@ pub fn start(sim: &Rc<Sim>) {
             caught_up_at: Cell::new(sim.now()),
             ..Reader::default()
         });
-        for _ in 0..sim.choices.below(SUBJECT, VISITS_MAX + 1) {
+        for _ in 0..sim.choices.below(SUBJECT, POLLS_MAX + 1) {
             let at = sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[active, 120_000]));
-            visit(sim, &reader, i64::from(at));
+            schedule_poll(sim, &reader, i64::from(at));
         }
         sim.apps.readers.borrow_mut().push(reader);
     }
@@ -69,18 +69,19 @@ pub fn end(sim: &Rc<Sim>) {
     for reader in sim.apps.readers.take() {
         for _ in 0..END_TICKS_MAX {
             if reader.caught_up_at.get() < began {
-                visit(sim, &reader, 0);
+                schedule_poll(sim, &reader, 0);
                 run_until(sim, sim.now() + TICK_MS);
             }
         }
         if reader.caught_up_at.get() < began {
-            sim.oracle.violation(E3, "the feed never comes to its end".to_owned());
+            sim.oracle
+                .report_violation(E3, "the feed never comes to its end".to_owned());
         }
     }
 }
 
 /// After a delay, reads pages until the feed ends, unless this reader is already reading.
-fn visit(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
+fn schedule_poll(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
     let (world, reader) = (Rc::clone(sim), Rc::clone(reader));
     sim.kernel.spawn(0, async move {
         world.kernel.sleep(after_ms).await;
@@ -88,7 +89,7 @@ fn visit(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
             return;
         }
         for _ in 0..PAGES_MAX {
-            if !page(&world, &reader).await {
+            if !read_page(&world, &reader).await {
                 break;
             }
         }
@@ -97,9 +98,9 @@ fn visit(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
 }
 
 /// Reads and checks one page. Returns whether to request another at once.
-async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
+async fn read_page(sim: &Rc<Sim>, reader: &Reader) -> bool {
     let worker = Worker::new(sim, Role::Feed, any_instance(sim));
-    let (asked_at, has_faults) = (sim.now(), sim.mix_for(Role::Feed).is_some());
+    let (asked_at, has_faults) = (sim.now(), sim.active_faults_for(Role::Feed).is_some());
     let cursor = reader.cursor.borrow().clone();
     let query = format!("after={cursor}&limit={}", reader.limit);
     let request = Request {
@@ -135,7 +136,7 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
         500.. if has_faults => return false,
         status => {
             sim.oracle
-                .violation(E3, format!("the feed answers {status} to {query}"));
+                .report_violation(E3, format!("the feed answers {status} to {query}"));
             return false;
         }
     }
@@ -145,9 +146,9 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
             .set(sim.oracle.feed_begins(sim.setting.start_ms, sim.now()));
     }
     for event in response.body["items"].as_array().expect("a page has items") {
-        let id = sim.oracle.read(reader.is_shop, event, sim.now());
+        let id = sim.oracle.check_feed_event(reader.is_shop, event, sim.now());
         if !reader.seen.borrow_mut().insert(id.to_owned()) {
-            sim.oracle.violation(E3, format!("the feed has {id} twice"));
+            sim.oracle.report_violation(E3, format!("the feed has {id} twice"));
         }
     }
     let next = response.body["next"].as_str().expect("a page has a cursor");
@@ -157,7 +158,8 @@ async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
         reader.caught_up_at.set(asked_at);
         let times = reader.since.get()..asked_at;
         // The oracle checks that the reader has seen every event recorded in that period.
-        sim.oracle.caught_up(reader.is_shop, &reader.seen.borrow(), &times);
+        sim.oracle
+            .check_feed_complete(reader.is_shop, &reader.seen.borrow(), &times);
     }
     has_more
 }

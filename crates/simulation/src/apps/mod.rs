@@ -135,14 +135,14 @@ impl Apps {
         static ALL: LazyLock<Config> = LazyLock::new(|| {
             let hash = |token: &str| hex::encode(Sha256::digest(token));
             let [producer, shop]: [String; 2] = ["producer", SHOP].map(hash);
-            let [(url, secrets), (own_url, own)] = ENDPOINTS;
+            let [(url, secrets), (shop_url, shop_secrets)] = ENDPOINTS;
             config_with(&[
                 ("PRODUCER_TOKENS", &format!("{producer},{SHOP}:{shop}")),
                 ("PRODUCER_RULES", &format!("{SHOP}: mails=own")),
-                ("APP_WEBHOOK_URL", &format!("{url},{SHOP}:{own_url}")),
+                ("APP_WEBHOOK_URL", &format!("{url},{SHOP}:{shop_url}")),
                 (
                     "APP_WEBHOOK_SECRETS",
-                    &format!("{},{SHOP}:{}", secrets.join(","), own[0]),
+                    &format!("{},{SHOP}:{}", secrets.join(","), shop_secrets[0]),
                 ),
             ])
         });
@@ -171,7 +171,7 @@ pub fn config_of_caller(worker: &Worker) -> Config {
     if !sim.apps.is_on || !sim.choices.chance(SUBJECT, 400) {
         return config;
     }
-    sim.oracle.serves_shop(worker.who);
+    sim.oracle.record_shop_invocation(worker.who);
     config.apps.clear();
     config.for_app(SHOP)
 }
@@ -181,28 +181,28 @@ pub fn start(sim: &Rc<Sim>) {
     if !sim.apps.is_on {
         return;
     }
-    sim.oracle.apps_listen(sim.apps.routes);
+    sim.oracle.record_app_routes(sim.apps.routes);
     feed::start(sim);
     if !sim.apps.has_webhook() {
         return;
     }
     // In the other half of the runs, the webhook first runs when events already exist.
     if sim.choices.chance(SUBJECT, 500) {
-        wake(sim);
+        start_webhook(sim);
     }
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
         loop {
             world.kernel.sleep(SPARSE_TICK_MS).await;
             if world.quiet.get() && world.oracle.awaits_events(i64::MAX, world.now()) {
-                wake(&world);
+                start_webhook(&world);
             }
         }
     });
 }
 
 /// Starts a run of the webhook, as the platform's handlers do after their own work.
-pub fn wake(sim: &Rc<Sim>) {
+pub fn start_webhook(sim: &Rc<Sim>) {
     if !sim.apps.has_webhook() {
         return;
     }
@@ -221,7 +221,9 @@ pub fn wake(sim: &Rc<Sim>) {
             world.kernel.sleep(SOON_MS + hanging.map_or(0, |_| NOTICED_MS)).await;
             world.oracle.report().checked(E4);
             if let Some(late) = world.oracle.unposted(started, hanging).get(may_wait) {
-                world.oracle.violation(E4, format!("{late} is not posted in time"));
+                world
+                    .oracle
+                    .report_violation(E4, format!("{late} is not posted in time"));
             }
         });
     }
@@ -236,7 +238,7 @@ fn run(sim: &Rc<Sim>, before: RunState) {
     let instance = any_instance(sim);
     let worker = Worker::new(sim, Role::Webhook, instance);
     let invocation = worker.who.invocation;
-    let crashes_in = sim.mix_for(Role::Webhook).and_then(|mix| {
+    let crashes_in = sim.active_faults_for(Role::Webhook).and_then(|mix| {
         sim.choices
             .chance(SUBJECT, mix.crash_permille)
             .then(|| sim.choices.below(SUBJECT, AWAITS) + 1)
@@ -285,14 +287,14 @@ fn send_again(sim: &Rc<Sim>) {
         return;
     };
     sim.apps.refuses.take();
-    let (world, order) = (Rc::clone(sim), json!({ "event": id }));
+    let (world, operation) = (Rc::clone(sim), json!({ "event": id }));
     sim.kernel.spawn(0, async move {
         let path = "/v1/webhook/retry".to_owned();
-        post_operation(&world, "app: an operator sent an event again", path, &order, &[]).await;
+        post_operation(&world, "app: an operator sent an event again", path, &operation, &[]).await;
     });
     // Wait a tick, because the event is not yet due on an instance whose clock is behind.
     run_until(sim, sim.now() + TICK_MS);
-    wake(sim);
+    start_webhook(sim);
     run_until(sim, sim.now() + TICK_MS);
-    sim.oracle.was_sent_again(&id);
+    sim.oracle.check_resent_event_arrived(&id);
 }

@@ -66,17 +66,18 @@ impl App<'_> {
         for number in from as u32..(from + count) as u32 {
             // `fact_of` cannot build a mailing, so build a code and change its family (mail type). The mail has no send
             // window, and complete data.
-            let like = if family == PLAIN_FAMILY { family } else { CODES };
-            let mut fact = fact_of(number, like, (None, None), true);
+            let base_family = if family == PLAIN_FAMILY { family } else { CODES };
+            let mut fact = fact_of(number, base_family, (None, None), true);
             (fact.family, fact.intent["family"]) = (family, family.into());
             fact.to = recipients[0].1.address(number);
             for (field, _) in recipients {
-                let those = recipients.iter().filter(|one| one.0 == *field);
-                fact.intent[field] = those.map(|one| one.1.address(number)).collect();
+                let in_field = recipients.iter().filter(|one| one.0 == *field);
+                fact.intent[field] = in_field.map(|one| one.1.address(number)).collect();
             }
-            sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::Last)));
+            sim.oracle
+                .record_fact(&fact.name, fact.truth(sim.config(Program::Last)));
             // `true`: the mail comes from the app `metered`, which may have a daily limit.
-            sim.oracle.subject_to_limits(&fact.name, true);
+            sim.oracle.record_limited_fact(&fact.name, true);
             self.facts.push(fact);
         }
         let (world, facts) = (Rc::clone(sim), self.facts[from..].to_vec());
@@ -101,11 +102,11 @@ impl App<'_> {
     }
 
     /// Lets time pass, and runs the Worker's cron job at each full minute.
-    pub(super) fn waits(&self, ms: i64) {
+    pub(super) fn advance(&self, ms: i64) {
         let (sim, end) = (self.sim, self.sim.now() + ms);
         for minute in sim.now() / TICK_MS + 1..=end / TICK_MS {
             run_until(sim, minute * TICK_MS);
-            schedule::fire(sim);
+            schedule::start_tick(sim);
         }
         run_until(sim, end);
     }
@@ -114,7 +115,7 @@ impl App<'_> {
     /// message.
     pub(super) fn expect_prompt_code(&mut self, recipients: &[(&str, To)], when: &str) {
         let code = self.submit(1, CODES, recipients).remove(0);
-        self.waits(SOON_MS);
+        self.advance(SOON_MS);
         if self.is_calm {
             self.sim.oracle.check_sent(&code.name, B1, when);
         }
@@ -135,12 +136,12 @@ impl App<'_> {
             let Some(row) = oracle.row_of(&code.name) else { continue };
             let end = row.created_at + i64::from(EXPIRES_AFTER_S) * 1_000;
             if oracle.calls_for(&code.name).iter().any(|call| call.at > end + SLACK_MS) {
-                oracle.violation(I6, format!("a call for {} after its expires_after", row.id));
+                oracle.report_violation(I6, format!("a call for {} after its expires_after", row.id));
             }
             if row.status == "expired" {
                 oracle.report().event("bystander: a code expired");
                 if row.not_after.is_none_or(|at| at < end - SLACK_MS) {
-                    oracle.violation(I1, format!("{} has expired before its expires_after", row.id));
+                    oracle.report_violation(I1, format!("{} has expired before its expires_after", row.id));
                 }
             }
         }

@@ -88,7 +88,7 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
     let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != profile.provider()));
     let fallback = choices.chance(SUBJECT, 400).then(|| choices.one(SUBJECT, &others));
     // The fallback may refuse junk too. Not for `PartlyJunk`: an HTTP provider cannot refuse only some recipients.
-    let refuses_too = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(SUBJECT, 700));
+    let refusing_fallback = fallback.filter(|_| trouble == Trouble::Junk && choices.chance(SUBJECT, 700));
     let per_day = (trouble == Trouble::Mailing && choices.chance(SUBJECT, 800)).then_some(PER_DAY);
     // A `Stage` holds one deployment's limits. These runs have only one, number 0.
     let mut stage = Stage::new(0, Some((CODES_PER_PERSON, 3_600)), per_day);
@@ -108,7 +108,7 @@ pub fn setting(choices: &Choices) -> Option<Setting> {
         bystander: Some(Bystander {
             trouble,
             has_faults: choices.chance(SUBJECT, 250),
-            refusals: Refusals::draw(choices, [Some(profile.provider()), refuses_too]),
+            refusals: Refusals::draw(choices, [Some(profile.provider()), refusing_fallback]),
         }),
         ..Setting::calm(profile, Vec::new())
     })

@@ -61,7 +61,7 @@ pub struct Refusals {
 
 /// One refusal.
 pub struct Refusal {
-    way: ErrorReply,
+    reply: ErrorReply,
     /// The refused address, or `None` if the account's quota is exhausted.
     pub junk: Option<String>,
 }
@@ -69,9 +69,9 @@ pub struct Refusal {
 impl Refusals {
     /// Picks one reply to junk addresses for the primary provider and one for the fallback, where they are given.
     pub(super) fn draw(choices: &Choices, providers: [Option<&str>; 2]) -> Self {
-        let ways = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|way| way.0 == provider));
+        let replies_of = |provider| Vec::from_iter(JUNK_REPLIES.into_iter().filter(|reply| reply.0 == provider));
         Self {
-            of_junk: Cell::new(providers.map(|provider| Some(choices.one(SUBJECT, &ways(provider?))))),
+            of_junk: Cell::new(providers.map(|provider| Some(choices.one(SUBJECT, &replies_of(provider?))))),
             full: Cell::new(None),
         }
     }
@@ -79,26 +79,31 @@ impl Refusals {
     /// Returns the provider's refusal, if any, of this request body or SMTP recipient.
     pub fn of(&self, provider: &str, text: &str) -> Option<Refusal> {
         if self.full.get() == Some(provider) {
-            let way = QUOTA_REPLIES.into_iter().find(|way| way.0 == provider)?;
-            return Some(Refusal { way, junk: None });
+            let reply = QUOTA_REPLIES.into_iter().find(|reply| reply.0 == provider)?;
+            return Some(Refusal { reply, junk: None });
         }
-        let way = self.of_junk.get().into_iter().flatten().find(|way| way.0 == provider)?;
+        let reply = self
+            .of_junk
+            .get()
+            .into_iter()
+            .flatten()
+            .find(|reply| reply.0 == provider)?;
         // Extract the junk address. Every simulated address begins with `MARKER`.
         let before = &text[..text.find(JUNK_DOMAIN)?];
         let junk = Some(format!("{}{JUNK_DOMAIN}", &before[before.rfind(MARKER)?..]));
-        Some(Refusal { way, junk })
+        Some(Refusal { reply, junk })
     }
 }
 
 impl Refusal {
     /// The error message or SMTP reply.
     pub const fn words(&self) -> &'static str {
-        self.way.3
+        self.reply.3
     }
 
     /// Formats the refusal as the response of the provider's API.
     pub fn respond(&self) -> CallResult {
-        let (provider, status, name, words) = self.way;
+        let (provider, status, name, words) = self.reply;
         let message = words.replace("TO", self.junk.as_deref().unwrap_or_default());
         let body = match provider {
             "ses" => json!({ "__type": name, "message": message }),

@@ -11,7 +11,7 @@ use super::refusals::{JUNK_DOMAIN, Refusals};
 use super::{Bystander, CODES, CODES_PER_PERSON, MAILINGS, PER_DAY, SUBJECT, Trouble};
 use crate::oracle::{Call, DAY_MS};
 use crate::report::Invariant::B2;
-use crate::run::settle;
+use crate::run::run_until_finished;
 use crate::schedule::TICK_MS;
 use crate::setting::{Fact, MARKER, PLAIN_FAMILY, Program};
 use crate::sim::Sim;
@@ -37,26 +37,26 @@ pub fn play(sim: &Rc<Sim>, run: &Bystander) {
     sim.quiet.set(is_calm);
     sim.recovery.is_timed.set(is_calm);
     sim.webhooks.stop_random_events();
-    app.waits(sim.choices.below(SUBJECT, TICK_MS as u32).into());
+    app.advance(sim.choices.below(SUBJECT, TICK_MS as u32).into());
     match run.trouble {
         Trouble::Junk => junk(app),
         Trouble::PartlyJunk => partly_junk(app, &run.refusals),
-        Trouble::Loop => in_a_loop(app, &run.refusals),
+        Trouble::Loop => repeated_codes(app, &run.refusals),
         Trouble::Mailing => mailing(app),
         Trouble::HourlyLimit => hourly_limit(app, &run.refusals),
     }
     // Codes expire, but other junk mail may be retried for ever. Let the provider accept it, so that the run can end.
-    let lasts = |fact: &Fact| fact.family != CODES && fact.to.ends_with(JUNK_DOMAIN);
-    if app.facts.iter().any(lasts) || sim.choices.chance(SUBJECT, 500) {
+    let never_expires = |fact: &Fact| fact.family != CODES && fact.to.ends_with(JUNK_DOMAIN);
+    if app.facts.iter().any(never_expires) || sim.choices.chance(SUBJECT, 500) {
         run.refusals.of_junk.take();
     }
-    settle(sim);
+    run_until_finished(sim);
     app.check_nothing_lost();
     app.check_expiry();
 }
 
-fn a_code_follows(app: &mut App, when: &str) {
-    app.waits(app.sim.choices.one(SUBJECT, &AFTER_MS));
+fn expect_code_after_delay(app: &mut App, when: &str) {
+    app.advance(app.sim.choices.one(SUBJECT, &AFTER_MS));
     app.expect_prompt_code(GOOD, when);
 }
 
@@ -68,10 +68,10 @@ fn junk(app: &mut App) {
     let first = choices.one(SUBJECT, &[(3, To::Junk), (15, To::Junk), (6, To::SameJunk)]);
     for (count, to) in [first, (choices.one(SUBJECT, &[1, 3]), To::Junk)] {
         for _ in 0..count {
-            app.waits(apart_ms);
+            app.advance(apart_ms);
             app.submit(1, family, &[("to", to)]);
         }
-        a_code_follows(app, "after junk addresses");
+        expect_code_after_delay(app, "after junk addresses");
     }
     app.submit(1, choices.one(SUBJECT, &[PLAIN_FAMILY, MAILINGS]), GOOD);
 }
@@ -81,37 +81,41 @@ fn junk(app: &mut App) {
 fn partly_junk(app: &mut App, refusals: &Refusals) {
     // Look up this run's SMTP reply to junk. 5.1.1 is an unknown user, and 5.2.2 a full mailbox.
     let refusal = refusals.of("smtp", &format!("{MARKER}{JUNK_DOMAIN}"));
-    let says = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
+    let reply_contains = |words| refusal.as_ref().is_some_and(|refusal| refusal.words().contains(words));
     for field in ["cc", "bcc", "to"] {
         let recipients = [
             GOOD[0],
             (field, app.sim.choices.one(SUBJECT, &[To::Junk, To::SameJunk])),
         ];
-        if says("5.1.1") || says("5.2.2") {
+        if reply_contains("5.1.1") || reply_contains("5.2.2") {
             app.expect_prompt_code(&recipients, "beside a refused recipient");
         } else {
             // A refusal to relay holds the mail for everybody, until it expires.
-            app.submit(1, if says("Relay") { CODES } else { PLAIN_FAMILY }, &recipients);
+            app.submit(
+                1,
+                if reply_contains("Relay") { CODES } else { PLAIN_FAMILY },
+                &recipients,
+            );
         }
     }
-    a_code_follows(app, "after partly refused mails");
+    expect_code_after_delay(app, "after partly refused mails");
 }
 
 /// Sends one person more codes than `max_per_recipient` allows, each with a copy to an archive address.
 ///
 /// The oracle's own checks of that limit verify that only ten go out, and that the archive gets each of those.
-fn in_a_loop(app: &mut App, refusals: &Refusals) {
+fn repeated_codes(app: &mut App, refusals: &Refusals) {
     let archive = (app.sim.choices.one(SUBJECT, &["bcc", "cc"]), To::Archive);
     for _ in 0..CODES_PER_PERSON + 3 {
         app.submit(1, CODES, &[("to", To::SameGood), archive]);
-        app.waits(app.sim.choices.one(SUBJECT, &[300, 5]));
+        app.advance(app.sim.choices.one(SUBJECT, &[300, 5]));
     }
     app.expect_prompt_code(&[GOOD[0], archive], "beside a loop");
     // That person must be omitted from a mail for two, even when its provider request is rebuilt after a refusal. An
     // exhausted quota (`full`) for one second provokes the refusal.
     refusals.full.set(Some(app.sim.setting.profile.provider()));
     app.submit(1, CODES, &[GOOD[0], ("to", To::SameGood)]);
-    app.waits(1_000);
+    app.advance(1_000);
     refusals.full.take();
 }
 
@@ -129,10 +133,10 @@ fn mailing(app: &mut App) {
         sim.choices
             .one(SUBJECT, &[5_000, 0, 60, 120, TICK_MS + 60, 2 * TICK_MS])
     };
-    app.waits(TICK_MS - sim.now() % TICK_MS + after());
+    app.advance(TICK_MS - sim.now() % TICK_MS + after());
     app.expect_prompt_code(GOOD, "behind a mailing");
     // Wait until it is past midnight on every instance's clock.
-    app.waits(DAY_MS - sim.now() % DAY_MS + after().max(2 * sim.setting.skews[1].abs()));
+    app.advance(DAY_MS - sim.now() % DAY_MS + after().max(2 * sim.setting.skews[1].abs()));
     app.expect_prompt_code(GOOD, "behind yesterday's mailing");
 }
 
@@ -144,7 +148,7 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
     let providers = &sim.config(Program::Last).providers;
     refusals.full.set(Some(providers.usual));
     let mut mails = app.submit(MAILING, MAILINGS, GOOD);
-    app.waits(3 * TICK_MS);
+    app.advance(3 * TICK_MS);
     let (known_at, ticks) = (sim.now(), sim.choices.one(SUBJECT, &[8, 8, 14, 57]));
     mails.extend(app.submit(MAILING, MAILINGS, GOOD));
     let ordinary = app.submit(1, PLAIN_FAMILY, GOOD);
@@ -152,7 +156,7 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
         Some(_) => app.expect_prompt_code(GOOD, "although the fallback works"),
         None => drop(app.submit(1, CODES, GOOD)),
     }
-    app.waits(ticks * TICK_MS);
+    app.advance(ticks * TICK_MS);
     // Count the calls to the exhausted provider since the Worker noticed. The set counts a batched call only once.
     let calls = mails.iter().flat_map(|fact| oracle.calls_for(&fact.name));
     let is_a_probe = |call: &Call| call.provider == providers.usual && call.at >= known_at;
@@ -160,13 +164,13 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
     if app.is_calm {
         oracle.report().event("bystander: an account was at its limit");
         if probes as i64 > PROBES_PER_TICK * (ticks + 1) {
-            oracle.violation(
+            oracle.report_violation(
                 B2,
                 format!("mailings make {probes} calls in {ticks} minutes at the limit"),
             );
         }
         if sim.store.one_number(ALARMS, "provider_down") == 0 {
-            oracle.violation(B2, format!("no alarm stands after {ticks} minutes at the limit"));
+            oracle.report_violation(B2, format!("no alarm stands after {ticks} minutes at the limit"));
         }
     }
     sim.note(|| "the account has room again".to_owned());
@@ -174,7 +178,7 @@ fn hourly_limit(app: &mut App, refusals: &Refusals) {
     if sim.choices.chance(SUBJECT, 600) {
         app.expect_prompt_code(GOOD, "although the account has room again");
     }
-    app.waits(RECOVERED_TICKS * TICK_MS);
+    app.advance(RECOVERED_TICKS * TICK_MS);
     for fact in mails.iter().chain(&ordinary).filter(|_| app.is_calm) {
         oracle.check_sent(&fact.name, B2, "long after the limit");
     }

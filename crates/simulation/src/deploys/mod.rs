@@ -24,7 +24,7 @@ const SUBJECT: Subject = Subject::Deploys;
 /// How many runs in 20 have deployments, among those that test no other special feature.
 const RUNS_OF_TWENTY: u32 = 8;
 /// The probability in 1,000 that a given request is sent under a given deployment.
-const ASKED_PERMILLE: u32 = 700;
+const REQUEST_PERMILLE: u32 = 700;
 /// All deployments come within this time, in ms.
 const WITHIN_MS: i64 = 480_000;
 /// The Worker versions to deploy: the original, one with another provider, and one with another sender and key secret.
@@ -44,8 +44,8 @@ impl Setting {
     /// Randomly adds deployments. Their requests and one plain mail then replace the run's facts.
     pub fn perhaps_deploying(mut self, choices: &Choices, has_apps: bool) -> Self {
         // The other special features: events for apps, full-featured messages, urgent mails and a large backlog.
-        let has_theme = has_apps || self.whole.is_on || self.urgency != Urgency::None || self.crowd > 0;
-        if choices.below(SUBJECT, 20) < 20 - RUNS_OF_TWENTY || has_theme {
+        let has_other_feature = has_apps || self.whole.is_on || self.urgency != Urgency::None || self.crowd > 0;
+        if choices.below(SUBJECT, 20) < 20 - RUNS_OF_TWENTY || has_other_feature {
             return self;
         }
         // The plain mail has no send window, and complete data.
@@ -53,7 +53,7 @@ impl Setting {
         self.programs = PROGRAMS.to_vec();
         let deployments = Deployment::draw_all(choices);
         self.deploys = Deploys {
-            every_ms: self.active_ms.min(WITHIN_MS) / deployments.len() as i64,
+            every_ms: self.fault_phase_ms.min(WITHIN_MS) / deployments.len() as i64,
             deployments,
             requests: requests::draw(choices, self.start_ms),
         };
@@ -79,7 +79,8 @@ impl Deploys {
 pub fn start(sim: &Rc<Sim>) {
     let deploys = &sim.setting.deploys;
     for mail in deploys.requests.iter().flat_map(|request| &request.mails) {
-        sim.oracle.fact(&mail.name, mail.truth(sim.config(Program::First)));
+        sim.oracle
+            .record_fact(&mail.name, mail.truth(sim.config(Program::First)));
     }
     for number in 0..deploys.deployments.len() {
         let (world, from) = (Rc::clone(sim), number as i64 * deploys.every_ms);
@@ -88,7 +89,7 @@ pub fn start(sim: &Rc<Sim>) {
             deploy(&world, number);
         });
         for request in 0..deploys.requests.len() {
-            if !sim.choices.chance(SUBJECT, ASKED_PERMILLE) {
+            if !sim.choices.chance(SUBJECT, REQUEST_PERMILLE) {
                 continue;
             }
             let at = from + i64::from(sim.choices.below(SUBJECT, deploys.every_ms as u32));

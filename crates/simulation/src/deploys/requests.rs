@@ -66,7 +66,7 @@ pub const WAYS: [(Way, &str); 11] = [
 pub struct Request {
     pub way: Way,
     /// Whether the blog sends the request, and not the shop.
-    pub is_blogs: bool,
+    pub is_from_blog: bool,
     pub body: Json,
     /// The expected mails, in the order of the response.
     pub mails: Vec<Fact>,
@@ -78,7 +78,7 @@ pub struct Request {
 #[derive(Clone, Copy)]
 struct RequestBuilder {
     way: Way,
-    is_blogs: bool,
+    is_from_blog: bool,
     /// For each mail: its sender, whether its recipient is on the allow list, and whether it has a large file or two
     /// reply addresses, which not every deployment supports.
     mails: [(&'static str, bool, bool); 3],
@@ -97,7 +97,7 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
         };
         let builder = RequestBuilder {
             way,
-            is_blogs: false,
+            is_from_blog: false,
             mails: std::array::from_fn(mail),
             // The notice's window opens at once, or ten minutes into the run, so that a correction can overtake it.
             charge_at: Millis::new(start + NOTICE_MS + choices.one(SUBJECT, &[0, 600_000])),
@@ -106,8 +106,14 @@ pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
         // Forms and letterbox rows belong to no app, so the blog has no separate version of them.
         let is_common = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
         if !is_common && choices.chance(SUBJECT, BLOG_PERMILLE) {
-            let is_blogs = true;
-            requests.extend(RequestBuilder { is_blogs, ..builder }.requests());
+            let is_from_blog = true;
+            requests.extend(
+                RequestBuilder {
+                    is_from_blog,
+                    ..builder
+                }
+                .requests(),
+            );
         }
     }
     requests
@@ -163,7 +169,7 @@ impl RequestBuilder {
     fn request(self, body: Json, mails: Vec<Fact>) -> Request {
         Request {
             way: self.way,
-            is_blogs: self.is_blogs,
+            is_from_blog: self.is_from_blog,
             body,
             mails,
             replaces: Vec::new(),
@@ -171,7 +177,7 @@ impl RequestBuilder {
     }
 
     const fn app(self) -> &'static str {
-        if self.is_blogs { "blog" } else { "shop" }
+        if self.is_from_blog { "blog" } else { "shop" }
     }
 
     /// Builds the fact for this way's mail at index `at` (0 to 2). Its intent has the same key, whichever app sends it.
@@ -179,7 +185,7 @@ impl RequestBuilder {
         let number = FACTS_FROM + 3 * self.way as u32 + at as u32;
         // Revision 0 is `person` for the shop and `Person` for the blog; revision 1 is `pErson` and `peRson`.
         let mut word = "person".to_owned();
-        if let Some(capital) = (2 * revision + usize::from(self.is_blogs)).checked_sub(1) {
+        if let Some(capital) = (2 * revision + usize::from(self.is_from_blog)).checked_sub(1) {
             word[capital..=capital].make_ascii_uppercase();
         }
         // Only `example.org` is on the allow list.

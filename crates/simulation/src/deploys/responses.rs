@@ -86,9 +86,9 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
         };
         if has_applied {
             match send_request(sim, Role::Intake, &what(sim, request, is_other_way)).await {
-                Some((..300, response)) => return this.accepted(&response),
+                Some((..300, response)) => return this.check_acceptance(&response),
                 Some((status @ ..500, response)) => {
-                    return this.refused(status, &response["code"], 0..request.mails.len());
+                    return this.check_refusal(status, &response["code"], 0..request.mails.len());
                 }
                 _ => {}
             }
@@ -129,7 +129,11 @@ fn what(sim: &Sim, request: &Request, is_other_way: bool) -> SimRequest {
 /// Builds a POST with the app's current token or, if `by_page`, with a web page's origin and no token.
 fn build_post(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Json) -> SimRequest {
     let of_shop = sim.setting.deployed_at(sim.now()).map(Deployment::authorization);
-    let token = if request.is_blogs { Some("Bearer blog") } else { of_shop };
+    let token = if request.is_from_blog {
+        Some("Bearer blog")
+    } else {
+        of_shop
+    };
     SimRequest {
         method: "POST",
         path: path.to_owned(),
@@ -142,7 +146,7 @@ fn build_post(sim: &Sim, request: &Request, by_page: bool, path: &str, body: &Js
 
 impl Attempt<'_> {
     /// Checks a successful response. The field that holds the mails' ids depends on the endpoint.
-    fn accepted(&self, response: &Json) {
+    fn check_acceptance(&self, response: &Json) {
         let (sim, request) = (self.sim, self.request);
         let is_form = [Way::Pledge, Way::Demo].contains(&request.way);
         let lists = ["intents", "data", "mails", "colleagues", "notices"];
@@ -154,21 +158,21 @@ impl Attempt<'_> {
             // A permissive batch lists a refused mail under `errors`, and has no item for it.
             let mut errors = response["errors"].as_array().into_iter().flatten();
             if errors.any(|error| error["index"] == at) {
-                self.refused(200, &json!("an entry in errors"), at..at + 1);
+                self.check_refusal(200, &json!("an entry in errors"), at..at + 1);
                 continue;
             }
             let item = items.next().unwrap_or(&Json::Null);
             // The response to a web page has no ids, so use the id from the database.
-            let own = sim.oracle.row_of(&mail.name).filter(|_| is_form && list.is_none());
-            let id = own.as_ref().map_or(item["id"].as_str(), |row| Some(&row.id));
+            let stored_row = sim.oracle.row_of(&mail.name).filter(|_| is_form && list.is_none());
+            let id = stored_row.as_ref().map_or(item["id"].as_str(), |row| Some(&row.id));
             sim.oracle
-                .told(&mail.name, id.unwrap_or("nothing"), self.asked_at, sim.now());
+                .check_returned_id(&mail.name, id.unwrap_or("nothing"), self.asked_at, sim.now());
             sim.oracle.report().checked(D1);
             // A repetition must not be reported as changed, and must return the first response's invitation id.
             let (mut invitations, link) = (sim.seen.invitations.borrow_mut(), &item["invitationId"]);
             if item["outcome"] == "changed" || invitations.entry(mail.name.clone()).or_insert(link.clone()) != link {
                 let what = format!("{} is said to be another mail than before", mail.name);
-                sim.oracle.violation(D1, what);
+                sim.oracle.report_violation(D1, what);
             }
         }
         for fact in &request.replaces {
@@ -176,7 +180,7 @@ impl Attempt<'_> {
             // Check now: a later repetition could still cancel the notice and hide the bug.
             if status == "pending" {
                 sim.oracle
-                    .violation(D2, format!("{fact} still waits after its correction"));
+                    .report_violation(D2, format!("{fact} still waits after its correction"));
             }
             if status != "processing" {
                 sim.seen.corrected.borrow_mut().entry(fact.clone()).or_insert(sim.now());
@@ -185,7 +189,7 @@ impl Attempt<'_> {
     }
 
     /// A refusal of these mails is right only if one of them is new, and the settings give a reason.
-    fn refused(&self, status: u16, code: &Json, mails: std::ops::Range<usize>) {
+    fn check_refusal(&self, status: u16, code: &Json, mails: std::ops::Range<usize>) {
         let (oracle, request) = (&self.sim.oracle, self.request);
         // An app with restricting rules may not even learn that the application exists.
         if request.way == Way::Decision && status == 403 && self.deployment.hides_applications() {
@@ -196,13 +200,13 @@ impl Attempt<'_> {
         // A repeated permissive batch returns its original errors, whatever the settings are by then.
         let is_first_response = status == 200 && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
         let has_reason = is_first_response
-            || self.deployment.may_refuse(!request.is_blogs)
+            || self.deployment.may_refuse(!request.is_from_blog)
             || request.mails[mails.clone()].iter().any(needs_resend);
         // All these mails were already recorded, so no setting justifies the refusal.
         if !self.recorded[mails].contains(&false) {
-            oracle.violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));
+            oracle.report_violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));
         } else if status == 409 || !has_reason {
-            oracle.violation(I1, format!("{name} is right, and was refused with {status} {code}"));
+            oracle.report_violation(I1, format!("{name} is right, and was refused with {status} {code}"));
         } else {
             oracle.report().event("repeated: a new mail was refused");
         }
@@ -214,7 +218,8 @@ impl Attempt<'_> {
 pub fn end(sim: &Sim) {
     let (oracle, requests) = (&sim.oracle, &sim.setting.deploys.requests);
     // Whether an app or an operator tried to cancel mails in this run, which excuses any canceled mail.
-    let by_people = ["producer: cancels", "operator: purges"].map(|order| oracle.report().events.contains_key(order));
+    let manual_cancels =
+        ["producer: cancels", "operator: purges"].map(|order| oracle.report().events.contains_key(order));
     for (request, mail) in requests
         .iter()
         .flat_map(|one| one.mails.iter().map(move |mail| (one, mail)))
@@ -223,7 +228,7 @@ pub fn end(sim: &Sim) {
         if let Some(at) = sim.seen.corrected.borrow().get(&mail.name) {
             oracle.report().checked(D2);
             if oracle.last_call(&row) > *at {
-                oracle.violation(D2, format!("{} goes out after its correction", mail.name));
+                oracle.report_violation(D2, format!("{} goes out after its correction", mail.name));
             }
         }
         let corrects =
@@ -236,20 +241,20 @@ pub fn end(sim: &Sim) {
                         .rows()
                         .values()
                         .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
-                !by_people.contains(&true) && !requests.iter().any(corrects) && !is_replaced
+                !manual_cancels.contains(&true) && !requests.iter().any(corrects) && !is_replaced
             }
             // Recorded but deliberately not sent, which is configured for only these two mail types.
             "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
             _ => false,
         };
         if is_lost {
-            oracle.violation(I1, format!("{} is {}, and nobody wanted that", mail.name, row.status));
+            oracle.report_violation(I1, format!("{} is {}, and nobody wanted that", mail.name, row.status));
         }
         if oracle
             .link_of(&row.id)
-            .is_some_and(|link| link.contains(".blog.") != request.is_blogs)
+            .is_some_and(|link| link.contains(".blog.") != request.is_from_blog)
         {
-            oracle.violation(I5, format!("{} has the other app's link", mail.name));
+            oracle.report_violation(I5, format!("{} has the other app's link", mail.name));
         }
     }
 }

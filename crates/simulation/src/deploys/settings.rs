@@ -85,7 +85,7 @@ pub struct Deployment {
     pub is_restricted: bool,
     pub has_store: bool,
     /// These settings, parsed by the Worker's own code.
-    read: Rc<Config>,
+    parsed: Rc<Config>,
 }
 
 impl Deployment {
@@ -93,16 +93,16 @@ impl Deployment {
     pub(super) fn draw_all(choices: &Choices) -> Vec<Self> {
         // The sequences through which the shop's token can go; each deployment may advance one step. A token that was
         // used without a name is never removed, because Sealpost could not link its keys to the app then.
-        let lives: [&[Token]; 4] = [
+        let token_histories: [&[Token]; 4] = [
             &[Token::Named, Token::Both, Token::New],
             &[Token::Unnamed, Token::Named, Token::Both],
             &[Token::Unnamed, Token::Named, Token::Renamed],
             &[Token::Named, Token::Renamed, Token::Unnamed],
         ];
-        let (life, mut age) = (choices.one(SUBJECT, &lives), 0);
+        let (token_history, mut age) = (choices.one(SUBJECT, &token_histories), 0);
         let last = 2 + choices.below(SUBJECT, 3);
         let draw = |number| {
-            let token = life[age.min(life.len() - 1)];
+            let token = token_history[age.min(token_history.len() - 1)];
             age += usize::from(choices.chance(SUBJECT, 500));
             let now_and_then = || number < last && choices.chance(SUBJECT, 300);
             let rule = |all: &[&'static str]| if now_and_then() { choices.one(SUBJECT, all) } else { "" };
@@ -122,7 +122,7 @@ impl Deployment {
                 families: families.unwrap_or(Families::Usual),
                 is_restricted,
                 has_store: !now_and_then(),
-                read: Rc::new(read(token, &rules.join(" "), is_restricted)),
+                parsed: Rc::new(parsed(token, &rules.join(" "), is_restricted)),
             }
         };
         (0..=last).map(draw).collect()
@@ -178,13 +178,13 @@ impl Deployment {
 
     /// Applies this deployment's settings to a base configuration.
     pub fn configure(&self, config: &mut Config) {
-        config.producers.clone_from(&self.read.producers);
-        config.apps.clone_from(&self.read.apps);
-        config.allowed.clone_from(&self.read.allowed);
-        config.forms.clone_from(&self.read.forms);
+        config.producers.clone_from(&self.parsed.producers);
+        config.apps.clone_from(&self.parsed.apps);
+        config.allowed.clone_from(&self.parsed.allowed);
+        config.forms.clone_from(&self.parsed.forms);
         // Keep both key secrets in every version, because repeated requests may have been hashed with either.
         if config.keys.accepted().count() == 1 {
-            config.keys.clone_from(&self.read.keys);
+            config.keys.clone_from(&self.parsed.keys);
         }
         config.policy = self.policy(config.policy);
     }
@@ -192,13 +192,14 @@ impl Deployment {
     /// Returns `usual` with this deployment's changes to the families. The result is leaked to make it `'static`, so it
     /// is cached by the address of `usual` to leak only once.
     pub fn policy(&self, usual: &'static Policy) -> &'static Policy {
-        static MADE: Mutex<BTreeMap<(usize, Families), &Policy>> = Mutex::new(BTreeMap::new());
+        static CACHE: Mutex<BTreeMap<(usize, Families), &Policy>> = Mutex::new(BTreeMap::new());
         let make = || {
             let kinds = usual.kinds().iter().filter_map(|kind| self.families.changed(*kind));
             &*Box::leak(Box::new(Policy::of(kinds.collect())))
         };
-        let mut made = MADE.lock().expect("nothing panics with it");
-        made.entry((std::ptr::from_ref(usual).addr(), self.families))
+        let mut cache = CACHE.lock().expect("nothing panics with it");
+        cache
+            .entry((std::ptr::from_ref(usual).addr(), self.families))
             .or_insert_with(make)
     }
 }
@@ -248,7 +249,7 @@ pub fn team() -> String {
 }
 
 /// Writes these choices as the Worker's settings, and parses them.
-fn read(token: Token, rules: &str, is_restricted: bool) -> Config {
+fn parsed(token: Token, rules: &str, is_restricted: bool) -> Config {
     let hash = |token: &str| hex::encode(Sha256::digest(token));
     let [producer, blog, old, new]: [String; 4] = ["producer", "blog", "old", "new"].map(hash);
     let (name, tokens) = match token {

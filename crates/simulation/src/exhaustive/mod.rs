@@ -80,9 +80,9 @@ fn run(path: &Path, store: &Rc<Store>, planted: &'static Planted, plan: &[(usize
 }
 
 /// Returns the numbers of the steps that the invocations under test took.
-fn own_steps(path: &Path, taken: &[Taken]) -> Vec<usize> {
+fn steps_under_test(path: &Path, taken: &[Taken]) -> Vec<usize> {
     let mut invocations: Vec<u64> = Vec::new();
-    let own = |invocations: &mut Vec<u64>, step: &Taken| {
+    let is_under_test = |invocations: &mut Vec<u64>, step: &Taken| {
         if step.role != path.role {
             return false;
         }
@@ -92,7 +92,7 @@ fn own_steps(path: &Path, taken: &[Taken]) -> Vec<usize> {
         invocations.contains(&step.invocation)
     };
     (0..taken.len())
-        .filter(|at| own(&mut invocations, &taken[*at]))
+        .filter(|at| is_under_test(&mut invocations, &taken[*at]))
         .collect()
 }
 
@@ -163,12 +163,12 @@ pub struct Totals {
 /// Runs a path without faults, with each single fault, and optionally with pairs of faults.
 pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_pairs: bool) -> Totals {
     let mut totals = Totals::default();
-    let calm = run(path, store, planted, &[], false);
-    totals.note(&[], &calm);
-    let steps = own_steps(path, &calm.taken);
+    let fault_free = run(path, store, planted, &[], false);
+    totals.record_run(&[], &fault_free);
+    let steps = steps_under_test(path, &fault_free.taken);
     totals.steps = steps.len();
     for step in &steps {
-        *totals.kinds.entry(calm.taken[*step].io).or_default() += 1;
+        *totals.kinds.entry(fault_free.taken[*step].io).or_default() += 1;
     }
     for (io, least) in path.at_least {
         let found = totals.kinds.get(io).copied().unwrap_or(0);
@@ -182,16 +182,16 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
         }
     }
     for step in &steps {
-        for injection in all_faults(calm.taken[*step].io) {
+        for injection in all_faults(fault_free.taken[*step].io) {
             let plan = [(*step, injection)];
             let single = run(path, store, planted, &plan, false);
             totals.singles += 1;
-            totals.note(&plan, &single);
+            totals.record_run(&plan, &single);
         }
         if !(path.pairs && with_pairs) {
             continue;
         }
-        for first in faults_for_pairs(calm.taken[*step].io) {
+        for first in faults_for_pairs(fault_free.taken[*step].io) {
             // The first fault changes the steps that follow it, so run it alone to list them.
             let single = run(path, store, planted, &[(*step, first)], false);
             for (second_step, taken) in single.taken.iter().enumerate().skip(*step + 1).take(PAIR_REACH) {
@@ -199,7 +199,7 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
                     let plan = [(*step, first), (second_step, second)];
                     let pair = run(path, store, planted, &plan, false);
                     totals.pairs += 1;
-                    totals.note(&plan, &pair);
+                    totals.record_run(&plan, &pair);
                 }
             }
         }
@@ -208,7 +208,7 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
 }
 
 impl Totals {
-    fn note(&mut self, plan: &[(usize, Injection)], run: &Run) {
+    fn record_run(&mut self, plan: &[(usize, Injection)], run: &Run) {
         if run.injected < plan.len() {
             self.faults.push(format!(
                 "{} of {} faults found their step: {plan:?}",
@@ -316,9 +316,9 @@ pub fn repeat(name: &str, plan: &[&str]) -> i32 {
 }
 
 /// Reports an unknown command-line argument, lists the valid values, and returns the exit code.
-pub fn unknown(what: &str, name: &str, there: impl Iterator<Item = impl std::fmt::Display>) -> i32 {
+pub fn unknown(what: &str, name: &str, valid_values: impl Iterator<Item = impl std::fmt::Display>) -> i32 {
     println!("there is no {what} {name:?}; there are:");
-    for one in there {
+    for one in valid_values {
         println!("  {one}");
     }
     2

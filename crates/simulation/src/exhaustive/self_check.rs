@@ -29,7 +29,7 @@ static ALWAYS_ACKNOWLEDGES: Planted = Planted {
 };
 
 /// The schema overlooks an attempt without an outcome, although a Worker that crashed may have sent its mail.
-static COUNTS_NO_DOUBTS: Planted = Planted {
+static IGNORES_OPEN_ATTEMPTS: Planted = Planted {
     name: "an attempt that was opened and not closed leaves no doubt",
     breaks: Invariant::I6,
     schema: &[("(a.outcome IS NULL OR a.outcome IN", "(a.outcome IN")],
@@ -77,7 +77,7 @@ static EXPECTED: [Expected; 4] = [
         path: "consumer, a fresh row",
     },
     Expected {
-        planted: &COUNTS_NO_DOUBTS,
+        planted: &IGNORES_OPEN_ATTEMPTS,
         path: "consumer, one row, a provider without keys",
     },
     Expected {
@@ -101,14 +101,14 @@ fn is_found(expected: &Expected) -> bool {
         .expect("a path of this name");
     let store = Rc::new(Store::open(planted.schema, planted.sql));
     let totals = exhaust(path, &store, planted, false);
-    let calm = totals.broken.iter().any(|(plan, _)| plan.is_empty());
+    let fails_without_fault = totals.broken.iter().any(|(plan, _)| plan.is_empty());
     let found = totals
         .broken
         .iter()
         .find(|(_, violation)| violation.invariant == planted.breaks);
-    let Some((plan, violation)) = found.filter(|_| !calm) else {
+    let Some((plan, violation)) = found.filter(|_| !fails_without_fault) else {
         println!(
-            "planted, \"{}\": not found (calm run broken: {calm}): {:?}",
+            "planted, \"{}\": not found (calm run broken: {fails_without_fault}): {:?}",
             planted.name,
             totals.broken.first()
         );

@@ -34,11 +34,11 @@ impl Decider {
         }
         // Each switch is offered a second time, with a standstill. The `exhaustive` search covers standstills without a
         // switch.
-        let others = options.len().saturating_sub(1);
+        let switch_count = options.len().saturating_sub(1);
         let current_can_continue = self.current.is_some_and(|current| waiting.contains(&current));
         let count = options.len()
             + if current_can_continue && self.standstills_left > 0 {
-                others
+                switch_count
             } else {
                 0
             };
@@ -46,7 +46,7 @@ impl Decider {
         self.taken.push((chosen, count));
         let stands_still = chosen >= options.len();
         // With two tasks, `options` is [current, other], and decision 2 selects `options[1]` after a standstill.
-        let task = options[if stands_still { chosen - others } else { chosen }];
+        let task = options[if stands_still { chosen - switch_count } else { chosen }];
         if self
             .current
             .is_some_and(|current| current != task && waiting.contains(&current))

@@ -53,7 +53,7 @@ pub struct Pair {
     /// Starts both invocations.
     pub start: fn(&Stage),
     /// Whether the provider's response matters. If so, the search is repeated with the other `RESPONSES`.
-    pub calls: bool,
+    pub varies_response: bool,
     /// The minimum number of orders with `Grain::Effects`. Fewer would suggest that the invocations do not overlap.
     pub at_least: usize,
 }
@@ -101,17 +101,17 @@ fn run(
         ..Decider::default()
     }));
     let participants = participants(&sim);
-    let (inside, world, all) = (Rc::clone(&decider), Rc::clone(&sim), participants.clone());
+    let (shared_decider, world, pair_tasks) = (Rc::clone(&decider), Rc::clone(&sim), participants.clone());
     let standstill = standstill_ms(&sim);
     // The kernel is the simulation's executor. It calls this closure with the suspended tasks, and resumes the one
     // whose index is returned.
     sim.kernel.schedule_by(Some(Box::new(move |tasks| {
-        let mut waiting: Vec<TaskId> = tasks.iter().copied().filter(|task| all.contains(task)).collect();
+        let mut waiting: Vec<TaskId> = tasks.iter().copied().filter(|task| pair_tasks.contains(task)).collect();
         waiting.sort_unstable();
         if waiting.is_empty() {
             return 0;
         }
-        let (task, stands_still) = inside.borrow_mut().decide(&waiting);
+        let (task, stands_still) = shared_decider.borrow_mut().decide(&waiting);
         if stands_still {
             world.note(|| format!("everything stands still for {} s", standstill / 1_000));
             world.kernel.stand_still(standstill);
@@ -164,14 +164,14 @@ const RESPONSES: [(&str, Option<Injection>); 4] = [
 const FINE_RESPONSE_COUNT: usize = 2;
 
 /// A run that broke an invariant, with everything needed to repeat it.
-struct Broken {
+struct FailedRun {
     grain: Grain,
     response: usize,
     prefix: Vec<usize>,
     violation: Violation,
 }
 
-impl Broken {
+impl FailedRun {
     fn describe(&self, pair: &str) -> String {
         let grain = match self.grain {
             Grain::Effects => "effects",
@@ -198,7 +198,7 @@ impl Broken {
 struct Totals {
     effects: usize,
     responses: usize,
-    broken: Vec<Broken>,
+    broken: Vec<FailedRun>,
 }
 
 /// Runs a pair in all orders. With `until_broken`, stops at the first violation.
@@ -206,7 +206,7 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
     let mut totals = Totals::default();
     for grain in [Grain::Effects, Grain::Responses] {
         let variants = match grain {
-            _ if !pair.calls => 1,
+            _ if !pair.varies_response => 1,
             Grain::Effects => RESPONSES.len(),
             Grain::Responses => FINE_RESPONSE_COUNT,
         };
@@ -220,7 +220,7 @@ fn interleave(pair: &Pair, store: &Rc<Store>, planted: &'static Planted, until_b
                 }
                 if let Some(violation) = violations.into_iter().next() {
                     let prefix = decider.taken.iter().map(|(chosen, _)| *chosen).collect();
-                    totals.broken.push(Broken {
+                    totals.broken.push(FailedRun {
                         grain,
                         response: number,
                         prefix,

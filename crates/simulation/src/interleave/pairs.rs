@@ -17,7 +17,7 @@ use crate::setting::{Fact, Profile, START_MS, fact_of};
 use crate::stage::{LOST_RESPONSE, Stage};
 
 /// One mail without a start time or deadline, and with complete template data.
-fn one() -> Vec<Fact> {
+fn one_invitation() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, None), true)]
 }
 
@@ -54,47 +54,47 @@ fn overdue(stage: &Stage) {
 }
 
 /// The defaults that each pair overrides: two consumers get the same invitation.
-const USUAL: Pair = Pair {
+const DEFAULTS: Pair = Pair {
     name: "",
     profile: Profile::Usual,
-    facts: one,
+    facts: one_invitation,
     prepare: |stage| stage.enqueued(&[0]),
     start: two_consumers,
-    calls: true,
+    varies_response: true,
     at_least: 100,
 };
 
 pub const ALL: &[Pair] = &[
     Pair {
         name: "two consumers, a fresh row",
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two consumers, a retry in doubt",
         // Makes a first provider call, whose response is lost, and waits until the retry is due.
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two consumers, a suspect",
         profile: Profile::Short,
         prepare: crashed_worker,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two consumers, a provider without keys",
         profile: Profile::WindowZero,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two consumers, a mail server",
         profile: Profile::Smtp,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two consumers, a first copy",
         profile: Profile::SecondCopy,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two consumers, the row is over soon",
@@ -105,13 +105,13 @@ pub const ALL: &[Pair] = &[
             // Leaves about 20 s until the deadline.
             stage.wait(100_000);
         },
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and relay, a row that is still pending",
         prepare: overdue,
         start: consumer_and_tick,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and relay, a retry in doubt",
@@ -120,7 +120,7 @@ pub const ALL: &[Pair] = &[
             stage.until_relay(&[0]);
         },
         start: consumer_and_tick,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and relay, a suspect",
@@ -130,7 +130,7 @@ pub const ALL: &[Pair] = &[
             stage.until_relay(&[0]);
         },
         start: consumer_and_tick,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and relay, the recipient is suppressed",
@@ -140,22 +140,22 @@ pub const ALL: &[Pair] = &[
             stage.sim.suppress(&fact.to);
         },
         start: consumer_and_tick,
-        calls: false,
+        varies_response: false,
         at_least: 10,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and dead-letter consumer, a fresh row",
         start: consumer_and_dead_letters,
         at_least: 40,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and dead-letter consumer, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         start: consumer_and_dead_letters,
         at_least: 40,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "relay and dead-letter consumer, a row that is pending",
@@ -164,9 +164,9 @@ pub const ALL: &[Pair] = &[
             stage.tick();
             stage.dead_letter_consumer(&[0], &[]);
         },
-        calls: false,
+        varies_response: false,
         at_least: 10,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two ticks, a row that is still pending",
@@ -175,9 +175,9 @@ pub const ALL: &[Pair] = &[
             stage.tick();
             stage.tick();
         },
-        calls: false,
+        varies_response: false,
         at_least: 30,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two intakes of one fact",
@@ -186,9 +186,9 @@ pub const ALL: &[Pair] = &[
             stage.submit(&[0]);
             stage.submit(&[0]);
         },
-        calls: false,
+        varies_response: false,
         at_least: 10,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and an event, a retry in doubt",
@@ -196,20 +196,20 @@ pub const ALL: &[Pair] = &[
         start: |stage| {
             stage.consumer(&[0], &[]);
             // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
-            stage.tell(0, "complained", true);
+            stage.send_event(0, "complained", true);
         },
         at_least: 10,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and an event without our id, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         start: |stage| {
             stage.consumer(&[0], &[]);
-            stage.tell(0, "bounced", false);
+            stage.send_event(0, "bounced", false);
         },
         at_least: 10,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "consumer and an event, the window is over",
@@ -221,11 +221,11 @@ pub const ALL: &[Pair] = &[
         },
         start: |stage| {
             stage.consumer(&[0], &[]);
-            stage.tell(0, "delivered", true);
+            stage.send_event(0, "delivered", true);
         },
-        calls: false,
+        varies_response: false,
         at_least: 6,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "relay and an event, a retry in doubt",
@@ -235,22 +235,22 @@ pub const ALL: &[Pair] = &[
         },
         start: |stage| {
             stage.tick();
-            stage.tell(0, "delivered", true);
+            stage.send_event(0, "delivered", true);
         },
-        calls: false,
+        varies_response: false,
         at_least: 6,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two events of one mail, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         start: |stage| {
-            stage.tell(0, "bounced", true);
-            stage.tell(0, "delivered", true);
+            stage.send_event(0, "bounced", true);
+            stage.send_event(0, "delivered", true);
         },
-        calls: false,
+        varies_response: false,
         at_least: 2,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "intake's mark and a consumer",
@@ -266,7 +266,7 @@ pub const ALL: &[Pair] = &[
             stage.consumer(&[0], &[]);
         },
         at_least: 20,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "intake's mark and the relay",
@@ -280,9 +280,9 @@ pub const ALL: &[Pair] = &[
             stage.sim.kernel.stand_still(60_000);
             stage.tick();
         },
-        calls: false,
+        varies_response: false,
         at_least: 6,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two clicks on send again",
@@ -292,9 +292,9 @@ pub const ALL: &[Pair] = &[
             stage.judge(0, SEND_AGAIN);
             stage.judge(0, SEND_AGAIN);
         },
-        calls: false,
+        varies_response: false,
         at_least: 6,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "send again and an event that proves the mail",
@@ -302,30 +302,30 @@ pub const ALL: &[Pair] = &[
         prepare: |stage| stage.unknown(&[0]),
         start: |stage| {
             stage.judge(0, SEND_AGAIN);
-            stage.tell(0, "delivered", true);
+            stage.send_event(0, "delivered", true);
         },
-        calls: false,
+        varies_response: false,
         at_least: 6,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "a click and a consumer, a fresh row",
         start: |stage| {
             stage.consumer(&[0], &[]);
-            stage.click(0);
+            stage.unsubscribe_recipient(0);
         },
         at_least: 6,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "a click and a consumer, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         start: |stage| {
             stage.consumer(&[0], &[]);
-            stage.click(0);
+            stage.unsubscribe_recipient(0);
         },
         at_least: 6,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "two retries of a dead letter",
@@ -335,9 +335,9 @@ pub const ALL: &[Pair] = &[
             stage.retry_dead();
             stage.retry_dead();
         },
-        calls: false,
+        varies_response: false,
         at_least: 2,
-        ..USUAL
+        ..DEFAULTS
     },
     Pair {
         name: "relay and a retry of a dead letter",
@@ -347,9 +347,9 @@ pub const ALL: &[Pair] = &[
             stage.tick();
             stage.retry_dead();
         },
-        calls: false,
+        varies_response: false,
         at_least: 4,
-        ..USUAL
+        ..DEFAULTS
     },
 ];
 

@@ -114,10 +114,10 @@ fn is_found(expected: &Expected) -> bool {
     let store = Rc::new(Store::open(planted.schema, planted.sql));
     let totals = interleave(pair, &store, planted, true);
     let runs = totals.effects + totals.responses;
-    let rewritten = store.hits.borrow().iter().all(|hit| *hit);
+    let all_replacements_applied = store.hits.borrow().iter().all(|hit| *hit);
     match totals.broken.first() {
         // The first order has no context switch, so a bug that already shows there is not a race.
-        Some(broken) if broken.violation.invariant == planted.breaks && rewritten && runs > 1 => {
+        Some(broken) if broken.violation.invariant == planted.breaks && all_replacements_applied && runs > 1 => {
             println!(
                 "planted, \"{}\": found by order {runs} ({:?}, {})",
                 planted.name, broken.violation.invariant, RESPONSES[broken.response].0
@@ -127,7 +127,7 @@ fn is_found(expected: &Expected) -> bool {
         other => {
             let violation = other.map(|broken| &broken.violation);
             println!(
-                "planted, \"{}\": not found in {runs} orders (rewritten: {rewritten}): {violation:?}",
+                "planted, \"{}\": not found in {runs} orders (rewritten: {all_replacements_applied}): {violation:?}",
                 planted.name
             );
             false

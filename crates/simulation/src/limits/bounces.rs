@@ -11,7 +11,7 @@ use std::rc::Rc;
 use super::SUBJECT;
 use crate::rate_limited::Buckets;
 use crate::report::Invariant::L5;
-use crate::run::settle;
+use crate::run::run_until_finished;
 use crate::schedule::{self, TICK_MS};
 use crate::setting::{Fact, PLAIN_FAMILY};
 use crate::sim::Sim;
@@ -40,7 +40,7 @@ pub fn play(sim: &Rc<Sim>) {
     sim.webhooks.stop_random_events();
     let (event_type, events_min) = choices.one(SUBJECT, &EVENTS_MIN);
     // 49 mails of the family, and two of another. The numbers only identify mails; 5,000 is kept for the 50th.
-    let (own, others) = (
+    let (family_mails, others) = (
         submit(sim, 5_001..5_000 + MAILS_MIN),
         urgent::facts(5_100..5_102, PLAIN_FAMILY),
     );
@@ -50,16 +50,19 @@ pub fn play(sim: &Rc<Sim>) {
     if !lacks_a_mail {
         submit(sim, 5_000..5_001);
     }
-    settle(sim);
-    if !own.iter().all(|fact| group_commit::gets_provider_events(sim, fact)) {
+    run_until_finished(sim);
+    if !family_mails
+        .iter()
+        .all(|fact| group_commit::gets_provider_events(sim, fact))
+    {
         return;
     }
     // With 49 mails, send enough events; with 50, one too few. The first event is sent twice. Expect no pause.
-    let (first, rest) = own.split_at(events_min - usize::from(!lacks_a_mail));
+    let (first, rest) = family_mails.split_at(events_min - usize::from(!lacks_a_mail));
     report(sim, &[first, &first[..1], &others].concat(), event_type, false);
     // Add the 50th mail (a harmless repetition if it exists) and one more event. Expect the pause.
     submit(sim, 5_000..5_001);
-    settle(sim);
+    run_until_finished(sim);
     report(sim, &rest[..1], event_type, true);
     sim.oracle.report().event("bounces: a family was paused");
     // Other invariants check that these mails wait during the pause (P3) and are sent eventually (I1).
@@ -70,7 +73,7 @@ pub fn play(sim: &Rc<Sim>) {
     sim.kernel.spawn(0, async move { pausing::lift(&world, FAMILY).await });
     scenes::wait(sim, TICK_MS);
     report(sim, &rest[1..=events_min], event_type, false);
-    settle(sim);
+    run_until_finished(sim);
 }
 
 /// Submits one mail of `FAMILY` for each number. They are built as notices, whose requests have the same shape.
@@ -89,7 +92,7 @@ fn report(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str, must_pause: b
         group_commit::send_provider_events(sim, fact, || [event_type]);
     }
     for _ in 0..2 {
-        schedule::fire(sim);
+        schedule::start_tick(sim);
         scenes::wait(sim, TICK_MS);
     }
     sim.oracle.report().checked(L5);
@@ -101,6 +104,6 @@ fn report(sim: &Rc<Sim>, facts: &[Fact], event_type: &'static str, must_pause: b
             "is paused without need"
         };
         sim.oracle
-            .violation(L5, format!("{FAMILY} {what} after mails {event_type}"));
+            .report_violation(L5, format!("{FAMILY} {what} after mails {event_type}"));
     }
 }

@@ -55,8 +55,9 @@ fn request(sim: &Sim, number: u32) -> (SimRequest, Vec<Fact>) {
     let mails = 0..sim.choices.one(SUBJECT, &[1, 1, 1, 1, MAILS_MAX]);
     let facts = Vec::from_iter(mails.map(|at| fact(sim, number * MAILS_MAX + at, is_emails)));
     for fact in &facts {
-        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
-        sim.oracle.subject_to_limits(&fact.name, is_metered);
+        sim.oracle
+            .record_fact(&fact.name, fact.truth(sim.config(Program::First)));
+        sim.oracle.record_limited_fact(&fact.name, is_metered);
     }
     let list: Json = facts.iter().map(|fact| fact.intent.clone()).collect();
     let (path, body) = match (is_emails, facts.len()) {
@@ -128,21 +129,22 @@ pub async fn call(sim: &Rc<Sim>, what: &SimRequest, facts: &[Fact]) {
                     // The id is under `intents`, under `data` for `/emails/batch`, or at the top for `/emails`.
                     let intent = response["intents"].get(at);
                     let id = intent.or(response["data"].get(at)).unwrap_or(&response)["id"].as_str();
-                    sim.oracle.told(&fact.name, id.unwrap_or_default(), asked_at, sim.now());
+                    sim.oracle
+                        .check_returned_id(&fact.name, id.unwrap_or_default(), asked_at, sim.now());
                     let is_stopped = sim
                         .oracle
                         .row_of(&fact.name)
                         .is_some_and(|row| row.cause == "recipient_limit");
                     if intent.is_some_and(|intent| (intent["cause"] == "recipient_limit") != is_stopped) {
                         sim.oracle
-                            .violation(L2, format!("the answer is wrong about the limit of {}", fact.name));
+                            .report_violation(L2, format!("the answer is wrong about the limit of {}", fact.name));
                     }
                 }
                 return;
             }
             Some((status @ ..500, response)) => {
                 let what = format!("a right request was refused with {status} {}", response["code"]);
-                return sim.oracle.violation(I1, what);
+                return sim.oracle.report_violation(I1, what);
             }
             _ => sim.kernel.sleep(1_000 << attempt).await,
         }

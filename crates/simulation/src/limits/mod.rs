@@ -58,15 +58,15 @@ pub struct Stage {
     /// The `expires_after` of the families that may have `max_per_recipient`.
     pub expires_after_s: Option<u32>,
     /// The tokens and app rules, parsed by the Worker's own code.
-    read: Rc<Config>,
+    parsed: Rc<Config>,
 }
 
 impl Setting {
     /// Randomly adds limits, unless the run already tests a conflicting feature.
     pub fn perhaps_limited(mut self, choices: &Choices) -> Self {
         // Those features are full-featured messages, a large backlog, and other deployments. `mix` is a hash function.
-        let has_theme = self.whole.is_on || self.crowd > 0 || self.deploys.any(|_| true);
-        if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 5 < 4 || has_theme {
+        let has_other_feature = self.whole.is_on || self.crowd > 0 || self.deploys.any(|_| true);
+        if mix(u64::from(choices.below(SUBJECT, 1_000_000)) * SALT) % 5 < 4 || has_other_feature {
             return self;
         }
         self.stages = (0..STAGES).map(|number| Stage::draw(choices, number)).collect();
@@ -107,7 +107,7 @@ impl Stage {
             per_recipient,
             per_day,
             expires_after_s: None,
-            read: Rc::new(config_with(&settings)),
+            parsed: Rc::new(config_with(&settings)),
         }
     }
 
@@ -116,21 +116,21 @@ impl Stage {
         // The policy (the set of families) must be `'static`, so it is leaked. This cache, keyed by the base policy's
         // address and the limits, leaks each variant only once.
         type Key = (usize, Option<(u32, u32)>, Option<u32>);
-        static MADE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
-        config.producers.clone_from(&self.read.producers);
-        config.apps.extend_from_slice(&self.read.apps);
-        config.daily_limits.clone_from(&self.read.daily_limits);
+        static CACHE: Mutex<BTreeMap<Key, &Policy>> = Mutex::new(BTreeMap::new());
+        config.producers.clone_from(&self.parsed.producers);
+        config.apps.extend_from_slice(&self.parsed.apps);
+        config.daily_limits.clone_from(&self.parsed.daily_limits);
         let usual = config.policy;
         for limit in &mut config.daily_limits {
             limit.urgent = usual.urgent_families().collect();
         }
-        let mut made = MADE.lock().expect("nothing panics with it");
+        let mut cache = CACHE.lock().expect("nothing panics with it");
         let key = (
             std::ptr::from_ref(usual).addr(),
             self.per_recipient,
             self.expires_after_s,
         );
-        config.policy = made.entry(key).or_insert_with(|| {
+        config.policy = cache.entry(key).or_insert_with(|| {
             let mut kinds = usual.kinds().to_vec();
             for FamilyVersion { family, .. } in &mut kinds {
                 let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
@@ -147,7 +147,7 @@ impl Stage {
 }
 
 /// Returns 0 if a limit was added, 1 if removed, 2 if raised, 3 if lowered, and `None` if it is unchanged.
-fn change(old: Option<u32>, new: Option<u32>) -> Option<usize> {
+fn change_index(old: Option<u32>, new: Option<u32>) -> Option<usize> {
     let ways = [old.is_none(), new.is_none(), old < new, old > new];
     ways.iter().position(|is_so| *is_so && old != new)
 }
@@ -166,7 +166,7 @@ pub fn start(sim: &Rc<Sim>) {
         // The first stage is compared with itself, so it has no changes.
         let old = mails(&sim.setting.stages[at.saturating_sub(1)]);
         for ((old, new), names) in old.into_iter().zip(mails(stage)).zip(CHANGES) {
-            if let Some(way) = change(old, new) {
+            if let Some(way) = change_index(old, new) {
                 sim.oracle.report().event(names[way]);
             }
         }

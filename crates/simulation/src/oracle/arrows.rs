@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use sealpost::mail::codes::Cause;
 use sealpost::mail::state_changes::{ALL, Causes, StateChange};
 use sealpost::mail::status::Status;
-use sealpost::mail::wait::Entry;
+use sealpost::mail::wait::Wait;
 
 /// Legal transitions, as (from, to), that are so rare that a short simulation may miss them.
 const RARE: [(&str, &str); 27] = [
@@ -48,36 +48,40 @@ pub fn name(from: &str, to: &str) -> String {
 }
 
 /// Returns the states from which a change can start. The empty string stands for a new mail.
-fn begins(change: &StateChange) -> impl Iterator<Item = &'static str> {
+fn source_states(change: &StateChange) -> impl Iterator<Item = &'static str> {
     let new = change.from.is_empty().then_some("");
     new.into_iter().chain(change.from.iter().map(|status| status.as_str()))
 }
 
 /// Returns the names of the transitions that the simulation must exercise.
 pub fn expected() -> BTreeSet<String> {
-    let ends = ALL
+    let transitions = ALL
         .iter()
-        .flat_map(|change| begins(change).map(|from| (from, change.to.as_str())));
-    ends.filter(|ends| !RARE.contains(ends))
+        .flat_map(|change| source_states(change).map(|from| (from, change.to.as_str())));
+    transitions
+        .filter(|transitions| !RARE.contains(transitions))
         .map(|(from, to)| name(from, to))
         .collect()
 }
 
 /// Whether the table allows this transition with this cause.
 pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
-    // A consumer may postpone its mail for any cause in the Worker's separate table of waits, which `Entry::of` reads.
-    if (from, to) == ("processing", "retry") && Entry::of(cause).is_some() {
+    // A consumer may postpone its mail for any cause in the Worker's separate table of waits, which `Wait::entry_of` reads.
+    if (from, to) == ("processing", "retry") && Wait::entry_of(cause).is_some() {
         return true;
     }
-    let has_cause = |named: &[Cause]| named.iter().any(|named| *named == cause);
-    let is_named = |change: &StateChange| matches!(change.causes, Causes::Of(named) if has_cause(named));
+    let has_cause = |listed_causes: &[Cause]| listed_causes.iter().any(|listed_causes| *listed_causes == cause);
+    let lists_cause =
+        |change: &StateChange| matches!(change.causes, Causes::Of(listed_causes) if has_cause(listed_causes));
     // A `Causes::Of` entry allows only the causes that it lists. The other variants also allow any error code, and
     // every cause that no `Causes::Of` entry lists is assumed to be one.
-    let is_code = !ALL.iter().any(is_named);
+    let is_error_code = !ALL.iter().any(lists_cause);
     ALL.iter()
-        .filter(|change| Status::of(to) == Some(change.to) && begins(change).any(|begin| begin == from))
+        .filter(|change| Status::of(to) == Some(change.to) && source_states(change).any(|begin| begin == from))
         .any(|change| match change.causes {
-            Causes::Of(named) => has_cause(named),
-            Causes::Attempt(named) | Causes::Unreadable(named) | Causes::Code(named) => is_code || has_cause(named),
+            Causes::Of(listed_causes) => has_cause(listed_causes),
+            Causes::Attempt(listed_causes) | Causes::Unreadable(listed_causes) | Causes::Code(listed_causes) => {
+                is_error_code || has_cause(listed_causes)
+            }
         })
 }

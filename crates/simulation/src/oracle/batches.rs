@@ -31,14 +31,14 @@ impl State {
     }
 
     /// Returns the rows that a call under this key carries: the batch's members, or a single mail.
-    pub(super) fn rows_under(&self, key: &str) -> Vec<OutboxRow> {
+    pub(super) fn rows_for_key(&self, key: &str) -> Vec<OutboxRow> {
         let of_batch = self.rows.values().filter(|row| row.batch.as_deref() == Some(key));
         let of_key = self.key_of.get(key).and_then(|id| self.rows.get(id));
         of_batch.chain(of_key).cloned().collect()
     }
 
     /// Returns the id of this fact's row among those sent under this key.
-    pub(super) fn row_under(&self, key: &str, fact: &str) -> Option<String> {
+    pub(super) fn row_for_key(&self, key: &str, fact: &str) -> Option<String> {
         if let Some(id) = self.key_of.get(key) {
             return Some(id.clone());
         }
@@ -47,12 +47,12 @@ impl State {
         // A batch may hold two operator-made copies of one fact. The provider accepts mails in order, so choose the
         // first that has not been accepted yet.
         let is_accepted = |id: &String| self.mail_of.values().any(|row| row == id);
-        let turn = |id: &&String| (is_accepted(id), self.rows.get(*id).and_then(|row| row.position));
-        rows.iter().filter(of_fact).min_by_key(turn).cloned()
+        let acceptance_order = |id: &&String| (is_accepted(id), self.rows.get(*id).and_then(|row| row.position));
+        rows.iter().filter(of_fact).min_by_key(acceptance_order).cloned()
     }
 
     /// Records that a row joined or left a batch. It may leave only if the provider certainly did not accept the batch.
-    pub(super) fn batched(&mut self, old: &OutboxRow, row: &OutboxRow) {
+    pub(super) fn check_batch_change(&mut self, old: &OutboxRow, row: &OutboxRow) {
         if let Some(key) = row.batch.clone().filter(|key| Some(key) != old.batch.as_ref()) {
             self.report.event("batch: frozen");
             self.batches.entry(key).or_default().insert(row.id.clone());
@@ -60,9 +60,9 @@ impl State {
         if let Some(key) = old.batch.clone().filter(|key| Some(key) != row.batch.as_ref()) {
             self.report.event("batch: given up");
             self.report.checked(Invariant::I5);
-            if self.may_have_gone(&key) {
+            if self.may_have_been_accepted(&key) {
                 let what = format!("{} has left its batch, which may have been accepted", row.id);
-                self.broken(Invariant::I5, what);
+                self.add_violation(Invariant::I5, what);
             }
         }
     }
@@ -75,32 +75,31 @@ impl State {
         let facts: Vec<String> = self
             .facts
             .iter()
-            .filter(|(_, truth)| truth.is_in(body))
+            .filter(|(_, expected_mail)| expected_mail.has_recipient_in(body))
             .map(|(name, _)| name.clone())
             .collect();
         for fact in facts {
             self.check_recipients_and_files(&fact, body);
-            let of_a_resend = self
-                .row_under(key, &fact)
+            let is_deliberate_duplicate = self
+                .row_for_key(key, &fact)
                 .and_then(|id| self.rows.get(&id))
                 .is_some_and(|row| row.resend_of.is_some() || row.copy_of.is_some());
-            if of_a_resend {
+            if is_deliberate_duplicate {
                 continue;
             }
             let keys = self.keys_of.entry(fact.clone()).or_default();
             keys.insert(key.to_owned());
             let others: BTreeSet<String> = keys.iter().filter(|other| *other != key).cloned().collect();
-            let batched = others
+            let involves_batch = others
                 .iter()
                 .chain([&key.to_owned()])
                 .any(|key| self.batches.contains_key(key));
             // Joining or leaving a batch also replaces a key. `check_batch_change` checks the leaving.
-            let given_up = |other: &String| batched || self.keys_given_up.contains(other);
-            if others
-                .iter()
-                .any(|other| !given_up(other) || (self.may_have_gone(other) && !self.is_a_first_copy(other)))
-            {
-                self.broken(Invariant::I5, format!("{fact} was requested under two keys"));
+            let was_discarded = |other: &String| involves_batch || self.keys_given_up.contains(other);
+            if others.iter().any(|other| {
+                !was_discarded(other) || (self.may_have_been_accepted(other) && !self.is_a_first_copy(other))
+            }) {
+                self.add_violation(Invariant::I5, format!("{fact} was requested under two keys"));
             }
         }
     }

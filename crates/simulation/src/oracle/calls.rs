@@ -26,18 +26,25 @@ pub type CallId = usize;
 
 impl Oracle {
     /// Checks and records a call that is starting. `through` is the provider and the account.
-    pub fn call_begins(&self, who: Who, now: i64, key: &str, body: &str, through: (&'static str, &str)) -> CallId {
+    pub fn check_call_start(
+        &self,
+        who: Who,
+        now: i64,
+        key: &str,
+        body: &str,
+        provider_account: (&'static str, &str),
+    ) -> CallId {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
-        state.check_same_bytes(key, body, through.0);
+        state.check_same_bytes(key, body, provider_account.0);
         state.check_link_in_request(key, body);
-        state.check_call_allowed(who, now, key, body, through);
-        state.rate_limited(who, now, key, through.0);
-        state.check_priority_order(who, key, through.0);
+        state.check_call_allowed(who, now, key, body, provider_account);
+        state.check_rate_limits(who, now, key, provider_account.0);
+        state.check_priority_order(who, key, provider_account.0);
         state.check_single_probe_call(who, key);
         state.charge_daily_limit(who, now, key);
         if who.role == Role::Intake {
-            state.report.event(match through.0 {
+            state.report.event(match provider_account.0 {
                 "cloudflare" => "at once: a call to Cloudflare",
                 "resend" => "at once: a call to Resend",
                 _ => "at once: a call to SES or a mail server",
@@ -45,11 +52,11 @@ impl Oracle {
         }
         state.calls.push(Call {
             key: key.to_owned(),
-            provider: through.0,
+            provider: provider_account.0,
             at: now,
             learned: None,
             accepted: false,
-            rows: state.rows_under(key).into_iter().map(|row| row.id).collect(),
+            rows: state.rows_for_key(key).into_iter().map(|row| row.id).collect(),
             has_ended: false,
         });
         state.calls.len() - 1
@@ -59,24 +66,24 @@ impl Oracle {
     /// it lacks, it may only retry a mail that may already have gone out.
     pub fn check_families_live(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
-        for row in state.rows_under(key) {
+        for row in state.rows_for_key(key) {
             // This call's own attempt is already counted, so more than one means an earlier unresolved call. A `sent`
             // mail has no new attempt: its batch is retried for the other members.
-            let doubts = state.doubts(&row);
-            let sends = match policy.family(&row.family) {
+            let unresolved_attempts = state.doubts(&row);
+            let may_send = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
-                None => doubts > 1 || row.status == "sent",
+                None => unresolved_attempts > 1 || row.status == "sent",
             };
-            if !sends {
+            if !may_send {
                 let what = format!("a call for {} by a version that does not send its family", row.id);
-                state.broken(Invariant::I6, what);
+                state.add_violation(Invariant::I6, what);
             }
         }
     }
 
     /// Records that the provider accepted a mail under the message id `id`, and checks that the mail was wanted and is
     /// no duplicate.
-    pub fn accepted(&self, call: CallId, to: &[String], id: &str) {
+    pub fn check_acceptance(&self, call: CallId, to: &[String], id: &str) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
         state.calls[call].accepted = true;
@@ -84,39 +91,39 @@ impl Oracle {
         let fact = state
             .facts
             .iter()
-            .find(|(_, truth)| to.iter().any(|one| truth.is_in(one)))
+            .find(|(_, expected_mail)| to.iter().any(|one| expected_mail.has_recipient_in(one)))
             .map(|(name, _)| name.clone());
         state.report.checked(Invariant::I2);
         let Some(fact) = fact else {
-            state.broken(Invariant::I2, "a mail went out that nobody asked for".to_owned());
+            state.add_violation(Invariant::I2, "a mail went out that nobody asked for".to_owned());
             return;
         };
-        let row_id = state.row_under(&key, &fact);
+        let row_id = state.row_for_key(&key, &fact);
         if let Some(row) = &row_id {
             state.mail_of.insert(id.to_owned(), row.clone());
         }
         let row = row_id.as_ref().and_then(|id| state.rows.get(id)).cloned();
         if let Some(row) = &row {
-            state.within_limits(call, row, to);
+            state.check_limits_on_acceptance(call, row, to);
         }
         // With `at_least_once`, a mail whose first call has an unknown outcome may also go out through the fallback.
-        let has_two = row_id
+        let may_have_second_copy = row_id
             .as_ref()
             .is_some_and(|id| state.responses.first_copies.contains_key(id));
         let obligation_name = row.map_or_else(|| fact.clone(), |row| state.obligation(&row));
         let ids = state.accepted.entry(obligation_name.clone()).or_default();
         ids.push(id.to_owned());
-        if ids.len() > 1 + usize::from(has_two) {
+        if ids.len() > 1 + usize::from(may_have_second_copy) {
             let what = format!("{obligation_name} was accepted {} times", ids.len());
-            state.broken(Invariant::I2, what);
+            state.add_violation(Invariant::I2, what);
         }
         // A family in shadow mode records its mails, and must never send them.
         if state
             .facts
             .get(&fact)
-            .is_some_and(|truth| truth.family == SHADOW_FAMILY)
+            .is_some_and(|expected_mail| expected_mail.family == SHADOW_FAMILY)
         {
-            state.broken(
+            state.add_violation(
                 Invariant::I2,
                 format!("{fact} was sent, and its family only runs in shadow"),
             );
@@ -126,12 +133,12 @@ impl Oracle {
             && super::rows::NOTHING_WENT_OUT.contains(&row.status.as_str())
         {
             let what = format!("{} is {} and went out all the same", row.id, row.status);
-            state.broken(Invariant::I3, what);
+            state.add_violation(Invariant::I3, what);
         }
     }
 
     /// Records that the provider refused a call's body as malformed, so that no call under its key can be accepted.
-    pub fn found_malformed(&self, call: CallId) {
+    pub fn record_malformed(&self, call: CallId) {
         let mut state = self.inner.borrow_mut();
         let key = state.calls[call].key.clone();
         state.malformed.insert(key);
@@ -144,7 +151,7 @@ impl Oracle {
     }
 
     /// Records the response, timeout or disconnection with which a call ended for the Worker.
-    pub fn call_ends(&self, call: CallId, response: &CallResult) {
+    pub fn record_call_end(&self, call: CallId, response: &CallResult) {
         let call = &mut self.inner.borrow_mut().calls[call];
         call.has_ended = true;
         call.learned = Some(match call.provider {
@@ -161,7 +168,7 @@ impl State {
         let of_provider = format!("{provider} {key}");
         match self.bodies.get(&of_provider) {
             Some(first) if first != body => {
-                self.broken(Invariant::I5, "two requests under one key differ".to_owned());
+                self.add_violation(Invariant::I5, "two requests under one key differ".to_owned());
             }
             Some(_) => {}
             None => {
@@ -171,11 +178,11 @@ impl State {
         self.check_single_key(key, body);
     }
 
-    fn check_call_allowed(&mut self, who: Who, now: i64, key: &str, body: &str, through: (&str, &str)) {
+    fn check_call_allowed(&mut self, who: Who, now: i64, key: &str, body: &str, provider_account: (&str, &str)) {
         self.report.checked(Invariant::I6);
-        let rows = self.rows_under(key);
+        let rows = self.rows_for_key(key);
         if rows.is_empty() {
-            self.broken(Invariant::I6, "a call without a row".to_owned());
+            self.add_violation(Invariant::I6, "a call without a row".to_owned());
         }
         for row in rows {
             // Retrying a batch does not send its `sent` members again: the provider recognises the key and returns the
@@ -184,7 +191,7 @@ impl State {
                 self.report.event("batch: repeated with a mail that is sent");
                 continue;
             }
-            self.check_call_allowed_for(who, now, key, body, through, &row);
+            self.check_call_allowed_for(who, now, key, body, provider_account, &row);
         }
     }
 
@@ -198,24 +205,24 @@ impl State {
         (provider, scope): (&str, &str),
         row: &crate::store::OutboxRow,
     ) {
-        let mut wrong = Vec::new();
+        let mut problems = Vec::new();
         let token = row.token.clone().or_else(|| self.claim_ended_by_proof(who, row));
         // The invocation and the transaction number of the claim, if the caller is its holder.
-        let own = token
+        let own_claim = token
             .as_ref()
             .and_then(|token| self.tokens.get(token))
             .filter(|(owner, _)| *owner == who.invocation)
             .copied();
-        if own.is_none() {
-            wrong.push("without its claim");
+        if own_claim.is_none() {
+            problems.push("without its claim");
         }
-        let local = now + who.skew;
+        let worker_now = now + who.skew;
         let end = token.as_ref().and_then(|token| self.claim_ends.get(token)).copied();
-        if end.is_some_and(|end| local + self.call_ms > end) {
-            wrong.push("that outlasts its claim");
+        if end.is_some_and(|end| worker_now + self.call_ms > end) {
+            problems.push("that outlasts its claim");
         }
         if row.scope.as_deref() != Some(scope) {
-            wrong.push("through another account than the seal's");
+            problems.push("through another account than the seal's");
         }
         if self
             .responses
@@ -225,7 +232,7 @@ impl State {
             .as_deref()
             != Some(provider)
         {
-            wrong.push("through another provider than the seal's");
+            problems.push("through another provider than the seal's");
         }
         let sha256: String = hex::encode(Sha256::digest(body.as_bytes()));
         let assembled = row
@@ -235,59 +242,60 @@ impl State {
         // A frozen request with stored files has placeholders, so its hash differs from the body's. Compare such a body
         // with the request that the oracle assembled.
         if assembled.map_or(row.sha256 != Some(sha256), |assembled| assembled != body) {
-            self.broken(
+            self.add_violation(
                 Invariant::I5,
                 format!("{} is called with bytes that were not sealed", row.id),
             );
         }
         if row.not_before.is_some_and(|at| now + self.skew_ms < at) {
-            wrong.push("before its time");
+            problems.push("before its time");
         }
         if row.not_after.is_some_and(|at| now - self.skew_ms >= at) {
-            wrong.push("after its time");
+            problems.push("after its time");
         }
-        wrong.extend(self.timing_violations(&row.id, local));
+        problems.extend(self.timing_violations(&row.id, worker_now));
         let in_doubt = |call: &&Call| call.key == key && call.is_unclear();
         if self.calls.iter().filter(in_doubt).any(|call| call.provider != provider) {
-            wrong.push("that another provider may have taken");
+            problems.push("that another provider may have taken");
         }
-        let doubtful = self.calls.iter().filter(in_doubt).map(|call| call.at).min();
+        let first_unclear_at = self.calls.iter().filter(in_doubt).map(|call| call.at).min();
         // A call with an unknown outcome may be retried only while the provider remembers its key. For a provider
         // without idempotency keys, -1 forbids even an immediate retry.
-        let allowed = match self.windows_ms.get(provider) {
+        let retry_window_ms = match self.windows_ms.get(provider) {
             None | Some(0) => -1,
             Some(window) => window + self.skew_ms,
         };
-        if doubtful.is_some_and(|first| now - first > allowed) {
-            wrong.push("after the window of an attempt in doubt");
+        if first_unclear_at.is_some_and(|first| now - first > retry_window_ms) {
+            problems.push("after the window of an attempt in doubt");
         }
         // An operator's resend must stop once the original is proved sent. But a resend that may itself have gone out
         // is retried under its key, because only that reveals its outcome.
         let before_its_claim = |id: &str| {
-            own.zip(self.sent_at.get(id))
+            own_claim
+                .zip(self.sent_at.get(id))
                 .is_some_and(|((_, claimed), at)| *at < claimed)
         };
         let in_doubt_at_claim = |token: &String| {
             self.claimed_with_unclear_request
                 .contains(&(token.clone(), row.id.clone(), key.to_owned()))
         };
-        if self.first_was_proved(&row.id, before_its_claim) && !token.as_ref().is_some_and(in_doubt_at_claim) {
+        if self.original_was_proved_sent(&row.id, before_its_claim) && !token.as_ref().is_some_and(in_doubt_at_claim) {
             self.report.checked(Invariant::I2);
             let what = format!("a call for {}, whose first mail was proved before its claim", row.id);
-            self.broken(Invariant::I2, what);
+            self.add_violation(Invariant::I2, what);
         }
-        for what in wrong {
-            self.broken(Invariant::I6, format!("a call for {} {what}", row.id));
+        for what in problems {
+            self.add_violation(Invariant::I6, format!("a call for {} {what}", row.id));
         }
-        if let Some(since) = self.stopped_since(row, body) {
+        if let Some(since) = self.suppressed_since(row, body) {
             self.report.checked(Invariant::I7);
             // The one exception is a batch that may have been accepted: only an identical retry reveals the outcome of
             // its other mails.
             let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
             if row.batch.is_some() && !row.bulk && is_in_doubt {
                 self.report.event("shared: repeated in spite of a suppression");
-            } else if own.is_some_and(|(_, claimed)| since < claimed) {
-                self.broken(
+            } else if own_claim.is_some_and(|(_, claimed)| since < claimed) {
+                self.add_violation(
                     Invariant::I7,
                     format!("a call for {} whose recipient was suppressed", row.id),
                 );
@@ -297,8 +305,8 @@ impl State {
             .contains_key(&(row.recipient_hash.clone(), "*".to_owned()))
             && row.family == REQUESTED_FAMILY
             && self
-                .truth_of(row)
-                .is_some_and(|truth| body.contains(&truth.recipients[0].address))
+                .expected_mail_of(row)
+                .is_some_and(|expected_mail| body.contains(&expected_mail.recipients[0].address))
         {
             // Only counts coverage: mail that its recipient asked for passed a suppression of all families (`*`).
             self.report.event("requested: sent in spite of a complaint");
@@ -310,21 +318,21 @@ impl State {
     /// Returns the ways in which a call at `now`, on the caller's clock, violates the mail's window or quiet hours.
     /// These come from the fact, because the row could be wrong.
     fn timing_violations(&self, id: &str, now: i64) -> Vec<&'static str> {
-        let Some(truth) = self.fact_of.get(id).and_then(|fact| self.facts.get(fact)) else {
+        let Some(expected_mail) = self.fact_of.get(id).and_then(|fact| self.facts.get(fact)) else {
             return Vec::new();
         };
-        let times = &truth.times;
-        let mut wrong = Vec::new();
+        let times = &expected_mail.times;
+        let mut problems = Vec::new();
         if times.opens.is_some_and(|at| now < at) {
-            wrong.push("before its window opens");
+            problems.push("before its window opens");
         }
         if times.closes.is_some_and(|at| now >= at) {
-            wrong.push("after its window closed");
+            problems.push("after its window closed");
         }
         if times.quiet.is_some_and(|hours| is_quiet(hours, now)) {
-            wrong.push("in its quiet hours");
+            problems.push("in its quiet hours");
         }
-        wrong
+        problems
     }
 
     /// Returns the token of this invocation's claim, if the row became `sent` while the invocation had an attempt open.

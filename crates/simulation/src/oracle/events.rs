@@ -29,9 +29,9 @@ pub const SOON_MS: i64 = 2_000;
 /// How long the simulation waits for an event: a day of retries, plus time for the last ones.
 const AWAITED_MS: i64 = DAY_MS + 4 * 3_600_000;
 /// A new webhook also delivers earlier events up to this age.
-const REACH_MS: i64 = 300_000;
+const LOOKBACK_MS: i64 = 300_000;
 /// The shortest backoff after the first failure, and the cap up to which that minimum doubles.
-const WAITS_MS: (i64, i64) = (5_000, 1_800_000);
+const BACKOFF_MS: (i64, i64) = (5_000, 1_800_000);
 
 /// The settings that decide which app receives a mail's events.
 #[derive(Clone, Copy, Debug, Default)]
@@ -61,7 +61,7 @@ type Key = (String, String, i64);
 #[derive(Clone, Copy)]
 struct Record {
     at: i64,
-    stamp: i64,
+    writer_time: i64,
 }
 
 /// The expected events of one `Key`. There are several if the provider reports the same thing under two ids.
@@ -79,14 +79,14 @@ struct Posts {
     number: usize,
     count: u32,
     last_at: i64,
-    is_taken: bool,
+    has_arrived: bool,
 }
 
 #[derive(Default)]
 pub(super) struct Tracker {
     routes: Option<Routes>,
     /// The invocations that the shop has called.
-    of_shop: BTreeSet<u64>,
+    shop_invocations: BTreeSet<u64>,
     /// For each row: the id that the app was given, and whether it is the shop's.
     mails: BTreeMap<String, (String, bool)>,
     /// The provider events and unsubscriptions that are already among the expected events.
@@ -104,32 +104,32 @@ impl Tracker {
     /// Returns the events that have an endpoint, each with the records up to `until` that the webhook must deliver.
     fn for_webhook(&self, until: i64, skew_ms: i64) -> impl Iterator<Item = (&Key, &ExpectedEvents, Vec<Record>)> {
         // The lower bound is on the writer's clock, so events within the clock skew of it are not required.
-        let since = self.webhook_since.map_or(0, |at| at - REACH_MS + skew_ms);
-        let routed = |expected: &ExpectedEvents| {
+        let since = self.webhook_since.map_or(0, |at| at - LOOKBACK_MS + skew_ms);
+        let has_route = |expected: &ExpectedEvents| {
             self.routes
                 .and_then(|routes| routes.endpoint(expected.belongs_to_shop))
                 .is_some()
         };
-        let expected = self.expected.iter().filter(move |(_, expected)| routed(expected));
+        let expected = self.expected.iter().filter(move |(_, expected)| has_route(expected));
         expected.map(move |(key, expected)| {
             let due = expected
                 .records
                 .iter()
-                .filter(|one| one.stamp >= since && one.at <= until);
+                .filter(|one| one.writer_time >= since && one.at <= until);
             (key, expected, due.copied().collect())
         })
     }
 
-    fn count(&self, expected: &ExpectedEvents, is: impl Fn(&Posts) -> bool) -> usize {
+    fn count(&self, expected: &ExpectedEvents, predicate: impl Fn(&Posts) -> bool) -> usize {
         let posts = expected.ids.iter().filter_map(|id| self.posts.get(id));
-        posts.filter(|posts| is(posts)).count()
+        posts.filter(|posts| predicate(posts)).count()
     }
 }
 
 impl State {
     /// Adds the events that apps must receive because of a committed transaction.
     pub(super) fn expect_app_events(&mut self, who: Who, now: i64, changes: &[EventRow], store: &Store) {
-        let moves = self.ids_changed(changes, store);
+        let state_changes = self.check_id_states(changes, store);
         let tracker = &mut self.events;
         if tracker.routes.is_none() {
             return;
@@ -141,7 +141,7 @@ impl State {
             tracker.feed_since.get_or_insert(now);
         }
         // Each entry is the row id, the event type, when it happened, and when it was recorded.
-        let mut new = Vec::new();
+        let mut new_events = Vec::new();
         for id in changes
             .iter()
             .filter(|one| one.from.is_none())
@@ -152,47 +152,48 @@ impl State {
                 .rows
                 .get(id)
                 .and_then(|row| tracker.mails.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?));
-            let belongs_to_shop = original.map_or(tracker.of_shop.contains(&who.invocation), |(_, belongs_to_shop)| {
-                *belongs_to_shop
-            });
+            let belongs_to_shop = original.map_or(
+                tracker.shop_invocations.contains(&who.invocation),
+                |(_, belongs_to_shop)| *belongs_to_shop,
+            );
             tracker
                 .mails
-                .insert(id.clone(), (self.ids.given[id].clone(), belongs_to_shop));
+                .insert(id.clone(), (self.ids.app_visible_id[id].clone(), belongs_to_shop));
         }
-        for (change, state) in moves {
+        for (change, state) in state_changes {
             let kind = match state.as_str() {
                 to @ ("sent" | "failed" | "suppressed") => format!("email.{to}"),
                 to @ ("unknown" | "dead_letter" | "expired" | "canceled") => format!("sealpost.{to}"),
                 _ => continue,
             };
-            new.push((change.outbox_id.clone(), kind, change.at, change.at));
+            new_events.push((change.outbox_id.clone(), kind, change.at, change.at));
         }
-        for (name, id, word, at, stamp) in store.provider_events() {
-            let kind = match word.as_str() {
+        for (name, id, event_type, at, writer_time) in store.provider_events() {
+            let kind = match event_type.as_str() {
                 "scheduled" | "sent" => continue,
                 "delayed" => "email.delivery_delayed".to_owned(),
                 "unsubscribed" => "sealpost.unsubscribed".to_owned(),
-                word => format!("email.{word}"),
+                event_type => format!("email.{event_type}"),
             };
             if tracker.counted.insert(name) {
-                new.push((id, kind, at, stamp));
+                new_events.push((id, kind, at, writer_time));
             }
         }
-        for (id, kind, at, stamp) in new {
-            let Some((given, belongs_to_shop)) = tracker.mails.get(&id).cloned() else {
+        for (id, kind, at, writer_time) in new_events {
+            let Some((app_visible_id, belongs_to_shop)) = tracker.mails.get(&id).cloned() else {
                 continue;
             };
-            let expected = tracker.expected.entry((given, kind, at)).or_default();
+            let expected = tracker.expected.entry((app_visible_id, kind, at)).or_default();
             expected.belongs_to_shop = belongs_to_shop;
-            expected.records.push(Record { at: now, stamp });
+            expected.records.push(Record { at: now, writer_time });
         }
         // `receipts` holds provider events, and `letters` holds content. The helper always binds one argument, and with
         // the empty string, `> ?1` means "is not empty".
-        const LEFT: &str = "SELECT count(*) FROM receipts WHERE details > ?1
+        const ORPHANED_DETAILS: &str = "SELECT count(*) FROM receipts WHERE details > ?1
           AND NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = receipts.outbox_id)";
         self.report.checked(I8);
-        if store.one_number(LEFT, "") > 0 {
-            self.broken(I8, "an event's details are left, and its letter is gone".to_owned());
+        if store.one_number(ORPHANED_DETAILS, "") > 0 {
+            self.add_violation(I8, "an event's details are left, and its letter is gone".to_owned());
         }
     }
 
@@ -209,17 +210,17 @@ impl State {
         let at = text(&event["created_at"])
             .parse()
             .map_or(0, jiff::Timestamp::as_millisecond);
-        let truth = self.fact_of.get(&mail).and_then(|fact| self.facts.get(fact));
+        let expected_mail = self.fact_of.get(&mail).and_then(|fact| self.facts.get(fact));
         let is_recipient = |to: &Json| {
-            let mut recipients = truth.iter().flat_map(|truth| &truth.recipients);
+            let mut recipients = expected_mail.iter().flat_map(|expected_mail| &expected_mail.recipients);
             recipients.any(|one| one.address.eq_ignore_ascii_case(&text(to)))
         };
-        if truth.is_some()
+        if expected_mail.is_some()
             && !event["data"]["to"]
                 .as_array()
                 .is_some_and(|to| to.iter().all(is_recipient))
         {
-            self.broken(E2, format!("{id} names somebody to whom {mail} did not go"));
+            self.add_violation(E2, format!("{id} names somebody to whom {mail} did not go"));
         }
         let tracker = &mut self.events;
         // Once retention has deleted a provider event, the app's event shows the time at which it was recorded instead.
@@ -227,11 +228,11 @@ impl State {
             let is_old = now - key.2 > KEPT_MS;
             key.0 == mail
                 && key.1 == kind
-                && (key.2 == at || (is_old && expected.records.iter().any(|one| one.stamp == at)))
+                && (key.2 == at || (is_old && expected.records.iter().any(|one| one.writer_time == at)))
         };
         if let Some(key) = tracker.key_of.get(&id).cloned() {
             if !is_match(&key, &tracker.expected[&key]) {
-                self.broken(E2, format!("{id} is the id of two events"));
+                self.add_violation(E2, format!("{id} is the id of two events"));
             }
             return Some(key);
         }
@@ -240,7 +241,7 @@ impl State {
             .iter_mut()
             .filter(|(_, expected)| expected.ids.len() < expected.records.len());
         let Some((key, expected)) = without_id.find(|(key, expected)| is_match(key, expected)) else {
-            self.broken(
+            self.add_violation(
                 E2,
                 format!("{id} says {kind} of {mail}, which did not happen or has another id"),
             );
@@ -253,20 +254,20 @@ impl State {
 }
 
 impl Oracle {
-    pub fn apps_listen(&self, routes: Routes) {
+    pub fn record_app_routes(&self, routes: Routes) {
         self.inner.borrow_mut().events.routes = Some(routes);
     }
 
     /// Records that this invocation serves the shop, so that its new mails belong to the shop.
-    pub fn serves_shop(&self, who: Who) {
-        self.inner.borrow_mut().events.of_shop.insert(who.invocation);
+    pub fn record_shop_invocation(&self, who: Who) {
+        self.inner.borrow_mut().events.shop_invocations.insert(who.invocation);
     }
 
     /// Checks a webhook post, even to an endpoint that is down. Returns how many other events were posted before this
     /// event's first post.
     ///
-    /// The backoff is checked only if `is_calm`, because a fault can justify an early repetition.
-    pub fn posted(&self, endpoint: usize, event: &Json, now: i64, is_calm: bool) -> usize {
+    /// The backoff is checked only if `is_fault_free`, because a fault can justify an early repetition.
+    pub fn check_webhook_post(&self, endpoint: usize, event: &Json, now: i64, is_fault_free: bool) -> usize {
         let state = &mut *self.inner.borrow_mut();
         let id = event["id"].as_str().unwrap_or_default();
         let Some(key) = state.match_app_event(event, now) else {
@@ -275,7 +276,7 @@ impl Oracle {
         };
         let tracker = &mut state.events;
         let expected = &tracker.expected[&key];
-        let is_own = tracker
+        let is_right_endpoint = tracker
             .routes
             .and_then(|routes| routes.endpoint(expected.belongs_to_shop))
             == Some(endpoint);
@@ -284,14 +285,14 @@ impl Oracle {
             number,
             count: 0,
             last_at: 0,
-            is_taken: false,
+            has_arrived: false,
         });
         // 5 s after one post, 10 s after two, and so on. `min(16)` keeps the shift from overflowing.
-        let wait = ((WAITS_MS.0 << posts.count.min(16)) / 2).min(WAITS_MS.1) - state.skew_ms;
+        let wait = ((BACKOFF_MS.0 << posts.count.min(16)) / 2).min(BACKOFF_MS.1) - state.skew_ms;
         // After a day, an early post may be an operator's manual retry.
         let is_needless_or_early =
-            posts.is_taken || (now - posts.last_at < wait && now - expected.records[0].at < DAY_MS);
-        if is_calm && posts.count == 0 {
+            posts.has_arrived || (now - posts.last_at < wait && now - expected.records[0].at < DAY_MS);
+        if is_fault_free && posts.count == 0 {
             let is_soon = expected.records.iter().any(|one| now - one.at <= SOON_MS);
             state.report.event(if is_soon {
                 "app: posted within 2 s of its record"
@@ -301,23 +302,23 @@ impl Oracle {
         }
         (posts.count, posts.last_at) = (posts.count + 1, now);
         let number = posts.number;
-        if is_calm && is_needless_or_early {
-            state.broken(
+        if is_fault_free && is_needless_or_early {
+            state.add_violation(
                 E4,
                 format!("{id} is posted again without need, or before its wait is over"),
             );
         }
-        if !is_own {
-            state.broken(E2, format!("{id} goes to another app's endpoint"));
+        if !is_right_endpoint {
+            state.add_violation(E2, format!("{id} goes to another app's endpoint"));
         }
         number
     }
 
     /// Records that the endpoint has processed the event, even if its response is then lost.
-    pub fn taken(&self, id: &str) {
+    pub fn record_event_arrival(&self, id: &str) {
         let state = &mut *self.inner.borrow_mut();
         let posts = state.events.posts.get_mut(id);
-        if posts.is_some_and(|posts| std::mem::replace(&mut posts.is_taken, true)) {
+        if posts.is_some_and(|posts| std::mem::replace(&mut posts.has_arrived, true)) {
             state.report.event("app: an event arrived twice");
         }
     }
@@ -329,7 +330,7 @@ impl Oracle {
             .events
             .for_webhook(until, state.skew_ms)
             .any(|(_, expected, due)| {
-                let is_missing = state.events.count(expected, |posts| posts.is_taken) < due.len();
+                let is_missing = state.events.count(expected, |posts| posts.has_arrived) < due.len();
                 is_missing && due.iter().any(|one| now < one.at + AWAITED_MS)
             })
     }
@@ -354,12 +355,12 @@ impl Oracle {
         let mut lost = Vec::new();
         for ((mail, kind, _), expected, due) in state.events.for_webhook(until, state.skew_ms) {
             state.report.checked(E1);
-            let is_done = |posts: &Posts| posts.is_taken || posts.last_at >= expected.records[0].at + DAY_MS;
+            let is_done = |posts: &Posts| posts.has_arrived || posts.last_at >= expected.records[0].at + DAY_MS;
             if state.events.count(expected, is_done) < due.len() {
                 lost.push(format!("{kind} of {mail} never arrived, and was not tried for a day"));
             }
         }
-        lost.into_iter().for_each(|what| state.broken(E1, what));
+        lost.into_iter().for_each(|what| state.add_violation(E1, what));
     }
 
     /// Returns the id of an event that has been refused for more than a day and is still stored.
@@ -367,16 +368,16 @@ impl Oracle {
         let tracker = &self.inner.borrow().events;
         let refused = tracker.posts.iter().find(|(id, posts)| {
             let at = tracker.expected[&tracker.key_of[*id]].records[0].at;
-            !posts.is_taken && posts.last_at >= at + DAY_MS && now < at + KEPT_MS
+            !posts.has_arrived && posts.last_at >= at + DAY_MS && now < at + KEPT_MS
         });
         refused.map(|(id, _)| id.clone())
     }
 
     /// Checks that an event has arrived after an operator sent it again.
-    pub fn was_sent_again(&self, id: &str) {
+    pub fn check_resent_event_arrived(&self, id: &str) {
         let mut state = self.inner.borrow_mut();
-        if !state.events.posts[id].is_taken {
-            state.broken(E1, format!("an operator sent {id} again, and it did not arrive"));
+        if !state.events.posts[id].has_arrived {
+            state.add_violation(E1, format!("an operator sent {id} again, and it did not arrive"));
         }
     }
 
@@ -391,19 +392,19 @@ impl Oracle {
     }
 
     /// Checks an event that an app read from the feed, and returns its id.
-    pub fn read<'a>(&self, is_shop: bool, event: &'a Json, now: i64) -> &'a str {
+    pub fn check_feed_event<'a>(&self, is_shop: bool, event: &'a Json, now: i64) -> &'a str {
         let state = &mut *self.inner.borrow_mut();
         let id = event["id"].as_str().unwrap_or_default();
         let routes = state.events.routes.unwrap_or_default();
         let key = state.match_app_event(event, now);
         if key.is_some_and(|key| !routes.is_in_feed(is_shop, state.events.expected[&key].belongs_to_shop)) {
-            state.broken(E2, format!("{id} is in another app's feed"));
+            state.add_violation(E2, format!("{id} is in another app's feed"));
         }
         id
     }
 
     /// Checks that a reader at the end of the feed has `seen` all its events that were recorded within `times`.
-    pub fn caught_up(&self, is_shop: bool, seen: &BTreeSet<String>, times: &Range<i64>) {
+    pub fn check_feed_complete(&self, is_shop: bool, seen: &BTreeSet<String>, times: &Range<i64>) {
         let state = &mut *self.inner.borrow_mut();
         state.report.checked(E3);
         let routes = state.events.routes.unwrap_or_default();
@@ -414,7 +415,7 @@ impl Oracle {
         });
         if let Some(((mail, kind, _), _)) = gap {
             let what = format!("the feed leaves out {kind} of {mail}");
-            state.broken(E3, what);
+            state.add_violation(E3, what);
         }
     }
 
@@ -424,16 +425,17 @@ impl Oracle {
         // `?1` is the empty string, so the comparisons match any value that is set. `receipts` holds provider events,
         // and `news` is an event's type.
         const DELIVERIES: &str = "SELECT count(*) FROM outbox_deliveries WHERE endpoint >= ?1";
-        const OTHERS: &str = "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)
+        const FEED_ROWS: &str =
+            "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)
           + (SELECT count(*) FROM receipts WHERE details > ?1 AND news IN ('opened', 'clicked'))";
         let state = &mut *self.inner.borrow_mut();
         state.report.checked(E5);
         for (since, rows) in [
             (state.events.webhook_since, DELIVERIES),
-            (state.events.feed_since, OTHERS),
+            (state.events.feed_since, FEED_ROWS),
         ] {
             if since.is_none() && store.one_number(rows, "") > 0 {
-                state.broken(E5, "there are rows for an app that does not listen".to_owned());
+                state.add_violation(E5, "there are rows for an app that does not listen".to_owned());
             }
         }
     }

@@ -36,7 +36,7 @@ pub(super) struct Tracker {
     /// The rows that abandoned a request in doubt to try the other provider, which the option `at_least_once` allows.
     pub(super) second_copies: BTreeSet<String>,
     /// The rows that went to the fallback, by the token of their claim and their id.
-    moved: BTreeSet<(String, String)>,
+    sent_to_fallback: BTreeSet<(String, String)>,
 }
 
 impl Tracker {
@@ -48,83 +48,84 @@ impl Tracker {
 }
 
 /// Returns the time from which a real mail may probe this pause instead of a health check.
-fn needs_a_mail_at(pause: &PauseRow) -> i64 {
+fn mail_probe_allowed_at(pause: &PauseRow) -> i64 {
     let trusted_ms = (pause.mail_failed_at - pause.created_at).clamp(TRUSTED_MS, 8 * TRUSTED_MS);
     pause.mail_probes_at.unwrap_or(pause.mail_failed_at + trusted_ms)
 }
 
 impl Oracle {
     /// Records that an invocation runs with `FALLBACK_PROVIDER`.
-    pub fn has_a_fallback(&self, who: Who) {
+    pub fn record_fallback(&self, who: Who) {
         self.inner.borrow_mut().pauses.fallback.workers.insert(who.invocation);
     }
 
     /// Checks that a Worker with a fallback is right to call `provider` (F2). `primary` is the mails' own provider, and
     /// `key` is the call's idempotency key.
-    pub fn routed(
+    pub fn check_provider_choice(
         &self,
         who: Who,
         now: i64,
         (key, body): (&str, &str),
         provider: &'static str,
-        [own, fallback]: [&str; 2],
+        [primary, fallback]: [&str; 2],
     ) {
         let state = &mut *self.inner.borrow_mut();
-        let rows = state.rows_under(key);
+        let rows = state.rows_for_key(key);
         let tracker = &mut state.pauses.fallback;
         // `calls.rs` reports a call without a claim.
         let Some(token) = rows.iter().find_map(|row| row.token.clone()) else {
             return;
         };
         let claims = Vec::from_iter(rows.iter().map(|row| (token.clone(), row.id.clone())));
-        if provider != own {
-            tracker.moved.extend(claims.iter().cloned());
+        if provider != primary {
+            tracker.sent_to_fallback.extend(claims.iter().cloned());
         }
         let is_in_doubt = claims.iter().any(|claim| state.claimed_in_doubt.contains(claim));
         if is_in_doubt || rows.iter().any(|row| row.token.is_none()) {
             return state.report.event("fallback: a mail in doubt stayed");
         }
         // `.1` is the number of the transaction that made the claim.
-        let since = tracker.since(state.tokens[&token].1);
+        let snapshots = tracker.since(state.tokens[&token].1);
         let pauses_of = |provider| {
-            since
+            snapshots
                 .clone()
                 .map(move |(_, snapshot)| snapshot.get(&pause_scope(provider)))
         };
-        let earlier = state
+        let earlier_calls = state
             .calls
             .iter()
             .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)));
-        let other = if provider == own { fallback } else { own };
+        let other = if provider == primary { fallback } else { primary };
         // After a crash, a mail can be in doubt and change its provider although the first one was never called.
         let is_a_copy = rows.iter().any(|row| tracker.second_copies.contains(&row.id));
         let other_works = pauses_of(other).all(|pause| pause.is_none())
-            && earlier.clone().all(|call| call.provider != other)
+            && earlier_calls.clone().all(|call| call.provider != other)
             && !is_a_copy
             // Cloudflare cannot send a mail with two reply addresses.
             && !(other == "cloudflare" && has_two_reply_addresses(body));
-        let mut wrong = Vec::new();
-        if provider != own {
+        let mut problems = Vec::new();
+        if provider != primary {
             state.report.event(match provider {
                 "cloudflare" => "fallback: to Cloudflare",
                 "resend" => "fallback: to Resend",
                 "ses" => "fallback: to SES",
                 _ => "fallback: to a mail server",
             });
-            wrong.extend(other_works.then_some("although its own provider works"));
+            problems.extend(other_works.then_some("although its own provider works"));
         }
         // A call to a provider that was paused throughout is a probe. It needs a mail that has never been tried, and a
         // pause that has no counted failures (`strikes`) or has waited long enough for a health check.
         if other_works && pauses_of(provider).all(|pause| pause.is_some()) {
             state.report.event("fallback: a mail probed in a check's place");
-            let needs_a_mail = |pause: &PauseRow| pause.strikes == 0 || needs_a_mail_at(pause) <= now + who.skew;
-            if !pauses_of(provider).flatten().any(needs_a_mail) || earlier.count() > 0 {
-                wrong.push("as a probe, although its other provider works");
+            let allows_mail_probe =
+                |pause: &PauseRow| pause.strikes == 0 || mail_probe_allowed_at(pause) <= now + who.skew;
+            if !pauses_of(provider).flatten().any(allows_mail_probe) || earlier_calls.count() > 0 {
+                problems.push("as a probe, although its other provider works");
             }
         }
         state.report.checked(F2);
-        for what in wrong {
-            state.broken(F2, format!("{} goes to {provider} {what}", rows[0].id));
+        for what in problems {
+            state.add_violation(F2, format!("{} goes to {provider} {what}", rows[0].id));
         }
     }
 }
@@ -135,17 +136,18 @@ impl State {
     pub(super) fn check_fallback_outcome(&mut self, old: &OutboxRow, row: &OutboxRow) {
         let tracker = &self.pauses.fallback;
         let claim = old.token.clone().map(|token| (token, row.id.clone()));
-        if !claim.is_some_and(|claim| tracker.moved.contains(&claim)) {
+        if !claim.is_some_and(|claim| tracker.sent_to_fallback.contains(&claim)) {
             return;
         }
         self.report.checked(F1);
         if row.cause == "fallback_refused" {
             self.report.event("fallback: it refused a mail");
         }
-        let is_unknown = row.cause == "recipient_unknown" && self.responses.unknown_users.contains(&row.recipient_hash);
-        if ["failed", "dead_letter"].contains(&row.status.as_str()) && !is_unknown {
+        let is_nonexistent =
+            row.cause == "recipient_unknown" && self.responses.unknown_users.contains(&row.recipient_hash);
+        if ["failed", "dead_letter"].contains(&row.status.as_str()) && !is_nonexistent {
             let what = format!("{} is {} ({}) by the fallback's answer", row.id, row.status, row.cause);
-            self.broken(F1, what);
+            self.add_violation(F1, what);
         }
     }
 }

@@ -18,7 +18,7 @@ use crate::store::{OutboxRow, Store};
 
 /// Starts the placeholder for a large file in a frozen request (the body that is stored before the first call). The
 /// placeholder ends at the next quotation mark.
-const REFERENCE: &str = r"\u0000file ";
+const FILE_PLACEHOLDER: &str = r"\u0000file ";
 /// A file that is longer than this in base64 goes to the file store.
 const SMALL_BYTES_MAX: usize = 64 * 1024;
 
@@ -33,8 +33,10 @@ pub struct Recipient {
 
 impl ExpectedMail {
     /// Whether `text` contains the address of any recipient of this fact.
-    pub(super) fn is_in(&self, text: &str) -> bool {
-        self.recipients.iter().any(|one| text.contains(&one.address))
+    pub(super) fn has_recipient_in(&self, text: &str) -> bool {
+        self.recipients
+            .iter()
+            .any(|recipient| text.contains(&recipient.address))
     }
 }
 
@@ -43,15 +45,15 @@ impl Oracle {
     pub fn check_allowed_recipients(&self, body: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I7);
-        let mut all = state.facts.values().flat_map(|truth| &truth.recipients);
-        if all.any(|one| !one.address.ends_with(ALLOWED) && body.contains(&one.address)) {
-            state.broken(Invariant::I7, "a call names somebody who is not allowed".to_owned());
+        let mut all = state.facts.values().flat_map(|expected_mail| &expected_mail.recipients);
+        if all.any(|recipient| !recipient.address.ends_with(ALLOWED) && body.contains(&recipient.address)) {
+            state.add_violation(Invariant::I7, "a call names somebody who is not allowed".to_owned());
         }
     }
 
     /// Records that an operator or the recipient is about to request this recipient's suppression.
-    pub fn suppressed_by_hand(&self, hash: &str) {
-        self.inner.borrow_mut().by_hand.insert(hash.to_owned());
+    pub fn record_manual_suppression(&self, hash: &str) {
+        self.inner.borrow_mut().manually_suppressed.insert(hash.to_owned());
     }
 }
 
@@ -65,55 +67,58 @@ fn suppression_keys(hash: &str, family: &str) -> impl Iterator<Item = (String, S
 }
 
 impl State {
-    pub(super) fn truth_of(&self, row: &OutboxRow) -> Option<&ExpectedMail> {
+    pub(super) fn expected_mail_of(&self, row: &OutboxRow) -> Option<&ExpectedMail> {
         self.facts.get(self.fact_of.get(&row.id)?)
     }
 
     /// Returns the earliest transaction since which one of this row's recipients in `body` has been suppressed.
-    pub(super) fn stopped_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
-        let named = self.truth_of(row)?.recipients.iter();
-        let named = named.filter(|one| body.contains(&one.address));
-        let stops = named.flat_map(|one| suppression_keys(&one.hash, &row.family));
+    pub(super) fn suppressed_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
+        let named = self.expected_mail_of(row)?.recipients.iter();
+        let named = named.filter(|recipient| body.contains(&recipient.address));
+        let stops = named.flat_map(|recipient| suppression_keys(&recipient.hash, &row.family));
         stops.filter_map(|of| self.suppressed.get(&of).copied()).min()
     }
 
-    pub(super) fn may_be_left_out(&self, one: &Recipient, family: &str) -> bool {
-        (self.is_restricted && !one.address.ends_with(ALLOWED))
-            || self.limits.stopped.contains(&one.address)
-            || suppression_keys(&one.hash, family).any(|of| self.ever_suppressed.contains(&of))
+    pub(super) fn may_be_left_out(&self, recipient: &Recipient, family: &str) -> bool {
+        (self.is_restricted && !recipient.address.ends_with(ALLOWED))
+            || self.limits.stopped.contains(&recipient.address)
+            || suppression_keys(&recipient.hash, family).any(|of| self.ever_suppressed.contains(&of))
     }
 
     /// Checks that a request body has this fact's attachments and recipients.
     pub(super) fn check_recipients_and_files(&mut self, fact: &str, body: &str) {
-        let truth = self.facts[fact].clone();
-        if truth.recipients.len() == 1 && truth.files.is_empty() {
+        let expected_mail = self.facts[fact].clone();
+        if expected_mail.recipients.len() == 1 && expected_mail.files.is_empty() {
             return;
         }
         let request: Json = serde_json::from_str(body).unwrap_or_default();
         // A batch call's body is an array of mails.
         let mails = request.as_array().cloned().unwrap_or_else(|| vec![request]);
-        let is_its_own = |mail: &Json| truth.is_in(&mail["to"].to_string());
-        let mut mail = mails.into_iter().find(is_its_own).unwrap_or_default();
+        let belongs_to_fact = |mail: &Json| expected_mail.has_recipient_in(&mail["to"].to_string());
+        let mut mail = mails.into_iter().find(belongs_to_fact).unwrap_or_default();
         self.report.checked(Invariant::I1);
         // Files are in `attachments`, or in `parts` if the request describes a MIME message.
         let files = mail["attachments"].take();
         let files = files.as_array().into_iter().flatten().map(|file| &file["content"]);
         let parts = mail["parts"].as_array().into_iter().flatten();
-        if !files.chain(parts.filter_map(|part| part.get("file"))).eq(&truth.files) {
-            self.broken(Invariant::I1, format!("{fact} goes out without its own attachments"));
+        if !files
+            .chain(parts.filter_map(|part| part.get("file")))
+            .eq(&expected_mail.files)
+        {
+            self.add_violation(Invariant::I1, format!("{fact} goes out without its own attachments"));
         }
-        for one in &truth.recipients {
-            let is_named = mail[one.field].to_string().contains(&one.address);
+        for recipient in &expected_mail.recipients {
+            let is_named = mail[recipient.field].to_string().contains(&recipient.address);
             // The address may occur once, in the `bcc` field itself, and nowhere else in the body.
-            if one.field == "bcc" && body.matches(&one.address).count() > usize::from(is_named) {
-                self.broken(Invariant::I8, format!("{fact} shows a bcc recipient to the others"));
+            if recipient.field == "bcc" && body.matches(&recipient.address).count() > usize::from(is_named) {
+                self.add_violation(Invariant::I8, format!("{fact} shows a bcc recipient to the others"));
             }
-            if !is_named && self.may_be_left_out(one, truth.family) {
+            if !is_named && self.may_be_left_out(recipient, expected_mail.family) {
                 self.report.event("recipients: one was left out");
             } else if !is_named {
-                self.broken(
+                self.add_violation(
                     Invariant::I1,
-                    format!("{fact} goes out without somebody in {}", one.field),
+                    format!("{fact} goes out without somebody in {}", recipient.field),
                 );
             }
         }
@@ -121,10 +126,13 @@ impl State {
 
     /// Checks that a `suppressed` mail has no recipient in `to` who may get it.
     pub(super) fn check_suppression_justified(&mut self, row: &OutboxRow) {
-        let mut recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
-        if recipients.any(|one| one.field == "to" && !self.may_be_left_out(one, &row.family)) {
+        let mut recipients = self
+            .expected_mail_of(row)
+            .into_iter()
+            .flat_map(|expected_mail| &expected_mail.recipients);
+        if recipients.any(|recipient| recipient.field == "to" && !self.may_be_left_out(recipient, &row.family)) {
             let what = format!("{} is suppressed, and somebody in to may get it", row.id);
-            self.broken(Invariant::I7, what);
+            self.add_violation(Invariant::I7, what);
         }
     }
 
@@ -134,9 +142,11 @@ impl State {
             .occurred_events
             .iter()
             .filter(|event| event.suppresses.as_deref() == Some(hash));
-        if !self.by_hand.contains(hash) && !suppressing_events.any(|event| self.suppresses_requested_mail(event)) {
+        if !self.manually_suppressed.contains(hash)
+            && !suppressing_events.any(|event| self.suppresses_requested_mail(event))
+        {
             let what = "requested mail is stopped, and nobody said anything against it".to_owned();
-            self.broken(Invariant::I7, what);
+            self.add_violation(Invariant::I7, what);
         }
     }
 
@@ -147,16 +157,18 @@ impl State {
     }
 
     /// Computes the body that calls must send for a newly frozen request, by replacing its placeholders with the files.
-    pub(super) fn frozen(&mut self, row: &OutboxRow, store: &Store) {
+    pub(super) fn record_frozen_request(&mut self, row: &OutboxRow, store: &Store) {
         const BODY: &str =
             "SELECT r.body FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.id = ?1";
-        let (Some(truth), Some(request_hash)) = (self.truth_of(row).cloned(), &row.sha256) else {
+        let (Some(expected_mail), Some(request_hash)) = (self.expected_mail_of(row).cloned(), &row.sha256) else {
             return;
         };
-        let large = truth.files.iter().filter(|file| file.len() > SMALL_BYTES_MAX);
+        let large = expected_mail.files.iter().filter(|file| file.len() > SMALL_BYTES_MAX);
         let mut body = store.one_text(BODY, &row.id).unwrap_or_default();
         for file in large {
-            let Some(from) = body.find(REFERENCE) else { return };
+            let Some(from) = body.find(FILE_PLACEHOLDER) else {
+                return;
+            };
             let length = body[from..].find('"').unwrap_or_default();
             body.replace_range(from..from + length, file);
             self.assembled.insert(request_hash.clone(), body.clone());

@@ -35,12 +35,12 @@ static EVENT_STATE_SQL: LazyLock<String> = LazyLock::new(|| {
 #[derive(Default)]
 pub(super) struct Ids {
     /// For each row, the id that the app was given.
-    pub(super) given: BTreeMap<String, String>,
-    ids: BTreeMap<String, Id>,
+    pub(super) app_visible_id: BTreeMap<String, String>,
+    ids: BTreeMap<String, SharedId>,
 }
 
 #[derive(Default)]
-struct Id {
+struct SharedId {
     /// The id and state of each row that shares this mail id, oldest first.
     rows: Vec<(String, String)>,
     /// The expected combined state.
@@ -52,19 +52,23 @@ struct Id {
 impl State {
     /// Applies and checks a transaction's state changes. Returns those that alter an id's combined state, each with the
     /// new state.
-    pub(super) fn ids_changed<'a>(&mut self, changes: &'a [EventRow], store: &Store) -> Vec<(&'a EventRow, String)> {
-        let mut moves = Vec::new();
+    pub(super) fn check_id_states<'a>(
+        &mut self,
+        changes: &'a [EventRow],
+        store: &Store,
+    ) -> Vec<(&'a EventRow, String)> {
+        let mut state_changes = Vec::new();
         for change in changes.iter().filter(|one| one.from.as_ref() != Some(&one.to)) {
             let row = &change.outbox_id;
-            let given = self
+            let app_visible_id = self
                 .ids
-                .given
+                .app_visible_id
                 .get(row)
                 .or_else(|| self.shared_id(row))
                 .unwrap_or(row)
                 .clone();
-            self.ids.given.insert(row.clone(), given.clone());
-            let id = self.ids.ids.entry(given).or_default();
+            self.ids.app_visible_id.insert(row.clone(), app_visible_id.clone());
+            let id = self.ids.ids.entry(app_visible_id).or_default();
             match id.rows.iter_mut().find(|(other, _)| other == row) {
                 Some((_, state)) => state.clone_from(&change.to),
                 None => id.rows.push((row.clone(), change.to.clone())),
@@ -80,7 +84,7 @@ impl State {
                 .map_or(&change.to, |(_, state)| state)
                 .clone();
             if std::mem::replace(&mut id.state, state.clone()) != state {
-                moves.push((change, state));
+                state_changes.push((change, state));
             }
             id.last_event_state = store
                 .one_text(&EVENT_STATE_SQL, &change.seq.to_string())
@@ -89,7 +93,7 @@ impl State {
         for change in changes {
             self.check_polled_state(&change.outbox_id, store);
         }
-        moves
+        state_changes
     }
 
     /// Returns the id that a resend or copy inherits from its original. A copy of a mail that has gone out is a
@@ -97,40 +101,46 @@ impl State {
     fn shared_id(&self, row: &str) -> Option<&String> {
         let row = self.rows.get(row)?;
         let first = self.rows.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?)?;
-        let given = self.ids.given.get(&first.id)?;
-        let has_gone = ["sent", "external", "shadowed"].contains(&self.ids.ids[given].state.as_str());
-        (row.resend_of.is_some() || first.cause == "replaced_by_copy" || !has_gone).then_some(given)
+        let app_visible_id = self.ids.app_visible_id.get(&first.id)?;
+        let has_gone = ["sent", "external", "shadowed"].contains(&self.ids.ids[app_visible_id].state.as_str());
+        (row.resend_of.is_some() || first.cause == "replaced_by_copy" || !has_gone).then_some(app_visible_id)
     }
 
     fn check_polled_state(&mut self, row: &str, store: &Store) {
-        let Some(given) = self.ids.given.get(row) else { return };
-        let id = &self.ids.ids[given];
-        let Some(polled) = store.one_text(&POLLED_STATE_SQL, given) else {
+        let Some(app_visible_id) = self.ids.app_visible_id.get(row) else {
+            return;
+        };
+        let id = &self.ids.ids[app_visible_id];
+        let Some(polled) = store.one_text(&POLLED_STATE_SQL, app_visible_id) else {
             return;
         };
         self.report.checked(E6);
         let mut rows = id.rows.iter().filter_map(|(row, _)| self.rows.get(row));
         // For an id with a single row, `rows.rs` makes this check.
-        let denies = id.rows.len() > 1
+        let falsely_unsent = id.rows.len() > 1
             && polled != "external"
             && NOTHING_WENT_OUT.contains(&polled.as_str())
-            && rows.any(|row| self.keys(row).iter().any(|key| self.may_have_gone(key)));
-        if denies
+            && rows.any(|row| self.keys(row).iter().any(|key| self.may_have_been_accepted(key)));
+        if falsely_unsent
             || polled != id.state
             || (!STATES_WITHOUT_EVENT.contains(&polled.as_str()) && id.last_event_state.as_ref() != Some(&polled))
         {
             let what = format!(
-                "{given} polls {polled}, was last told as {:?}, and has the rows {:?}",
+                "{app_visible_id} polls {polled}, was last told as {:?}, and has the rows {:?}",
                 id.last_event_state, id.rows
             );
-            self.broken(E6, what);
+            self.add_violation(E6, what);
         }
     }
 
     /// Whether this row resends an `unknown` mail that has since been proved sent. `before` gets that mail's id, and
     /// returns whether the proof came early enough to count.
-    pub(super) fn first_was_proved(&self, row: &str, before: impl Fn(&str) -> bool) -> bool {
-        let rows = self.ids.given.get(row).map(|given| &self.ids.ids[given].rows);
+    pub(super) fn original_was_proved_sent(&self, row: &str, before: impl Fn(&str) -> bool) -> bool {
+        let rows = self
+            .ids
+            .app_visible_id
+            .get(row)
+            .map(|app_visible_id| &self.ids.ids[app_visible_id].rows);
         let mut earlier = rows.into_iter().flatten().take_while(|(id, _)| id != row);
         // `resolved_at` shows that an operator has decided about the mail, so it was `unknown` before.
         earlier.any(|(id, state)| state == "sent" && self.rows[id].resolved_at.is_some() && before(id))

@@ -29,13 +29,13 @@ impl Oracle {
 
     /// Checks that a backfill's response names the fact's own row. If the backfill created the row, its state must be
     /// `external` (sent by another system).
-    pub fn backfilled(&self, fact: &str, id: &str, made: bool) {
+    pub fn check_backfill(&self, fact: &str, id: &str, was_created: bool) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
         let row = state.rows.get(id).cloned();
-        let right = row.is_some_and(|row| !made || row.status == "external");
-        if !right || state.row_of.get(fact).is_some_and(|known| known != id) {
-            state.broken(
+        let is_valid = row.is_some_and(|row| !was_created || row.status == "external");
+        if !is_valid || state.row_of.get(fact).is_some_and(|known| known != id) {
+            state.add_violation(
                 Invariant::I2,
                 format!("{fact} was backfilled as {id}, which is not its row"),
             );
@@ -46,18 +46,23 @@ impl Oracle {
 impl Oracle {
     /// Checks the mail `id` that a letterbox row became. It must belong to this fact, or to one with the same send
     /// name.
-    pub fn adopted(&self, fact: &str, id: &str) {
+    pub fn check_letterbox_mail(&self, fact: &str, id: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
         if !state.rows.contains_key(id) {
             let what = format!("a letter of {fact} was adopted as {id}, and there is no such row");
-            state.broken(Invariant::I1, what);
+            state.add_violation(Invariant::I1, what);
         }
-        let name = |fact: &str| state.facts.get(fact).and_then(|truth| truth.name.clone());
+        let name = |fact: &str| {
+            state
+                .facts
+                .get(fact)
+                .and_then(|expected_mail| expected_mail.name.clone())
+        };
         let first = state.fact_of.get(id).filter(|first| *first != fact).cloned();
         if let Some(first) = first.filter(|first| name(fact).is_none() || name(fact) != name(first)) {
             let what = format!("a letter of {fact} was adopted as the row of {first}");
-            state.broken(Invariant::I2, what);
+            state.add_violation(Invariant::I2, what);
         }
     }
 }
@@ -74,27 +79,31 @@ impl State {
             name.split_once(" revision ")
                 .map_or(0, |(_, number)| number.parse().unwrap_or(0))
         };
-        let found = self.facts.iter().find(|(name, truth)| {
+        let found = self.facts.iter().find(|(name, expected_mail)| {
             revision(name) == row.revision
-                && truth.family == row.family
-                && truth.recipients[0].hash == row.recipient_hash
+                && expected_mail.family == row.family
+                && expected_mail.recipients[0].hash == row.recipient_hash
         });
         found.map(|(name, _)| name.clone())
     }
 
     /// Whether a caller got the id of another fact's row. That is a violation unless both facts have the same send
     /// name, and this fact had no id of its own at `asked_at`.
-    pub(super) fn is_absorbed(&mut self, fact: &str, id: &str, asked_at: i64) -> bool {
+    pub(super) fn check_if_absorbed(&mut self, fact: &str, id: &str, asked_at: i64) -> bool {
         let Some(first) = self.fact_of.get(id).cloned().filter(|first| first != fact) else {
             return false;
         };
         self.report.checked(Invariant::I2);
-        let name = |fact: &str| self.facts.get(fact).and_then(|truth| truth.name.clone());
+        let name = |fact: &str| {
+            self.facts
+                .get(fact)
+                .and_then(|expected_mail| expected_mail.name.clone())
+        };
         if name(fact).is_none() || name(fact) != name(&first) {
-            self.broken(Invariant::I2, format!("{fact} was answered with the row of {first}"));
-        } else if let Some((own, _)) = self.told.get(fact).filter(|(_, at)| *at <= asked_at).cloned() {
-            let what = format!("{fact} is known as {own}, and was answered with the row of {first}");
-            self.broken(Invariant::I2, what);
+            self.add_violation(Invariant::I2, format!("{fact} was answered with the row of {first}"));
+        } else if let Some((own_id, _)) = self.told.get(fact).filter(|(_, at)| *at <= asked_at).cloned() {
+            let what = format!("{fact} is known as {own_id}, and was answered with the row of {first}");
+            self.add_violation(Invariant::I2, what);
         }
         self.report.event("a send's name kept another one back");
         true
@@ -107,8 +116,8 @@ impl State {
     /// resend or copy always keeps its original's link.
     fn check_link(&mut self, row: &OutboxRow, content: &str, store: &Store) {
         let Some(link) = link_of(content) else { return };
-        let before = self.links.iter().position(|(id, _)| *id == row.id);
-        if before.is_some_and(|at| self.links[at].1 == link) {
+        let recorded_index = self.links.iter().position(|(id, _)| *id == row.id);
+        if recorded_index.is_some_and(|at| self.links[at].1 == link) {
             return;
         }
         self.report.checked(Invariant::I5);
@@ -116,35 +125,35 @@ impl State {
             let name = self.fact_of.get(id)?;
             Some(name.split(" revision").next().unwrap_or_default().to_owned())
         };
-        let of_this = fact(&row.id);
+        let base_fact = fact(&row.id);
         let rows = Rc::clone(&self.rows);
-        let binds = |id: &str| {
+        let has_link_to_reuse = |id: &str| {
             let Some(other) = rows.get(id).filter(|other| other.id != row.id) else {
                 return false;
             };
-            fact(id) == of_this
+            fact(id) == base_fact
                 && other.recipient_hash == row.recipient_hash
-                && (other.resend_of.is_some() || !ENDED.contains(&other.status.as_str()))
-                && store.one_number(CONTENTS, id) > 0
+                && (other.resend_of.is_some() || !ENDED_UNSENT.contains(&other.status.as_str()))
+                && store.one_number(CONTENT_COUNT, id) > 0
         };
-        let alive = match row.resend_of.as_ref().or(row.copy_of.as_ref()) {
+        let link_source = match row.resend_of.as_ref().or(row.copy_of.as_ref()) {
             Some(of) => self.links.iter().find(|(id, _)| id == of),
-            None => self.links.iter().find(|(id, _)| binds(id)),
+            None => self.links.iter().find(|(id, _)| has_link_to_reuse(id)),
         };
-        match alive.cloned() {
-            Some((first, known)) => {
+        match link_source.cloned() {
+            Some((first, earlier_link)) => {
                 self.report.event("a later revision had a link to reuse");
-                if known != link {
-                    self.broken(Invariant::I5, format!("{} has another link than {first}", row.id));
+                if earlier_link != link {
+                    self.add_violation(Invariant::I5, format!("{} has another link than {first}", row.id));
                 }
             }
             // Simulated apps end each link with the number of its revision.
             None if !link.ends_with(&format!(".{}.", row.revision)) => {
-                self.broken(Invariant::I5, format!("{} has a link that is not its own", row.id));
+                self.add_violation(Invariant::I5, format!("{} has a link that is not its own", row.id));
             }
             None => {}
         }
-        match before {
+        match recorded_index {
             Some(at) => self.links[at].1 = link,
             None => self.links.push((row.id.clone(), link)),
         }
@@ -179,16 +188,16 @@ impl State {
         // Undo the quoted-printable encoding of a MIME body.
         if !body.replace(r"=\r\n", "").replace("=3D", "=").contains(link.as_str()) {
             let what = format!("the mail of {id} says another link than its letter");
-            self.broken(Invariant::I5, what);
+            self.add_violation(Invariant::I5, what);
         }
     }
 }
 
 /// States of mails that did not go out and never will. `rows.rs` checks that they are truthful.
-const ENDED: [&str; 5] = ["suppressed", "expired", "canceled", "failed", "shadowed"];
+const ENDED_UNSENT: [&str; 5] = ["suppressed", "expired", "canceled", "failed", "shadowed"];
 
 const CONTENT: &str = "SELECT body FROM letters WHERE outbox_id = ?1";
-const CONTENTS: &str = "SELECT count(*) FROM letters WHERE outbox_id = ?1";
+const CONTENT_COUNT: &str = "SELECT count(*) FROM letters WHERE outbox_id = ?1";
 
 fn link_of(content: &str) -> Option<String> {
     let from = content.find(LINK)?;

@@ -29,12 +29,12 @@ pub(super) struct Tracker {
     /// The facts that are subject to the limits, and whether each is metered.
     facts: BTreeMap<String, bool>,
     /// The mails that `max_per_recipient` applied to, in recording order.
-    places: Vec<CountedMail>,
+    counted_mails: Vec<CountedMail>,
     /// The addresses that were over their limit. Each fact spells a person's address differently, so an entry applies
     /// to one fact.
     pub(super) stopped: BTreeSet<String>,
     /// The attempts that `per_day` may have counted: the row, on which days, and the transaction of the claim.
-    opened: Vec<(String, RangeInclusive<i64>, u64)>,
+    counted_attempts: Vec<(String, RangeInclusive<i64>, u64)>,
     /// The last call for each row that was not in doubt, if it was made under `per_day`.
     charges: BTreeMap<String, Charge>,
     /// When `per_day` first held each row.
@@ -46,7 +46,7 @@ struct CountedMail {
     row: String,
     address: String,
     /// The family and the recipient's hash.
-    of: (String, String),
+    family_and_hash: (String, String),
     due_at: i64,
     /// The limit when the mail was recorded: this many mails within `window_ms`.
     mails: usize,
@@ -68,7 +68,9 @@ impl CountedMail {
     /// Whether this mail and `others` together exceed the limit in some window. `slack_ms` is added to the window's
     /// length.
     fn exceeds_limit<'a>(&self, others: impl Iterator<Item = &'a Self>, slack_ms: i64) -> bool {
-        let others = others.filter(|other| other.of == self.of).map(|other| other.due_at);
+        let others = others
+            .filter(|other| other.family_and_hash == self.family_and_hash)
+            .map(|other| other.due_at);
         let times = Vec::from_iter(others.chain([self.due_at]));
         let mut windows = times.iter().map(|from| *from..from + self.window_ms + slack_ms);
         windows.any(|window| {
@@ -93,12 +95,12 @@ impl OutboxRow {
 }
 
 impl Oracle {
-    pub fn has_limits(&self, who: Who, now: i64, stage: &Stage) {
+    pub fn record_limits(&self, who: Who, now: i64, stage: &Stage) {
         let workers = &mut self.inner.borrow_mut().limits.workers;
         workers.insert(who.invocation, (stage.clone(), day(who, now)));
     }
 
-    pub fn subject_to_limits(&self, fact: &str, is_metered: bool) {
+    pub fn record_limited_fact(&self, fact: &str, is_metered: bool) {
         self.inner.borrow_mut().limits.facts.insert(fact.to_owned(), is_metered);
     }
 
@@ -113,23 +115,24 @@ impl Oracle {
         let (stage, first_day) = &state.limits.workers[&who.invocation];
         // A mail uses quota if it had an attempt today, or was released and is still unfinished (has `relay_at`).
         let uses_quota = |row: &&OutboxRow| {
-            let mut opened = state.limits.opened.iter();
-            opened.any(|(id, days, _)| *id == row.id && days.end() >= first_day && *days.start() <= day(who, now))
+            let mut counted_attempts = state.limits.counted_attempts.iter();
+            counted_attempts
+                .any(|(id, days, _)| *id == row.id && days.end() >= first_day && *days.start() <= day(who, now))
                 || (state.limits.held_at.contains_key(&row.id) && row.relay_at.is_some() && !row.is_over_limit())
         };
-        let truths = state
+        let expected_mails = state
             .rows
             .values()
             .filter(uses_quota)
-            .filter_map(|row| state.truth_of(row));
-        let used: usize = truths.map(|truth| truth.recipients.len()).sum();
+            .filter_map(|row| state.expected_mail_of(row));
+        let used: usize = expected_mails.map(|expected_mail| expected_mail.recipients.len()).sum();
         state.report.checked(L4);
         if stage
             .per_day
             .is_none_or(|mails| used < state.share_of(held, mails as usize, day(who, now)))
         {
             let what = format!("{} waits on with at most {used} of {:?} used", held.id, stage.per_day);
-            state.broken(L4, what);
+            state.add_violation(L4, what);
         }
     }
 }
@@ -155,7 +158,7 @@ impl State {
     }
 
     /// Records a committed transaction's new attempts, and checks the mails that it stopped or held.
-    pub(super) fn limits_applied(
+    pub(super) fn check_limits_after_commit(
         &mut self,
         who: Who,
         now: i64,
@@ -163,8 +166,8 @@ impl State {
         attempts_before: &BTreeMap<String, AttemptRow>,
         store: &Store,
     ) {
-        for place in &mut self.limits.places {
-            place.was_purged |= after.get(&place.row).is_some_and(|row| row.cause == "purged");
+        for counted_mail in &mut self.limits.counted_mails {
+            counted_mail.was_purged |= after.get(&counted_mail.row).is_some_and(|row| row.cause == "purged");
         }
         let Some((stage, first_day)) = self.limits.workers.get(&who.invocation).cloned() else {
             return;
@@ -173,7 +176,7 @@ impl State {
             if !attempts_before.contains_key(id) && self.is_metered(&attempt.outbox_id) == Some(true) {
                 let claimed = self.tokens.get(&attempt.token).map_or(0, |(_, claimed)| *claimed);
                 self.limits
-                    .opened
+                    .counted_attempts
                     .push((attempt.outbox_id.clone(), first_day..=day(who, now), claimed));
             }
         }
@@ -198,7 +201,7 @@ impl State {
             self.limits.held_at.entry(row.id.clone()).or_insert(now);
             // A mail in doubt (`doubts > 0`) must never be held, because only a prompt retry reveals its outcome.
             if stage.per_day.is_none() || self.is_metered(&row.id) != Some(true) || row.doubts > 0 {
-                self.broken(L4, format!("{} is held by a limit that does not apply to it", row.id));
+                self.add_violation(L4, format!("{} is held by a limit that does not apply to it", row.id));
             }
         }
     }
@@ -209,30 +212,30 @@ impl State {
         const STOPPED: &str = "SELECT group_concat(recipient_hash) FROM outbox_recipient_counts WHERE outbox_id = ?1 AND stopped_at IS NOT NULL";
         let stopped = store.one_text(STOPPED, &row.id).unwrap_or_default();
         let is_limited = self.is_metered(&row.id).is_some() && !row.is_sent_again();
-        let (Some((mails, window_s)), Some(truth), true) =
-            (stage.per_recipient, self.truth_of(row).cloned(), is_limited)
+        let (Some((mails, window_s)), Some(expected_mail), true) =
+            (stage.per_recipient, self.expected_mail_of(row).cloned(), is_limited)
         else {
             if !stopped.is_empty() {
-                self.broken(
+                self.add_violation(
                     L2,
                     format!("{} is stopped by a limit that does not apply to it", row.id),
                 );
             }
             return;
         };
-        for one in truth.recipients {
+        for one in expected_mail.recipients {
             let is_stopped = stopped.contains(&one.hash);
             if one.field != "to" {
                 if is_stopped {
-                    self.broken(L2, format!("{} is kept from somebody in {}", row.id, one.field));
+                    self.add_violation(L2, format!("{} is kept from somebody in {}", row.id, one.field));
                 }
                 continue;
             }
-            let place = CountedMail {
+            let counted_mail = CountedMail {
                 row: row.id.clone(),
                 address: one.address,
-                of: (row.family.clone(), one.hash),
-                due_at: row.created_at.max(truth.times.opens.unwrap_or_default()),
+                family_and_hash: (row.family.clone(), one.hash),
+                due_at: row.created_at.max(expected_mail.times.opens.unwrap_or_default()),
                 mails: mails as usize,
                 window_ms: i64::from(window_s) * 1_000,
                 is_accepted: false,
@@ -245,12 +248,12 @@ impl State {
                         && !["canceled", "expired", "suppressed"].contains(&self.rows[&other.row].status.as_str())
                 };
                 // The slack widens the window here and narrows it for L1, so that a borderline case passes both.
-                if !place.exceeds_limit(self.limits.places.iter().filter(counts), SLACK_MS) {
-                    self.broken(L2, format!("{} is kept from somebody who has room for it", row.id));
+                if !counted_mail.exceeds_limit(self.limits.counted_mails.iter().filter(counts), SLACK_MS) {
+                    self.add_violation(L2, format!("{} is kept from somebody who has room for it", row.id));
                 }
-                self.limits.stopped.insert(place.address.clone());
+                self.limits.stopped.insert(counted_mail.address.clone());
             }
-            self.limits.places.push(place);
+            self.limits.counted_mails.push(counted_mail);
         }
         if row.status == "suppressed" {
             self.check_suppression_justified(row);
@@ -262,7 +265,7 @@ impl State {
         let Some(per_day) = self.limits.workers.get(&who.invocation).map(|(stage, _)| stage.per_day) else {
             return;
         };
-        let rows = self.rows_under(key);
+        let rows = self.rows_for_key(key);
         let is_in_doubt = rows.iter().any(|row| {
             let claim = row.token.clone().map(|token| (token, row.id.clone()));
             // A member without a claim means that this call repeats an earlier batch.
@@ -289,23 +292,28 @@ impl State {
     }
 
     /// Checks both limits when the provider has accepted this mail for the addresses `to`.
-    pub(super) fn within_limits(&mut self, call: CallId, row: &OutboxRow, to: &[String]) {
+    pub(super) fn check_limits_on_acceptance(&mut self, call: CallId, row: &OutboxRow, to: &[String]) {
         if self.is_metered(&row.id).is_some() {
-            self.within_max_per_recipient(row, to);
-            self.within_per_day(row);
+            self.check_max_per_recipient(row, to);
+            self.check_per_day(row);
             self.count_coverage(call, row);
         }
     }
 
     /// Checks L1. Each accepted mail is counted with those recorded before it, against the limit that applied when it
     /// was recorded.
-    fn within_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
-        let Tracker { places, stopped, .. } = &mut self.limits;
-        for place in places.iter_mut().filter(|place| place.row == row.id) {
+    fn check_max_per_recipient(&mut self, row: &OutboxRow, to: &[String]) {
+        let Tracker {
+            counted_mails, stopped, ..
+        } = &mut self.limits;
+        for counted_mail in counted_mails
+            .iter_mut()
+            .filter(|counted_mail| counted_mail.row == row.id)
+        {
             self.report.checked(L1);
-            place.is_accepted |= to.iter().any(|one| one.contains(&place.address));
+            counted_mail.is_accepted |= to.iter().any(|one| one.contains(&counted_mail.address));
         }
-        let accepted = Vec::from_iter(places.iter().filter(|place| place.is_accepted));
+        let accepted = Vec::from_iter(counted_mails.iter().filter(|counted_mail| counted_mail.is_accepted));
         let is_over = |at: &usize| {
             stopped.contains(&accepted[*at].address)
                 || accepted[*at].exceeds_limit(
@@ -315,62 +323,77 @@ impl State {
         };
         if let Some(at) = (0..accepted.len()).find(is_over) {
             let what = format!("{} went to somebody beyond their limit", accepted[at].row);
-            self.broken(L1, what);
+            self.add_violation(L1, what);
         }
     }
 
     /// Checks L3 for a mail that the provider has just accepted.
-    fn within_per_day(&mut self, row: &OutboxRow) {
-        let Some(own) = self.limits.charges.get_mut(&row.id) else {
+    fn check_per_day(&mut self, row: &OutboxRow) {
+        let Some(own_charge) = self.limits.charges.get_mut(&row.id) else {
             return;
         };
-        own.is_accepted = true;
-        let (day, per_day) = (own.day, own.per_day);
+        own_charge.is_accepted = true;
+        let (day, per_day) = (own_charge.day, own_charge.per_day);
         self.report.checked(L3);
-        let of_day = self
+        let accepted_today = self
             .limits
             .charges
             .iter()
-            .filter(|(_, one)| one.is_accepted && one.day == day);
-        let opened = self
+            .filter(|(_, charge)| charge.is_accepted && charge.day == day);
+        let counted_attempts = self
             .limits
-            .opened
+            .counted_attempts
             .iter()
             .find(|(id, days, _)| *id == row.id && days.contains(&day));
         let certain_recipients = |id: &String| {
             let row = &self.rows[id];
-            let all = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
-            all.filter(|one| !self.may_be_left_out(one, &row.family)).count().max(1)
+            let all = self
+                .expected_mail_of(row)
+                .into_iter()
+                .flat_map(|expected_mail| &expected_mail.recipients);
+            all.filter(|charge| !self.may_be_left_out(charge, &row.family))
+                .count()
+                .max(1)
         };
-        let ahead = of_day
+        let sent_before_claim = accepted_today
             .clone()
-            .filter(|(_, one)| opened.is_none_or(|(.., claimed)| one.transaction < *claimed));
-        let ahead: usize = ahead.map(|(id, _)| certain_recipients(id)).sum();
-        let mails = of_day.clone().count();
-        let highest = of_day.clone().map(|(_, one)| one.per_day).max().unwrap_or(per_day);
-        let share = |id: &String| self.share_of(&self.rows[id], highest, day);
-        let of_its_share = of_day.filter(|(id, _)| share(id) <= share(&row.id)).count();
+            .filter(|(_, charge)| counted_attempts.is_none_or(|(.., claimed)| charge.transaction < *claimed));
+        let sent_before_claim: usize = sent_before_claim.map(|(id, _)| certain_recipients(id)).sum();
+        let mails = accepted_today.clone().count();
+        let highest_limit = accepted_today
+            .clone()
+            .map(|(_, charge)| charge.per_day)
+            .max()
+            .unwrap_or(per_day);
+        let share = |id: &String| self.share_of(&self.rows[id], highest_limit, day);
+        let mails_within_share = accepted_today.filter(|(id, _)| share(id) <= share(&row.id)).count();
         // Three ways to exceed the limit:
         // - The recipients of calls made before this mail was claimed had already filled its share.
         // - The day has more mails than its highest limit. A deployment may change the limit during the day.
         // - The mails with this share or a smaller one together exceed this share.
-        if ahead >= self.share_of(row, per_day, day) || mails > highest || of_its_share > share(&row.id) {
+        if sent_before_claim >= self.share_of(row, per_day, day)
+            || mails > highest_limit
+            || mails_within_share > share(&row.id)
+        {
             let what = format!(
-                "{} is mail {mails} of its day, after {ahead} recipients, with per_day={per_day}",
+                "{} is mail {mails} of its day, after {sent_before_claim} recipients, with per_day={per_day}",
                 row.id
             );
-            self.broken(L3, what);
+            self.add_violation(L3, what);
         }
     }
 
     /// Counts rare combinations, so that the report shows whether the simulation exercised them.
     fn count_coverage(&mut self, call: CallId, row: &OutboxRow) {
         let (call, limits) = (&self.calls[call], &self.limits);
-        let mut recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
+        let mut recipients = self
+            .expected_mail_of(row)
+            .into_iter()
+            .flat_map(|expected_mail| &expected_mail.recipients);
         let was_stopped = recipients.any(|one| limits.stopped.contains(&one.address));
         let (lacks_one, held_at) = (was_stopped && !row.is_sent_again(), limits.held_at.get(&row.id));
         let mut earlier = self.calls.iter().filter(|other| other.rows.contains(&row.id));
-        let (has_moved, is_shared) = (
+        let (changed_provider, is_shared) = (
             earlier.any(|other| other.provider != call.provider),
             call.rows.len() > 1,
         );
@@ -382,12 +405,12 @@ impl State {
             ),
             (lacks_one, "max_per_recipient: one was left out"),
             (lacks_one && is_shared, "max_per_recipient: out of a shared call"),
-            (lacks_one && has_moved, "max_per_recipient: out at the fallback"),
+            (lacks_one && changed_provider, "max_per_recipient: out at the fallback"),
             (is_same_day == Some(true), "per_day: released on the same day"),
             (is_same_day == Some(false), "per_day: released on a later day"),
             (held_at.is_some() && is_shared, "per_day: released into a shared call"),
             (
-                limits.charges.contains_key(&row.id) && has_moved,
+                limits.charges.contains_key(&row.id) && changed_provider,
                 "per_day: counted, then at the fallback",
             ),
         ];

@@ -16,30 +16,30 @@ const DELAY_SECONDS_MAX: u32 = 86_400;
 
 impl Oracle {
     /// Checks that a handler returned one valid decision for each message of its batch.
-    pub fn decisions(&self, messages: usize, decisions: &[AckOrRetry]) {
+    pub fn check_decisions(&self, messages: usize, decisions: &[AckOrRetry]) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I11);
         if messages != decisions.len() {
             let what = format!("{messages} messages and {} decisions", decisions.len());
-            state.broken(Invariant::I11, what);
+            state.add_violation(Invariant::I11, what);
         }
         for decision in decisions {
             if let AckOrRetry::Retry { delay_seconds } = decision
                 && *delay_seconds > DELAY_SECONDS_MAX
             {
-                state.broken(Invariant::I11, format!("a delay of {delay_seconds} s"));
+                state.add_violation(Invariant::I11, format!("a delay of {delay_seconds} s"));
             }
         }
     }
 
     /// Checks that an invocation may acknowledge this message. After one of the invocation's own writes, no consumer
     /// must have held a claim (lease) on the mail. Later changes by others do not count.
-    pub fn acknowledged(&self, who: Who, body: &str, store: &Store) {
+    pub fn check_acknowledgement(&self, who: Who, body: &str, store: &Store) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
         state.report.checked(Invariant::I11);
-        let Some(free) = state.seen.get(&who.invocation) else {
-            state.broken(
+        let Some(unclaimed_rows) = state.seen_unclaimed.get(&who.invocation) else {
+            state.add_violation(
                 Invariant::I11,
                 "a message is forgotten, and nothing was written".to_owned(),
             );
@@ -52,13 +52,13 @@ impl Oracle {
             // The message names no existing mail, so it must be in the quarantine, the table `parking`.
             None if store.one_number("SELECT count(*) FROM parking WHERE body = ?1", body) == 0 => {
                 let what = "a message that nobody understood is forgotten, and was not parked".to_owned();
-                state.broken(Invariant::I11, what);
+                state.add_violation(Invariant::I11, what);
             }
             // The dead-letter queue's handler is exempt, because the periodic job queues a mail again when its claim
             // expires.
-            Some(row) if who.role == Role::Consumer && !free.contains(&row.id) => {
+            Some(row) if who.role == Role::Consumer && !unclaimed_rows.contains(&row.id) => {
                 let what = format!("the message of {} is forgotten while a claim of it is alive", row.id);
-                state.broken(Invariant::I11, what);
+                state.add_violation(Invariant::I11, what);
             }
             _ => {}
         }

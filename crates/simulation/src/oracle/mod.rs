@@ -166,7 +166,7 @@ struct State {
     suppressed: BTreeMap<(String, String), u64>,
     ever_suppressed: BTreeSet<(String, String)>,
     /// The hashes of recipients whose suppression they or an operator requested.
-    by_hand: BTreeSet<String>,
+    manually_suppressed: BTreeSet<String>,
     /// The expected body of each frozen request that refers to stored files, with the files inserted, by the request's
     /// hash.
     assembled: BTreeMap<String, String>,
@@ -180,7 +180,7 @@ struct State {
     /// The transaction in which each row became `sent`.
     sent_at: BTreeMap<String, u64>,
     /// For each `unknown` row that was sent again, the new row's id as returned to the operator.
-    again: BTreeMap<String, String>,
+    resend_ids: BTreeMap<String, String>,
     /// All events that occurred at the provider, whether or not they reached the Worker.
     occurred_events: Vec<ReportedEvent>,
     /// Each row whose content has a secret link, with that link, in recording order.
@@ -189,7 +189,7 @@ struct State {
     rows: Rc<BTreeMap<String, OutboxRow>>,
     /// For each queue invocation, the rows without a live claim after one of its writes. It may acknowledge their
     /// messages.
-    seen: BTreeMap<u64, BTreeSet<String>>,
+    seen_unclaimed: BTreeMap<u64, BTreeSet<String>>,
     attempts: Rc<BTreeMap<String, AttemptRow>>,
     /// When each row was last changed, by the true time.
     changed_at: BTreeMap<String, i64>,
@@ -250,8 +250,8 @@ impl Oracle {
     }
 
     /// Registers a fact that callers may submit.
-    pub fn fact(&self, name: &str, truth: ExpectedMail) {
-        self.inner.borrow_mut().facts.insert(name.to_owned(), truth);
+    pub fn record_fact(&self, name: &str, expected_mail: ExpectedMail) {
+        self.inner.borrow_mut().facts.insert(name.to_owned(), expected_mail);
     }
 
     pub fn report(&self) -> std::cell::RefMut<'_, Report> {
@@ -268,8 +268,8 @@ impl Oracle {
         state.violations.iter().any(|known| known.invariant == invariant)
     }
 
-    pub fn violation(&self, invariant: Invariant, what: String) {
-        self.inner.borrow_mut().broken(invariant, what);
+    pub fn report_violation(&self, invariant: Invariant, what: String) {
+        self.inner.borrow_mut().add_violation(invariant, what);
     }
 
     /// Returns the current rows by id.
@@ -287,24 +287,27 @@ impl Oracle {
     pub fn check_sent(&self, fact: &str, promise: Invariant, when: &str) {
         let row = self.row_of(fact);
         self.report().checked(promise);
-        if row.as_ref().is_none_or(|row| self.mails_of(&row.id).is_empty()) {
-            let stands = row.map(|row| format!("{} ({})", row.status, row.cause));
-            self.violation(
+        if row
+            .as_ref()
+            .is_none_or(|row| self.accepted_message_ids(&row.id).is_empty())
+        {
+            let state_and_cause = row.map(|row| format!("{} ({})", row.status, row.cause));
+            self.report_violation(
                 promise,
-                format!("{fact} is still {} {when}", stands.unwrap_or_default()),
+                format!("{fact} is still {} {when}", state_and_cause.unwrap_or_default()),
             );
         }
     }
 
     /// Checks that a mail of a batch call ended in one of `states`, whatever happened to the others (P6). Other checks
     /// compare the state with what the provider accepted.
-    pub fn ended_as(&self, fact: &str, states: &[&str]) {
+    pub fn check_final_state(&self, fact: &str, states: &[&str]) {
         self.report().checked(Invariant::P6);
-        let stands = self.row_of(fact).map(|row| (row.status, row.cause));
-        let (status, cause) = stands.unwrap_or_default();
+        let state_and_cause = self.row_of(fact).map(|row| (row.status, row.cause));
+        let (status, cause) = state_and_cause.unwrap_or_default();
         if !states.contains(&status.as_str()) {
             let what = format!("{fact} is {status} ({cause}), and not {}", states.join(" or "));
-            self.violation(Invariant::P6, what);
+            self.report_violation(Invariant::P6, what);
         }
     }
 
@@ -326,22 +329,22 @@ impl Oracle {
 
     /// Records that a request made at `asked_at` got the mail id `id` for this fact. The row must exist (I1), and the
     /// fact must always get the same id (I2).
-    pub fn told(&self, fact: &str, id: &str, asked_at: i64, now: i64) {
+    pub fn check_returned_id(&self, fact: &str, id: &str, asked_at: i64, now: i64) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I1);
         if !state.rows.contains_key(id) {
-            state.broken(
+            state.add_violation(
                 Invariant::I1,
                 format!("{fact} was accepted as {id}, and there is no such row"),
             );
         }
-        if state.is_absorbed(fact, id, asked_at) {
+        if state.check_if_absorbed(fact, id, asked_at) {
             return;
         }
         state.report.checked(Invariant::I2);
         match state.told.get(fact).cloned() {
             Some((first, _)) if first != id => {
-                state.broken(Invariant::I2, format!("{fact} was accepted as {first} and as {id}"));
+                state.add_violation(Invariant::I2, format!("{fact} was accepted as {first} and as {id}"));
             }
             Some(_) => {}
             None => {
@@ -351,12 +354,12 @@ impl Oracle {
     }
 
     /// Records that a caller submits a fact. `other` marks the variant that has conflicting content.
-    pub fn stated(&self, fact: &str, other: bool) {
-        self.inner.borrow_mut().stated.insert((fact.to_owned(), other));
+    pub fn record_submission(&self, fact: &str, is_conflicting: bool) {
+        self.inner.borrow_mut().stated.insert((fact.to_owned(), is_conflicting));
     }
 
     /// Whether any of these facts was submitted in both variants, which justifies a conflict response.
-    pub fn stated_both<'a>(&self, mut facts: impl Iterator<Item = &'a str>) -> bool {
+    pub fn has_conflicting_submissions<'a>(&self, mut facts: impl Iterator<Item = &'a str>) -> bool {
         let state = self.inner.borrow();
         facts.any(|fact| {
             [true, false]
@@ -370,24 +373,24 @@ impl Oracle {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I8);
         if text.to_ascii_lowercase().contains(super::setting::MARKER) {
-            state.broken(Invariant::I8, format!("{place} holds personal data"));
+            state.add_violation(Invariant::I8, format!("{place} holds personal data"));
         }
     }
 
     /// Runs the final checks, long after the last fault. Every accepted mail must still exist, and be finished unless
     /// `is_stuck` excuses it (I1).
-    pub fn end(&self, is_stuck: impl Fn(&OutboxRow) -> bool) {
+    pub fn check_end_of_run(&self, is_stuck: impl Fn(&OutboxRow) -> bool) {
         let mut state = self.inner.borrow_mut();
         let rows: Vec<OutboxRow> = state.rows.values().cloned().collect();
         for row in rows {
             state.report.checked(Invariant::I1);
-            let open = ["pending", "enqueued", "processing", "retry"].contains(&row.status.as_str());
-            if open && !is_stuck(&row) {
+            let is_unfinished = ["pending", "enqueued", "processing", "retry"].contains(&row.status.as_str());
+            if is_unfinished && !is_stuck(&row) {
                 let what = format!(
                     "{} is still {} ({}) when all has been quiet for days",
                     row.id, row.status, row.cause
                 );
-                state.broken(Invariant::I1, what);
+                state.add_violation(Invariant::I1, what);
             }
         }
         let lost: Vec<String> = state
@@ -397,21 +400,21 @@ impl Oracle {
             .map(|(fact, (id, _))| format!("{fact} was accepted as {id}, and the row is gone"))
             .collect();
         for what in lost {
-            state.broken(Invariant::I1, what);
+            state.add_violation(Invariant::I1, what);
         }
         state.check_final_deliveries();
     }
 }
 
 impl State {
-    fn broken(&mut self, invariant: Invariant, what: String) {
+    fn add_violation(&mut self, invariant: Invariant, what: String) {
         // A violation can be detected again at every step, so record it only once.
         if !self
             .violations
             .iter()
             .any(|known| known.invariant == invariant && known.what == what)
         {
-            crate::trace::Trace::newest().broken(invariant, &what);
+            crate::trace::Trace::newest().add_violation(invariant, &what);
             self.violations.push(Violation { invariant, what });
         }
     }
@@ -423,10 +426,10 @@ impl State {
     }
 
     /// Whether a call under this key was accepted, or could have been as far as the Worker can determine.
-    fn may_have_gone(&self, key: &str) -> bool {
-        let is_open = |call: &Call| matches!(call.learned, None | Some(Learned::Doubt | Learned::Accepted));
+    fn may_have_been_accepted(&self, key: &str) -> bool {
+        let may_be_accepted = |call: &Call| matches!(call.learned, None | Some(Learned::Doubt | Learned::Accepted));
         // A body that the provider refuses as malformed cannot have been accepted in an earlier call either.
         let mut calls = self.calls.iter().filter(|call| call.key == key);
-        calls.any(|call| call.accepted || (is_open(call) && !self.malformed.contains(key)))
+        calls.any(|call| call.accepted || (may_be_accepted(call) && !self.malformed.contains(key)))
     }
 }

@@ -37,7 +37,7 @@ fn is_bulk(row: &OutboxRow) -> bool {
 }
 
 /// Whether a bulk mail needs admission. One that the provider may have accepted (`doubts`) is retried without it.
-fn waits(row: &OutboxRow) -> bool {
+fn awaits_admission(row: &OutboxRow) -> bool {
     is_bulk(row) && row.doubts == 0 && ["pending", "retry"].contains(&row.status.as_str())
 }
 
@@ -47,7 +47,7 @@ fn is_admitted(row: &OutboxRow) -> bool {
 
 impl Oracle {
     /// Checks that only the relay or an operator puts a bulk mail's message into the queue.
-    pub fn handed_over(&self, who: Who, body: &str) {
+    pub fn check_bulk_publisher(&self, who: Who, body: &str) {
         let mut state = self.inner.borrow_mut();
         let row = Envelope::read(Some(body))
             .ok()
@@ -57,7 +57,7 @@ impl Oracle {
         // A single mail that an operator sends again is queued at once.
         if ![Role::Relay, Role::People].contains(&who.role) {
             let what = format!("{:?} hands {} over, a bulk mail", who.role, row.id);
-            state.broken(Invariant::P2, what);
+            state.add_violation(Invariant::P2, what);
         }
     }
 }
@@ -65,7 +65,7 @@ impl Oracle {
 impl State {
     /// Checks how many bulk mails a transaction of the relay admitted. Mails past their deadline do not count, because
     /// they expire without a call.
-    pub(super) fn admitted(
+    pub(super) fn check_bulk_admission(
         &mut self,
         who: Who,
         now: i64,
@@ -75,25 +75,25 @@ impl State {
         if who.role != Role::Relay {
             return;
         }
-        let admitted = after.values().filter(|row| is_admitted(row)).map(|row| row.id.clone());
-        let admitted: BTreeSet<String> = admitted.collect();
-        let asked = self.order.asked.get(&who.invocation).unwrap_or(&admitted);
-        let asked: BTreeSet<String> = asked.intersection(&admitted).cloned().collect();
-        self.order.asked.insert(who.invocation, asked.clone());
-        let is_fresh = |row: &OutboxRow| {
+        let admitted_ids = after.values().filter(|row| is_admitted(row)).map(|row| row.id.clone());
+        let admitted_ids: BTreeSet<String> = admitted_ids.collect();
+        let still_admitted = self.order.asked.get(&who.invocation).unwrap_or(&admitted_ids);
+        let still_admitted: BTreeSet<String> = still_admitted.intersection(&admitted_ids).cloned().collect();
+        self.order.asked.insert(who.invocation, still_admitted.clone());
+        let is_newly_admitted = |row: &OutboxRow| {
             let old = before.get(&row.id);
             let is_over = row.not_after.is_some_and(|end| end <= now + who.skew);
-            old.is_some_and(|old| waits(old) && row.status == "enqueued" && !is_over)
+            old.is_some_and(|old| awaits_admission(old) && row.status == "enqueued" && !is_over)
         };
-        let (mut fresh, mut waiting): (BTreeMap<&str, i64>, bool) = Default::default();
+        let (mut newly_admitted, mut waiting): (BTreeMap<&str, i64>, bool) = Default::default();
         for row in after.values() {
-            if is_fresh(row) {
-                *fresh.entry(row.family.as_str()).or_default() += 1;
-            } else if waits(row) && row.relay_at.is_some_and(|at| at <= now + who.skew) {
+            if is_newly_admitted(row) {
+                *newly_admitted.entry(row.family.as_str()).or_default() += 1;
+            } else if awaits_admission(row) && row.relay_at.is_some_and(|at| at <= now + who.skew) {
                 waiting = true;
             }
         }
-        if fresh.is_empty() {
+        if newly_admitted.is_empty() {
             if waiting {
                 self.report.event("bulk: a mail waited for its admission");
             }
@@ -104,30 +104,40 @@ impl State {
         self.order.asked.remove(&who.invocation);
         let already_admitted = |of: &str| {
             let count = |rows: &BTreeMap<String, OutboxRow>| {
-                let admitted = rows.values().filter(|row| is_admitted(row) && asked.contains(&row.id));
-                admitted.filter(|row| of == "*" || row.family == of).count()
+                let admitted_ids = rows
+                    .values()
+                    .filter(|row| is_admitted(row) && still_admitted.contains(&row.id));
+                admitted_ids.filter(|row| of == "*" || row.family == of).count()
             };
             i64::try_from(count(before).min(count(after))).expect("few")
         };
         let intervals = self.intervals().clone();
-        let all: i64 = fresh.values().sum();
+        let total: i64 = newly_admitted.values().sum();
         // A deployed version cannot apply the limit of a family that it does not have.
-        fresh.retain(|name, _| !self.rate_limit.lacks.contains(&(who.invocation, (*name).to_owned())));
+        newly_admitted.retain(|name, _| {
+            !self
+                .rate_limit
+                .missing_families
+                .contains(&(who.invocation, (*name).to_owned()))
+        });
         // Each limit is the family (`*` for all), the newly admitted mails, and the ms between two mails (0 for no
         // limit).
-        let limits = fresh
+        let limits = newly_admitted
             .iter()
             .map(|(name, count)| (*name, *count, intervals.families.get(*name).copied().unwrap_or(0)))
-            .chain([("*", all, intervals.provider)]);
-        for (name, count, every) in limits.filter(|(_, _, every)| *every > 0).collect::<Vec<_>>() {
+            .chain([("*", total, intervals.provider)]);
+        for (name, count, interval_ms) in limits
+            .filter(|(_, _, interval_ms)| *interval_ms > 0)
+            .collect::<Vec<_>>()
+        {
             self.report.checked(Invariant::P2);
             // `drain` is twice the time between two runs of the relay, in ms.
-            let capacity = (intervals.drain / every - already_admitted(name)).max(0);
+            let capacity = (intervals.drain / interval_ms - already_admitted(name)).max(0);
             if count > capacity {
                 let what = format!(
                     "{count} bulk mails of {name} are admitted, and {capacity} drain before the next two ticks"
                 );
-                self.broken(Invariant::P2, what);
+                self.add_violation(Invariant::P2, what);
             }
         }
     }
@@ -169,7 +179,7 @@ impl State {
         }
         if before > priority {
             let what = format!("{id} of priority {priority} goes out after one of priority {before}");
-            self.broken(Invariant::P2, what);
+            self.add_violation(Invariant::P2, what);
         }
     }
 }

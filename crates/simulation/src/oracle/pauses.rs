@@ -37,7 +37,7 @@ pub(super) struct Tracker {
     /// For each claim token: the scopes that it probes, each with the idempotency keys of its calls.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,
     /// The mails that a partial pause let through, and that therefore are not its probe: token, scope and row id.
-    passed: BTreeSet<(String, String, String)>,
+    exempt_mails: BTreeSet<(String, String, String)>,
     /// The invocations that have taken a probe, with its scope.
     probers: BTreeSet<(u64, String)>,
     /// The state of the checks in `fallback.rs`.
@@ -52,11 +52,11 @@ fn scopes_of(row: &OutboxRow) -> Vec<String> {
 
 impl Oracle {
     /// Checks that an invocation holds the provider's probe when it starts a health check.
-    pub fn checks_health(&self, who: Who, provider: &str) {
+    pub fn check_health_probe(&self, who: Who, provider: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.event("fallback: a health check");
         if !state.pauses.probers.contains(&(who.invocation, pause_scope(provider))) {
-            state.broken(
+            state.add_violation(
                 Invariant::P3,
                 format!("{provider} gets a health check that is not its probe"),
             );
@@ -64,7 +64,7 @@ impl Oracle {
     }
 
     /// Records that a pause of `scope` was confirmed to an operator.
-    pub fn is_paused(&self, scope: &str, until: i64) {
+    pub fn record_confirmed_pause(&self, scope: &str, until: i64) {
         let pauses = &mut self.inner.borrow_mut().pauses;
         if !pauses.to_be_lifted.contains(scope) {
             pauses.confirmed_until.insert(scope.to_owned(), until);
@@ -72,7 +72,7 @@ impl Oracle {
     }
 
     /// Records that an operator is about to lift the pause of `scope`.
-    pub fn lift_requested(&self, scope: &str) {
+    pub fn record_lift_request(&self, scope: &str) {
         let pauses = &mut self.inner.borrow_mut().pauses;
         pauses.confirmed_until.remove(scope);
         pauses.to_be_lifted.insert(scope.to_owned());
@@ -93,7 +93,7 @@ impl Oracle {
 
 impl State {
     /// Checks a committed transaction: the probes and attempts that it started, and the mails that it had to wake.
-    pub(super) fn pauses_changed(
+    pub(super) fn check_pauses_after_commit(
         &mut self,
         who: Who,
         now: i64,
@@ -108,13 +108,13 @@ impl State {
         if history.is_empty() || !Rc::ptr_eq(&before, &current) {
             history.insert(self.transactions, Rc::clone(&current));
         }
-        let local = now + who.skew;
+        let worker_now = now + who.skew;
         // Check the probes that this transaction started.
         for (scope, pause) in current.iter().filter(|(_, pause)| pause.probe.is_some()) {
             if let Some(old) = before.get(scope).filter(|old| old.probe != pause.probe) {
                 self.pauses.probers.insert((who.invocation, scope.clone()));
-                if old.until > local {
-                    self.broken(
+                if old.until > worker_now {
+                    self.add_violation(
                         Invariant::P3,
                         format!("{scope} is probed before its pause or its last probe is over"),
                     );
@@ -134,7 +134,7 @@ impl State {
             if row.cause == "proved_by_receipt"
                 && let Some(token) = old.and_then(|old| old.token.as_ref())
             {
-                self.probe_was_proved(row, token);
+                self.record_proof_as_probe_call(row, token);
             }
         }
         let opened = self
@@ -146,7 +146,7 @@ impl State {
             self.check_attempt_against_pauses(
                 &rows[&attempt.outbox_id],
                 &attempt.token,
-                local,
+                worker_now,
                 (&before, &current),
                 store,
             );
@@ -158,18 +158,18 @@ impl State {
                 None => true,
                 // If the reason has changed, the scope is still paused for that other reason, so no mail has to wake.
                 Some(now) if who.role == Role::People => now.until < pause.until && now.reason == pause.reason,
-                Some(now) => self.is_given_back(pause, now, local),
+                Some(now) => self.was_probe_released(pause, now, worker_now),
             };
             if lifted {
-                self.check_mails_woken(who, scope, local, rows_before, rows, &current);
+                self.check_mails_woken(who, scope, worker_now, rows_before, rows, &current);
             }
         }
-        self.check_probes_in_use(who, local, rows, &current);
+        self.check_probes_in_use(who, worker_now, rows, &current);
     }
 
     /// Records that a provider event proved a claimed mail sent by an earlier call. This counts as the probe's one
     /// call, and the pause lasts until the probe expires.
-    fn probe_was_proved(&mut self, row: &OutboxRow, token: &str) {
+    fn record_proof_as_probe_call(&mut self, row: &OutboxRow, token: &str) {
         for (scope, keys) in self.pauses.probes.get_mut(token).into_iter().flatten() {
             if scopes_of(row).contains(scope) {
                 keys.insert(row.batch.as_ref().unwrap_or(&row.key).clone());
@@ -178,18 +178,18 @@ impl State {
     }
 
     /// Whether a probe was released without a result, so that another claim may probe at once.
-    fn is_given_back(&mut self, before: &PauseRow, now: &PauseRow, local: i64) -> bool {
+    fn was_probe_released(&mut self, before: &PauseRow, after: &PauseRow, worker_now: i64) -> bool {
         // A changed reason or failure count (`strikes`) means that the probe failed instead. After a delayed write, the
         // renewed pause may already have expired.
-        let given_back = before.probe.is_some()
-            && now.probe.is_none()
-            && now.until <= local
-            && before.until > local
-            && (now.strikes, &now.reason) == (before.strikes, &before.reason);
-        if given_back {
+        let is_released = before.probe.is_some()
+            && after.probe.is_none()
+            && after.until <= worker_now
+            && before.until > worker_now
+            && (after.strikes, &after.reason) == (before.strikes, &before.reason);
+        if is_released {
             self.report.event("pause: a probe without a call was given back");
         }
-        given_back
+        is_released
     }
 
     /// Checks that each probe of this invocation still has a claimed mail or has made its call. Otherwise it blocks the
@@ -197,19 +197,19 @@ impl State {
     fn check_probes_in_use(
         &mut self,
         who: Who,
-        local: i64,
+        worker_now: i64,
         rows: &BTreeMap<String, OutboxRow>,
         current: &BTreeMap<String, PauseRow>,
     ) {
         for (scope, pause) in current {
-            let Some(token) = pause.probe.as_ref().filter(|_| pause.until > local) else {
+            let Some(token) = pause.probe.as_ref().filter(|_| pause.until > worker_now) else {
                 continue;
             };
-            let own = self
+            let is_own_probe = self
                 .tokens
                 .get(token)
                 .is_some_and(|(owner, _)| *owner == who.invocation);
-            if !who.role.sends() || !own {
+            if !who.role.sends() || !is_own_probe {
                 continue;
             }
             self.report.checked(Invariant::P3);
@@ -219,7 +219,7 @@ impl State {
                 .any(|row| row.token.as_ref() == Some(token) && of_scope(row));
             let probes = self.pauses.probes.get(token).and_then(|probes| probes.get(scope));
             if !claimed && probes.is_none_or(BTreeSet::is_empty) {
-                self.broken(
+                self.add_violation(
                     Invariant::P3,
                     format!("the probe of {scope} has no mail and made no call"),
                 );
@@ -232,7 +232,7 @@ impl State {
         &mut self,
         row: &OutboxRow,
         token: &str,
-        local: i64,
+        worker_now: i64,
         (before, after): (&BTreeMap<String, PauseRow>, &BTreeMap<String, PauseRow>),
         store: &Store,
     ) {
@@ -248,35 +248,41 @@ impl State {
             }
             let confirmed_until = self.pauses.confirmed_until.get(scope).copied().unwrap_or(i64::MIN);
             // A repeated transaction finds the probe that its first run took, which does not block it.
-            let of_another = before.get(scope).filter(|pause| pause.probe.as_deref() != Some(token));
+            let blocking_pause = before.get(scope).filter(|pause| pause.probe.as_deref() != Some(token));
             if before.get(scope).is_some_and(PauseRow::is_partial) {
-                self.opened_in_a_partial_pause(row, (token, scope), local, store);
-            } else if let Some(pause) = of_another {
+                self.check_attempt_in_partial_pause(row, (token, scope), worker_now, store);
+            } else if let Some(pause) = blocking_pause {
                 self.report.checked(Invariant::P3);
-                if pause.until > local {
-                    self.broken(Invariant::P3, format!("{} is opened while {scope} is paused", row.id));
+                if pause.until > worker_now {
+                    self.add_violation(Invariant::P3, format!("{} is opened while {scope} is paused", row.id));
                 } else if !is_probe(scope) {
                     let what = format!("{} is opened past the probe of {scope}", row.id);
-                    self.broken(Invariant::P3, what);
+                    self.add_violation(Invariant::P3, what);
                 }
             }
-            if confirmed_until > local {
+            if confirmed_until > worker_now {
                 self.report.checked(Invariant::P3);
                 let what = format!("{} is opened while an operator has {scope} paused", row.id);
-                self.broken(Invariant::P3, what);
+                self.add_violation(Invariant::P3, what);
             }
         }
     }
 
     /// Checks an attempt under a partial pause. For a mail that the pause holds, it is a violation only if the pause
     /// has been in force ever since the claim.
-    fn opened_in_a_partial_pause(&mut self, row: &OutboxRow, (token, scope): (&str, &str), local: i64, store: &Store) {
+    fn check_attempt_in_partial_pause(
+        &mut self,
+        row: &OutboxRow,
+        (token, scope): (&str, &str),
+        worker_now: i64,
+        store: &Store,
+    ) {
         // Counts whether the mail's current provider has refused it before. Temporary deferrals do not count.
         const REFUSALS: &str = "SELECT count(*) FROM outbox o, json_each(o.refusals) r WHERE o.id = ?1
           AND r.value ->> 'provider' = o.provider AND r.value ->> 'count' > 0 AND r.value ->> 'deferrals' IS NULL";
         if !row.bulk && (self.intervals().is_urgent(row) || store.one_number(REFUSALS, &row.id) == 0) {
             self.pauses
-                .passed
+                .exempt_mails
                 .insert((token.to_owned(), scope.to_owned(), row.id.clone()));
             return self.report.event("pause: a mail passed a partial one");
         }
@@ -288,8 +294,8 @@ impl State {
         // The claim has seen the pause and still sends a mail that it holds, so this attempt counts as a probe.
         let probes = self.pauses.probes.entry(token.to_owned()).or_default();
         probes.entry(scope.to_owned()).or_default();
-        if ends.iter().all(|end| *end > local) {
-            self.broken(
+        if ends.iter().all(|end| *end > worker_now) {
+            self.add_violation(
                 Invariant::P3,
                 format!("{} is opened while {scope} is paused for it", row.id),
             );
@@ -301,7 +307,7 @@ impl State {
         &mut self,
         who: Who,
         scope: &str,
-        local: i64,
+        worker_now: i64,
         before: &BTreeMap<String, OutboxRow>,
         rows: &BTreeMap<String, OutboxRow>,
         current: &BTreeMap<String, PauseRow>,
@@ -311,7 +317,7 @@ impl State {
             self.report.event("pause: its probe ended it");
         }
         let of_scope = |row: &&OutboxRow| scope == "*" || row.family == scope;
-        let others = |row: &OutboxRow| {
+        let has_other_pause = |row: &OutboxRow| {
             current
                 .keys()
                 .any(|other| other != scope && (other == "*" || *other == row.family))
@@ -328,13 +334,13 @@ impl State {
         for row in rows.values().filter(of_scope) {
             if row.status == "retry"
                 && causes.contains(&row.cause.as_str())
-                && row.next_attempt_at.is_some_and(|at| at > local)
-                && !others(row)
+                && row.next_attempt_at.is_some_and(|at| at > worker_now)
+                && !has_other_pause(row)
             {
                 asleep.push(format!("{} sleeps on when the pause of {scope} is over", row.id));
             }
-            let was_aside = before.get(&row.id).is_some_and(|old| old.cause == "paused");
-            if was_aside && row.cause == "pause_lifted" {
+            let was_paused = before.get(&row.id).is_some_and(|old| old.cause == "paused");
+            if was_paused && row.cause == "pause_lifted" {
                 self.report.event(if who.role.sends() {
                     "pause: what its probe woke"
                 } else {
@@ -343,14 +349,14 @@ impl State {
             }
         }
         for what in asleep {
-            self.broken(Invariant::P3, what);
+            self.add_violation(Invariant::P3, what);
         }
     }
 
     /// Checks that a claim makes only one call in each scope that it probes.
     pub(super) fn check_single_probe_call(&mut self, who: Who, key: &str) {
         let tokens: BTreeSet<String> = self
-            .rows_under(key)
+            .rows_for_key(key)
             .into_iter()
             .filter_map(|row| row.token)
             .filter(|token| {
@@ -359,29 +365,29 @@ impl State {
                     .is_some_and(|(owner, _)| *owner == who.invocation)
             })
             .collect();
-        let rows = self.rows_under(key);
+        let rows = self.rows_for_key(key);
         let scopes: BTreeSet<String> = rows.iter().flat_map(scopes_of).collect();
-        let mut wrong = Vec::new();
+        let mut problems = Vec::new();
         for token in tokens {
             for (scope, keys) in self.pauses.probes.get_mut(&token).into_iter().flatten() {
-                let has_passed = |row: &OutboxRow| {
+                let is_exempt = |row: &OutboxRow| {
                     self.pauses
-                        .passed
+                        .exempt_mails
                         .contains(&(token.clone(), scope.clone(), row.id.clone()))
                 };
-                if !scopes.contains(scope) || rows.iter().all(has_passed) {
+                if !scopes.contains(scope) || rows.iter().all(is_exempt) {
                     continue;
                 }
                 self.report.checked(Invariant::P3);
                 self.report.event("pause: a probe called");
                 keys.insert(key.to_owned());
                 if keys.len() > 1 {
-                    wrong.push(format!("the probe of {scope} lets {} calls through", keys.len()));
+                    problems.push(format!("the probe of {scope} lets {} calls through", keys.len()));
                 }
             }
         }
-        for what in wrong {
-            self.broken(Invariant::P3, what);
+        for what in problems {
+            self.add_violation(Invariant::P3, what);
         }
     }
 }

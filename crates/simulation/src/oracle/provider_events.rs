@@ -37,7 +37,7 @@ const RETENTION_MS: i64 = 604_800_000;
 /// furthest stage of delivery.
 fn weight(reported: &ReportedEvent) -> (u8, i64, u8) {
     // All harmless events have severity 0, so that time decides among them.
-    let (worse, rank) = match reported.event_type {
+    let (severity, rank) = match reported.event_type {
         "scheduled" => (0, 0),
         "sent" => (0, 1),
         "delivery_delayed" => (0, 2),
@@ -48,7 +48,7 @@ fn weight(reported: &ReportedEvent) -> (u8, i64, u8) {
         "complained" => (7, 7),
         other => panic!("no news: {other}"),
     };
-    (worse, reported.at, rank)
+    (severity, reported.at, rank)
 }
 
 /// Returns the delivery status that a row stores for this event type.
@@ -62,13 +62,13 @@ fn delivery_status(event_type: &'static str) -> &'static str {
 
 impl Oracle {
     /// Records an event at the provider, before it is delivered to the Worker.
-    pub fn said(&self, reported: &ReportedEvent) {
+    pub fn record_provider_event(&self, reported: &ReportedEvent) {
         let mut state = self.inner.borrow_mut();
         state.occurred_events.push(reported.clone());
     }
 
     /// Records that the Worker acknowledged an event, and checks that the event has taken effect.
-    pub fn heard(&self, reported: ReportedEvent, store: &Store) {
+    pub fn check_acknowledged_event(&self, reported: ReportedEvent, store: &Store) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;
         let row = state
@@ -79,32 +79,33 @@ impl Oracle {
         if let Some(row) = row.filter(|_| reported.tagged) {
             state.report.checked(Invariant::I3);
             // The row cannot become `sent` if another row already has this message id.
-            let taken = state
+            let is_id_taken = state
                 .rows
                 .values()
                 .any(|other| other.id != row.id && other.message_id.as_ref() == Some(&reported.message_id));
-            let known = row.status == "sent" || (row.cause == "message_id_conflict" && taken);
-            if !known {
+            let is_proof_recorded = row.status == "sent" || (row.cause == "message_id_conflict" && is_id_taken);
+            if !is_proof_recorded {
                 let what = format!(
                     "{} was proved by an event and is {} ({})",
                     row.id, row.status, row.cause
                 );
-                state.broken(Invariant::I3, what);
+                state.add_violation(Invariant::I3, what);
             }
             if let Some(hash) = &reported.suppresses {
                 state.report.checked(Invariant::I7);
-                let lifted = store.one_number(
+                let lifted_at = store.one_number(
                     "SELECT coalesce(max(lifted_at), 0) FROM suppressions WHERE recipient_hash = ?1 AND family = '*'",
                     hash,
                 );
                 let stops = |family: &str| state.suppressed.contains_key(&(hash.clone(), family.to_owned()));
                 // A suppression of all families (`*`) is required. Mail that the recipient asked for must be stopped
                 // too, unless the event is a complaint about another kind of mail.
-                let stands = stops("*") && (stops(REQUESTED_FAMILY) || !state.suppresses_requested_mail(&reported));
+                let is_suppressed =
+                    stops("*") && (stops(REQUESTED_FAMILY) || !state.suppresses_requested_mail(&reported));
                 // A suppression that was lifted after the event stays lifted. The comparison allows for clock skew.
-                if !stands && lifted + state.skew_ms < reported.at {
+                if !is_suppressed && lifted_at + state.skew_ms < reported.at {
                     let what = format!("{} said {}, and may be written to", row.id, reported.event_type);
-                    state.broken(Invariant::I7, what);
+                    state.add_violation(Invariant::I7, what);
                 }
             }
         }
@@ -124,51 +125,56 @@ const APPLIED_AT: &str = "SELECT iif(count(*) = 0, 0, coalesce(min(processed_at)
 impl State {
     /// Records the transaction in which each suppression began, so that calls can be checked against it. Also checks
     /// that each new suppression by an event is justified.
-    pub(super) fn suppressions_changed(&mut self, store: &Store) {
-        let now = self.transactions;
+    pub(super) fn check_new_suppressions(&mut self, store: &Store) {
+        let transaction = self.transactions;
         let active = store.suppressed();
-        self.suppressed.retain(|of, _| active.contains(of));
+        self.suppressed.retain(|suppression, _| active.contains(suppression));
         // Each suppression is a recipient's hash and a family (kind of mail).
-        for of in active.iter() {
-            if self.suppressed.contains_key(of) {
+        for suppression in active.iter() {
+            if self.suppressed.contains_key(suppression) {
                 continue;
             }
             let by_event = store.one_number(
                 "SELECT count(*) FROM suppressions WHERE recipient_hash = ?1 AND fact_at IS NOT NULL
                    AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
-                &of.0,
+                &suppression.0,
             );
             // An address that the provider refused as nonexistent is suppressed without any event.
-            let by_event = by_event > 0 && !self.responses.unknown_users.contains(&of.0);
-            let said = |reported: &&ReportedEvent| reported.suppresses.as_ref() == Some(&of.0);
-            let last = self
+            let by_event = by_event > 0 && !self.responses.unknown_users.contains(&suppression.0);
+            let suppresses_recipient = |reported: &&ReportedEvent| reported.suppresses.as_ref() == Some(&suppression.0);
+            let latest_event_at = self
                 .occurred_events
                 .iter()
-                .filter(said)
+                .filter(suppresses_recipient)
                 .map(|reported| reported.at)
                 .max();
             // Only a new event may restore a lifted suppression. It must be later than all events that had been
             // received and matched before the lift.
-            let lifted = store.one_number(
+            let lifted_at = store.one_number(
                 "SELECT coalesce(max(at), 0) FROM suppression_history
                  WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'",
-                &of.0,
+                &suppression.0,
             );
-            let heard = self.acknowledged_events.values().flatten().filter(said);
-            let before = heard.filter(|reported| {
+            let received_events = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
+            let before_lift = received_events.filter(|reported| {
                 let event_type = format!("{} {}", reported.message_id, reported.event_type);
-                reported.acknowledged_at + self.skew_ms < lifted && store.one_number(APPLIED_AT, &event_type) < lifted
+                reported.acknowledged_at + self.skew_ms < lifted_at
+                    && store.one_number(APPLIED_AT, &event_type) < lifted_at
             });
-            let known = before.map(|reported| reported.at).max();
-            if by_event && last.is_none_or(|last| known.is_some_and(|known| last <= known)) {
+            let latest_before_lift = before_lift.map(|reported| reported.at).max();
+            if by_event
+                && latest_event_at.is_none_or(|latest_event_at| {
+                    latest_before_lift.is_some_and(|latest_before_lift| latest_event_at <= latest_before_lift)
+                })
+            {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
-                self.broken(Invariant::I7, what);
+                self.add_violation(Invariant::I7, what);
             }
-            if by_event && of.1 == REQUESTED_FAMILY {
-                self.check_requested_suppression(&of.0);
+            if by_event && suppression.1 == REQUESTED_FAMILY {
+                self.check_requested_suppression(&suppression.0);
             }
-            self.ever_suppressed.insert(of.clone());
-            self.suppressed.insert(of.clone(), now);
+            self.ever_suppressed.insert(suppression.clone());
+            self.suppressed.insert(suppression.clone(), transaction);
         }
     }
 
@@ -182,7 +188,7 @@ impl State {
 
     /// Returns whether an entry of the event log leaves the mail's state unchanged, and checks entries about delivery
     /// and acceptance.
-    pub(super) fn keeps_state(&mut self, event: &EventRow) -> bool {
+    pub(super) fn check_if_state_is_kept(&mut self, event: &EventRow) -> bool {
         if event.cause == "request_given_up" {
             self.report.event("event: request_given_up");
             return true;
@@ -195,7 +201,7 @@ impl State {
             self.report.checked(Invariant::I10);
             if self.replayed.get(&event.outbox_id) != Some(&event.to) {
                 let what = format!("news of {} was written beside another state", event.outbox_id);
-                self.broken(Invariant::I10, what);
+                self.add_violation(Invariant::I10, what);
             }
             let id = event.outbox_id.clone();
             let before = self.delivery_of.insert(id, delivery.to_owned());
@@ -206,7 +212,7 @@ impl State {
             };
             if (undone("bounced") && !self.occurred_events.iter().any(allows_delivered)) || undone("complained") {
                 let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
-                self.broken(Invariant::I10, what);
+                self.add_violation(Invariant::I10, what);
             }
             return true;
         }
@@ -231,7 +237,7 @@ impl State {
         self.report.event("news: before the answer");
         if outcomes != [None] {
             let what = format!("{id} was in doubt ({outcomes:?}), and its cause does not say so");
-            self.broken(Invariant::I10, what);
+            self.add_violation(Invariant::I10, what);
         }
     }
 
@@ -241,7 +247,7 @@ impl State {
     /// An event of higher weight is also allowed, because the Worker may have stored it although the acknowledgement
     /// was lost.
     pub(super) fn check_final_deliveries(&mut self) {
-        let mut broken = Vec::new();
+        let mut problems = Vec::new();
         for (message_id, reported) in &self.acknowledged_events {
             let row = self
                 .rows
@@ -249,67 +255,78 @@ impl State {
                 .find(|row| row.message_id.as_deref() == Some(message_id));
             let Some(row) = row else { continue };
             // An event without Sealpost's id waits for its mail only until retention deletes it.
-            let waited = |reported: &ReportedEvent| row.updated_at - reported.acknowledged_at > RETENTION_MS;
-            let known = reported.iter().filter(|reported| reported.tagged || !waited(reported));
-            let mut suppressed = known.clone().filter_map(|reported| reported.suppresses.clone());
+            let has_expired = |reported: &ReportedEvent| row.updated_at - reported.acknowledged_at > RETENTION_MS;
+            let retained_events = reported
+                .iter()
+                .filter(|reported| reported.tagged || !has_expired(reported));
+            let mut suppressed = retained_events
+                .clone()
+                .filter_map(|reported| reported.suppresses.clone());
             if suppressed.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
-                broken.push((Invariant::I7, format!("the news of {} suppressed nobody", row.id)));
+                problems.push((Invariant::I7, format!("the news of {} suppressed nobody", row.id)));
             }
             let is_delivery = |reported: &ReportedEvent| delivery_status(reported.event_type) == "delivered";
-            let has_arrived = known.clone().any(is_delivery);
+            let has_arrived = retained_events.clone().any(is_delivery);
             let counts = |reported: &&ReportedEvent| !(reported.may_be_out_of_office && has_arrived);
-            let Some(last) = known.filter(counts).max_by_key(|reported| weight(reported)) else {
+            let Some(deciding_event) = retained_events.filter(counts).max_by_key(|reported| weight(reported)) else {
                 continue;
             };
             self.report.checked(Invariant::I1);
             // If the deciding bounce may be an out-of-office reply, an unacknowledged delivery may have canceled it.
             // The lowest acceptable weight is then that delivery's.
             let arrivals = self.occurred_events.iter().filter(|reported| {
-                last.may_be_out_of_office && reported.message_id == *message_id && is_delivery(reported)
+                deciding_event.may_be_out_of_office && reported.message_id == *message_id && is_delivery(reported)
             });
-            let least = arrivals.map(weight).fold(weight(last), Ord::min);
-            let possible = self
+            let lowest_weight = arrivals.map(weight).fold(weight(deciding_event), Ord::min);
+            let candidates = self
                 .occurred_events
                 .iter()
                 .filter(|reported| reported.message_id == *message_id && counts(reported))
-                .filter(|reported| weight(reported) >= least);
+                .filter(|reported| weight(reported) >= lowest_weight);
             // If the mail went out through two providers, the other copy's events may decide. Its delivery wins unless
             // this copy had a real bounce or a complaint. Its failure wins if it is more severe (`.0` of the weight),
             // except that a dropped copy never outweighs a delivered one.
             let is_dropped = |reported: &ReportedEvent| ["failed", "suppressed"].contains(&reported.event_type);
-            let of_the_other = self
+            let other_copy_events = self
                 .occurred_events
                 .iter()
                 .filter(|reported| {
                     reported.message_id != *message_id && self.mail_of.get(&reported.message_id) == Some(&row.id)
                 })
                 .filter(|reported| match is_delivery(reported) {
-                    true => weight(last).0 == 0 || is_dropped(last) || self.allows_delivered(last, &row.id),
-                    false => weight(reported).0 > weight(last).0 && !(is_dropped(reported) && is_delivery(last)),
+                    true => {
+                        weight(deciding_event).0 == 0
+                            || is_dropped(deciding_event)
+                            || self.allows_delivered(deciding_event, &row.id)
+                    }
+                    false => {
+                        weight(reported).0 > weight(deciding_event).0
+                            && !(is_dropped(reported) && is_delivery(deciding_event))
+                    }
                 });
             // An accepted copy without further events also outweighs a dropped one.
             let has_other = self
                 .mail_of
                 .iter()
                 .any(|(other, of)| other != message_id && *of == row.id);
-            if is_dropped(last) && has_other && row.delivery.as_deref() == Some("sent") {
+            if is_dropped(deciding_event) && has_other && row.delivery.as_deref() == Some("sent") {
                 continue;
             }
-            if !possible
-                .chain(of_the_other)
+            if !candidates
+                .chain(other_copy_events)
                 .any(|reported| row.delivery.as_deref() == Some(delivery_status(reported.event_type)))
             {
-                broken.push((
+                problems.push((
                     Invariant::I1,
                     format!(
                         "{} is {:?} at its recipient, and the provider said {}",
-                        row.id, row.delivery, last.event_type
+                        row.id, row.delivery, deciding_event.event_type
                     ),
                 ));
             }
         }
-        for (invariant, what) in broken {
-            self.broken(invariant, what);
+        for (invariant, what) in problems {
+            self.add_violation(invariant, what);
         }
     }
 }

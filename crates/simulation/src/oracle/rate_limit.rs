@@ -33,7 +33,7 @@ pub(super) struct Tracker {
     /// The ms between two slots of each bucket, or 0 for no limit.
     intervals: Intervals,
     /// Each invocation with a family that its version lacks, and whose rate limit it therefore cannot apply.
-    pub(super) lacks: BTreeSet<(u64, String)>,
+    pub(super) missing_families: BTreeSet<(u64, String)>,
     /// When each invocation made its last database request, on its own clock, and whether the request has succeeded.
     asked: BTreeMap<u64, (i64, bool)>,
     buckets: BTreeMap<String, Vec<SlotUse>>,
@@ -45,13 +45,13 @@ pub(super) struct Tracker {
 #[derive(Clone, Copy)]
 struct SlotUse {
     asked: i64,
-    called: i64,
+    called_at: i64,
     mails: i64,
 }
 
 impl Oracle {
     /// Records which rate-limited families are missing from this invocation's `policy`.
-    pub fn has_families(&self, who: Who, policy: &Policy) {
+    pub fn record_missing_families(&self, who: Who, policy: &Policy) {
         let rate_limit = &mut self.inner.borrow_mut().rate_limit;
         let lacking = rate_limit
             .intervals
@@ -59,17 +59,17 @@ impl Oracle {
             .keys()
             .filter(|name| policy.family(name).is_none());
         rate_limit
-            .lacks
+            .missing_families
             .extend(lacking.map(|name| (who.invocation, name.to_string())));
     }
 
     /// Sets the rate limits to check against.
-    pub fn rate_limited_by(&self, intervals: Intervals) {
+    pub fn record_rate_limits(&self, intervals: Intervals) {
         self.inner.borrow_mut().rate_limit.intervals = intervals;
     }
 
     /// Records the time of a database request. The retry of a failed request keeps the first one's time.
-    pub fn asks(&self, who: Who, now: i64) {
+    pub fn record_database_request(&self, who: Who, now: i64) {
         let mut state = self.inner.borrow_mut();
         // A new entry starts as "succeeded", so that the first request's time is stored too.
         let asked = state.rate_limit.asked.entry(who.invocation).or_insert((0, true));
@@ -78,7 +78,7 @@ impl Oracle {
         }
     }
 
-    pub fn has_response(&self, who: Who, succeeded: bool) {
+    pub fn record_database_response(&self, who: Who, succeeded: bool) {
         let mut state = self.inner.borrow_mut();
         if let Some((_, responded)) = state.rate_limit.asked.get_mut(&who.invocation) {
             *responded |= succeeded;
@@ -86,16 +86,16 @@ impl Oracle {
     }
 
     /// Forgets each Worker's last call after the whole machine has stalled, because overdue timers then fire together.
-    pub fn stood_still(&self) {
+    pub fn record_standstill(&self) {
         self.inner.borrow_mut().rate_limit.last.clear();
     }
 
     /// Checks a lookup at the provider, which counts against the same rate limit as sending.
-    pub fn looks_up(&self, who: Who, now: i64, provider: &str) {
+    pub fn check_lookup_rate(&self, who: Who, now: i64, provider: &str) {
         let mut state = self.inner.borrow_mut();
-        let every = state.rate_limit.intervals.provider;
-        state.take_slots(who, now, provider, every, 1);
-        state.fits_both_lanes(who, now, provider);
+        let interval_ms = state.rate_limit.intervals.provider;
+        state.check_bucket(who, now, provider, interval_ms, 1);
+        state.check_both_lanes(who, now, provider);
     }
 }
 
@@ -111,25 +111,28 @@ impl State {
 
     /// Returns the domains of the recipients that the app submitted for this mail.
     fn domains_of(&self, row: &OutboxRow) -> BTreeSet<String> {
-        let recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
+        let recipients = self
+            .expected_mail_of(row)
+            .into_iter()
+            .flat_map(|expected_mail| &expected_mail.recipients);
         let domains = recipients.filter_map(|one| one.address.rsplit('@').next());
         domains.map(str::to_owned).collect()
     }
 
     /// Checks a call against the buckets of its provider, families and domains.
-    pub(super) fn rate_limited(&mut self, who: Who, now: i64, key: &str, provider: &'static str) {
+    pub(super) fn check_rate_limits(&mut self, who: Who, now: i64, key: &str, provider: &'static str) {
         let rows: Vec<OutboxRow> = self
-            .rows_under(key)
+            .rows_for_key(key)
             .into_iter()
             .filter(|row| row.status == "processing")
             .collect();
         let intervals = self.rate_limit.intervals.clone();
-        let is_urgent = self.rows_under(key).iter().any(|row| intervals.is_urgent(row));
+        let is_urgent = self.rows_for_key(key).iter().any(|row| intervals.is_urgent(row));
         if !is_urgent || intervals.urgent == 0 {
-            self.take_slots(who, now, provider, intervals.provider, 1);
+            self.check_bucket(who, now, provider, intervals.provider, 1);
             self.check_call_spacing(who, now, provider);
         }
-        self.fits_both_lanes(who, now, provider);
+        self.check_both_lanes(who, now, provider);
         let (mut families, mut domains): (BTreeMap<String, i64>, BTreeMap<String, i64>) = Default::default();
         for row in &rows {
             *families.entry(row.family.clone()).or_default() += 1;
@@ -137,37 +140,42 @@ impl State {
                 *domains.entry(domain).or_default() += 1;
             }
         }
-        families.retain(|family, _| !self.rate_limit.lacks.contains(&(who.invocation, family.clone())));
+        families.retain(|family, _| {
+            !self
+                .rate_limit
+                .missing_families
+                .contains(&(who.invocation, family.clone()))
+        });
         for (family, mails) in families {
-            let every = intervals.families.get(&family).copied().unwrap_or(0);
-            self.take_slots(who, now, &format!("family {family}"), every, mails);
+            let interval_ms = intervals.families.get(&family).copied().unwrap_or(0);
+            self.check_bucket(who, now, &format!("family {family}"), interval_ms, mails);
         }
         for (domain, mails) in domains {
-            self.take_slots(who, now, &format!("domain {domain}"), intervals.domain, mails);
+            self.check_bucket(who, now, &format!("domain {domain}"), intervals.domain, mails);
         }
     }
 
     /// Adds a call to a bucket and checks that it fits. `every` is the interval in ms, or 0 for no limit.
-    fn take_slots(&mut self, who: Who, now: i64, bucket: &str, every: i64, mails: i64) {
-        if every == 0 {
+    fn check_bucket(&mut self, who: Who, now: i64, bucket: &str, interval_ms: i64, mails: i64) {
+        if interval_ms == 0 {
             return;
         }
         self.report.checked(Invariant::P1);
-        let called = now + who.skew;
-        let taken = SlotUse {
-            asked: self.asked(who).min(called),
-            called,
+        let called_at = now + who.skew;
+        let slot_use = SlotUse {
+            asked: self.asked(who).min(called_at),
+            called_at,
             mails,
         };
         let slots = self.rate_limit.buckets.entry(bucket.to_owned()).or_default();
         // For coverage only: whether this call waited, and an earlier call's slots ended during that wait.
-        let kept_back = taken.called - taken.asked > WAITED_MS
+        let was_delayed = slot_use.called_at - slot_use.asked > WAITED_MS
             && slots
                 .iter()
-                .any(|before| (taken.asked..=called).contains(&(before.called + before.mails * every)));
-        slots.push(taken);
-        let wrong = overfull(slots, taken, |within| within / every);
-        if kept_back {
+                .any(|before| (slot_use.asked..=called_at).contains(&(before.called_at + before.mails * interval_ms)));
+        slots.push(slot_use);
+        let overfull_period = find_overfull_period(slots, slot_use, |within| within / interval_ms);
+        if was_delayed {
             self.report.event(match bucket.split(' ').next() {
                 Some("family") => "pace: a family's kept a call back",
                 Some("domain") => "pace: a domain's kept a call back",
@@ -177,30 +185,32 @@ impl State {
         if mails > 1 {
             self.report.event("pace: a batch took its slots");
         }
-        if let Some((mails, within)) = wrong {
-            let what = format!("{bucket}: {mails} within {within} ms, and there is a slot every {every} ms");
-            self.broken(Invariant::P1, what);
+        if let Some((mails, within)) = overfull_period {
+            let what = format!("{bucket}: {mails} within {within} ms, and there is a slot every {interval_ms} ms");
+            self.add_violation(Invariant::P1, what);
         }
     }
 
-    fn fits_both_lanes(&mut self, who: Who, now: i64, provider: &str) {
+    fn check_both_lanes(&mut self, who: Who, now: i64, provider: &str) {
         let (ordinary, urgent) = (self.rate_limit.intervals.provider, self.rate_limit.intervals.urgent);
         if urgent == 0 {
             return;
         }
         self.report.checked(Invariant::P1);
-        let called = now + who.skew;
-        let taken = SlotUse {
-            asked: self.asked(who).min(called),
-            called,
+        let called_at = now + who.skew;
+        let slot_use = SlotUse {
+            asked: self.asked(who).min(called_at),
+            called_at,
             mails: 1,
         };
         let slots = self.rate_limit.buckets.entry(format!("all of {provider}")).or_default();
-        slots.push(taken);
+        slots.push(slot_use);
         // The `+ 1` is for the second lane's last call, which needs no interval after it either.
-        if let Some((calls, within)) = overfull(slots, taken, |within| within / ordinary + within / urgent + 1) {
+        if let Some((calls, within)) =
+            find_overfull_period(slots, slot_use, |within| within / ordinary + within / urgent + 1)
+        {
             let what = format!("{provider}: {calls} within {within} ms, with slots every {ordinary} and {urgent} ms");
-            self.broken(Invariant::P1, what);
+            self.add_violation(Invariant::P1, what);
         }
     }
 
@@ -208,28 +218,31 @@ impl State {
     fn check_call_spacing(&mut self, who: Who, now: i64, provider: &'static str) {
         let asked = self.asked(who);
         let before = self.rate_limit.last.insert((who.invocation, provider), (asked, now));
-        let every = self.rate_limit.intervals.provider;
+        let interval_ms = self.rate_limit.intervals.provider;
         if let Some((before_asked, before)) = before
             && before_asked == asked
-            && now - before < every
+            && now - before < interval_ms
         {
             let what = format!(
-                "two calls of one worker are {} ms apart, and not {every} ms",
+                "two calls of one worker are {} ms apart, and not {interval_ms} ms",
                 now - before
             );
-            self.broken(Invariant::P1, what);
+            self.add_violation(Invariant::P1, what);
         }
     }
 }
 
 /// Finds a period around the `new` call that has more mails than slots, and returns its number of mails and its length.
 /// `capacity` returns how many intervals fit into a length.
-fn overfull(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) -> i64) -> Option<(i64, i64)> {
-    let ends = slots.iter().map(|slot| slot.called).filter(|end| *end >= new.called);
+fn find_overfull_period(slots: &[SlotUse], new: SlotUse, capacity: impl Fn(i64) -> i64) -> Option<(i64, i64)> {
+    let ends = slots
+        .iter()
+        .map(|slot| slot.called_at)
+        .filter(|end| *end >= new.called_at);
     for end in ends {
         let starts = slots.iter().map(|slot| slot.asked).filter(|start| *start <= new.asked);
         for start in starts {
-            let within = slots.iter().filter(|slot| slot.asked >= start && slot.called <= end);
+            let within = slots.iter().filter(|slot| slot.asked >= start && slot.called_at <= end);
             let (mails, most) = within.fold((0, 0), |(sum, most), slot| (sum + slot.mails, most.max(slot.mails)));
             // The last call's intervals may extend past the period. Any call could be the last, so subtract the
             // largest.

@@ -26,47 +26,50 @@ pub(super) struct Tracker {
     /// first copy overwrites its provider.
     pub(super) frozen_for: BTreeMap<String, Option<String>>,
     /// The rows that a provider refused because of their own content or recipient.
-    bad: BTreeSet<String>,
+    refused_rows: BTreeSet<String>,
     /// The hashes of the recipients that were refused as nonexistent.
     pub(super) unknown_users: BTreeSet<String>,
     /// The rows whose SMTP session reached the handover.
-    handed_over: BTreeSet<String>,
+    reached_handover: BTreeSet<String>,
 }
 
 impl Oracle {
     /// Records that the provider refuses this call because of its content.
-    pub fn is_bad(&self, call: CallId) {
+    pub fn record_content_refusal(&self, call: CallId) {
         let state = &mut *self.inner.borrow_mut();
-        state.responses.bad.extend(state.calls[call].rows.clone());
+        state.responses.refused_rows.extend(state.calls[call].rows.clone());
     }
 
     /// Records that the provider refuses one address, as nonexistent if `is_nonexistent`. That may fail a mail only if it
     /// has no other recipient.
-    pub fn is_junk(&self, call: CallId, address: &str, is_unknown: bool) {
+    pub fn record_address_refusal(&self, call: CallId, address: &str, is_nonexistent: bool) {
         let state = &mut *self.inner.borrow_mut();
         state.report.event("bystander: a junk address was refused");
         for id in &state.calls[call].rows {
             let all = &state.facts[&state.fact_of[id]].recipients;
             if let Some(one) = all.iter().find(|one| one.address == address) {
-                state.responses.bad.extend((all.len() == 1).then(|| id.clone()));
+                state
+                    .responses
+                    .refused_rows
+                    .extend((all.len() == 1).then(|| id.clone()));
                 state
                     .responses
                     .unknown_users
-                    .extend(is_unknown.then(|| one.hash.clone()));
+                    .extend(is_nonexistent.then(|| one.hash.clone()));
             }
         }
     }
 
     /// Records that an SMTP call lacks only the final dot.
-    pub fn reaches_the_handover(&self, call: CallId) {
+    pub fn record_handover(&self, call: CallId) {
         let state = &mut *self.inner.borrow_mut();
-        state.responses.handed_over.extend(state.calls[call].rows.clone());
+        state.responses.reached_handover.extend(state.calls[call].rows.clone());
     }
 
     /// Checks, as the final dot is written, that the database already shows the mail in doubt and that the claim has
     /// not expired.
-    pub fn writes_the_dot(&self, who: Who, now: i64, call: CallId) {
-        self.reaches_the_handover(call);
+    pub fn check_final_dot(&self, who: Who, now: i64, call: CallId) {
+        self.record_handover(call);
         let state = &mut *self.inner.borrow_mut();
         state.report.checked(A2);
         for id in state.calls[call].rows.clone() {
@@ -77,9 +80,9 @@ impl Oracle {
             // An SMTP attempt is stored as ruled out (certainly not accepted) until the handover. `tokens` maps its
             // claim, the lease on the mail, to the invocation that holds it.
             match open.find(|one| !one.is_ruled_out && state.tokens[&one.token].0 == who.invocation) {
-                None => state.broken(A2, format!("{id} gets its final dot, and no attempt says so")),
+                None => state.add_violation(A2, format!("{id} gets its final dot, and no attempt says so")),
                 Some(one) if state.claim_ends[&one.token] < now + who.skew => {
-                    state.broken(I6, format!("{id} gets its final dot after its claim"));
+                    state.add_violation(I6, format!("{id} gets its final dot after its claim"));
                 }
                 Some(_) => {}
             }
@@ -87,7 +90,7 @@ impl Oracle {
     }
 
     /// Updates what the Worker can conclude from its SMTP session so far.
-    pub fn set_call_outcome(&self, call: CallId, learned: Option<Learned>) {
+    pub fn record_call_outcome(&self, call: CallId, learned: Option<Learned>) {
         self.inner.borrow_mut().calls[call].learned = learned;
     }
 
@@ -135,8 +138,8 @@ impl State {
     pub(super) fn check_against_responses(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         if row.status == "failed" && old.status == "processing" {
             self.report.checked(A1);
-            if !self.responses.bad.contains(&row.id) {
-                self.broken(
+            if !self.responses.refused_rows.contains(&row.id) {
+                self.add_violation(
                     A1,
                     format!("{} has failed ({}), and no refusal was about it", row.id, row.cause),
                 );
@@ -144,29 +147,29 @@ impl State {
         }
         // `doubts` is the row's count of attempts that may have been accepted.
         let first_copy = self.responses.first_copies.get(&row.id);
-        if row.doubts == 0 && row.status == "retry" && first_copy.is_some_and(|key| self.may_have_gone(key)) {
-            self.broken(
+        if row.doubts == 0 && row.status == "retry" && first_copy.is_some_and(|key| self.may_have_been_accepted(key)) {
+            self.add_violation(
                 I3,
                 format!("{} has forgotten that its first copy may have gone out", row.id),
             );
         }
         if row.doubts > old.doubts && old.status != "sent" && row.provider.as_deref() == Some("smtp") {
             self.report.checked(A2);
-            if !self.responses.handed_over.contains(&row.id) {
-                self.broken(A2, format!("{} is in doubt before its handover", row.id));
+            if !self.responses.reached_handover.contains(&row.id) {
+                self.add_violation(A2, format!("{} is in doubt before its handover", row.id));
             } else if old
                 .token
                 .as_ref()
                 .is_none_or(|token| self.tokens[token].0 != who.invocation)
             {
-                self.broken(A2, format!("{} is handed over without a claim", row.id));
+                self.add_violation(A2, format!("{} is handed over without a claim", row.id));
             }
         }
     }
 
     /// Records that a row abandons a request in doubt. Returns whether that is allowed, which needs `at_least_once` and
     /// a fallback provider.
-    pub(super) fn gets_a_second_copy(&mut self, who: Who, old: &OutboxRow) -> bool {
+    pub(super) fn check_second_copy(&mut self, who: Who, old: &OutboxRow) -> bool {
         if !self.responses.twice.contains(&old.family.as_str())
             || !self.pauses.fallback.workers.contains(&who.invocation)
         {
@@ -179,7 +182,7 @@ impl State {
             .insert(old.id.clone(), old.key.clone())
             .is_some()
         {
-            self.broken(I2, format!("{} gives up a second request in doubt", old.id));
+            self.add_violation(I2, format!("{} gives up a second request in doubt", old.id));
         }
         true
     }

@@ -33,7 +33,7 @@ pub(super) const NOTHING_WENT_OUT: [&str; 7] = [
 
 impl Oracle {
     /// Runs all checks that follow a committed write transaction.
-    pub fn committed(&self, who: Who, now: i64, store: &Store) {
+    pub fn check_commit(&self, who: Who, now: i64, store: &Store) {
         let after = store.outbox();
         let attempts = store.attempts();
         let mut state = self.inner.borrow_mut();
@@ -42,39 +42,39 @@ impl Oracle {
         let before = std::mem::replace(&mut state.rows, Rc::clone(&after));
         if matches!(who.role, Role::Consumer | Role::DeadLetters) {
             let unclaimed = after.values().filter(|row| !is_claimed(row, now + who.skew));
-            let seen = state.seen.entry(who.invocation).or_default();
-            seen.extend(unclaimed.map(|row| row.id.clone()));
+            let seen_unclaimed = state.seen_unclaimed.entry(who.invocation).or_default();
+            seen_unclaimed.extend(unclaimed.map(|row| row.id.clone()));
         }
         let attempts_before = std::mem::replace(&mut state.attempts, attempts);
         state.report.checked(Invariant::I10);
-        state.suppressions_changed(store);
+        state.check_new_suppressions(store);
         // The store returns the same `Rc` until a table is written.
         let is_written = !Rc::ptr_eq(&before, &after);
         if is_written {
-            state.rows_changed(who, now, (&before, &after), store);
+            state.check_row_changes(who, now, (&before, &after), store);
         }
         if !Rc::ptr_eq(&attempts_before, &state.attempts) {
-            state.attempts_changed(who, &attempts_before);
+            state.check_attempt_owners(who, &attempts_before);
         }
-        state.limits_applied(who, now, (&before, &after), &attempts_before, store);
-        state.admitted(who, now, &before, &after);
-        state.pauses_changed(who, now, (&before, &after), &attempts_before, store);
+        state.check_limits_after_commit(who, now, (&before, &after), &attempts_before, store);
+        state.check_bulk_admission(who, now, &before, &after);
+        state.check_pauses_after_commit(who, now, (&before, &after), &attempts_before, store);
         // A mail's first events are derived from its own row and not stored in `events`, so they are read separately.
         let first = after.keys().filter(|_| is_written).flat_map(|id| {
-            let known = state.replayed.get(id).map(String::as_str);
-            let is_at_start = matches!(known, None | Some("pending"));
+            let replayed_state = state.replayed.get(id).map(String::as_str);
+            let is_at_start = matches!(replayed_state, None | Some("pending"));
             let first = if is_at_start {
                 store.first_events(id)
             } else {
                 Vec::new()
             };
             // If the row has been replayed as far as `pending`, its creation event has already been seen.
-            first.into_iter().skip(usize::from(known.is_some()))
+            first.into_iter().skip(usize::from(replayed_state.is_some()))
         });
         let events = Vec::from_iter(first.chain(store.events(state.last_event)));
         state.expect_app_events(who, now, &events, store);
         if is_written || !events.is_empty() {
-            state.replay(events, &after);
+            state.check_event_log(events, &after);
         }
     }
 }
@@ -106,14 +106,14 @@ impl Oracle {
                     row.status,
                     last.get(id)
                 );
-                state.broken(Invariant::I10, what);
+                state.add_violation(Invariant::I10, what);
             }
         }
     }
 }
 
 impl State {
-    fn rows_changed(
+    fn check_row_changes(
         &mut self,
         who: Who,
         now: i64,
@@ -124,11 +124,11 @@ impl State {
             match before.get(id) {
                 Some(old) if old == row => continue,
                 Some(old) => {
-                    self.moved(who, now, old, row);
+                    self.check_changed_row(who, now, old, row);
                     self.check_deferral(old, row, store);
                     // `sha256` is the hash of the frozen request: the bytes that are stored for all calls of this mail.
                     if old.sha256 != row.sha256 {
-                        self.frozen(row, store);
+                        self.record_frozen_request(row, store);
                     }
                     if row.status == "suppressed" && old.status != row.status {
                         self.check_suppression_justified(row);
@@ -140,7 +140,7 @@ impl State {
         }
         self.check_links(before, after, store);
         for id in before.keys().filter(|id| !after.contains_key(*id)) {
-            self.broken(Invariant::I1, format!("the row {id} is gone"));
+            self.add_violation(Invariant::I1, format!("the row {id} is gone"));
         }
     }
 
@@ -152,12 +152,12 @@ impl State {
         let fact = self
             .facts
             .iter()
-            .find(|(_, truth)| truth.is_in(&content))
+            .find(|(_, expected_mail)| expected_mail.has_recipient_in(&content))
             .map(|(name, _)| name.clone())
             .or_else(|| self.fact_without_content(row));
         self.report.checked(Invariant::I2);
         let Some(fact) = fact else {
-            self.broken(
+            self.add_violation(
                 Invariant::I1,
                 format!("the row {} has a letter that nobody wrote", row.id),
             );
@@ -166,42 +166,42 @@ impl State {
         if let Some(of) = row.resend_of.clone() {
             self.check_resend(row, &of);
         } else if let Some(first) = row.copy_of.as_ref().and_then(|of| before.get(of)) {
-            self.copied(row, first);
+            self.record_copy(row, first);
         } else if let Some(first) = self.row_of.insert(fact.clone(), row.id.clone()) {
-            self.broken(Invariant::I2, format!("{fact} has two rows, {first} and {}", row.id));
+            self.add_violation(Invariant::I2, format!("{fact} has two rows, {first} and {}", row.id));
         }
         self.fact_of.insert(row.id.clone(), fact);
         self.key_of.insert(row.key.clone(), row.id.clone());
     }
 
-    fn moved(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
+    fn check_changed_row(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         self.check_claims(who, now, old, row);
         self.check_fallback_outcome(old, row);
         self.check_against_responses(who, old, row);
         self.report.checked(Invariant::I4);
         if row.status == "sent" && old.status != "sent" {
             self.sent_at.insert(row.id.clone(), self.transactions);
-            self.proof(row);
+            self.check_message_id(row);
         }
         // `sent` may be revoked only if it rested on an operator's verdict that was then disproved.
         let disproved = old.cause == "verdict_sent" && row.cause == "verdict_disproved";
         if old.status == "sent" && row.status != "sent" && !disproved {
-            self.broken(Invariant::I4, format!("{} was sent and is {} now", row.id, row.status));
+            self.add_violation(Invariant::I4, format!("{} was sent and is {} now", row.id, row.status));
         }
         if NOTHING_WENT_OUT.contains(&row.status.as_str()) {
             self.report.checked(Invariant::I3);
-            if self.keys(row).iter().any(|key| self.may_have_gone(key)) {
+            if self.keys(row).iter().any(|key| self.may_have_been_accepted(key)) {
                 let what = format!("{} is {} ({}), and it may have gone out", row.id, row.status, row.cause);
-                self.broken(Invariant::I3, what);
+                self.add_violation(Invariant::I3, what);
             }
         }
         if old.key != row.key {
             self.check_key_change(who, old, row);
         }
-        self.batched(old, row);
+        self.check_batch_change(old, row);
         let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
         if old.sha256.is_some() && old.sha256 != row.sha256 && !given_up {
-            self.broken(Invariant::I5, format!("{} was frozen again", row.id));
+            self.add_violation(Invariant::I5, format!("{} was frozen again", row.id));
         }
     }
 
@@ -211,9 +211,9 @@ impl State {
         self.report.event("request: of one mail given up");
         if old.sha256.is_none()
             || row.sha256.is_some()
-            || (self.may_have_gone(&old.key) && !self.gets_a_second_copy(who, old))
+            || (self.may_have_been_accepted(&old.key) && !self.check_second_copy(who, old))
         {
-            self.broken(Invariant::I5, format!("{} has another key now", row.id));
+            self.add_violation(Invariant::I5, format!("{} has another key now", row.id));
         }
         if self.doubts(row) > 0 && self.responses.twice.contains(&row.family.as_str()) {
             self.pauses.fallback.second_copies.insert(row.id.clone());
@@ -228,7 +228,7 @@ impl State {
         const NEARLY_DUE_MS: i64 = 5 * 60_000;
         let is_early = row.next_attempt_at > Some(row.updated_at + NEARLY_DUE_MS);
         if is_early && row.publish_count > old.publish_count && ["held", "paused"].contains(&row.cause.as_str()) {
-            self.broken(
+            self.add_violation(
                 Invariant::I12,
                 format!("{} is {}, and the relay takes it", row.id, row.cause),
             );
@@ -236,7 +236,7 @@ impl State {
         if row.status != "retry" || (old.cause == row.cause && old.next_attempt_at == row.next_attempt_at) {
             return;
         }
-        let own = match row.cause.as_str() {
+        let is_justified = match row.cause.as_str() {
             "paused" => store.one_number("SELECT count(*) FROM pauses WHERE scope IN ('*', ?1)", &row.family) > 0,
             "held" if self.removed.contains(&row.family.as_str()) => true,
             // The simulation configures the first two families not to send in some versions. A rolled-back version
@@ -245,8 +245,8 @@ impl State {
             _ => return,
         };
         self.report.checked(Invariant::I12);
-        if !own {
-            self.broken(Invariant::I12, format!("{} is {} for others", row.id, row.cause));
+        if !is_justified {
+            self.add_violation(Invariant::I12, format!("{} is {} for others", row.id, row.cause));
         }
     }
 
@@ -256,7 +256,7 @@ impl State {
             self.responses.frozen_for.insert(row.id.clone(), row.provider.clone());
         }
         if let Some(token) = row.token.clone().filter(|token| Some(token) != old.token.as_ref()) {
-            let taken = (who.invocation, self.transactions);
+            let claimant = (who.invocation, self.transactions);
             if self.doubts(row) > 0 {
                 self.claimed_in_doubt.insert((token.clone(), row.id.clone()));
             }
@@ -267,10 +267,10 @@ impl State {
             self.claimed_with_unclear_request
                 .extend(unclear.map(|one| (token.clone(), row.id.clone(), one.request.clone())));
             self.claim_ends.extend(row.expires_at.map(|end| (token.clone(), end)));
-            if let Some((other, _)) = self.tokens.insert(token, taken)
+            if let Some((other, _)) = self.tokens.insert(token, claimant)
                 && other != who.invocation
             {
-                self.broken(Invariant::I9, format!("{} is claimed with another's token", row.id));
+                self.add_violation(Invariant::I9, format!("{} is claimed with another's token", row.id));
             }
         }
         let Some(token) = &old.token else {
@@ -278,21 +278,21 @@ impl State {
             return;
         };
         self.report.checked(Invariant::I9);
-        let own = self
+        let is_holder = self
             .tokens
             .get(token)
             .is_some_and(|(owner, _)| *owner == who.invocation);
-        let alive = old.expires_at.is_some_and(|end| now + who.skew < end);
+        let is_claim_live = old.expires_at.is_some_and(|end| now + who.skew < end);
         // `message_id_conflict` records an acceptance too, but with a message id that another row already has.
-        let proof = row.status == "sent" || row.cause == "message_id_conflict";
+        let records_acceptance = row.status == "sent" || row.cause == "message_id_conflict";
         let untouched =
             old.status == row.status && old.token == row.token && old.next_attempt_at == row.next_attempt_at;
-        if !own && alive && !proof && !untouched {
+        if !is_holder && is_claim_live && !records_acceptance && !untouched {
             let what = format!(
                 "{:?} moved {} from {} to {} ({}) while another's claim was alive",
                 who.role, row.id, old.status, row.status, row.cause
             );
-            self.broken(Invariant::I9, what);
+            self.add_violation(Invariant::I9, what);
         }
     }
 
@@ -304,20 +304,20 @@ impl State {
             return;
         }
         self.report.checked(Invariant::I9);
-        let moved = old.status != row.status || old.next_attempt_at != row.next_attempt_at;
-        if moved && !CAUSES.contains(&row.cause.as_str()) {
+        let has_changed = old.status != row.status || old.next_attempt_at != row.next_attempt_at;
+        if has_changed && !CAUSES.contains(&row.cause.as_str()) {
             let what = format!(
                 "a consumer without a claim moved {} from {} to {} ({})",
                 row.id, old.status, row.status, row.cause
             );
-            self.broken(Invariant::I9, what);
+            self.add_violation(Invariant::I9, what);
         }
     }
 
     /// Checks that a newly `sent` row has a message id that the provider gave to this mail.
-    fn proof(&mut self, row: &OutboxRow) {
+    fn check_message_id(&mut self, row: &OutboxRow) {
         let Some(id) = &row.message_id else {
-            self.broken(Invariant::I4, format!("{} is sent without a message id", row.id));
+            self.add_violation(Invariant::I4, format!("{} is sent without a message id", row.id));
             return;
         };
         let obligation_name = self.obligation(row);
@@ -327,28 +327,28 @@ impl State {
                 "{} is sent with {id}, and the provider gave that id to no such mail",
                 row.id
             );
-            self.broken(Invariant::I4, what);
+            self.add_violation(Invariant::I4, what);
         }
     }
 
     /// Checks that attempts are opened and closed only by the invocation that made their claim.
-    fn attempts_changed(&mut self, who: Who, before: &BTreeMap<String, crate::store::AttemptRow>) {
+    fn check_attempt_owners(&mut self, who: Who, before: &BTreeMap<String, crate::store::AttemptRow>) {
         if who.role == Role::Operator {
             return;
         }
-        let mut broken = Vec::new();
+        let mut problems = Vec::new();
         for (id, attempt) in self.attempts.iter() {
             let changed = before.get(id).is_none_or(|old| old.outcome != attempt.outcome);
             let owner = self.tokens.get(&attempt.token).map(|(owner, _)| *owner);
             if changed && owner != Some(who.invocation) {
-                broken.push(format!(
+                problems.push(format!(
                     "{:?} closed another's attempt of {}",
                     who.role, attempt.outbox_id
                 ));
             }
         }
-        for what in broken {
-            self.broken(Invariant::I9, what);
+        for what in problems {
+            self.add_violation(Invariant::I9, what);
         }
     }
 
@@ -360,16 +360,16 @@ impl State {
         if let Some(before) = self.retried_at.insert(id.to_owned(), at)
             && at - before < REST_MS
         {
-            self.broken(Invariant::I12, format!("{id} runs in circles between two versions"));
+            self.add_violation(Invariant::I12, format!("{id} runs in circles between two versions"));
         }
     }
 
     /// Replays new entries of the event log. Each must be a legal transition from the previous state, and the last must
     /// match the row. One transaction may make several transitions.
-    fn replay(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
+    fn check_event_log(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
         for event in events {
             self.last_event = self.last_event.max(event.seq);
-            if self.keeps_state(&event) {
+            if self.check_if_state_is_kept(&event) {
                 continue;
             }
             let from = event.from.as_deref().unwrap_or_default();
@@ -386,34 +386,34 @@ impl State {
                     "{} went from {from:?} to {} ({})",
                     event.outbox_id, event.to, event.cause
                 );
-                self.broken(Invariant::I10, what);
+                self.add_violation(Invariant::I10, what);
             }
-            let known = self.replayed.get(&event.outbox_id).cloned();
-            if known != event.from {
+            let previous_state = self.replayed.get(&event.outbox_id).cloned();
+            if previous_state != event.from {
                 let what = format!(
-                    "an event of {} begins at {:?} and not at {known:?}",
+                    "an event of {} begins at {:?} and not at {previous_state:?}",
                     event.outbox_id, event.from
                 );
-                self.broken(Invariant::I10, what);
+                self.add_violation(Invariant::I10, what);
             }
             self.replayed.insert(event.outbox_id, event.to);
         }
-        let mut broken = Vec::new();
+        let mut problems = Vec::new();
         for (id, row) in rows {
             if self.delivery_of.get(id) != row.delivery.as_ref() {
                 let replayed = self.delivery_of.get(id);
-                broken.push(format!(
+                problems.push(format!(
                     "{id} is {:?} at its recipient, and its events end at {replayed:?}",
                     row.delivery
                 ));
             }
             if self.replayed.get(id) != Some(&row.status) {
                 let replayed = self.replayed.get(id);
-                broken.push(format!("{id} is {}, and its events end at {replayed:?}", row.status));
+                problems.push(format!("{id} is {}, and its events end at {replayed:?}", row.status));
             }
         }
-        for what in broken {
-            self.broken(Invariant::I10, what);
+        for what in problems {
+            self.add_violation(Invariant::I10, what);
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::store::OutboxRow;
 
 impl Oracle {
     /// Returns the message ids of the mails that providers accepted for a row.
-    pub fn mails_of(&self, row: &str) -> Vec<String> {
+    pub fn accepted_message_ids(&self, row: &str) -> Vec<String> {
         let state = self.inner.borrow();
         let mails = state.mail_of.iter().filter(|(_, of)| *of == row);
         mails.map(|(id, _)| id.clone()).collect()
@@ -27,7 +27,7 @@ impl Oracle {
 
     /// Records an operator's verdict that a mail did not go out, so that its unaccepted calls stop counting as
     /// ambiguous.
-    pub fn ruled_out(&self, row: &OutboxRow) {
+    pub fn record_not_sent_verdict(&self, row: &OutboxRow) {
         let keys = self.keys_of(row);
         let mut state = self.inner.borrow_mut();
         let calls = state.calls.iter_mut();
@@ -38,22 +38,22 @@ impl Oracle {
 
     /// Checks that the id in a response to an operator names a resend of `row`, and that a repeated request gets the
     /// same id.
-    pub fn sent_again(&self, row: &str, again: &str) {
+    pub fn check_resend_response(&self, row: &str, resend_id: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
-        let is_its_own = state.rows.get(again).and_then(|row| row.resend_of.as_deref()) == Some(row);
+        let is_its_own = state.rows.get(resend_id).and_then(|row| row.resend_of.as_deref()) == Some(row);
         if !is_its_own {
-            let what = format!("{row} is said to be sent again as {again}, which is no row of it");
-            state.broken(Invariant::I2, what);
+            let what = format!("{row} is said to be sent again as {resend_id}, which is no row of it");
+            state.add_violation(Invariant::I2, what);
         }
-        match state.again.get(row).cloned() {
-            Some(first) if first != again => {
-                let what = format!("{row} is sent again as {first} and as {again}");
-                state.broken(Invariant::I2, what);
+        match state.resend_ids.get(row).cloned() {
+            Some(first) if first != resend_id => {
+                let what = format!("{row} is sent again as {first} and as {resend_id}");
+                state.add_violation(Invariant::I2, what);
             }
             Some(_) => {}
             None => {
-                state.again.insert(row.to_owned(), again.to_owned());
+                state.resend_ids.insert(row.to_owned(), resend_id.to_owned());
             }
         }
     }
@@ -74,12 +74,12 @@ impl State {
 
     /// Records a copy's obligation. A dead letter (a mail that Sealpost gave up on) never went out, so its copy
     /// inherits the obligation. `original` is the row as it was before the transaction.
-    pub(super) fn copied(&mut self, row: &OutboxRow, first: &OutboxRow) {
-        let obligation_name = if first.status == "dead_letter" || first.cause == "replaced_by_copy" {
+    pub(super) fn record_copy(&mut self, row: &OutboxRow, original: &OutboxRow) {
+        let obligation_name = if original.status == "dead_letter" || original.cause == "replaced_by_copy" {
             self.report.event("operator: a dead letter got a copy");
-            self.obligation(first)
+            self.obligation(original)
         } else {
-            format!("{}, copied as {}", self.obligation(first), row.id)
+            format!("{}, copied as {}", self.obligation(original), row.id)
         };
         self.copies.insert(row.id.clone(), obligation_name);
     }
@@ -89,19 +89,19 @@ impl State {
     pub(super) fn check_resend(&mut self, row: &OutboxRow, of: &str) {
         self.report.checked(Invariant::I2);
         let first = self.rows.get(of).cloned();
-        let right = first.is_some_and(|first| {
+        let is_valid = first.is_some_and(|first| {
             first.key != row.key && first.recipient_hash == row.recipient_hash && first.family == row.family
         });
-        if !right {
+        if !is_valid {
             let what = format!("{} is no repetition of {of}", row.id);
-            self.broken(Invariant::I2, what);
+            self.add_violation(Invariant::I2, what);
         }
         let others = self
             .rows
             .values()
             .filter(|other| other.resend_of.as_deref() == Some(of));
         if others.count() > 1 {
-            self.broken(Invariant::I2, format!("{of} is sent again twice"));
+            self.add_violation(Invariant::I2, format!("{of} is sent again twice"));
         }
     }
 }

@@ -76,7 +76,7 @@ fn with_reversed_ids(response: CallResult) -> CallResult {
     else {
         return response;
     };
-    let turned = serde_json::from_slice::<serde_json::Value>(&body)
+    let reversed_body = serde_json::from_slice::<serde_json::Value>(&body)
         .ok()
         .and_then(|mut json| {
             json.get_mut("data")?.as_array_mut()?.reverse();
@@ -85,7 +85,7 @@ fn with_reversed_ids(response: CallResult) -> CallResult {
     CallResult::Response {
         status,
         headers,
-        body: Some(turned.unwrap_or(body)),
+        body: Some(reversed_body.unwrap_or(body)),
     }
 }
 

@@ -221,7 +221,7 @@ static SUPPRESSED_AT_INTAKE_ONLY: Planted = Planted {
 };
 
 /// Returns the index of the statement that closes attempts, if the transaction has one.
-pub fn closes_at(transaction: &Transaction) -> Option<usize> {
+pub fn close_attempts_index(transaction: &Transaction) -> Option<usize> {
     transaction
         .statements
         .iter()

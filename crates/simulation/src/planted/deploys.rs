@@ -18,7 +18,7 @@ use super::full_messages::in_sql;
 use crate::report::Invariant::{D1, D2, I2, I5};
 
 /// The join condition that matches a submitted mail's key with a stored one.
-const KNOWN: &str = "known.key = k.value ->> 'key'";
+const KEY_MATCHES: &str = "known.key = k.value ->> 'key'";
 
 pub static ALL: [Planted; 11] = [
     // If new settings refuse one mail of a repeated batch, the others shift to new positions and keys. Two guards
@@ -87,7 +87,7 @@ pub static ALL: [Planted; 11] = [
         "deploys: a token with a name forgets its earlier keys",
         I2,
         &[(
-            KNOWN,
+            KEY_MATCHES,
             "known.key = k.value ->> 'key' AND coalesce(k.value ->> 'fingerprint', k.value ->> 'is_sought') IS NOT NULL",
         )],
     ),
@@ -95,7 +95,7 @@ pub static ALL: [Planted; 11] = [
         "deploys: an app that loses mails=own loses its keys",
         I2,
         &[(
-            KNOWN,
+            KEY_MATCHES,
             "known.key = k.value ->> 'key' AND k.value ->> 'is_sought' IS NULL",
         )],
     ),

@@ -61,8 +61,8 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
         let mut accepted = record_intents(worker, config, body, &[]).await?;
         // Also publish the new mails that the real intake leaves to the relay, so that only a fault loses one.
         for intent in &accepted.mails {
-            let known = accepted.to_publish.iter().any(|row| row.id == intent.id);
-            if !intent.duplicate && intent.status == Status::Pending && !known {
+            let is_listed = accepted.to_publish.iter().any(|row| row.id == intent.id);
+            if !intent.duplicate && intent.status == Status::Pending && !is_listed {
                 accepted.to_publish.push(Reservation {
                     id: intent.id.clone(),
                     publish_count: 0,

@@ -11,7 +11,7 @@ use core::time::Duration;
 
 use sealpost::ports::database::Transaction;
 
-use super::claims::closes_at;
+use super::claims::close_attempts_index;
 use super::{BASE, Parts, Planted};
 use crate::report::Invariant;
 
@@ -71,7 +71,7 @@ static CLOSED_APART: Planted = Planted {
 };
 
 fn closed_apart(transaction: &Transaction) -> Option<Parts> {
-    let close = closes_at(transaction)?;
+    let close = close_attempts_index(transaction)?;
     let rest = (0..transaction.statements.len()).filter(|at| *at != close).collect();
     Some(vec![vec![close], rest])
 }

@@ -16,7 +16,7 @@ use crate::store::Store;
 
 /// The result of the search for one bug, printed as one line.
 #[derive(Clone, Debug)]
-pub struct Line {
+pub struct SearchResult {
     pub name: &'static str,
     /// The invariant that the bug must violate.
     pub invariant: Invariant,
@@ -27,7 +27,7 @@ pub struct Line {
     pub what: String,
 }
 
-impl std::fmt::Display for Line {
+impl std::fmt::Display for SearchResult {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let invariant = format!("{:?}", self.invariant);
         let found = if self.caught {
@@ -46,7 +46,7 @@ const SEEN: &str = include_str!("seen.txt");
 pub const SEEN_FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/planted/seen.txt");
 
 /// The seed that showed a bug before.
-fn seen(bug: &Planted) -> Option<u64> {
+fn remembered_seed(bug: &Planted) -> Option<u64> {
     let mut lines = SEEN.lines().filter_map(|line| line.split_once(' '));
     lines
         .find(|(_, name)| *name == bug.name)
@@ -55,7 +55,7 @@ fn seen(bug: &Planted) -> Option<u64> {
 
 /// Searches for every bug whose name contains `named`. Tries its remembered seed first, and then the seeds below
 /// `seeds_max`. The results and their order are deterministic.
-pub fn run_all(seeds_max: u64, named: &str) -> Vec<Line> {
+pub fn run_all(seeds_max: u64, named: &str) -> Vec<SearchResult> {
     let bugs: Vec<&'static Planted> = all().into_iter().filter(|bug| bug.name.contains(named)).collect();
     // `parallel_map` takes a job count, a constructor of per-thread state (none here), and the job.
     let mut lines = parallel_map(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
@@ -84,35 +84,35 @@ fn violations(seed: u64, store: &Rc<Store>, planted: &'static Planted) -> Vec<Vi
     run::run(Choices::from_seed(seed), store, planted, false).violations
 }
 
-fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
+fn hunt(bug: &'static Planted, seeds_max: u64) -> SearchResult {
     let store = Rc::new(Store::open(bug.schema, bug.sql));
-    let mut others = BTreeSet::new();
-    let mut line = Line {
+    let mut other_invariants = BTreeSet::new();
+    let mut line = SearchResult {
         name: bug.name,
         invariant: bug.breaks,
         seed: 0,
         caught: false,
         what: String::new(),
     };
-    for seed in seen(bug).into_iter().chain(0..seeds_max) {
+    for seed in remembered_seed(bug).into_iter().chain(0..seeds_max) {
         let violations = violations(seed, &store, bug);
         // A run that never ends is reported as a violation too, but is no evidence of this bug.
-        let own = violations
+        let expected_violation = violations
             .iter()
             .find(|violation| violation.invariant == bug.breaks && violation.what != run::NEVER_ENDS);
-        if let Some(own) = own {
+        if let Some(expected_violation) = expected_violation {
             line.caught = true;
             line.seed = seed;
-            line.what.clone_from(&own.what);
+            line.what.clone_from(&expected_violation.what);
             break;
         }
-        others.extend(violations.into_iter().map(|violation| violation.invariant));
+        other_invariants.extend(violations.into_iter().map(|violation| violation.invariant));
     }
     if let Some(missing) = store.missing_piece() {
         line.caught = false;
         line.what = format!("no statement has the text {missing:?}");
     } else if !line.caught {
-        line.what = format!("broken instead: {others:?}");
+        line.what = format!("broken instead: {other_invariants:?}");
     }
     line
 }
@@ -123,11 +123,11 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
 /// [`Store::open`] panics if a piece of the schema is missing.
 pub fn check_pieces() {
     let statements = sealpost_testkit::internals::statements();
-    let mut usual = Store::open(&[], &[]);
+    let mut default_store = Store::open(&[], &[]);
     let mut missing = Vec::new();
     for bug in all() {
-        let mut own = (!bug.schema.is_empty()).then(|| Store::open(bug.schema, &[]));
-        let store = own.as_mut().unwrap_or(&mut usual);
+        let mut altered_store = (!bug.schema.is_empty()).then(|| Store::open(bug.schema, &[]));
+        let store = altered_store.as_mut().unwrap_or(&mut default_store);
         store.plant(bug.sql);
         for (file, sql) in &statements {
             if let Err(error) = store.try_rewrites(sql) {

@@ -181,7 +181,7 @@ impl<D: sealpost::ports::database::Database> Database<D> {
         Self { inner, planted, broker }
     }
 
-    async fn in_parts(&self, transaction: Transaction, parts: Parts) -> Result<Vec<Rows>, DatabaseError> {
+    async fn run_in_parts(&self, transaction: Transaction, parts: Parts) -> Result<Vec<Rows>, DatabaseError> {
         let mut results = vec![Rows::default(); transaction.statements.len()];
         for part in parts {
             let statements = part.iter().map(|at| transaction.statements[*at].clone()).collect();
@@ -211,7 +211,7 @@ impl<D: sealpost::ports::database::Database> sealpost::ports::database::Database
         }
         let statements = transaction.statements.len();
         let result = match (self.planted.parts)(&transaction) {
-            Some(parts) => self.in_parts(transaction, parts).await,
+            Some(parts) => self.run_in_parts(transaction, parts).await,
             None => self.inner.run(transaction).await,
         };
         (self.planted.database)(result, statements)

@@ -23,9 +23,9 @@ static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
         if !sim.oracle.has_open_attempt(who) {
             return offset;
         }
-        let of_day = i32::try_from(at.get().rem_euclid(86_400_000) / 1_000).expect("a day's seconds");
+        let second_of_day = i32::try_from(at.get().rem_euclid(86_400_000) / 1_000).expect("a day's seconds");
         // The UTC offset that makes this instant 12:00 local time.
-        Some(43_200 - of_day)
+        Some(43_200 - second_of_day)
     },
     ..BASE
 };
@@ -43,8 +43,8 @@ static FAMILY_WINDOW_IGNORED: Planted = Planted {
     name: "the intake ignores the family's window",
     breaks: Invariant::I6,
     config: |config| {
-        static WITHOUT: OnceLock<Policy> = OnceLock::new();
-        config.policy = WITHOUT.get_or_init(|| {
+        static WITHOUT_WINDOWS: OnceLock<Policy> = OnceLock::new();
+        config.policy = WITHOUT_WINDOWS.get_or_init(|| {
             let mut kinds = Policy::built_in_kinds();
             for kind in &mut kinds {
                 kind.family.window_hours = None;

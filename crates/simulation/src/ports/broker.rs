@@ -63,7 +63,7 @@ impl SimBroker {
         }
         for message in messages {
             sim.oracle.check_no_personal_data("a message", &message.body);
-            sim.oracle.handed_over(self.who, &message.body);
+            sim.oracle.check_bulk_publisher(self.who, &message.body);
             // The 0 is the number of earlier deliveries.
             sim.main
                 .put(sim, message.body, i64::from(message.delay_seconds) * 1_000, 0);

@@ -25,7 +25,7 @@ pub struct SimDatabase {
 
 impl SimDatabase {
     /// The sequence of random decisions from which this connection's faults are drawn.
-    const fn about(&self) -> Subject {
+    const fn subject(&self) -> Subject {
         if self.who.role.is_for_apps() {
             Subject::Apps
         } else {
@@ -34,7 +34,7 @@ impl SimDatabase {
     }
 
     fn fault(&self) -> Option<DatabaseFault> {
-        let mix = self.sim.mix_for(self.who.role)?;
+        let mix = self.sim.active_faults_for(self.who.role)?;
         if mix
             .database_outage
             .is_some_and(|outage| outage.covers(self.sim.now() - self.sim.setting.start_ms))
@@ -43,10 +43,10 @@ impl SimDatabase {
             self.sim.count_fault(OTHER_FAULTS[8]);
             return Some(DatabaseFault::Refused);
         }
-        if mix.database.is_empty() || !self.sim.choices.chance(self.about(), mix.database_permille) {
+        if mix.database.is_empty() || !self.sim.choices.chance(self.subject(), mix.database_permille) {
             return None;
         }
-        let fault = self.sim.choices.one(self.about(), &mix.database);
+        let fault = self.sim.choices.one(self.subject(), &mix.database);
         self.sim.count_fault(fault.name());
         Some(fault)
     }
@@ -56,9 +56,9 @@ impl SimDatabase {
     /// Provider calls are never stretched like this, because the length of a claim (a consumer's temporary lock on a
     /// mail) relies on their timeout.
     fn suspension(&self) -> Option<(i64, bool)> {
-        let mix = self.sim.mix_for(self.who.role)?;
+        let mix = self.sim.active_faults_for(self.who.role)?;
         let choices = &self.sim.choices;
-        if mix.freeze_permille == 0 || !choices.chance(self.about(), mix.freeze_permille) {
+        if mix.freeze_permille == 0 || !choices.chance(self.subject(), mix.freeze_permille) {
             return None;
         }
         // Count the suspension for the coverage report.
@@ -68,11 +68,11 @@ impl SimDatabase {
         let lease = self.sim.setting.version(Program::First).config.timing.claim_time;
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
-        let (least, most) = choices.one(self.about(), &lengths);
-        let ms = least + i64::from(choices.below(self.about(), most));
+        let (least, most) = choices.one(self.subject(), &lengths);
+        let ms = least + i64::from(choices.below(self.subject(), most));
         self.sim
             .note(|| format!("#{} is not run for {ms} ms", self.who.invocation));
-        Some((ms, choices.chance(self.about(), 500)))
+        Some((ms, choices.chance(self.subject(), 500)))
     }
 
     fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
@@ -88,14 +88,14 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
             "#{} {:?} runs {}: {}",
             who.invocation,
             who.role,
-            shape(transaction),
+            summarise(transaction),
             outcome(&result)
         )
     });
     if result.is_ok() && transaction.mode == Mode::Write {
-        sim.oracle.committed(who, sim.now(), &sim.store);
+        sim.oracle.check_commit(who, sim.now(), &sim.store);
         // Only runs with `stages` have daily limits.
-        if !sim.setting.stages.is_empty() && releases(transaction) {
+        if !sim.setting.stages.is_empty() && releases_held_mails(transaction) {
             sim.oracle.check_daily_release(who, sim.now());
         }
     }
@@ -103,7 +103,7 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
 }
 
 /// The first words of a transaction's statements, for the trace. Guards, which only assert a condition, are omitted.
-fn shape(transaction: &Transaction) -> String {
+fn summarise(transaction: &Transaction) -> String {
     let words = |sql: &str| {
         let words: Vec<&str> = sql.split_whitespace().take(3).collect();
         words.join(" ")
@@ -131,7 +131,7 @@ fn outcome(result: &Result<Vec<Rows>, WireError>) -> String {
 
 /// Whether the Worker must crash at this transaction, because it stores the provider request of the run's poison mail.
 /// With `by_call`, that mail crashes the Worker at the provider call instead.
-fn freezes(transaction: &Transaction, poison: &Poison) -> bool {
+fn stores_poison_request(transaction: &Transaction, poison: &Poison) -> bool {
     !poison.by_call
         && transaction.statements.iter().any(|statement| {
             let mut texts = statement.args.iter().filter_map(|arg| match arg {
@@ -151,14 +151,14 @@ fn marks_as_published(transaction: &Transaction) -> bool {
 }
 
 /// Whether a transaction releases mails that `per_day` has held.
-fn releases(transaction: &Transaction) -> bool {
+fn releases_held_mails(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements
         .any(|statement| statement.sql.starts_with("WITH owners AS") && statement.sql.contains("cause = 'released'"))
 }
 
 /// Whether this is the write just before an SMTP message's final dot, which records that the mail may be accepted.
-fn hands_over(transaction: &Transaction) -> bool {
+fn precedes_final_dot(transaction: &Transaction) -> bool {
     let mut statements = transaction.statements.iter();
     statements.any(|statement| statement.sql.starts_with("UPDATE attempts SET ruled_out_at = NULL"))
 }
@@ -167,12 +167,12 @@ impl Exchange for SimDatabase {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         // The oracle tracks round trips that may reserve a rate limit slot. These two run alongside a send and reserve
         // none.
-        if (self.who.role == Role::Intake && marks_as_published(transaction)) || hands_over(transaction) {
+        if (self.who.role == Role::Intake && marks_as_published(transaction)) || precedes_final_dot(transaction) {
             return self.exchange(transaction).await;
         }
-        self.sim.oracle.asks(self.who, self.sim.now());
+        self.sim.oracle.record_database_request(self.who, self.sim.now());
         let result = self.exchange(transaction).await;
-        self.sim.oracle.has_response(self.who, result.is_ok());
+        self.sim.oracle.record_database_response(self.who, result.is_ok());
         result
     }
 }
@@ -186,10 +186,10 @@ impl SimDatabase {
         // A test's script may plan a fault for this request, or a crash at `before` or `after` below.
         let scripted = sim.script.next(self.who, Io::Database);
         let fault = scripted.database().or_else(|| self.fault());
-        let (mut there, mut back) = (sim.latency_for(self.who.role), sim.latency_for(self.who.role));
+        let (mut request_ms, mut response_ms) = (sim.latency_for(self.who.role), sim.latency_for(self.who.role));
         match self.suspension() {
-            Some((ms, true)) => there += ms,
-            Some((ms, false)) => back += ms,
+            Some((ms, true)) => request_ms += ms,
+            Some((ms, false)) => response_ms += ms,
             None => {}
         }
         if self.who.role.sends()
@@ -197,14 +197,14 @@ impl SimDatabase {
                 .setting
                 .poison
                 .as_ref()
-                .is_some_and(|poison| freezes(transaction, poison))
+                .is_some_and(|poison| stores_poison_request(transaction, poison))
         {
             sim.crash_on_poison(self.who).await;
         }
         if let Some(fault) = fault {
             sim.note(|| format!("#{} {}", self.who.invocation, fault.name()));
         }
-        sim.kernel.sleep(there).await;
+        sim.kernel.sleep(request_ms).await;
         scripted.before(sim).await;
         let result = match fault {
             None => self.execute(transaction),
@@ -226,8 +226,8 @@ impl SimDatabase {
             Some(DatabaseFault::Late) => {
                 let (late, who, transaction) = (Rc::clone(sim), self.who, transaction.clone());
                 let drawn = || {
-                    let longest = sim.choices.one(self.about(), &[20_000, 200_000, 600_000]);
-                    i64::from(sim.choices.below(self.about(), longest))
+                    let longest = sim.choices.one(self.subject(), &[20_000, 200_000, 600_000]);
+                    i64::from(sim.choices.below(self.subject(), longest))
                 };
                 let wait = self.timeout + scripted.late_by().unwrap_or_else(drawn);
                 sim.kernel.spawn(0, async move {
@@ -242,7 +242,7 @@ impl SimDatabase {
             Some(DatabaseFault::Unauthorized) => Err(WireError::Database(DatabaseError::Refused { status: 401 })),
         };
         scripted.after(sim).await;
-        sim.response_delay(back).await;
+        sim.response_delay(response_ms).await;
         result
     }
 }

@@ -21,19 +21,19 @@ const MEMORY_PRESSURE: (i64, u32) = (7_000, 12);
 
 /// In runs with store faults, imitates other invocations that reserve all memory for files and are killed before
 /// releasing it.
-pub fn take_memory(sim: &Rc<Sim>) {
+pub fn start_memory_pressure(sim: &Rc<Sim>) {
     if sim.setting.whole.store_permille == 0 {
         return;
     }
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
         // Dropping a holder would release its memory, so keep them all. Each round requests everything, and then 4 MiB.
-        let mut ended = Vec::new();
+        let mut abandoned_holders = Vec::new();
         for _ in (0..MEMORY_PRESSURE.1).take_while(|_| !world.quiet.get()) {
             for bytes in [usize::MAX, 4 * 1024 * 1024] {
                 let holder = world.memory.holder("stranger");
                 holder.ask(Budget::Files, bytes, Millis::new(world.now()));
-                ended.push(holder);
+                abandoned_holders.push(holder);
             }
             world.kernel.sleep(MEMORY_PRESSURE.0).await;
         }
@@ -93,7 +93,7 @@ impl SimFileStore {
         self.sim.oracle.report().checked(Invariant::I1);
         if self.sim.store.one_number(NAMED, key) > 0 {
             let what = format!("the file {key} is gone, and a row names it");
-            self.sim.oracle.violation(Invariant::I1, what);
+            self.sim.oracle.report_violation(Invariant::I1, what);
         }
     }
 }

@@ -34,7 +34,7 @@ pub struct SimMailer {
     /// The provider account (`PROVIDER_SCOPE`).
     pub(super) scope: String,
     /// The primary provider and the fallback, if this version has a fallback.
-    pub(super) ways: Option<[&'static str; 2]>,
+    pub(super) primary_and_fallback: Option<[&'static str; 2]>,
     /// This version's families (mail types).
     pub(super) policy: &'static Policy,
     /// Whether this version has `ALLOWED_RECIPIENTS`.
@@ -64,11 +64,11 @@ impl PendingSend {
         sim.mails.set(sim.mails.get() + 1);
         let id = provider::message_id(sim.mails.get());
         let now = Millis::new(sim.now());
-        let (outcome, taken) = sim.with_provider(&self.scope, |model| {
+        let (outcome, accepted_mails) = sim.with_provider(&self.scope, |model| {
             let before = model.ledger().sent().len();
             let outcome = model.finish(now, ticket, &id);
             let sent = model.ledger().sent();
-            let taken: Vec<_> = sent
+            let accepted_mails: Vec<_> = sent
                 .iter()
                 .skip(before)
                 .map(|sent| {
@@ -78,12 +78,12 @@ impl PendingSend {
                     )
                 })
                 .collect();
-            (outcome, taken)
+            (outcome, accepted_mails)
         });
-        for (to, id) in taken {
+        for (to, id) in accepted_mails {
             sim.note(|| format!("the provider accepts {id}"));
-            sim.oracle.accepted(self.call, &to, &id);
-            crate::provider_events::follow(sim, &self.scope, &id, &to);
+            sim.oracle.check_acceptance(self.call, &to, &id);
+            crate::provider_events::schedule_events(sim, &self.scope, &id, &to);
         }
         if outcome.wire == Wire::AfterRelease {
             // The provider keeps the idempotency key locked until after the client's timeout.
@@ -91,7 +91,7 @@ impl PendingSend {
             let (later, scope) = (Rc::clone(sim), self.scope.clone());
             sim.kernel.spawn(0, async move {
                 later.kernel.sleep(wait).await;
-                later.with_provider(&scope, |model| model.released(ticket));
+                later.with_provider(&scope, |model| model.complete_after_release(ticket));
             });
         }
         Some((outcome.reply, outcome.wire))
@@ -132,7 +132,7 @@ impl SimMailer {
     }
 
     /// Whether the mail has its own sender (always `app@…` here) in a different domain from `MAIL_FROM`.
-    fn is_foreign(&self, body: &str) -> bool {
+    fn has_foreign_sender(&self, body: &str) -> bool {
         let domain = self.sender.trim_end_matches('>').rsplit('@').next().unwrap_or_default();
         body.split("app@").skip(1).any(|rest| !rest.starts_with(domain))
     }
@@ -149,15 +149,16 @@ impl SimMailer {
     }
 
     /// Reports such a refusal to the oracle, which then allows the mail to fail or the address to be suppressed.
-    pub(super) fn refuses(&self, call: CallId, refusal: &Refusal) {
+    pub(super) fn record_refusal(&self, call: CallId, refusal: &Refusal) {
         let sim = &self.sim;
         let whom = refusal.junk.as_deref().unwrap_or("everybody");
         sim.note(|| format!("#{} is refused for {whom}", self.who.invocation));
         if let Some(junk) = &refusal.junk {
-            sim.oracle.is_junk(call, junk, refusal.words() == USER_UNKNOWN);
+            sim.oracle
+                .record_address_refusal(call, junk, refusal.words() == USER_UNKNOWN);
         }
         if refusal.words() == MALFORMED {
-            sim.oracle.found_malformed(call);
+            sim.oracle.record_malformed(call);
         }
     }
 
@@ -167,7 +168,7 @@ impl SimMailer {
         let (sim, body) = (&self.sim, request.body.whole());
         sim.note(|| format!("#{} checks the health of {}", self.who.invocation, request.provider));
         sim.oracle.check_no_personal_data("a health check", &body);
-        sim.oracle.checks_health(self.who, request.provider);
+        sim.oracle.check_health_probe(self.who, request.provider);
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = scripted
             .provider()
@@ -175,20 +176,20 @@ impl SimMailer {
             .or_else(|| self.fault(request.provider));
         // An HTTP provider that validates first rejects the missing recipient. Only a wrong key or a refused connection
         // fails earlier than that.
-        let is_blind = sim.setting.fallback.blinds_checks && request.provider != "smtp";
-        let shows =
+        let is_blind = sim.setting.fallback.validates_first && request.provider != "smtp";
+        let is_visible =
             |fault: &Fault| !is_blind || [FaultKind::InvalidKey, FaultKind::RefuseConnection].contains(&fault.kind);
-        let fault = fault.map(|(fault, _)| fault).filter(shows);
-        let met = (fault.as_ref().map(|fault| fault.kind), scripted);
+        let fault = fault.map(|(fault, _)| fault).filter(is_visible);
+        let faults_to_apply = (fault.as_ref().map(|fault| fault.kind), scripted);
         match request.provider {
-            "smtp" => return smtp::converse(self, (None, request), met, None::<&NoHandover>).await,
-            "ses" => return ses::exchange(self, (None, &body), met).await,
+            "smtp" => return smtp::converse(self, (None, request), faults_to_apply, None::<&NoHandover>).await,
+            "ses" => return ses::exchange(self, (None, &body), faults_to_apply).await,
             _ => scripted.before(sim).await,
         }
         // The model must respond at once. Otherwise it has started to send a mail.
-        let Next::Responded(outcome) = self.arrives(fault, request.idempotency_key, &body, request) else {
+        let Next::Responded(outcome) = self.pass_to_model(fault, request.idempotency_key, &body, request) else {
             sim.oracle
-                .violation(Invariant::I2, "a health check is taken for a mail".to_owned());
+                .report_violation(Invariant::I2, "a health check is taken for a mail".to_owned());
             return CallResult::Disconnected;
         };
         scripted.after(sim).await;
@@ -213,14 +214,14 @@ impl SimMailer {
         if self.is_restricted {
             sim.oracle.check_allowed_recipients(body);
         }
-        if let Some(ways) = self.ways {
+        if let Some(primary_and_fallback) = self.primary_and_fallback {
             sim.oracle
-                .routed(self.who, sim.now(), (key, body), request.provider, ways);
+                .check_provider_choice(self.who, sim.now(), (key, body), request.provider, primary_and_fallback);
             sim.note(|| format!("#{} chooses {}", self.who.invocation, request.provider));
         }
         let call = sim
             .oracle
-            .call_begins(self.who, sim.now(), key, body, (request.provider, &self.scope));
+            .check_call_start(self.who, sim.now(), key, body, (request.provider, &self.scope));
         sim.note(|| format!("#{} calls with {} bytes", self.who.invocation, body.len()));
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = scripted
@@ -233,14 +234,15 @@ impl SimMailer {
         // These two providers name the unverified domain, so the Worker can see that only this mail's sender is at
         // fault.
         let judges_domains = ["resend", "cloudflare"].contains(&request.provider);
-        let has_a_bad_sender = kind == Some(FaultKind::UnverifiedDomain) && judges_domains && self.is_foreign(body);
+        let has_a_bad_sender =
+            kind == Some(FaultKind::UnverifiedDomain) && judges_domains && self.has_foreign_sender(body);
         if kind == Some(FaultKind::Refuse) || has_a_bad_sender {
-            sim.oracle.is_bad(call);
+            sim.oracle.record_content_refusal(call);
         }
         let response = match (request.provider, self.refusal(request.provider, body)) {
             ("smtp", _) => smtp::converse(self, (Some(call), request), (kind, scripted), handover).await,
             (_, Some(refusal)) => {
-                self.refuses(call, &refusal);
+                self.record_refusal(call, &refusal);
                 sim.kernel.sleep(sim.latency()).await;
                 refusal.respond()
             }
@@ -252,12 +254,12 @@ impl SimMailer {
             CallResult::TimedOut => format!("#{} waits in vain", self.who.invocation),
             CallResult::Disconnected => format!("#{} is cut off", self.who.invocation),
         });
-        sim.oracle.call_ends(call, &response);
+        sim.oracle.record_call_end(call, &response);
         response
     }
 
     /// Passes a request to the provider model, with `fault` applied to this request only.
-    fn arrives(&self, fault: Option<Fault>, key: &str, body: &str, request: &MailRequest<'_>) -> Next {
+    fn pass_to_model(&self, fault: Option<Fault>, key: &str, body: &str, request: &MailRequest<'_>) -> Next {
         let sim = &self.sim;
         sim.with_provider(&self.scope, |model| {
             if let Some(fault) = fault {
@@ -284,9 +286,9 @@ impl SimMailer {
         let began = sim.now();
 
         let slow = fault.as_ref().is_some_and(|(fault, _)| fault.kind == FaultKind::Slow);
-        let (there, back) = (sim.latency(), sim.latency());
+        let (request_ms, response_ms) = (sim.latency(), sim.latency());
         // After a crash at this await, the request never reaches the provider.
-        sim.kernel.sleep(there).await;
+        sim.kernel.sleep(request_ms).await;
         scripted.before(sim).await;
         // A request that the provider once refused as malformed must never succeed later.
         let would_pass = fault.as_ref().is_none_or(|(fault, _)| fault.lets_through());
@@ -298,16 +300,16 @@ impl SimMailer {
         if let Some((_, name)) = &fault {
             self.record_fault(name);
         }
-        let arrival = self.arrives(fault.map(|(fault, _)| fault), key, body, request);
+        let arrival = self.pass_to_model(fault.map(|(fault, _)| fault), key, body, request);
         let (reply, wire) = match arrival {
             Next::Responded(outcome) => {
                 if !provider::is_binding(request) && outcome.reply.body.contains("Invalid `to` field") {
-                    sim.oracle.found_malformed(call);
+                    sim.oracle.record_malformed(call);
                 }
                 (outcome.reply, outcome.wire)
             }
             Next::Running { ticket, .. } => {
-                let mut working = PendingSend {
+                let mut pending_send = PendingSend {
                     sim: Rc::clone(sim),
                     scope: self.scope.clone(),
                     call,
@@ -321,13 +323,13 @@ impl SimMailer {
                     let later = Rc::clone(sim);
                     sim.kernel.spawn(0, async move {
                         later.kernel.sleep(wait).await;
-                        drop(working);
+                        drop(pending_send);
                     });
                     sim.kernel.sleep_until(began + self.timeout).await;
                     return CallResult::TimedOut;
                 }
                 sim.kernel.sleep(sim.latency()).await;
-                match working.finish() {
+                match pending_send.finish() {
                     Some((reply, wire)) => (reply, wire),
                     None => return CallResult::Disconnected,
                 }
@@ -339,13 +341,13 @@ impl SimMailer {
             sim.kernel.sleep_until(began + self.timeout).await;
         } else {
             // After a crash at this await, the response is never read.
-            sim.response_delay(back).await;
+            sim.response_delay(response_ms).await;
         }
         response
     }
 
     /// Makes a call, after applying any planned crash and any bug that is planted to test the simulation.
-    async fn offer(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> CallResult {
+    async fn call_with_hooks(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> CallResult {
         let sim = &self.sim;
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
         // A poison mail crashes every invocation that sends it. The recovery scenario can plan such a crash too.
@@ -369,25 +371,25 @@ impl Mailer for SimMailer {
         if request.idempotency_key.starts_with(HEALTH_CHECK_PREFIX) {
             return self.check_health(&request).await;
         }
-        self.offer(request, None::<&NoHandover>).await
+        self.call_with_hooks(request, None::<&NoHandover>).await
     }
 
     async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> CallResult {
-        self.offer(request, Some(handover)).await
+        self.call_with_hooks(request, Some(handover)).await
     }
 
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> CallResult {
         let sim = &self.sim;
         let began = sim.now();
-        let (there, back) = (sim.latency(), sim.latency());
+        let (request_ms, response_ms) = (sim.latency(), sim.latency());
         // After a crash at this await, the request never reaches the provider.
-        sim.kernel.sleep(there).await;
+        sim.kernel.sleep(request_ms).await;
         sim.note(|| format!("#{} looks up {query:?}", self.who.invocation));
-        sim.oracle.looks_up(self.who, began, provider);
+        sim.oracle.check_lookup_rate(self.who, began, provider);
         let now = Millis::new(sim.now());
         let reply = sim.with_provider(&self.scope, |model| provider::look_up(model, now, query));
         // After a crash at this await, the response is never read.
-        sim.response_delay(back).await;
+        sim.response_delay(response_ms).await;
         provider::response(&reply, Some(reply.body.clone()))
     }
 }

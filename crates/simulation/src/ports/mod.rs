@@ -31,7 +31,7 @@ use sealpost_testkit::{BundledZones, Seeded, TestGate, config_with};
 pub use broker::SimBroker;
 use database::SimDatabase;
 use file_store::SimFileStore;
-pub use file_store::take_memory;
+pub use file_store::start_memory_pressure;
 use mailer::SimMailer;
 
 use super::deploys::Deployment;
@@ -79,14 +79,14 @@ impl Worker {
         };
         let config = sim.config(instance.program);
         if config.providers.fallback.is_some() {
-            sim.oracle.has_a_fallback(who);
+            sim.oracle.record_fallback(who);
         }
         let deployed = sim.setting.deployed_at(sim.now());
         let policy = deployed.map_or(config.policy, |one| one.policy(config.policy));
-        sim.oracle.has_families(who, policy);
+        sim.oracle.record_missing_families(who, policy);
         let stage = sim.setting.stage_at(sim.now());
         if let Some(stage) = stage {
-            sim.oracle.has_limits(who, sim.now(), stage);
+            sim.oracle.record_limits(who, sim.now(), stage);
         }
         let has_store = deployed.map_or(sim.setting.whole.has_store, |one| one.has_store);
         let exchange = SimDatabase {
@@ -108,7 +108,7 @@ impl Worker {
                 who,
                 scope: config.provider_scope.clone(),
                 sender: &config.sender.from,
-                ways: config
+                primary_and_fallback: config
                     .providers
                     .fallback
                     .map(|fallback| [config.providers.usual, fallback]),

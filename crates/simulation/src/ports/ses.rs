@@ -72,7 +72,7 @@ pub(super) async fn exchange(
     // A real mail is accepted if there is no fault, or if the fault strikes only after acceptance.
     if let (Some(call), None | Some(Cut { accepts: true } | Hang { accepts: true })) = (call, act) {
         sim.note(|| format!("the provider accepts {id}"));
-        sim.oracle.accepted(call, &to, &id);
+        sim.oracle.check_acceptance(call, &to, &id);
     }
     scripted.after(sim).await;
     sim.response_delay(sim.latency()).await;

@@ -37,7 +37,7 @@ pub enum Step {
     /// The final dot of a mail that the server does not accept.
     Dot,
     /// The final dot of a mail that the server has accepted.
-    Taken,
+    DotAccepted,
     Other,
 }
 
@@ -76,10 +76,10 @@ pub const FAULTS: [(Kind, &str, Step, Act); 25] = [
     (Kind::StallAfterHeaders, "smtp: hangs at DATA", Step::Data, Hang),
     (Kind::ConflictHtml, "smtp: hangs after the dot", Step::Dot, Hang),
     (Kind::StallBodyAccepted, "smtp: cut after the dot", Step::Dot, Cut),
-    (Kind::AcceptThenStall, "smtp: accepted, never answered", Step::Taken, Hang),
-    (Kind::AcceptThenDrop, "smtp: accepted, connection cut", Step::Taken, Cut),
-    (Kind::TruncatedJson, "smtp: accepted, reply garbled", Step::Taken, Say("25")),
-    (Kind::Slow, "smtp: accepted, late reply", Step::Taken, Late),
+    (Kind::AcceptThenStall, "smtp: accepted, never answered", Step::DotAccepted, Hang),
+    (Kind::AcceptThenDrop, "smtp: accepted, connection cut", Step::DotAccepted, Cut),
+    (Kind::TruncatedJson, "smtp: accepted, reply garbled", Step::DotAccepted, Say("25")),
+    (Kind::Slow, "smtp: accepted, late reply", Step::DotAccepted, Late),
 ];
 
 /// The server's state for one connection.
@@ -114,7 +114,7 @@ pub(super) async fn converse(
         ..Access::default()
     };
     // Let the Worker's own code turn the request into a server address and a message.
-    let Some(Call::Smtp(server, mail)) = Smtp.sending(&access, request, Millis::new(0)) else {
+    let Some(Call::Smtp(server, mail)) = Smtp.send_call(&access, request, Millis::new(0)) else {
         panic!("a request for a mail server has its form");
     };
     let frozen: serde_json::Value = serde_json::from_str(&request.body.whole()).expect("it is JSON");
@@ -132,12 +132,12 @@ pub(super) async fn converse(
         queue_id,
     };
     // Until the final dot, any failure certainly leaves the mail unsent.
-    dialogue.shows(Some(Learned::NotAccepted));
+    dialogue.report_outcome(Some(Learned::NotAccepted));
     mailer.sim.kernel.sleep(mailer.sim.latency()).await;
     scripted.before(&mailer.sim).await;
     let timeout = Duration::from_millis(mailer.timeout.unsigned_abs());
     let client = Client::new(&dialogue);
-    match handover.map(|handover| Watched(&dialogue, handover)) {
+    match handover.map(|handover| ObservedHandover(&dialogue, handover)) {
         Some(watched) => {
             client
                 .send_in_dialogue(&server, &mail, &dialogue, timeout, &watched)
@@ -149,9 +149,9 @@ pub(super) async fn converse(
 
 impl Dialogue<'_> {
     /// Reports to the oracle what the Worker can conclude so far. `None` means that the outcome is open.
-    fn shows(&self, learned: Option<Learned>) {
+    fn report_outcome(&self, learned: Option<Learned>) {
         if let Some(call) = self.call {
-            self.mailer.sim.oracle.set_call_outcome(call, learned);
+            self.mailer.sim.oracle.record_call_outcome(call, learned);
         }
     }
 
@@ -163,33 +163,34 @@ impl Dialogue<'_> {
     }
 
     /// Handles `RCPT TO`: accepts the address, unless the run has arranged its refusal.
-    fn gets_a_recipient(&self, address: &str) -> Step {
+    fn receive_recipient(&self, address: &str) -> Step {
         let Some((call, refusal)) = self.call.zip(self.mailer.refusal("smtp", address)) else {
             self.recipients.borrow_mut().push(address.to_owned());
             return Step::Recipient;
         };
-        self.mailer.refuses(call, &refusal);
+        self.mailer.record_refusal(call, &refusal);
         self.has_refused.set(true);
         Step::Refused(refusal.words())
     }
 
     /// Handles the final dot: accepts the mail, unless the fault strikes at this step.
-    fn gets_the_dot(&self) {
+    fn receive_final_dot(&self) {
         let (sim, who) = (&self.mailer.sim, self.mailer.who);
         let call = self.call.expect("a health check has no message");
         sim.note(|| format!("#{} writes the final dot", who.invocation));
-        sim.oracle.writes_the_dot(who, sim.now(), call);
-        self.shows(None);
+        sim.oracle.check_final_dot(who, sim.now(), call);
+        self.report_outcome(None);
         let accepts = self.fault_at(Step::Dot).is_none();
         self.steps
             .borrow_mut()
-            .push_back(if accepts { Step::Taken } else { Step::Dot });
+            .push_back(if accepts { Step::DotAccepted } else { Step::Dot });
         if accepts && self.has_refused.get() {
             sim.oracle.report().event("bystander: a mail went to the others");
         }
         if accepts {
             sim.note(|| format!("the provider accepts {}", self.message_id));
-            sim.oracle.accepted(call, &self.recipients.borrow(), &self.message_id);
+            sim.oracle
+                .check_acceptance(call, &self.recipients.borrow(), &self.message_id);
         }
     }
 
@@ -204,7 +205,7 @@ impl Dialogue<'_> {
             Step::Login => "235 welcome",
             Step::Data if self.recipients.borrow().is_empty() => "554 5.5.1 no valid recipients",
             Step::Data => "354 go on",
-            Step::Dot | Step::Taken => return format!("250 queued as {}", self.queue_id),
+            Step::Dot | Step::DotAccepted => return format!("250 queued as {}", self.queue_id),
             Step::Sender | Step::Recipient | Step::Other => "250 ok",
         }
         .to_owned()
@@ -232,7 +233,7 @@ impl Socket for &Dialogue<'_> {
         if let Some((name, _)) = fault {
             self.mailer.record_fault(name);
         }
-        let is_last = [Step::Dot, Step::Taken].contains(&step);
+        let is_last = [Step::Dot, Step::DotAccepted].contains(&step);
         if is_last {
             self.scripted.after(sim).await;
             sim.response_delay(sim.latency()).await;
@@ -250,9 +251,9 @@ impl Socket for &Dialogue<'_> {
         // After 354, the client writes the message instead of commands.
         self.is_in_the_message.set(reply.starts_with("354"));
         if step == Step::Dot {
-            self.shows(Some(Learned::NotAccepted));
+            self.report_outcome(Some(Learned::NotAccepted));
         } else if is_last && reply.starts_with("250") {
-            self.shows(Some(Learned::Accepted));
+            self.report_outcome(Some(Learned::Accepted));
         }
         Ok(format!("{reply}\r\n").into_bytes())
     }
@@ -260,7 +261,7 @@ impl Socket for &Dialogue<'_> {
     async fn write(&mut self, bytes: &[u8]) -> Result<(), Broken> {
         if self.is_in_the_message.get() {
             if bytes == b".\r\n" || bytes.ends_with(b"\r\n.\r\n") {
-                self.gets_the_dot();
+                self.receive_final_dot();
             }
             return Ok(());
         }
@@ -269,7 +270,7 @@ impl Socket for &Dialogue<'_> {
                 "EHLO" => Step::Hello,
                 "AUTH" => Step::Login,
                 "MAIL" => Step::Sender,
-                "RCPT" => self.gets_a_recipient(&line["RCPT TO:".len()..]),
+                "RCPT" => self.receive_recipient(&line["RCPT TO:".len()..]),
                 "DATA" => Step::Data,
                 _ => Step::Other,
             });
@@ -296,15 +297,15 @@ impl Clock for Dialogue<'_> {
 }
 
 /// Wraps the handover, the database write just before the final dot, to notify the oracle when it begins.
-struct Watched<'a, H>(&'a Dialogue<'a>, &'a H);
+struct ObservedHandover<'a, H>(&'a Dialogue<'a>, &'a H);
 
-impl<H: Handover> Handover for Watched<'_, H> {
+impl<H: Handover> Handover for ObservedHandover<'_, H> {
     fn waited(&self) -> Waited {
         self.1.waited()
     }
 
     async fn begin(&self) -> Option<Duration> {
-        self.0.mailer.sim.oracle.reaches_the_handover(self.0.call?);
+        self.0.mailer.sim.oracle.record_handover(self.0.call?);
         self.1.begin().await
     }
 }

@@ -28,15 +28,18 @@ impl WebhookSender for Worker {
         }
         let id = event["id"].as_str().unwrap_or_default();
         if !is_signed(&post, ENDPOINTS[endpoint].1, id, sim.now()) {
-            sim.oracle.violation(Invariant::E2, format!("{id} is signed wrongly"));
+            sim.oracle
+                .report_violation(Invariant::E2, format!("{id} is signed wrongly"));
         }
         sim.kernel.sleep(sim.latency_for(self.who.role)).await;
         // The oracle numbers the distinct events. `is_calm` marks a run without random webhook faults.
-        let number = sim.oracle.posted(endpoint, &event, sim.now(), sim.apps.is_calm);
+        let number = sim
+            .oracle
+            .check_webhook_post(endpoint, &event, sim.now(), sim.apps.is_calm);
         let fault = fault(sim, endpoint, number);
         // Whether the app processes the event, and what the Worker sees. The faults are 0 a refusal, 1 a hang, 2 a lost
         // response, 3 an outage (which hangs or fails at once), and 4 the permanent refusal of one event.
-        let (is_taken, result) = match fault {
+        let (is_processed, result) = match fault {
             None => (true, Ok(sim.choices.one(SUBJECT, &[200, 204]))),
             Some(0) => (false, Ok(sim.choices.one(SUBJECT, &[500, 429, 404, 302]))),
             Some(1) => (false, Err(PostError::TimedOut)),
@@ -49,17 +52,17 @@ impl WebhookSender for Worker {
         if let Some(fault) = fault {
             sim.count_fault(APP_ENDPOINT[fault]);
         }
-        if is_taken {
-            sim.oracle.taken(id);
+        if is_processed {
+            sim.oracle.record_event_arrival(id);
         }
         let invocation = self.who.invocation;
         sim.note(|| format!("#{invocation} posts {id} {} to {}: {result:?}", event["type"], post.url));
-        let back = if result == Err(PostError::TimedOut) {
+        let response_ms = if result == Err(PostError::TimedOut) {
             ms(post.timeout)
         } else {
             sim.latency_for(self.who.role)
         };
-        sim.kernel.sleep(back).await;
+        sim.kernel.sleep(response_ms).await;
         result
     }
 }

@@ -35,9 +35,9 @@ pub struct Fact {
 
 /// Draws a fact with a random family and send window, for a run that begins at `start`.
 pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
-    let about = Subject::Setting;
+    let subject = Subject::Setting;
     let family = choices.one(
-        about,
+        subject,
         &[
             "notice",
             "notice",
@@ -50,16 +50,16 @@ pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
         ],
     );
     // Three facts in eight have an earliest send time, a latest one, or both.
-    let (not_before, not_after) = match choices.below(about, 8) {
+    let (not_before, not_after) = match choices.below(subject, 8) {
         5 => (Some(start + 3 * MINUTE), None),
         6 => (
             None,
-            Some(start + choices.one(about, &[5 * MINUTE, 90 * MINUTE, 30_000, MINUTE, 2 * MINUTE])),
+            Some(start + choices.one(subject, &[5 * MINUTE, 90 * MINUTE, 30_000, MINUTE, 2 * MINUTE])),
         ),
         7 => (Some(start + 2 * MINUTE), Some(start + 20 * MINUTE)),
         _ => (None, None),
     };
-    let complete = choices.below(about, 10) < 9;
+    let complete = choices.below(subject, 10) < 9;
     fact_of(number, family, (not_before, not_after), complete)
 }
 

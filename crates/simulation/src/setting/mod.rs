@@ -38,7 +38,7 @@ pub const PLAIN_FAMILY: &str = "report_test";
 
 /// Scales the draw that gives one run in five SMTP or SES. Any value would do, but with this one the rare seeds in
 /// `planted/seen.txt` keep exposing their deliberately planted bugs.
-const LOTS: u32 = 655;
+const DRAW_SCALE: u32 = 655;
 
 /// The size of a backlog of held mails: more than the cron job reads in one page.
 const CROWD: u32 = 120;
@@ -64,7 +64,7 @@ pub struct Setting {
     /// The queue's retry limit for one message.
     pub max_retries: u32,
     /// How long faults last, in ms.
-    pub active_ms: i64,
+    pub fault_phase_ms: i64,
     /// Whether the run ends by skipping past retention and repeating all requests.
     pub after_retention: bool,
     /// How many addresses an operator suppresses, and how many pauses they set, during the fault phase.
@@ -106,62 +106,62 @@ pub struct Poison {
 impl Setting {
     /// Draws a plan. Each `chance` is out of 1,000.
     pub fn draw(choices: &Choices) -> Self {
-        let about = Subject::Setting;
-        let profile = choices.one(about, &PROFILES);
+        let subject = Subject::Setting;
+        let profile = choices.one(subject, &PROFILES);
         // A number below 20: one value selects SES, and three select SMTP.
-        let profile = match choices.below(Subject::Routes, 20 * LOTS) / LOTS {
+        let profile = match choices.below(Subject::Routes, 20 * DRAW_SCALE) / DRAW_SCALE {
             16 => Profile::Ses,
             17.. => Profile::Smtp,
             _ => profile,
         };
-        let count = 1 + choices.below(about, 5);
+        let count = 1 + choices.below(subject, 5);
         let start = Start::draw(choices);
         let mut facts: Vec<Fact> = (0..count).map(|number| fact(choices, number, start.at)).collect();
         facts.extend(start.facts(choices));
-        let instances = 1 + choices.below(about, 3) as usize;
+        let instances = 1 + choices.below(subject, 3) as usize;
         let mut programs = vec![Program::First];
-        if choices.chance(about, 400) {
+        if choices.chance(subject, 400) {
             // Any version other than the first and the two that are deployed after the fault phase.
-            programs.push(choices.one(about, &PROGRAMS[1..5]));
+            programs.push(choices.one(subject, &PROGRAMS[1..5]));
         }
-        let skewed = choices.chance(about, 400);
+        let skewed = choices.chance(subject, 400);
         let skews = (0..instances)
             .map(|_| {
                 if skewed {
-                    i64::from(choices.below(about, 2_000)) - 1_000
+                    i64::from(choices.below(subject, 2_000)) - 1_000
                 } else {
                     0
                 }
             })
             .collect();
-        let crowd = if choices.chance(about, 10) { CROWD } else { 0 };
+        let crowd = if choices.chance(subject, 10) { CROWD } else { 0 };
         let ledger = Ledger::draw(choices);
         ledger.add(&mut facts, start.at);
-        let poison = choices.chance(about, 60).then(|| Poison {
+        let poison = choices.chance(subject, 60).then(|| Poison {
             to: facts[0].to.clone(),
-            by_call: choices.chance(about, 500),
+            by_call: choices.chance(subject, 500),
         });
         Self {
             start_ms: start.at,
             poison,
             ledger,
             crowd,
-            quiet_before_the_last: choices.chance(about, 150) || crowd > 0,
+            quiet_before_the_last: choices.chance(subject, 150) || crowd > 0,
             profile,
             facts,
             programs,
             instances,
             skews,
             mix: Mix::draw(choices),
-            max_retries: choices.one(about, &[100, 3, 1]),
-            active_ms: choices.one(about, &[10 * MINUTE, 30 * MINUTE, 2 * MINUTE, 3 * HOUR]),
-            after_retention: choices.chance(about, 250),
-            suppressions: if choices.chance(about, 300) {
-                1 + choices.below(about, 2)
+            max_retries: choices.one(subject, &[100, 3, 1]),
+            fault_phase_ms: choices.one(subject, &[10 * MINUTE, 30 * MINUTE, 2 * MINUTE, 3 * HOUR]),
+            after_retention: choices.chance(subject, 250),
+            suppressions: if choices.chance(subject, 300) {
+                1 + choices.below(subject, 2)
             } else {
                 0
             },
-            pauses: if choices.chance(about, 200) { 1 } else { 0 },
+            pauses: if choices.chance(subject, 200) { 1 } else { 0 },
             rate_limit: Buckets::default(),
             whole: Whole::default(),
             urgency: Urgency::default(),

@@ -184,20 +184,30 @@ impl Program {
 
     fn settings(self) -> &'static [(&'static str, &'static str)] {
         /// A new key secret followed by the old one, as during a rotation.
-        const BOTH: (&str, &str) = ("KEY_SECRETS", "k2:bmV3LXNlY3JldC1vZi0xNg==,k1:MDEyMzQ1Njc4OWFiY2RlZg==");
+        const BOTH_SECRETS: (&str, &str) = ("KEY_SECRETS", "k2:bmV3LXNlY3JldC1vZi0xNg==,k1:MDEyMzQ1Njc4OWFiY2RlZg==");
         /// Lets the last version send mails whose stored requests were prepared for Cloudflare.
         const BINDING: (&str, &str) = ("EMAIL", "a binding");
         /// Lets the cron job look up at Resend whether `unknown` mails were sent.
-        const READS: (&str, &str) = ("RESEND_READ_KEY", "re_reads");
+        const READ_KEY: (&str, &str) = ("RESEND_READ_KEY", "re_reads");
         const UUIDS: (&str, &str) = ("RESEND_IDS", "uuid");
         match self {
             Self::First | Self::RolledBack | Self::OtherProvider => &[],
-            Self::Changed => &[("MAIL_FROM", "Other <other@example.net>"), BOTH, READS, UUIDS],
-            Self::Last => &[("MAIL_FROM", "Other <other@example.net>"), BOTH, READS, BINDING],
+            Self::Changed => &[
+                ("MAIL_FROM", "Other <other@example.net>"),
+                BOTH_SECRETS,
+                READ_KEY,
+                UUIDS,
+            ],
+            Self::Last => &[
+                ("MAIL_FROM", "Other <other@example.net>"),
+                BOTH_SECRETS,
+                READ_KEY,
+                BINDING,
+            ],
             Self::OtherAccount => &[("PROVIDER_SCOPE", "other")],
             Self::LastOtherAccount => &[
                 ("MAIL_FROM", "Other <other@example.net>"),
-                BOTH,
+                BOTH_SECRETS,
                 ("PROVIDER_SCOPE", "other"),
             ],
         }
@@ -214,7 +224,7 @@ pub fn version(
     has_fallback: bool,
     routes: Routes,
 ) -> &'static Version {
-    static MADE: Mutex<BTreeMap<([u8; 5], Routes), &Version>> = Mutex::new(BTreeMap::new());
+    static CACHE: Mutex<BTreeMap<([u8; 5], Routes), &Version>> = Mutex::new(BTreeMap::new());
     let key = [
         profile as u8,
         rate_limit as u8,
@@ -222,18 +232,18 @@ pub fn version(
         program as u8,
         has_fallback.into(),
     ];
-    let mut made = MADE.lock().expect("nothing panics with it");
-    made.entry((key, routes)).or_insert_with(|| {
+    let mut cache = CACHE.lock().expect("nothing panics with it");
+    cache.entry((key, routes)).or_insert_with(|| {
         // `OtherProvider` switches the primary provider, and makes the run's usual one its fallback.
-        let (own, fallback) = match (program == Program::OtherProvider, profile.provider()) {
+        let (primary, fallback) = match (program == Program::OtherProvider, profile.provider()) {
             (true, "resend") => ("cloudflare", "resend"),
             (true, first) => ("resend", first),
             (false, first) => (first, routes.other),
         };
         let mut settings = [
             program.settings(),
-            &[("PROVIDER", own)],
-            access(own),
+            &[("PROVIDER", primary)],
+            access(primary),
             access(profile.provider()),
         ]
         .concat();

@@ -135,7 +135,7 @@ pub struct Store {
     /// Whether transactions go through the protocol's bytes and not straight to the engine.
     protocol: bool,
     /// The SQL that empties every table.
-    clearing: String,
+    clear_sql: String,
     rewrites: Rewrites,
     /// The compiled statements, keyed by the address and length of their constant SQL text. That avoids hashing texts
     /// of thousands of characters.
@@ -152,22 +152,22 @@ pub struct Store {
 pub const SOON_GONE: &str = "soon gone";
 
 /// Removes the `SOON_GONE` field from any content that the transaction inserts.
-fn outdated(transaction: &Transaction) -> Cow<'_, Transaction> {
+fn without_soon_gone(transaction: &Transaction) -> Cow<'_, Transaction> {
     // The content is JSON inside a JSON string, hence the escaped quotes. Its table is `letters`.
     let member = format!(r#",\"programme\":\"{SOON_GONE}\""#);
-    let is_contents = |statement: &Statement| statement.sql.starts_with("INSERT INTO letters ");
+    let inserts_content = |statement: &Statement| statement.sql.starts_with("INSERT INTO letters ");
     let has = |arg: &libsql::Value| matches!(arg, libsql::Value::Text(text) if text.contains(&member));
     let mut transaction = Cow::Borrowed(transaction);
     if transaction
         .statements
         .iter()
-        .any(|one| is_contents(one) && one.args.iter().any(has))
+        .any(|one| inserts_content(one) && one.args.iter().any(has))
     {
         for statement in transaction
             .to_mut()
             .statements
             .iter_mut()
-            .filter(|one| is_contents(one))
+            .filter(|one| inserts_content(one))
         {
             for arg in &mut statement.args {
                 if let libsql::Value::Text(text) = arg {
@@ -227,7 +227,7 @@ impl Store {
             targets: Targets::of(&connection),
             connection: Box::leak(Box::new(connection)),
             protocol,
-            clearing: format!("BEGIN; {deletes}; COMMIT"),
+            clear_sql: format!("BEGIN; {deletes}; COMMIT"),
             rewrites,
             prepared: RefCell::default(),
             hits: RefCell::new(vec![false; rewrites.len()]),
@@ -241,7 +241,7 @@ impl Store {
             self.run("ROLLBACK");
         }
         self.connection
-            .execute_batch(&self.clearing)
+            .execute_batch(&self.clear_sql)
             .expect("the tables are emptied");
         self.cache.forget(|_| true);
     }
@@ -297,7 +297,7 @@ impl Store {
 
     /// Runs one transaction as the server does: every statement or none.
     pub fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
-        let transaction = &outdated(transaction);
+        let transaction = &without_soon_gone(transaction);
         if self.protocol {
             // Runs with the protocol must equal runs without it. Bypassing the cache here exposes a cache that is
             // wrong.
@@ -339,28 +339,28 @@ impl Store {
     }
 
     /// Runs one statement, compiling it on first use, and invalidates the cached tables that it may have changed.
-    fn statement(&self, asked: &Statement) -> rusqlite::Result<Rows> {
-        let Statement { sql, names, args, .. } = asked;
+    fn statement(&self, requested: &Statement) -> rusqlite::Result<Rows> {
+        let Statement { sql, names, args, .. } = requested;
         let mut prepared = self.prepared.borrow_mut();
-        let known = match prepared.entry((sql.as_ptr() as usize, sql.len())) {
-            Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(free) => free.insert(self.prepare(asked)?),
+        let compiled = match prepared.entry((sql.as_ptr() as usize, sql.len())) {
+            Entry::Occupied(compiled) => compiled.into_mut(),
+            Entry::Vacant(free) => free.insert(self.prepare(requested)?),
         };
         assert_eq!(
-            (known.names, known.places.len()),
+            (compiled.names, compiled.places.len()),
             (*names, args.len()),
             "a statement has the same arguments each time: {sql}"
         );
-        let rows = engine::rows(&mut known.statement, &known.places, args)?;
+        let rows = engine::rows(&mut compiled.statement, &compiled.places, args)?;
         let affected = self.connection.changes();
         if affected > 0 {
-            self.cache.forget(|table| known.targets.contains(table));
+            self.cache.forget(|table| compiled.targets.contains(table));
         }
         Ok(Rows {
             columns: if rows.is_empty() {
                 Vec::new()
             } else {
-                known.columns.clone()
+                compiled.columns.clone()
             },
             rows,
             affected,

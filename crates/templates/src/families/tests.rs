@@ -4,13 +4,13 @@ use super::*;
 
 const GOOD: &str = "prefix = 'inv'\nkey = ['invitationId']\nretry_limit = 5\npriority = 1\n";
 
-fn one(name: &str, body: &str) -> Result<Vec<(String, FileFamily)>, String> {
+fn parse_family(name: &str, body: &str) -> Result<Vec<(String, FileFamily)>, String> {
     read(&format!("[family.{name}]\n{body}"))
 }
 
 #[test]
 fn fills_in_the_defaults() {
-    let families = one("invitation", GOOD).unwrap();
+    let families = parse_family("invitation", GOOD).unwrap();
     let (name, family) = families.first().unwrap();
     assert_eq!(name, "invitation");
     assert_eq!(family.template, None);
@@ -24,20 +24,20 @@ fn fills_in_the_defaults() {
 
 #[test]
 fn a_name_and_a_key_are_enough() {
-    let prefix = |name: &str| one(name, "key = ['id']").unwrap().remove(0).1.prefix;
+    let prefix = |name: &str| parse_family(name, "key = ['id']").unwrap().remove(0).1.prefix;
     assert_eq!(prefix("welcome"), "welcome");
     // Derived prefixes are part of stored mail ids, so they must never change.
     assert_eq!(
         ["password_reset", "password_changed", "q3"].map(prefix),
         ["passvcki", "passybbe", "qksrz"]
     );
-    let (_, family) = one("receipt", "key = ['id']").unwrap().remove(0);
+    let (_, family) = parse_family("receipt", "key = ['id']").unwrap().remove(0);
     assert_eq!((family.retry_limit, family.priority), (12, 5));
 }
 
 #[test]
 fn the_built_in_emails_family_keeps_its_defaults() {
-    let (_, family) = one("emails", "sensitive = true").unwrap().remove(0);
+    let (_, family) = parse_family("emails", "sensitive = true").unwrap().remove(0);
     assert!(family.sensitive && family.batch && family.attachments && family.key.is_empty());
     assert_eq!(family.prefix, "em");
 }
@@ -126,7 +126,7 @@ fn each_broken_rule_is_named_with_file_and_family() {
         ),
     ];
     for (line, instead, rule) in cases {
-        let message = one("invitation", &GOOD.replace(line, instead)).unwrap_err();
+        let message = parse_family("invitation", &GOOD.replace(line, instead)).unwrap_err();
         assert!(
             message.starts_with("families.toml: family \"invitation\": "),
             "{instead}: {message}"
@@ -180,11 +180,11 @@ fn a_recipient_limit_is_a_number_of_mails_in_a_time() {
 #[test]
 fn family_names_are_snake_case() {
     for name in ["Invitation", "in-vite", "1st", "a__b", "a_", "_a", "\"a.b\""] {
-        let message = one(name, GOOD).unwrap_err();
+        let message = parse_family(name, GOOD).unwrap_err();
         assert!(message.contains("must be snake_case"), "{name}: {message}");
     }
-    assert!(one(&"a".repeat(NAME_CHARS_MAX + 1), GOOD).is_err());
-    assert!(one("q3_report", GOOD).is_ok());
+    assert!(parse_family(&"a".repeat(NAME_CHARS_MAX + 1), GOOD).is_err());
+    assert!(parse_family("q3_report", GOOD).is_ok());
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn two_families_may_not_share_a_prefix() {
 }
 
 #[test]
-fn an_empty_or_crowded_file_is_refused() {
+fn too_few_or_too_many_families_are_refused() {
     assert!(read("[family]\n").unwrap_err().contains("1 to 64 families"));
     assert!(read("").unwrap_err().contains("families.toml"));
     assert!(read("[families.a]\n").unwrap_err().contains("unknown field `families`"));

@@ -26,13 +26,13 @@ impl<'a> Usage<'a, '_> {
             // the next one, from its layout.
             if name_of(&method.expr) == Some("self") {
                 if !self.blocks.contains_key(method.name) {
-                    self.refuse(span, &format!("there is no block {}. Correct its name.", method.name));
+                    self.report_error(span, &format!("there is no block {}. Correct its name.", method.name));
                 }
                 self.print_block(method.name, 0);
-                return Referent::Own;
+                return Referent::Computed;
             }
-            match self.referent(&method.expr, Use::Needed, Kind::Tested) {
-                Referent::Module(module) => self.export(module, method.name, span),
+            match self.referent(&method.expr, Use::Required, Kind::Tested) {
+                Referent::Module(module) => self.look_up_export(module, method.name, span),
                 receiver => return self.method(&receiver, method.name, call, span),
             }
         } else if let Some(name) = name_of(&call.expr).filter(|name| self.look_up(name).is_none()) {
@@ -45,46 +45,46 @@ impl<'a> Usage<'a, '_> {
                     // Rank 2 puts the `_` after lower-ranked insertions at this offset, next to the name.
                     self.edit(Edit::insert(span.start_offset as usize, 2, "_"));
                 }
-                _ => self.refuse(
+                _ => self.report_error(
                     span,
                     &format!("there is no function {name}. Have the app send the result in data, or write a macro."),
                 ),
             }
-            Referent::Own
+            Referent::Computed
         } else {
-            self.referent(&call.expr, Use::Needed, Kind::Tested)
+            self.referent(&call.expr, Use::Required, Kind::Tested)
         };
         if let Referent::Macro(file, definition) = callee {
             self.call_macro(file, definition, &call.args);
         } else {
             for argument in &call.args {
-                self.expression(value_of(argument), Use::Passed, Kind::Passed);
+                self.expression(value_of(argument), Use::Forwarded, Kind::Forwarded);
             }
         }
-        Referent::Own
+        Referent::Computed
     }
 
     fn method(&mut self, receiver: &Referent<'a>, name: &str, call: &'a Call<'a>, span: Span) -> Referent<'a> {
-        let changes = ["append", "extend", "insert", "pop", "update"].contains(&name);
+        let is_mutating = ["append", "extend", "insert", "pop", "update"].contains(&name);
         let is_data = matches!(receiver, Referent::Data(_) | Referent::Unknown);
-        if changes {
+        if is_mutating {
             let hint = "Keep it in a namespace: {% set all.items = all.items + [item] %}";
-            self.refuse(span, &format!("a list or map cannot be changed with {name}. {hint}."));
+            self.report_error(span, &format!("a list or map cannot be changed with {name}. {hint}."));
         } else if is_data && !(self.is_known)(Callable::Method, name) {
             let hint = "Data are JSON: format a time with the filters date, time and datetime, or send it formatted";
-            self.refuse(span, &format!("there is no method {name}. {hint}."));
+            self.report_error(span, &format!("there is no method {name}. {hint}."));
         }
         let is_of_map = ["get", "items", "keys", "values"].contains(&name);
         // The receiver is required (`true`). The arguments and result of `get` may be missing.
-        self.record_use(receiver, true, if is_of_map { Kind::Map } else { Kind::Passed });
-        let usage = if name == "get" { Use::Passed } else { Use::Needed };
+        self.record_use(receiver, true, if is_of_map { Kind::Map } else { Kind::Forwarded });
+        let usage = if name == "get" { Use::Forwarded } else { Use::Required };
         for argument in &call.args {
-            self.expression(value_of(argument), usage, Kind::Passed);
+            self.expression(value_of(argument), usage, Kind::Forwarded);
         }
         if name == "get" {
             Referent::Unknown
         } else {
-            Referent::Own
+            Referent::Computed
         }
     }
 
@@ -95,9 +95,9 @@ impl<'a> Usage<'a, '_> {
         let mut scope: Scope<'a> = names
             .iter()
             .chain(&["varargs", "kwargs"])
-            .map(|name| (*name, Referent::Own))
+            .map(|name| (*name, Referent::Computed))
             .collect();
-        scope.insert("caller", Referent::Own);
+        scope.insert("caller", Referent::Computed);
         for (position, argument) in arguments.iter().enumerate() {
             let position = match argument {
                 CallArg::Pos(_) => Some(position),
@@ -106,8 +106,8 @@ impl<'a> Usage<'a, '_> {
             };
             // An argument for a parameter with a default may be missing, so its uses inside the macro are not tracked.
             let is_followed = position.is_some_and(|position| position < first_default);
-            let kind = if is_followed { Kind::Tested } else { Kind::Passed };
-            let referent = self.expression(value_of(argument), Use::Passed, kind);
+            let kind = if is_followed { Kind::Tested } else { Kind::Forwarded };
+            let referent = self.expression(value_of(argument), Use::Forwarded, kind);
             if let Some(name) = position.and_then(|position| names.get(position)) {
                 let is_data = matches!(referent, Referent::Data(_));
                 scope.insert(
@@ -121,18 +121,18 @@ impl<'a> Usage<'a, '_> {
             }
         }
         // An imported macro sees the top-level names of its own file. Any other macro sees the current scopes.
-        let around = self
+        let macro_scopes = self
             .modules
             .get(file)
             .cloned()
             .map_or_else(|| self.scopes.clone(), |top| vec![top]);
-        let outer = replace(&mut self.scopes, around);
-        self.within(file, definition.name, |walk| {
+        let outer = replace(&mut self.scopes, macro_scopes);
+        self.enter(file, definition.name, |walk| {
             definition
                 .defaults
                 .iter()
-                .for_each(|default| walk.optional(default, Use::Passed, Kind::Tested));
-            walk.captured(|walk| walk.scoped(scope, |walk| walk.statements(&definition.body)));
+                .for_each(|default| walk.visit_optional(default, Use::Forwarded, Kind::Tested));
+            walk.visit_captured(|walk| walk.with_scope(scope, |walk| walk.statements(&definition.body)));
         });
         self.scopes = outer;
     }
@@ -144,14 +144,14 @@ impl<'a> Usage<'a, '_> {
             return names.iter().flat_map(|name| self.files_named(name, true)).collect();
         }
         if let Expr::IfExpr(choice) = name {
-            self.condition(&choice.test_expr);
+            self.visit_condition(&choice.test_expr);
             let names = core::iter::once(&choice.true_expr).chain(&choice.false_expr);
             return names.flat_map(|name| self.files_named(name, may_be_missing)).collect();
         }
         let text = |name: &Expr<'_>| Some(name.as_const()?.as_str()?.to_owned());
         let (Expr::Const(_), Some(written)) = (name, text(name)) else {
             // The name is computed, as in `"parts/" ~ name`, so every file with that literal prefix is a candidate.
-            self.expression(name, Use::Needed, Kind::Word);
+            self.expression(name, Use::Required, Kind::Printable);
             let mut first = name;
             while let Expr::BinOp(joined) = first {
                 first = &joined.left;
@@ -172,7 +172,7 @@ impl<'a> Usage<'a, '_> {
                 ..Edit::insert(span.start_offset as usize, 0, json!(file).to_string())
             }),
             None if may_be_missing => {}
-            None => self.refuse(
+            None => self.report_error(
                 span,
                 &format!("there is no file {written:?}. Give its path from templates/."),
             ),

@@ -31,8 +31,8 @@ impl<'a> Usage<'a, '_> {
         // If an earlier visit already put a check here, remove it and extend its list of names. Edits are sorted by
         // offset and then by rank, and checks have rank 0, so this range covers the checks at this offset.
         let here = Edit::insert(at, 0, "")..Edit::insert(at, 1, "");
-        let known = edits.extract_if(here, |edit| edit.text.starts_with(&head)).next();
-        let mut text = known
+        let existing = edits.extract_if(here, |edit| edit.text.starts_with(&head)).next();
+        let mut text = existing
             .and_then(|edit| Some(edit.text.strip_suffix(&tail)?.to_owned()))
             .unwrap_or(head);
         // Append the value's name in the data (`ITEM` for a list item), unless it is already listed or has characters
@@ -40,7 +40,7 @@ impl<'a> Usage<'a, '_> {
         if let Referent::Data(path) = referent
             && let Some(name) = path.last()
             && (name == ITEM || name.chars().all(|c| c.is_alphanumeric() || c == '_'))
-            && !text.split(['"', '.', ' ']).any(|known| known == name)
+            && !text.split(['"', '.', ' ']).any(|existing| existing == name)
         {
             text = format!("{text} {name}");
         }

@@ -21,25 +21,25 @@ pub(super) enum Use {
     /// The value is a condition or has a fallback, so it may be missing.
     Tested,
     /// The value is assigned or passed on, so its later uses decide. Operands that it is computed from are required.
-    Passed,
+    Forwarded,
     /// The value goes into the mail, so it is required.
-    Needed,
+    Required,
     /// A loop iterates over the value, so it is required.
     Looped,
     /// The value is part of a sum of money. It must be a number, because `+` would concatenate two strings of digits.
-    Counted,
+    MoneyOperand,
 }
 
 impl Use {
     /// Returns how the operands of a computed value are used.
-    pub(super) fn of_parts(self) -> Self {
-        if self == Self::Tested { self } else { Self::Needed }
+    pub(super) fn for_operands(self) -> Self {
+        if self == Self::Tested { self } else { Self::Required }
     }
 }
 
 impl<'a> Usage<'a, '_> {
     /// Analyses an expression that is only tested, so its value may be missing.
-    pub(super) fn condition(&mut self, expression: &'a Expr<'a>) {
+    pub(super) fn visit_condition(&mut self, expression: &'a Expr<'a>) {
         self.expression(expression, Use::Tested, Kind::Tested);
     }
 
@@ -47,19 +47,19 @@ impl<'a> Usage<'a, '_> {
     /// check.
     pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         let referent = self.referent(expression, usage, kind);
-        let is_needed = matches!(usage, Use::Needed | Use::Looped | Use::Counted);
+        let is_needed = matches!(usage, Use::Required | Use::Looped | Use::MoneyOperand);
         self.record_use(&referent, is_needed, kind);
         // The operands of these expressions get their own checks.
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
         // Testing a value or converting it to a string cannot fail.
-        let may_fail = is_needed || !matches!(kind, Kind::Tested | Kind::Word);
+        let may_fail = is_needed || !matches!(kind, Kind::Tested | Kind::Printable);
         if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::Unknown) {
             // The checks are filters in the Worker. `_seen` rejects nothing, and only records the value for error
             // reports.
             let check = match (usage, kind) {
-                (Use::Tested | Use::Passed, _) => "_seen",
+                (Use::Tested | Use::Forwarded, _) => "_seen",
                 (Use::Looped, _) => "_looped",
-                (Use::Counted, _) | (_, Kind::Number) => "_number",
+                (Use::MoneyOperand, _) | (_, Kind::Number) => "_number",
                 _ => "_needed",
             };
             self.check(check, expression, &referent, kind, "");
@@ -83,12 +83,13 @@ impl<'a> Usage<'a, '_> {
         match expression {
             Expr::Const(_) => {
                 // Note a literal with words that may be printed, for the warning about untranslated subjects.
-                self.features.has_words |= usage != Use::Tested && kind <= Kind::Word && has_alphabetic_text(expression)
+                self.features.has_words |=
+                    usage != Use::Tested && kind <= Kind::Printable && has_alphabetic_text(expression)
             }
             Expr::Var(name) => {
                 self.features.reads_language |= matches!(name.id, "lang" | "locale");
                 return match self.look_up(name.id) {
-                    Some(Referent::MissingImport(module, member)) => self.export(module, member, name.span()),
+                    Some(Referent::MissingImport(module, member)) => self.look_up_export(module, member, name.span()),
                     referent => referent.unwrap_or(Referent::Data(vec![name.id.to_owned()])),
                 };
             }
@@ -104,7 +105,7 @@ impl<'a> Usage<'a, '_> {
                     None => self.record_use(&parent, false, Kind::Map),
                 }
                 // Check the key too, so that a failed look-up in a map literal is attributed to the key.
-                self.expression(&item.subscript_expr, usage.of_parts(), Kind::Word);
+                self.expression(&item.subscript_expr, usage.for_operands(), Kind::Printable);
                 return Referent::Unknown;
             }
             Expr::Slice(slice) => {
@@ -113,16 +114,19 @@ impl<'a> Usage<'a, '_> {
                     Some(start) => {
                         self.edit(Edit::insert(start, 2, "("));
                         self.edit(Edit::insert(slice.expr.span().end_offset as usize, 1, ")"));
-                        self.expression(&slice.expr, Use::Needed, Kind::Passed)
+                        self.expression(&slice.expr, Use::Required, Kind::Forwarded)
                     }
-                    None => self.referent(&slice.expr, usage, Kind::Passed),
+                    None => self.referent(&slice.expr, usage, Kind::Forwarded),
                 };
                 let bounds = [&slice.start, &slice.stop, &slice.step];
-                bounds.into_iter().flatten().for_each(|bound| self.condition(bound));
+                bounds
+                    .into_iter()
+                    .flatten()
+                    .for_each(|bound| self.visit_condition(bound));
                 return whole;
             }
             Expr::UnaryOp(operation) => match operation.op {
-                UnaryOpKind::Not => self.condition(&operation.expr),
+                UnaryOpKind::Not => self.visit_condition(&operation.expr),
                 UnaryOpKind::Neg => {
                     let number = self.referent(&operation.expr, usage, Kind::Number);
                     self.record_use(&number, true, Kind::Number);
@@ -135,15 +139,16 @@ impl<'a> Usage<'a, '_> {
             },
             Expr::BinOp(operation) => return self.operation(operation, operation.span(), usage, kind),
             Expr::Compare(chain) => {
-                self.condition(&chain.expr);
-                chain.ops.iter().for_each(|next| self.condition(&next.expr));
+                self.visit_condition(&chain.expr);
+                chain.ops.iter().for_each(|next| self.visit_condition(&next.expr));
             }
             Expr::IfExpr(choice) => {
-                self.condition(&choice.test_expr);
-                let then = self.branch(|walk| walk.alternative(&choice.true_expr, usage, kind));
+                self.visit_condition(&choice.test_expr);
+                let then = self.visit_branch(|walk| walk.visit_alternative(&choice.true_expr, usage, kind));
                 let rest = choice.false_expr.iter();
-                let otherwise = self.branch(|walk| rest.for_each(|rest| walk.alternative(rest, usage, kind)));
-                self.need(then.either(otherwise));
+                let otherwise =
+                    self.visit_branch(|walk| rest.for_each(|rest| walk.visit_alternative(rest, usage, kind)));
+                self.add_needs(then.either(otherwise));
                 // Without `else`, the result is meant to be empty, so it needs no check.
                 if choice.false_expr.is_some() {
                     return Referent::Unknown;
@@ -152,7 +157,7 @@ impl<'a> Usage<'a, '_> {
             Expr::Filter(filter) => return self.filter(filter, filter.span(), usage, kind),
             Expr::Test(test) => {
                 if !(self.is_known)(Callable::Test, test.name) {
-                    self.refuse(
+                    self.report_error(
                         test.span(),
                         &format!("there is no test {}. Correct its name.", test.name),
                     );
@@ -160,8 +165,10 @@ impl<'a> Usage<'a, '_> {
                 if let (Some(name), "defined" | "undefined") = (name_of(&test.expr), test.name) {
                     self.tested.insert(name.to_owned());
                 }
-                self.condition(&test.expr);
-                test.args.iter().for_each(|argument| self.condition(value_of(argument)));
+                self.visit_condition(&test.expr);
+                test.args
+                    .iter()
+                    .for_each(|argument| self.visit_condition(value_of(argument)));
             }
             Expr::Call(call) => return self.call(call),
             Expr::List(_) | Expr::Tuple(_) | Expr::Map(_) => {
@@ -170,20 +177,20 @@ impl<'a> Usage<'a, '_> {
                 } else {
                     &[]
                 };
-                let usage = if usage == Use::Tested { usage } else { Use::Passed };
+                let usage = if usage == Use::Tested { usage } else { Use::Forwarded };
                 for item in items_of(expression).unwrap_or_default().iter().chain(keys) {
-                    self.expression(item, usage, Kind::Passed);
+                    self.expression(item, usage, Kind::Forwarded);
                 }
             }
         }
-        Referent::Own
+        Referent::Computed
     }
 
     /// Analyses one of an expression's possible results, such as a branch of `a if x else b`.
-    pub(super) fn alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
+    pub(super) fn visit_alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
         // Later uses cannot be traced back through a choice, so record that the value is more than just tested.
-        let kind = if usage == Use::Passed {
-            kind.max(Kind::Passed)
+        let kind = if usage == Use::Forwarded {
+            kind.max(Kind::Forwarded)
         } else {
             kind
         };
@@ -191,9 +198,9 @@ impl<'a> Usage<'a, '_> {
     }
 
     /// Analyses a value that has a fallback, such as `a` in `a or b`.
-    pub(super) fn optional(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
-        let kind = if usage == Use::Passed {
-            kind.max(Kind::Passed)
+    pub(super) fn visit_optional(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
+        let kind = if usage == Use::Forwarded {
+            kind.max(Kind::Forwarded)
         } else {
             kind
         };
@@ -207,9 +214,9 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn member(&mut self, parent: Referent<'a>, name: &str, span: Span) -> Referent<'a> {
         match parent {
             Referent::Data(path) => Referent::Data([path, vec![name.to_owned()]].concat()),
-            Referent::Module(module) => self.export(module, name, span),
-            Referent::Loop | Referent::Macro(..) | Referent::MissingImport(..) => Referent::Own,
-            Referent::Unknown | Referent::Own => Referent::Unknown,
+            Referent::Module(module) => self.look_up_export(module, name, span),
+            Referent::Loop | Referent::Macro(..) | Referent::MissingImport(..) => Referent::Computed,
+            Referent::Unknown | Referent::Computed => Referent::Unknown,
         }
     }
 
@@ -219,10 +226,10 @@ impl<'a> Usage<'a, '_> {
         let (uses, kind) = match operation.op {
             BinOpKind::ScOr | BinOpKind::ScAnd => {
                 let is_or = matches!(operation.op, BinOpKind::ScOr);
-                self.optional(left, usage, if is_or { kind } else { Kind::Tested });
+                self.visit_optional(left, usage, if is_or { kind } else { Kind::Tested });
                 // The right side may not be evaluated, so its required values are discarded.
-                self.branch(|walk| walk.alternative(right, usage, kind));
-                return if is_or { Referent::Unknown } else { Referent::Own };
+                self.visit_branch(|walk| walk.visit_alternative(right, usage, kind));
+                return if is_or { Referent::Unknown } else { Referent::Computed };
             }
             BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
                 // Record the strings that a value is compared with, as in `plan == "pro"`, for its TypeScript type.
@@ -234,35 +241,35 @@ impl<'a> Usage<'a, '_> {
                         self.shape.at(&path).choices.extend(texts);
                     }
                 }
-                return Referent::Own;
+                return Referent::Computed;
             }
             // A missing value sorts before all others, so the side on which it would make the comparison true is
             // required.
-            BinOpKind::Lt | BinOpKind::Lte => ([Use::Needed, Use::Tested], Kind::Word),
-            BinOpKind::Gt | BinOpKind::Gte => ([Use::Tested, Use::Needed], Kind::Word),
+            BinOpKind::Lt | BinOpKind::Lte => ([Use::Required, Use::Tested], Kind::Printable),
+            BinOpKind::Gt | BinOpKind::Gte => ([Use::Tested, Use::Required], Kind::Printable),
             BinOpKind::Rem if is_text(left) => {
                 self.format_with_filter(operation, span);
                 let items = items_of(right).filter(|_| !matches!(right, Expr::Map(_)));
                 for item in items.unwrap_or(core::slice::from_ref(right)) {
-                    self.expression(item, usage.of_parts(), Kind::Word);
+                    self.expression(item, usage.for_operands(), Kind::Printable);
                 }
-                return Referent::Own;
+                return Referent::Computed;
             }
-            BinOpKind::Concat => ([usage.of_parts(); 2], Kind::Word),
-            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Needed; 2], Kind::Passed),
-            BinOpKind::Add if usage == Use::Counted => ([usage; 2], Kind::Summand),
-            BinOpKind::Add => ([Use::Needed; 2], Kind::Summand),
+            BinOpKind::Concat => ([usage.for_operands(); 2], Kind::Printable),
+            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Required; 2], Kind::Forwarded),
+            BinOpKind::Add if usage == Use::MoneyOperand => ([usage; 2], Kind::Summand),
+            BinOpKind::Add => ([Use::Required; 2], Kind::Summand),
             BinOpKind::Sub
             | BinOpKind::Mul
             | BinOpKind::Div
             | BinOpKind::FloorDiv
             | BinOpKind::Rem
-            | BinOpKind::Pow => ([Use::Needed; 2], Kind::Number),
+            | BinOpKind::Pow => ([Use::Required; 2], Kind::Number),
         };
         for (side, usage) in [left, right].into_iter().zip(uses) {
             self.expression(side, usage, kind);
         }
-        Referent::Own
+        Referent::Computed
     }
 
     /// Rewrites Python's `"%.2f" % price`, which the engine lacks, to the filter `format`.

@@ -10,7 +10,7 @@ use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter};
 use super::expressions::{Use, value_of};
 use super::{Referent, Usage};
 use crate::Callable;
-use crate::languages::{Plural, WHAT};
+use crate::languages::{DESCRIPTION_PLACEHOLDER, Plural};
 use crate::shape::{ITEM, Kind};
 
 fn input_kind_of(filter: &str) -> Kind {
@@ -25,8 +25,8 @@ fn input_kind_of(filter: &str) -> Kind {
         "join" | "sum" | "sort" | "unique" | "map" | "select" | "reject" | "selectattr" | "rejectattr" | "groupby"
         | "batch" | "slice" | "min" | "max" => Kind::List,
         "isolate" | "upper" | "lower" | "title" | "capitalize" | "trim" | "replace" | "safe" | "e" | "escape"
-        | "string" | "striptags" | "indent" | "center" | "urlize" => Kind::Word,
-        _ => Kind::Passed,
+        | "string" | "striptags" | "indent" | "center" | "urlize" => Kind::Printable,
+        _ => Kind::Forwarded,
     }
 }
 
@@ -36,29 +36,32 @@ impl<'a> Usage<'a, '_> {
         let name = filter.name;
         if !(self.is_known)(Callable::Filter, name) {
             let hint = "Correct its name, or have the app send the formatted value";
-            self.refuse(span, &format!("there is no filter {name}. {hint}."));
+            self.report_error(span, &format!("there is no filter {name}. {hint}."));
         }
         if matches!(name, "default" | "d") {
             // In `a|default(b)`, neither is required: `a` may be missing, and `b` is used only then.
-            filter.expr.iter().for_each(|value| self.optional(value, usage, kind));
+            filter
+                .expr
+                .iter()
+                .for_each(|value| self.visit_optional(value, usage, kind));
             let substitutes = filter.args.iter().map(value_of);
-            self.branch(|walk| substitutes.for_each(|value| walk.alternative(value, usage, kind)));
-            return Referent::Own;
+            self.visit_branch(|walk| substitutes.for_each(|value| walk.visit_alternative(value, usage, kind)));
+            return Referent::Computed;
         }
         let input_kind = input_kind_of(name);
         // The input may be missing: `tojson` prints null, `bool` returns false, and `refuse` rejects the mail anyway.
-        let parts = if matches!(name, "tojson" | "bool" | "refuse") {
+        let operand_use = if matches!(name, "tojson" | "bool" | "refuse") {
             Use::Tested
         } else {
-            usage.of_parts()
+            usage.for_operands()
         };
         let value = match &filter.expr {
             // In `(a + b)|money`, both must be numbers, because `+` would concatenate numeric strings.
             Some(value @ Expr::BinOp(sum)) if name == "money" && matches!(sum.op, BinOpKind::Add) => {
-                self.expression(value, Use::Counted, input_kind)
+                self.expression(value, Use::MoneyOperand, input_kind)
             }
-            Some(value) => self.expression(value, parts, input_kind),
-            None => Referent::Own,
+            Some(value) => self.expression(value, operand_use, input_kind),
+            None => Referent::Computed,
         };
         let (had_words, is_format) = (
             self.features.has_words,
@@ -68,11 +71,15 @@ impl<'a> Usage<'a, '_> {
             let kind = if (name, position) == ("money", 0) {
                 Kind::Currency
             } else {
-                Kind::Passed
+                Kind::Forwarded
             };
             // The arguments of a test are compared, not printed.
             let is_test = name.starts_with("select") || name.starts_with("reject");
-            self.expression(value_of(argument), if is_test { Use::Tested } else { parts }, kind);
+            self.expression(
+                value_of(argument),
+                if is_test { Use::Tested } else { operand_use },
+                kind,
+            );
         }
         if is_format {
             // A formatting filter's arguments are options, so they do not count as words that need translating.
@@ -85,7 +92,7 @@ impl<'a> Usage<'a, '_> {
                 _ => None,
             };
             let forms = filter.args.iter().map(form).collect::<Option<_>>();
-            let warning = self.describe(self.file, span, WHAT);
+            let warning = self.describe(self.file, span, DESCRIPTION_PLACEHOLDER);
             self.features
                 .plurals
                 .extend(forms.map(|forms| Plural { warning, forms }));
@@ -119,11 +126,11 @@ impl<'a> Usage<'a, '_> {
                 self.record_use(
                     &Referent::Data(path),
                     false,
-                    if name == "sum" { Kind::Number } else { Kind::Word },
+                    if name == "sum" { Kind::Number } else { Kind::Printable },
                 );
-                Referent::Own
+                Referent::Computed
             }
-            _ => Referent::Own,
+            _ => Referent::Computed,
         }
     }
 }

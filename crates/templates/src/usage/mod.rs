@@ -40,7 +40,7 @@ enum Referent<'a> {
     /// A value from the mail's data, at a path that cannot be determined at build time.
     Unknown,
     /// A value that the template made itself.
-    Own,
+    Computed,
     /// `loop`.
     Loop,
     Macro(&'a str, &'a Macro<'a>),
@@ -99,7 +99,7 @@ pub(crate) struct Usage<'a, 'f> {
     pub(crate) tested: BTreeSet<String>,
     language: String,
     /// Whether the untranslated files are written in `language`.
-    is_own: bool,
+    is_default_language: bool,
     /// The language-dependent features found so far in the current subject or body.
     features: LanguageFeatures,
     file: &'a str,
@@ -110,7 +110,7 @@ pub(crate) struct Usage<'a, 'f> {
     /// Whether a `break` or `continue` may skip the current statement.
     may_be_skipped: bool,
     /// The stack of (file, macro) being analysed, to stop recursion. The macro is empty at a file's top level.
-    open: Vec<(&'a str, &'a str)>,
+    visit_stack: Vec<(&'a str, &'a str)>,
     /// Each block's versions, from the template's own to that of the outermost layout.
     blocks: BTreeMap<&'a str, Vec<(&'a str, &'a Block<'a>, Span)>>,
     printed_blocks: BTreeSet<&'a str>,
@@ -136,14 +136,14 @@ impl<'a, 'f> Usage<'a, 'f> {
             used: BTreeSet::new(),
             tested: BTreeSet::new(),
             language: String::new(),
-            is_own: false,
+            is_default_language: false,
             features: LanguageFeatures::default(),
             file: "",
             scopes: Vec::new(),
             modules: BTreeMap::new(),
             needs: Needs::default(),
             may_be_skipped: false,
-            open: Vec::new(),
+            visit_stack: Vec::new(),
             blocks: BTreeMap::new(),
             printed_blocks: BTreeSet::new(),
             block: None,
@@ -152,13 +152,13 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     /// Analyses a mail's subject, HTML body and text body in one language.
-    pub(crate) fn mail(
+    pub(crate) fn visit_mail(
         &mut self,
         parts: [Option<&'a str>; 3],
         language: &str,
-        is_own: bool,
+        is_default_language: bool,
     ) -> (Needs, [LanguageFeatures; 3]) {
-        self.is_own = is_own;
+        self.is_default_language = is_default_language;
         language.clone_into(&mut self.language);
         let part_features = parts.map(|part| {
             self.scopes = vec![Scope::new()];
@@ -176,7 +176,7 @@ impl<'a, 'f> Usage<'a, 'f> {
             take(&mut self.layouts),
         );
         let mistakes = self.findings.mistakes.len();
-        self.follow(name);
+        self.visit_file(name);
         for (name, versions) in take(&mut self.blocks) {
             // Warn only of a block that no layout defines, and only if there was no error that could explain it.
             if let [(file, _, span)] = versions.as_slice()
@@ -191,11 +191,11 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     /// Analyses a file's translation for the current language, and then the layouts that it extends.
-    fn follow(&mut self, name: &'a str) {
+    fn visit_file(&mut self, name: &'a str) {
         self.used.insert(name);
         let file = self
             .files
-            .in_language(name, &self.language, self.is_own)
+            .in_language(name, &self.language, self.is_default_language)
             .unwrap_or(name);
         let statements = match self.parsed.get(file) {
             Some(Ok(Stmt::Template(template))) => &template.children,
@@ -206,35 +206,35 @@ impl<'a, 'f> Usage<'a, 'f> {
         if self.files.is_translation(file) {
             self.features.translations.push(file.to_owned());
         }
-        self.within(file, "", |usage| {
+        self.enter(file, "", |usage| {
             usage.collect_blocks(statements);
             usage.statements(statements);
             let layouts = take(&mut usage.layouts);
             // If the data chooses among several layouts, none of their values is certain to be required.
             let has_choice = layouts.len() > 1;
             for layout in layouts {
-                let needs = usage.branch(|usage| usage.follow(layout));
+                let needs = usage.visit_branch(|usage| usage.visit_file(layout));
                 if !has_choice {
-                    usage.need(needs);
+                    usage.add_needs(needs);
                 }
             }
         });
     }
 
     /// Runs `walk` in a file or one of its macros, unless that would recurse or nest too deeply.
-    fn within(&mut self, file: &'a str, name: &'a str, walk: impl FnOnce(&mut Self)) {
-        if self.open.len() < DEPTH_MAX && !self.open.contains(&(file, name)) {
-            self.open.push((file, name));
+    fn enter(&mut self, file: &'a str, name: &'a str, walk: impl FnOnce(&mut Self)) {
+        if self.visit_stack.len() < DEPTH_MAX && !self.visit_stack.contains(&(file, name)) {
+            self.visit_stack.push((file, name));
             let outer = replace(&mut self.file, file);
             walk(self);
             self.file = outer;
-            self.open.pop();
+            self.visit_stack.pop();
         }
     }
 
     /// Analyses `{% set target = value %}`. An assignment neither requires the value nor implies a type; later uses do.
     fn assign(&mut self, target: &'a Expr<'a>, value: &'a Expr<'a>) {
-        let referent = self.expression(value, Use::Passed, Kind::Tested);
+        let referent = self.expression(value, Use::Forwarded, Kind::Tested);
         self.bind(target, referent);
     }
 
@@ -253,7 +253,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         }
     }
 
-    fn scoped(&mut self, scope: Scope<'a>, walk: impl FnOnce(&mut Self)) {
+    fn with_scope(&mut self, scope: Scope<'a>, walk: impl FnOnce(&mut Self)) {
         self.scopes.push(scope);
         walk(self);
         self.scopes.pop();
@@ -261,7 +261,7 @@ impl<'a, 'f> Usage<'a, 'f> {
 
     /// Analyses text that is captured into a value, such as a macro's body. Unlike printed text, it may be outside the
     /// blocks of a file that extends a layout.
-    fn captured(&mut self, walk: impl FnOnce(&mut Self)) {
+    fn visit_captured(&mut self, walk: impl FnOnce(&mut Self)) {
         let layouts = take(&mut self.layouts);
         walk(self);
         self.layouts = layouts;
@@ -269,13 +269,13 @@ impl<'a, 'f> Usage<'a, 'f> {
 
     /// Analyses code that runs only conditionally. Its required values are returned instead of being added to the
     /// current ones.
-    fn branch(&mut self, walk: impl FnOnce(&mut Self)) -> Needs {
+    fn visit_branch(&mut self, walk: impl FnOnce(&mut Self)) -> Needs {
         let outer = take(&mut self.needs);
         walk(self);
         replace(&mut self.needs, outer)
     }
 
-    fn need(&mut self, needs: Needs) {
+    fn add_needs(&mut self, needs: Needs) {
         self.needs.paths.extend(needs.paths);
         self.needs.refuses |= needs.refuses;
     }
@@ -288,7 +288,7 @@ impl<'a, 'f> Usage<'a, 'f> {
             .insert(edit);
     }
 
-    fn refuse(&mut self, span: Span, what: &str) {
+    fn report_error(&mut self, span: Span, what: &str) {
         self.findings.mistakes.insert(self.describe(self.file, span, what));
     }
 

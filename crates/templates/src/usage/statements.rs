@@ -32,8 +32,8 @@ impl<'a> Usage<'a, '_> {
         if let Some(&(file, block, _)) = found {
             // Clear `layouts` meanwhile, so that the block's body counts as printed.
             let outer = (self.block.replace((name, version)), take(&mut self.layouts));
-            self.within(file, name, |usage| {
-                usage.scoped(Scope::new(), |usage| usage.statements(&block.body))
+            self.enter(file, name, |usage| {
+                usage.with_scope(Scope::new(), |usage| usage.statements(&block.body))
             });
             (self.block, self.layouts) = outer;
         }
@@ -47,7 +47,7 @@ impl<'a> Usage<'a, '_> {
         // After `{% extends %}`, only the layout prints anything.
         let is_printed = self.layouts.is_empty();
         match statement {
-            Stmt::EmitExpr(emit) if is_printed => drop(self.expression(&emit.expr, Use::Needed, Kind::Word)),
+            Stmt::EmitExpr(emit) if is_printed => drop(self.expression(&emit.expr, Use::Required, Kind::Printable)),
             Stmt::EmitExpr(emit) => self.warn_of_lost_text(emit.span()),
             Stmt::EmitRaw(text) if !is_printed && !text.raw.trim().is_empty() => {
                 // Point the warning at the first visible character.
@@ -61,7 +61,7 @@ impl<'a> Usage<'a, '_> {
             Stmt::Block(_) | Stmt::Template(_) => {}
             Stmt::IfCond(choice) => {
                 self.expression(&choice.expr, Use::Tested, Kind::Tested);
-                let then = self.branch(|usage| {
+                let then = self.visit_branch(|usage| {
                     // Inside `{% if a == "x" %}`, `a` is known to be present.
                     if let Expr::BinOp(test) = &choice.expr
                         && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
@@ -71,8 +71,8 @@ impl<'a> Usage<'a, '_> {
                     }
                     usage.statements(&choice.true_body);
                 });
-                let otherwise = self.branch(|usage| usage.statements(&choice.false_body));
-                self.need(then.either(otherwise));
+                let otherwise = self.visit_branch(|usage| usage.statements(&choice.false_body));
+                self.add_needs(then.either(otherwise));
             }
             Stmt::ForLoop(each) => {
                 self.expression(&each.iter, Use::Looped, Kind::List);
@@ -84,10 +84,10 @@ impl<'a> Usage<'a, '_> {
                 };
                 // A filtered loop may skip items, so its body makes none of their members required.
                 let was_skipped = replace(&mut self.may_be_skipped, is_filtered || each.filter_expr.is_some());
-                let needs = self.branch(|usage| {
-                    usage.scoped(Scope::from([("loop", Referent::Loop)]), |usage| {
+                let needs = self.visit_branch(|usage| {
+                    usage.with_scope(Scope::from([("loop", Referent::Loop)]), |usage| {
                         usage.bind(&each.target, item.clone().map_or(Referent::Unknown, Referent::Data));
-                        each.filter_expr.iter().for_each(|test| usage.condition(test));
+                        each.filter_expr.iter().for_each(|test| usage.visit_condition(test));
                         usage.statements(&each.body);
                     });
                 });
@@ -97,23 +97,23 @@ impl<'a> Usage<'a, '_> {
                     let within_item = needs.paths.iter().filter(|path| path.starts_with(&item));
                     within_item.for_each(|path| self.shape.require(path, item.len()));
                 }
-                self.branch(|usage| usage.statements(&each.else_body));
+                self.visit_branch(|usage| usage.statements(&each.else_body));
             }
             Stmt::Continue(_) | Stmt::Break(_) => self.may_be_skipped = true,
             Stmt::Set(set) => self.assign(&set.target, &set.expr),
-            Stmt::WithBlock(with) => self.scoped(Scope::new(), |usage| {
+            Stmt::WithBlock(with) => self.with_scope(Scope::new(), |usage| {
                 with.assignments
                     .iter()
                     .for_each(|(target, value)| usage.assign(target, value));
                 usage.statements(&with.body);
             }),
             Stmt::SetBlock(set) => {
-                self.captured(|usage| usage.statements(&set.body));
-                set.filter.iter().for_each(|filter| self.condition(filter));
-                self.bind(&set.target, Referent::Own);
+                self.visit_captured(|usage| usage.statements(&set.body));
+                set.filter.iter().for_each(|filter| self.visit_condition(filter));
+                self.bind(&set.target, Referent::Computed);
             }
             Stmt::FilterBlock(filtered) => {
-                self.condition(&filtered.filter);
+                self.visit_condition(&filtered.filter);
                 self.statements(&filtered.body);
             }
             Stmt::AutoEscape(escaped) => self.statements(&escaped.body),
@@ -123,7 +123,7 @@ impl<'a> Usage<'a, '_> {
                 self.call(&call.call);
                 let names = call.macro_decl.args.iter().filter_map(expressions::name_of);
                 let scope = names.map(|name| (name, Referent::Unknown)).collect();
-                self.branch(|usage| usage.scoped(scope, |usage| usage.statements(&call.macro_decl.body)));
+                self.visit_branch(|usage| usage.with_scope(scope, |usage| usage.statements(&call.macro_decl.body)));
             }
             Stmt::Extends(extends) => {
                 let layouts = self.files_named(&extends.name, false);
@@ -133,17 +133,17 @@ impl<'a> Usage<'a, '_> {
                 [one] if matches!(include.name, Expr::Const(_)) => self.include(one),
                 several => several
                     .iter()
-                    .for_each(|file| drop(self.branch(|usage| usage.include(file)))),
+                    .for_each(|file| drop(self.visit_branch(|usage| usage.include(file)))),
             },
             Stmt::Import(import) => {
                 let module = self.import(&import.expr);
-                self.bind(&import.name, module.map_or(Referent::Own, Referent::Module));
+                self.bind(&import.name, module.map_or(Referent::Computed, Referent::Module));
             }
             Stmt::FromImport(import) => {
                 let module = self.import(&import.expr);
                 for (name, alias) in &import.names {
                     let member = module.zip(expressions::name_of(name));
-                    let referent = member.map_or(Referent::Own, |(module, member)| {
+                    let referent = member.map_or(Referent::Computed, |(module, member)| {
                         let found = self.modules.get(module).and_then(|scope| scope.get(member));
                         found.cloned().unwrap_or(Referent::MissingImport(module, member))
                     });
@@ -159,13 +159,13 @@ impl<'a> Usage<'a, '_> {
         let mut module = None;
         for name in &files {
             self.scopes.push(Scope::new());
-            self.captured(|usage| usage.include(name));
+            self.visit_captured(|usage| usage.include(name));
             let file = self
                 .files
-                .in_language(name, &self.language, self.is_own)
+                .in_language(name, &self.language, self.is_default_language)
                 .unwrap_or(name);
             // Record a translated file that the subject or body (the bottom of the stack) imports directly.
-            if self.files.is_translation(file) && self.open.first().is_some_and(|(part, _)| *part == self.file) {
+            if self.files.is_translation(file) && self.visit_stack.first().is_some_and(|(part, _)| *part == self.file) {
                 self.features.imports.push(file.to_owned());
             }
             self.modules.insert(file, self.scopes.pop().unwrap_or_default());
@@ -176,14 +176,14 @@ impl<'a> Usage<'a, '_> {
 
     /// Looks up a name that an imported file defines. A missing name, as in an incomplete translation, is a build
     /// error.
-    pub(super) fn export(&mut self, module: &'a str, name: &str, span: Span) -> Referent<'a> {
+    pub(super) fn look_up_export(&mut self, module: &'a str, name: &str, span: Span) -> Referent<'a> {
         let found = self.modules.get(module).and_then(|scope| scope.get(name)).cloned();
         found.unwrap_or_else(|| {
-            self.refuse(
+            self.report_error(
                 span,
                 &format!("{module} has no {name}. Add it there, with set or macro."),
             );
-            Referent::Own
+            Referent::Computed
         })
     }
 }

@@ -22,7 +22,7 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
         match entry.as_str().map(unfolded) {
             // A string that is not one valid mailbox may be a list.
             Some(text) if address::parse(&text).is_err() => {
-                found.extend(split(&text).map(|one| mailbox(one.into(), may_hide_recipient)));
+                found.extend(split(&text).map(|part_text| mailbox(part_text.into(), may_hide_recipient)));
             }
             _ if is_empty_value(&entry) => {}
             _ => found.push(mailbox(entry, may_hide_recipient)),
@@ -60,8 +60,9 @@ fn mailbox(value: Value, may_contain_mailbox: fn(&str, AddressError) -> bool) ->
             // A valid mailbox stays as it is. An invalid one is split into name and address, which then need no
             // quoting.
             let normalised = address::parse(&text).err().and_then(|error| {
-                let (before, email) = parts(&text).filter(|(before, _)| !may_contain_mailbox(before, error))?;
-                Some(json!({ "name": name(unquoted(before)), "email": email }))
+                let (display_name, email) =
+                    parts(&text).filter(|(display_name, _)| !may_contain_mailbox(display_name, error))?;
+                Some(json!({ "name": name(unquoted(display_name)), "email": email }))
             });
             normalised.unwrap_or_else(|| text.into())
         }

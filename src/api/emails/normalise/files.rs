@@ -52,14 +52,14 @@ pub(in crate::api::emails) fn content_type(value: Value) -> Value {
 /// Returns a replacement for a content id that is not valid in a header, or `None` for a valid id. Laravel, for
 /// example, uses the file name as the id.
 pub(in crate::api::emails) fn replacement_content_id(id: &str) -> Option<String> {
-    let is_wrong = check::content_id(&id.into()).is_err();
-    is_wrong.then(|| hex::encode(Sha256::digest(id)).chars().take(ID_CHARS).collect())
+    let is_invalid = check::content_id(&id.into()).is_err();
+    is_invalid.then(|| hex::encode(Sha256::digest(id)).chars().take(ID_CHARS).collect())
 }
 
 /// Replaces `cid:` references to `id` in the HTML with `new_id`. References may be percent-encoded (RFC 2392).
 pub(in crate::api::emails) fn with_content_id(html: &str, id: &str, new_id: &str) -> String {
     // `rest` is the HTML after one `cid:`. Returns it with the new id if it starts with `id`, literally or encoded.
-    let changed = |rest: &str| {
+    let replace_reference = |rest: &str| {
         let after = rest.strip_prefix(id).filter(|after| after.starts_with(REFERENCE_ENDS));
         let encoded = rest.find(REFERENCE_ENDS).map(|end| rest.split_at(end));
         let after = after.or(encoded
@@ -69,6 +69,6 @@ pub(in crate::api::emails) fn with_content_id(html: &str, id: &str, new_id: &str
     };
     let mut parts = html.split("cid:");
     let first = parts.next().map(str::to_owned);
-    let others = parts.map(|rest| changed(rest).unwrap_or_else(|| rest.to_owned()));
+    let others = parts.map(|rest| replace_reference(rest).unwrap_or_else(|| rest.to_owned()));
     Vec::from_iter(first.into_iter().chain(others)).join("cid:")
 }

@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 use super::addresses::{AT, mailboxes, parsed};
 use super::{is_empty_value, list, map_text, one_line, pairs};
 use crate::mail::message::head::REPLY_TO_MAX;
-use crate::mail::message::headers::{VIA_EMAILS, is_reserved};
+use crate::mail::message::headers::{FOR_RESEND_API, is_reserved};
 use crate::mail::sorting::Gather;
 
 /// Headers that name the sender or recipients.
@@ -21,7 +21,7 @@ const MESSAGE_ID_HEADERS: [&str; 2] = ["references", "in-reply-to"];
 pub(in crate::api::emails) fn headers(value: Value) -> Value {
     // The loop below takes quadratic time. Twice the limit of `/emails` allows for headers that are merged or dropped;
     // anything longer is left for validation to refuse.
-    let Some(pairs) = pairs(value.clone()).filter(|pairs| pairs.len() <= 2 * VIA_EMAILS.count_max) else {
+    let Some(pairs) = pairs(value.clone()).filter(|pairs| pairs.len() <= 2 * FOR_RESEND_API.count_max) else {
         return value;
     };
     let mut headers = Map::new();
@@ -30,13 +30,13 @@ pub(in crate::api::emails) fn headers(value: Value) -> Value {
         // If the name has occurred before in another case, keep its first spelling.
         let name = headers
             .keys()
-            .find(|known| known.eq_ignore_ascii_case(&name))
+            .find(|existing| existing.eq_ignore_ascii_case(&name))
             .unwrap_or(&name)
             .clone();
         let values = headers.remove(&name).into_iter().chain(list(value));
         let lines = values
-            .filter(|one| !is_empty_value(one))
-            .map(|one| map_text(one, one_line));
+            .filter(|item| !is_empty_value(item))
+            .map(|item| map_text(item, one_line));
         let mut lines = Vec::from_iter(lines.filter(|line| line.as_str().is_none_or(|line| !line.trim().is_empty())));
         lines.dedup();
         let separator = if MESSAGE_ID_HEADERS.contains(&name.to_ascii_lowercase().as_str()) {
@@ -65,21 +65,22 @@ pub(in crate::api::emails) fn remove_reserved_headers(
     reply_to: &mut Vec<Value>,
 ) {
     // `hash_input` is the canonical form of an address, which is suitable for comparing.
-    let email_of = |one: &Value| parsed(one).map(|address| address.hash_input());
-    let named = people.into_iter().flatten().cloned().flat_map(list);
-    let named: BTreeSet<_> = named.filter_map(|one| email_of(&one)).gather();
+    let email_of = |mailbox: &Value| parsed(mailbox).map(|address| address.hash_input());
+    let field_addresses = people.into_iter().flatten().cloned().flat_map(list);
+    let field_addresses: BTreeSet<_> = field_addresses.filter_map(|mailbox| email_of(&mailbox)).gather();
     headers.retain(|name, value| {
         let (name, addresses) = (name.to_ascii_lowercase(), || list(mailboxes(value.clone())));
         if ADDRESS_HEADERS.contains(&name.as_str()) {
-            let is_named = |one: &Value| email_of(one).is_some_and(|email| named.contains(&email));
+            let is_in_fields =
+                |mailbox: &Value| email_of(mailbox).is_some_and(|email| field_addresses.contains(&email));
             // If the header has an address that the fields lack, it is unclear who should get the mail. The header is
             // then kept, so that validation refuses it. `undisclosed-recipients:;` has no address.
-            return value.to_string().contains(AT) && !addresses().iter().all(is_named);
+            return value.to_string().contains(AT) && !addresses().iter().all(is_in_fields);
         }
         if name == "reply-to" {
             // Both `take` calls only bound the work on a huge list. Validation enforces the real limit.
-            for one in addresses().into_iter().take(2 * REPLY_TO_MAX) {
-                match email_of(&one) {
+            for mailbox in addresses().into_iter().take(2 * REPLY_TO_MAX) {
+                match email_of(&mailbox) {
                     // Drop an invalid address if there is already a reply address. Otherwise validation refuses it.
                     None if !reply_to.is_empty() => {}
                     // Drop a duplicate.
@@ -87,17 +88,17 @@ pub(in crate::api::emails) fn remove_reserved_headers(
                         if reply_to
                             .iter()
                             .take(2 * REPLY_TO_MAX)
-                            .any(|known| email_of(known) == email) => {}
+                            .any(|existing| email_of(existing) == email) => {}
                     // Drop a display name that is already encoded (RFC 2047), because the recipient would see the
                     // encoded text.
-                    _ if one.to_string().contains("=?") => {
-                        reply_to.push(parsed(&one).map_or(one, |bare| bare.email.into()))
+                    _ if mailbox.to_string().contains("=?") => {
+                        reply_to.push(parsed(&mailbox).map_or(mailbox, |bare| bare.email.into()))
                     }
-                    _ => reply_to.push(one),
+                    _ => reply_to.push(mailbox),
                 }
             }
         }
         // `free` lists the reserved headers that `/emails` allows anyway, such as `Message-ID`.
-        !is_reserved(&name, VIA_EMAILS.free)
+        !is_reserved(&name, FOR_RESEND_API.exempt)
     });
 }

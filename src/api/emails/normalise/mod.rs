@@ -32,7 +32,9 @@ pub(super) fn list(value: Value) -> Vec<Value> {
         Value::Object(members) if members.keys().all(|name| name.parse::<usize>().is_ok()) => {
             members.into_values().collect()
         }
-        one @ (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Object(_)) => vec![one],
+        single @ (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Object(_)) => {
+            vec![single]
+        }
     }
 }
 
@@ -53,10 +55,10 @@ pub(super) fn tags(value: Value) -> Option<Value> {
     let mut tags = Map::new();
     for (name, value) in pairs {
         let value = map_text(value, str::to_owned);
-        let further = (2..=USER_TAGS_MAX).map(|number| format!("{name}_{number}"));
-        let mut names = [name.clone()].into_iter().chain(further);
+        let numbered_names = (2..=USER_TAGS_MAX).map(|number| format!("{name}_{number}"));
+        let mut names = [name.clone()].into_iter().chain(numbered_names);
         // Use the first name that is free, or that already has this value.
-        let name = names.find(|name| tags.get(name).is_none_or(|known| *known == value))?;
+        let name = names.find(|name| tags.get(name).is_none_or(|existing| *existing == value))?;
         tags.insert(name, value);
     }
     Some(tags.into())

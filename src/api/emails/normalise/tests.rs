@@ -15,9 +15,11 @@ use crate::mail::time::Millis;
 
 /// Adds `overrides` to a minimal mail, and translates it as `/emails` does. Returns the intent (Sealpost's own form of
 /// the request), or the code of the first error.
-fn intent(more: &Value) -> Result<Intent, &'static str> {
+fn intent(overrides: &Value) -> Result<Intent, &'static str> {
     let mut mail = json!({ "from": "shop@example.com", "to": "ada@example.org", "subject": "s", "html": "h" });
-    mail.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+    mail.as_object_mut()
+        .unwrap()
+        .extend(overrides.as_object().unwrap().clone());
     // As in a real request, the attachments are first extracted from the JSON. 1 is the depth of the mail's members.
     let (mut extractor, mut text) = (Extractor::new(1, FileForms::Lenient), Vec::new());
     extractor.push(mail.to_string().as_bytes(), &mut text);
@@ -48,7 +50,7 @@ fn a_malformed_but_unambiguous_mail_equals_its_correct_form() {
     // A long text file that consists only of characters of URL-safe base64, but must still be read as text.
     let ids = "0199a1b2-3c4d-7e5f-8a6b-7c8d9e0f1a2b\n".repeat(3_000);
     // Each pair has the members as an app sends them, and their correct form.
-    for (sent, meant) in [
+    for (sent, correct) in [
         // Reserved and empty headers are dropped, and `Reply-To` moves into `reply_to`.
         (json!({ "headers": { "Idempotency-Key": "k1", "Return-Path": "<b@example.com>", "Content-Type": "text/html" } }), json!({})),
         (json!({ "headers": { "To": "Ada <ADA@example.org>", "from": "shop@example.com", "X-A": " ", "X-B": null } }), json!({})),
@@ -106,9 +108,9 @@ fn a_malformed_but_unambiguous_mail_equals_its_correct_form() {
             json!({ "attachments": [{ "filename": "invite", "content": base64(calendar), "content_type": "text/calendar; method=REQUEST" }] }),
         ),
     ] {
-        let shown = |more| intent(more).map(|one| (one.content.to_json(), one.not_before, one.attachments));
-        assert!(shown(&meant).is_ok(), "{meant}");
-        assert_eq!(shown(&sent), shown(&meant), "{sent}");
+        let comparable = |overrides| intent(overrides).map(|item| (item.content.to_json(), item.not_before, item.attachments));
+        assert!(comparable(&correct).is_ok(), "{correct}");
+        assert_eq!(comparable(&sent), comparable(&correct), "{sent}");
     }
 }
 
@@ -146,7 +148,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(44), ..ProptestConfig::default() })]
 
     #[test]
-    fn no_name_subject_or_value_refuses_a_mail_or_changes_who_gets_it(
+    fn special_characters_neither_refuse_a_mail_nor_change_its_addresses(
         text in r#"a[\r\n\t\x00 "<>(),;:./\\Bc\u{e4}\u{200b}\u{202e}\u{2028}]{0,24}"#,
     ) {
         // Skip names such as `a <B>,`, which look like a list with a mistyped address and are refused on purpose.
@@ -157,9 +159,9 @@ proptest! {
             "attachments": [{ "filename": format!("{text}.pdf"), "content": "aGk=" }],
         });
         let content = intent(&mail).unwrap().content;
-        let all: Vec<&Address> = content.recipients.iter().map(|(_, one)| one).chain(&content.head.from).collect();
+        let all: Vec<&Address> = content.recipients.iter().map(|(_, item)| item).chain(&content.head.from).collect();
         // The two addresses are the one recipient and the sender.
-        prop_assert!(all.len() == 2 && all.iter().all(|one| one.email == "ada@example.org"));
+        prop_assert!(all.len() == 2 && all.iter().all(|item| item.email == "ada@example.org"));
         prop_assert!(!content.head.headers["X-A"].contains(char::is_control));
     }
 }

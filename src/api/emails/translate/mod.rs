@@ -169,7 +169,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let files = Vec::from_iter(files);
     let mut html = mail.html;
     let files: Vec<_> = files.iter().map(|file| attachment(file, &mut html)).collect();
-    let (no_key, no_variables) = (json!("-"), json!({}));
+    let (placeholder_key, no_variables) = (json!("-"), json!({}));
     // Content that is sent together with a template is passed on too, so that validation sees the conflict.
     let has_content = !has_template || html.is_sent() || mail.text.is_sent();
     let no_subject = Member::new(mail.subject.place.clone(), None);
@@ -191,7 +191,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         fact: FactRequest {
             identity: IdentityRequest {
                 key: Member::default(),
-                idempotency_key: Member::root(&no_key),
+                idempotency_key: Member::root(&placeholder_key),
             },
             family: Member::root(&family),
             revision: Member::default(),
@@ -367,7 +367,7 @@ mod tests {
 
     #[test]
     fn a_time_is_iso_8601_or_relative() {
-        let ahead = |text: &str| time_of(&text.into(), NOW).ok().map(|at| at.get() - NOW.get());
+        let ms_from_now = |text: &str| time_of(&text.into(), NOW).ok().map(|at| at.get() - NOW.get());
         assert_eq!(NOW.to_string(), "2027-01-15T08:00:00.000Z");
         for text in [
             "in 1 hour",
@@ -379,7 +379,7 @@ mod tests {
             "2027-01-15 10:00:00 +0100",
             "2027-01-15T09:00Z",
         ] {
-            assert_eq!(ahead(text), Some(3_600_000), "{text}");
+            assert_eq!(ms_from_now(text), Some(3_600_000), "{text}");
         }
         for text in [
             "tomorrow at 9am",
@@ -388,7 +388,7 @@ mod tests {
             "in 1 month",
             "2027-01-15",
         ] {
-            assert_eq!(ahead(text), None, "{text}");
+            assert_eq!(ms_from_now(text), None, "{text}");
         }
     }
 

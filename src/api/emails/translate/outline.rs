@@ -27,10 +27,10 @@ pub(in crate::api) fn family_of(mail: &Value) -> String {
 pub(in crate::api) fn recipients_of(mail: &Value) -> Vec<Address> {
     let root = Member::<()>::root(mail);
     let EmailRequest { to, cc, bcc, .. } = EmailRequest::take(&mut root.members(is_empty_value));
-    let sent = [to, cc, bcc].into_iter().filter_map(|member| member.value);
-    let mailboxes = sent.flat_map(|value| normalise::list(normalise::mailboxes(value.into_owned())));
+    let values = [to, cc, bcc].into_iter().filter_map(|member| member.value);
+    let mailboxes = values.flat_map(|value| normalise::list(normalise::mailboxes(value.into_owned())));
     mailboxes
-        .filter_map(|one| normalise::parsed(&one))
+        .filter_map(|mailbox| normalise::parsed(&mailbox))
         .take(RECIPIENTS_MAX)
         .collect()
 }

@@ -10,7 +10,7 @@ use crate::mail::message::ready_content::PART_BYTES_MAX;
 
 #[test]
 fn an_intent_for_a_template_is_normalised_once() {
-    let intent = with(
+    let intent = with_fields(
         invitation(),
         &[
             ("revision", Some(json!(4_294_967_295_u32))),
@@ -49,7 +49,7 @@ fn an_intent_with_ready_content_keeps_all_of_it() {
         "subject": "Hello", "html": "<p>Hi</p>", "text": "Hi\r\n\tthere", "from": "\"Ops\" <ops@b.example>",
         "replyTo": {"email": " r@b.example "}, "headers": {"X-Entity-Ref-ID": "7"}
     });
-    let intent = parse(&[with(notice(), &[("content", Some(content))])])
+    let intent = parse(&[with_fields(notice(), &[("content", Some(content))])])
         .unwrap()
         .remove(0);
     assert!(intent.identity == Identity::Caller("order 7".to_owned()));
@@ -69,36 +69,42 @@ fn an_intent_with_ready_content_keeps_all_of_it() {
 fn the_family_decides_whether_data_or_content_is_required() {
     let content = Some(json!({"subject": "s", "text": "t"}));
     for (intent, expected) in [
-        (with(invitation(), &[("data", None)]), vec![("/data", "data_required")]),
         (
-            with(invitation(), &[("content", content.clone())]),
-            vec![("/content", "content_unexpected")],
-        ),
-        (
-            with(invitation(), &[("data", None), ("content", content)]),
-            vec![("/data", "data_required"), ("/content", "content_unexpected")],
-        ),
-        (
-            with(notice(), &[("content", None)]),
-            vec![("/content", "content_required")],
-        ),
-        (
-            with(notice(), &[("data", Some(json!({})))]),
-            vec![("/data", "data_unexpected")],
-        ),
-        (
-            with(invitation(), &[("data", Some(json!([])))]),
-            vec![("/data", "object_expected")],
-        ),
-        (
-            with(invitation(), &[("data", Some(json!(null)))]),
+            with_fields(invitation(), &[("data", None)]),
             vec![("/data", "data_required")],
         ),
         (
-            with(invitation(), &[("family", Some(json!("nobody")))]),
+            with_fields(invitation(), &[("content", content.clone())]),
+            vec![("/content", "content_unexpected")],
+        ),
+        (
+            with_fields(invitation(), &[("data", None), ("content", content)]),
+            vec![("/data", "data_required"), ("/content", "content_unexpected")],
+        ),
+        (
+            with_fields(notice(), &[("content", None)]),
+            vec![("/content", "content_required")],
+        ),
+        (
+            with_fields(notice(), &[("data", Some(json!({})))]),
+            vec![("/data", "data_unexpected")],
+        ),
+        (
+            with_fields(invitation(), &[("data", Some(json!([])))]),
+            vec![("/data", "object_expected")],
+        ),
+        (
+            with_fields(invitation(), &[("data", Some(json!(null)))]),
+            vec![("/data", "data_required")],
+        ),
+        (
+            with_fields(invitation(), &[("family", Some(json!("nobody")))]),
             vec![("/family", "family_unknown")],
         ),
-        (with(invitation(), &[("family", None)]), vec![("/family", "required")]),
+        (
+            with_fields(invitation(), &[("family", None)]),
+            vec![("/family", "required")],
+        ),
     ] {
         let expected: Vec<_> = expected
             .into_iter()
@@ -110,7 +116,7 @@ fn the_family_decides_whether_data_or_content_is_required() {
 
 #[test]
 fn content_cannot_inject_a_header() {
-    let content = |content: Value| with(notice(), &[("content", Some(content))]);
+    let content = |content: Value| with_fields(notice(), &[("content", Some(content))]);
     for subject in ["a\rb", "a\nBcc: z@example.com", "a\u{2028}b", "a\0b"] {
         assert_eq!(
             one_error(content(json!({"subject": subject, "text": "t"}))),
@@ -149,7 +155,7 @@ fn content_cannot_inject_a_header() {
 
 #[test]
 fn empty_content_and_unknown_fields_are_refused() {
-    let content = |content: Value| with(notice(), &[("content", Some(content))]);
+    let content = |content: Value| with_fields(notice(), &[("content", Some(content))]);
     for (value, path, code) in [
         (json!({"subject": "s"}), "/content", "content_required"),
         (json!({"text": "t"}), "/content/subject", "required"),
@@ -195,7 +201,7 @@ fn empty_content_and_unknown_fields_are_refused() {
 fn the_size_limit_applies_to_the_stored_json() {
     let overhead = r#"{"data":{"x":""},"to":{"email":"a@b.example"},"v":1}"#.len();
     let data = |bytes: usize| {
-        with(
+        with_fields(
             invitation(),
             &[
                 ("to", Some(json!("a@b.example"))),
@@ -213,7 +219,7 @@ fn the_size_limit_applies_to_the_stored_json() {
 #[test]
 fn html_may_have_2_mib_whatever_it_holds() {
     let content = |content: Value| {
-        let intent = with(notice(), &[("content", Some(content))]);
+        let intent = with_fields(notice(), &[("content", Some(content))]);
         let first = |problem: Problem| (problem.errors[0].path.clone(), problem.errors[0].code.as_str());
         parse_intent(&intent, &families()).map(drop).map_err(first)
     };
@@ -231,7 +237,7 @@ fn html_may_have_2_mib_whatever_it_holds() {
 }
 
 #[test]
-fn the_head_means_the_same_in_the_intent_and_in_its_content() {
+fn sender_and_headers_may_be_at_the_top_level_or_in_content() {
     let head = json!({"from": "f@b.example", "replyTo": ["r@b.example"], "headers": {"List-Unsubscribe": "<https://b.example/u>"}});
     let (mut outside, mut inside) = (notice(), notice());
     for (name, value) in head.as_object().unwrap() {
@@ -241,14 +247,15 @@ fn the_head_means_the_same_in_the_intent_and_in_its_content() {
     inside["from"] = json!("f@b.example");
     assert_eq!(one_error(inside), ("/from".to_owned(), "field_twice"));
     // A top-level `subject` overrides a template's, so it is invalid for a mail with ready text.
-    let subject = |intent| with(intent, &[("subject", Some(json!("s")))]);
+    let subject = |intent| with_fields(intent, &[("subject", Some(json!("s")))]);
     assert_eq!(one_error(subject(notice())), ("/subject".to_owned(), "field_unknown"));
     assert!(parse(&[subject(invitation())]).is_ok());
 }
 
 #[test]
 fn a_long_thread_fits_into_references() {
-    let header = |name: &str, bytes| with(invitation(), &[("headers", Some(json!({ name: "a".repeat(bytes) })))]);
+    let header =
+        |name: &str, bytes| with_fields(invitation(), &[("headers", Some(json!({ name: "a".repeat(bytes) })))]);
     for (name, bytes) in [("References", 8_192), ("list-unsubscribe", 2_048), ("In-Reply-To", 998)] {
         assert!(parse(&[header(name, bytes)]).is_ok(), "{name}");
         assert_eq!(one_error(header(name, bytes + 1)).1, "header_value_too_long");
@@ -258,17 +265,23 @@ fn a_long_thread_fits_into_references() {
 #[test]
 fn every_optional_field_changes_the_fingerprint() {
     let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
-    let (a, b) = (json!("a@b.example"), json!({"filename": "a", "content": "QQ=="}));
-    let mut inline = b.clone();
+    let (address, attachment) = (json!("a@b.example"), json!({"filename": "a", "content": "QQ=="}));
+    let mut inline = attachment.clone();
     inline["contentId"] = json!("logo");
-    let added = [("cc", &a), ("bcc", &a), ("from", &a), ("replyTo", &a), ("subject", &a)];
-    let mut intents = Vec::from(added.map(|(name, value)| with(invitation(), &[(name, Some(value.clone()))])));
+    let added = [
+        ("cc", &address),
+        ("bcc", &address),
+        ("from", &address),
+        ("replyTo", &address),
+        ("subject", &address),
+    ];
+    let mut intents = Vec::from(added.map(|(name, value)| with_fields(invitation(), &[(name, Some(value.clone()))])));
     intents.extend([
         invitation(),
-        with(invitation(), &[("to", Some(json!([invitation()["to"], a])))]),
-        with(invitation(), &[("headers", Some(json!({"X-A": "1"})))]),
-        with(notice(), &[("attachments", Some(json!([b])))]),
-        with(notice(), &[("attachments", Some(json!([inline])))]),
+        with_fields(invitation(), &[("to", Some(json!([invitation()["to"], address])))]),
+        with_fields(invitation(), &[("headers", Some(json!({"X-A": "1"})))]),
+        with_fields(notice(), &[("attachments", Some(json!([attachment])))]),
+        with_fields(notice(), &[("attachments", Some(json!([inline])))]),
     ]);
     let fingerprints = |intents: &[Value]| -> std::collections::BTreeSet<String> {
         parse(intents)
@@ -279,7 +292,7 @@ fn every_optional_field_changes_the_fingerprint() {
     };
     assert_eq!(fingerprints(&intents).len(), intents.len());
     // A list of one recipient and an empty `cc` are only another spelling of the same mail.
-    let as_list = with(
+    let as_list = with_fields(
         invitation(),
         &[("to", Some(json!([invitation()["to"]]))), ("cc", Some(json!([])))],
     );

@@ -10,7 +10,7 @@ use super::*;
 fn a_mail_has_up_to_fifty_recipients() {
     let people = |count: usize| Some((0..count).map(|n| json!(format!("p{n}@b.example"))).collect());
     let mail = |to, cc, bcc| {
-        with(
+        with_fields(
             invitation(),
             &[("to", people(to)), ("cc", people(cc)), ("bcc", people(bcc))],
         )
@@ -21,9 +21,9 @@ fn a_mail_has_up_to_fifty_recipients() {
     );
     assert_eq!(one_error(mail(51, 0, 0)), ("/to".to_owned(), "recipients_too_many"));
     assert_eq!(one_error(mail(20, 20, 11)), ("/bcc".to_owned(), "recipients_too_many"));
-    let one_more = with(mail(50, 0, 0), &[("cc", Some(json!("z@b.example")))]);
+    let one_more = with_fields(mail(50, 0, 0), &[("cc", Some(json!("z@b.example")))]);
     assert_eq!(one_error(one_more), ("/cc".to_owned(), "recipients_too_many"));
-    let wrong = with(invitation(), &[("cc", Some(json!(["z@b.example", "z"])))]);
+    let wrong = with_fields(invitation(), &[("cc", Some(json!(["z@b.example", "z"])))]);
     assert_eq!(one_error(wrong), ("/cc/1".to_owned(), "address_at_missing"));
 }
 
@@ -43,22 +43,22 @@ fn each_address_names_one_person() {
         ),
     ] {
         assert_eq!(
-            one_error(with(invitation(), &[("to", Some(to))])),
+            one_error(with_fields(invitation(), &[("to", Some(to))])),
             ("/to".to_owned(), code)
         );
     }
     assert_eq!(
-        one_error(with(invitation(), &[("to", None)])),
+        one_error(with_fields(invitation(), &[("to", None)])),
         ("/to".to_owned(), "required")
     );
     let with_cc = json!({"email": "a@b.example", "cc": "z@example.com"});
     assert_eq!(
-        one_error(with(invitation(), &[("to", Some(with_cc))])),
+        one_error(with_fields(invitation(), &[("to", Some(with_cc))])),
         ("/to/cc".to_owned(), "field_unknown")
     );
-    let unnamed = json!({"email": 1, "name": 2});
+    let wrong_types = json!({"email": 1, "name": 2});
     assert_eq!(
-        errors(with(invitation(), &[("to", Some(unnamed))])),
+        errors(with_fields(invitation(), &[("to", Some(wrong_types))])),
         [
             ("/to/email".to_owned(), "string_expected"),
             ("/to/name".to_owned(), "string_expected")
@@ -68,7 +68,7 @@ fn each_address_names_one_person() {
 
 #[test]
 fn the_key_has_exactly_the_declared_fields() {
-    let key = |key: Value| with(invitation(), &[("key", Some(key))]);
+    let key = |key: Value| with_fields(invitation(), &[("key", Some(key))]);
     assert_eq!(
         errors(key(json!({"companyId": "c1", "extra": 1}))),
         [
@@ -102,32 +102,38 @@ fn the_key_has_exactly_the_declared_fields() {
 }
 
 #[test]
-fn the_identity_is_the_tuple_or_the_callers_key() {
-    let both = with(invitation(), &[("idempotencyKey", Some(json!("k")))]);
+fn exactly_one_of_key_and_idempotency_key_is_required() {
+    let both = with_fields(invitation(), &[("idempotencyKey", Some(json!("k")))]);
     assert_eq!(one_error(both), ("/key".to_owned(), "identity_required"));
     assert_eq!(
-        one_error(with(invitation(), &[("key", None)])),
+        one_error(with_fields(invitation(), &[("key", None)])),
         ("/key".to_owned(), "identity_required")
     );
     // The kind of mail `keyless` declares no key fields.
-    let keyless = with(
+    let keyless = with_fields(
         invitation(),
         &[("family", Some(json!("keyless"))), ("key", Some(json!({})))],
     );
     assert_eq!(one_error(keyless), ("/key".to_owned(), "key_not_declared"));
     for value in ["", " ", "a ", "a\nb", "\u{e4}", &"k".repeat(257)] {
         assert_eq!(
-            one_error(with(notice(), &[("idempotencyKey", Some(json!(value)))])),
+            one_error(with_fields(notice(), &[("idempotencyKey", Some(json!(value)))])),
             ("/idempotencyKey".to_owned(), "idempotency_key_invalid")
         );
     }
-    assert!(parse(&[with(notice(), &[("idempotencyKey", Some(json!("k".repeat(256))))])]).is_ok());
+    assert!(
+        parse(&[with_fields(
+            notice(),
+            &[("idempotencyKey", Some(json!("k".repeat(256))))]
+        )])
+        .is_ok()
+    );
 }
 
 #[test]
 fn an_empty_window_or_an_invalid_time_is_refused() {
     let window = |from: &str, to: &str| {
-        with(
+        with_fields(
             invitation(),
             &[("notBefore", Some(json!(from))), ("notAfter", Some(json!(to)))],
         )
@@ -150,7 +156,7 @@ fn an_empty_window_or_an_invalid_time_is_refused() {
             "time_out_of_range",
         ),
         (
-            with(invitation(), &[("notAfter", Some(json!(1_800_000_000)))]),
+            with_fields(invitation(), &[("notAfter", Some(json!(1_800_000_000)))]),
             "/notAfter",
             "string_expected",
         ),
@@ -163,7 +169,7 @@ fn an_empty_window_or_an_invalid_time_is_refused() {
 
 #[test]
 fn tags_and_revision_are_bounded() {
-    let tags = |tags: Value| with(invitation(), &[("tags", Some(tags))]);
+    let tags = |tags: Value| with_fields(invitation(), &[("tags", Some(tags))]);
     let numbered = |count: usize| {
         (0..count)
             .map(|index| (format!("t{index}"), json!("v")))
@@ -189,7 +195,7 @@ fn tags_and_revision_are_bounded() {
     );
     for revision in [json!(-1), json!(1.0), json!("1"), json!(4_294_967_296_u64)] {
         assert_eq!(
-            one_error(with(invitation(), &[("revision", Some(revision))])),
+            one_error(with_fields(invitation(), &[("revision", Some(revision))])),
             ("/revision".to_owned(), "revision_invalid")
         );
     }

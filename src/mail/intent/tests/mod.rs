@@ -47,7 +47,7 @@ fn notice() -> Value {
 }
 
 /// Returns `intent` with these members set; `None` removes a member.
-fn with(mut intent: Value, changes: &[(&str, Option<Value>)]) -> Value {
+fn with_fields(mut intent: Value, changes: &[(&str, Option<Value>)]) -> Value {
     let members = intent.as_object_mut().unwrap();
     for (name, value) in changes {
         match value {
@@ -69,13 +69,13 @@ fn errors(intent: Value) -> Vec<(String, &'static str)> {
     let problem = parse(&[intent]).unwrap_err();
     assert_eq!((problem.code.status(), problem.code.as_str()), (422, "intents_invalid"));
     let errors = problem.errors.into_iter();
-    let below = |error: FieldError| {
+    let relative_error = |error: FieldError| {
         (
             error.path.strip_prefix("/intents/0").unwrap().to_owned(),
             error.code.as_str(),
         )
     };
-    errors.map(below).collect()
+    errors.map(relative_error).collect()
 }
 
 fn one_error(intent: Value) -> (String, &'static str) {
@@ -133,7 +133,7 @@ fn a_request_is_bounded_and_is_a_list_of_intents() {
 
 #[test]
 fn up_to_twenty_errors_are_reported_together() {
-    let broken = with(
+    let broken = with_fields(
         invitation(),
         &[
             ("to", Some(json!("a@@b"))),
@@ -148,8 +148,8 @@ fn up_to_twenty_errors_are_reported_together() {
 }
 
 #[test]
-fn a_problem_repeats_nothing_of_the_request() {
-    let intent = with(
+fn an_error_quotes_no_value_of_the_request() {
+    let intent = with_fields(
         invitation(),
         &[
             ("to", Some(json!("secret@@value.example"))),
@@ -164,7 +164,7 @@ fn a_problem_repeats_nothing_of_the_request() {
 }
 
 #[test]
-fn the_order_of_members_has_no_meaning() {
+fn the_order_of_members_does_not_matter() {
     let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
     // Returns the deduplication key, the hash of the content, and the stored JSON.
     let identity = |intent: &str| {
@@ -190,7 +190,7 @@ fn a_single_intent_is_validated_like_one_in_a_list() {
     let value = invitation();
     let intent = parse_intent(&value, &families()).unwrap();
     assert!(intent == parse(&[invitation()]).unwrap()[0]);
-    let broken = with(invitation(), &[("to", None)]);
+    let broken = with_fields(invitation(), &[("to", None)]);
     let problem = parse_intent(&broken, &families()).unwrap_err();
     assert_eq!(problem.errors[0].path, "/to");
 }
@@ -204,7 +204,7 @@ fn debug_shows_nothing_personal() {
 }
 
 /// Generates nearly valid intents, by overwriting some members of a valid one with valid or invalid values.
-fn nearly() -> impl Strategy<Value = Value> {
+fn nearly_valid_intent() -> impl Strategy<Value = Value> {
     let value = prop_oneof![
         Just(json!(null)),
         Just(json!(1)),
@@ -233,7 +233,7 @@ fn nearly() -> impl Strategy<Value = Value> {
     ]);
     prop::collection::btree_map(name, value, 0..8).prop_map(|changes| {
         let changes: Vec<_> = changes.into_iter().map(|(name, value)| (name, Some(value))).collect();
-        with(invitation(), &changes)
+        with_fields(invitation(), &changes)
     })
 }
 
@@ -244,7 +244,7 @@ proptest! {
     }
 
     #[test]
-    fn a_nearly_right_request_is_taken_or_its_fields_are_named(intent in nearly()) {
+    fn a_nearly_valid_request_is_accepted_or_gets_field_errors(intent in nearly_valid_intent()) {
         match parse(&[intent]) {
             Ok(intents) => {
                 let stored = intents[0].content.to_json();

@@ -6,9 +6,9 @@
 use super::*;
 
 /// A configuration in which the `invitation` template prints exactly the listed secrets.
-struct Printing(&'static [&'static str], Vec<FamilyShape>);
+struct TemplateWithSecrets(&'static [&'static str], Vec<FamilyShape>);
 
-impl FamilyLookup for Printing {
+impl FamilyLookup for TemplateWithSecrets {
     fn shapes(&self) -> &[FamilyShape] {
         &self.1
     }
@@ -24,7 +24,7 @@ impl FamilyLookup for Printing {
 
 /// Validates `intent` against a template that prints these secrets. Errors are pairs of path and code.
 fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec<(String, &'static str)>> {
-    let families = Printing(printed, families());
+    let families = TemplateWithSecrets(printed, families());
     let reported = |problem: Problem| {
         problem
             .errors
@@ -42,7 +42,7 @@ fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec
 
 #[test]
 fn a_secret_that_the_template_never_prints_is_refused_by_its_name() {
-    let intent = with(
+    let intent = with_fields(
         invitation(),
         &[(
             "secret",
@@ -73,7 +73,7 @@ fn other_errors_take_precedence_over_secret_not_printed() {
             ("family", Some(json!(family))),
             ("secret", Some(json!({ "code": value }))),
         ];
-        let reported = check(&with(invitation(), &changes), &[]).err().unwrap();
+        let reported = check(&with_fields(invitation(), &changes), &[]).err().unwrap();
         assert!(reported.iter().any(|(_, reported)| *reported == code), "{reported:?}");
         assert!(
             reported.iter().all(|(_, reported)| *reported != "secret_not_printed"),
@@ -83,9 +83,9 @@ fn other_errors_take_precedence_over_secret_not_printed() {
 }
 
 #[test]
-fn the_widest_secret_fits() {
+fn the_most_secrets_with_the_longest_names_are_accepted() {
     // The maximum number of secrets, each with the longest name (`c0` and so on, plus padding) and 512 bytes of emoji.
-    let widest: serde_json::Map<_, _> = (0..SECRETS_MAX)
+    let secrets: serde_json::Map<_, _> = (0..SECRETS_MAX)
         .map(|n| {
             (
                 format!("c{n}{}", "x".repeat(SECRET_NAME_BYTES_MAX - 2)),
@@ -93,6 +93,6 @@ fn the_widest_secret_fits() {
             )
         })
         .collect();
-    let intent = with(invitation(), &[("secret", Some(widest.into()))]);
+    let intent = with_fields(invitation(), &[("secret", Some(secrets.into()))]);
     assert_eq!(parse(&[intent]).unwrap()[0].content.secret.len(), SECRETS_MAX);
 }

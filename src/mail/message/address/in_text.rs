@@ -13,17 +13,24 @@ impl Address {
         let text = half_width(&unescaped(text));
         // Combining marks, letters of other scripts and joiners count too, since they may extend the text into somebody
         // else's address.
-        let is_letter =
-            |one: char| one.is_alphanumeric() || matches!(one, '\u{300}'..='\u{1fff}' | '\u{200c}' | '\u{200d}');
-        let is_local = |one: char| is_letter(one) || LOCAL_MARKS.contains(one);
-        let is_domain = |one: char| is_letter(one) || matches!(one, '.' | '-' | '_');
-        let (own_local, _) = self.email.split_once('@').unwrap_or_default();
+        let is_letter = |character: char| {
+            character.is_alphanumeric() || matches!(character, '\u{300}'..='\u{1fff}' | '\u{200c}' | '\u{200d}')
+        };
+        let is_local = |character: char| is_letter(character) || LOCAL_MARKS.contains(character);
+        let is_domain = |character: char| is_letter(character) || matches!(character, '.' | '-' | '_');
+        let (wanted_local, _) = self.email.split_once('@').unwrap_or_default();
         // Around each `@`, take the longest text that could be an address, and compare it with this one.
         text.match_indices('@').any(|(at, _)| {
             let (before, after) = (text.get(..at), text.get(at.saturating_add(1)..));
             let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
-            let local = before.rsplit(|one| !is_local(one)).next().unwrap_or_default();
-            let domain = after.split(|one| !is_domain(one)).next().unwrap_or_default();
+            let local = before
+                .rsplit(|character| !is_local(character))
+                .next()
+                .unwrap_or_default();
+            let domain = after
+                .split(|character| !is_domain(character))
+                .next()
+                .unwrap_or_default();
             let (before, after) = (before.strip_suffix(local), after.strip_prefix(domain));
             // With a second `@` attached, as in `jo@ann@example.org`, it is not this address.
             if before.is_some_and(|rest| rest.ends_with('@')) || after.is_some_and(|rest| rest.starts_with('@')) {
@@ -34,7 +41,8 @@ impl Address {
             let local = local.strip_prefix('\'').filter(|_| is_quoted).unwrap_or(local);
             // A trailing dot ends the sentence, and is not part of the domain.
             let email = || check_email(&format!("{local}@{}", domain.trim_end_matches('.')));
-            local.eq_ignore_ascii_case(own_local) && email().is_ok_and(|email| email.eq_ignore_ascii_case(&self.email))
+            local.eq_ignore_ascii_case(wanted_local)
+                && email().is_ok_and(|email| email.eq_ignore_ascii_case(&self.email))
         })
     }
 
@@ -45,7 +53,7 @@ impl Address {
         let email = self.hash_input();
         let (local, domain) = email.split_once('@').unwrap_or_default();
         let word = local
-            .split(|one: char| !one.is_ascii_alphanumeric())
+            .split(|character: char| !character.is_ascii_alphanumeric())
             .max_by_key(|word| word.len());
         // A label with a hyphen may be punycode (`xn--`), which the text could spell in Unicode.
         let labels = domain.split('.').filter(|label| !label.contains('-'));

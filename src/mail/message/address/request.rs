@@ -71,7 +71,7 @@ impl Member<'_> {
                 let entries = self.entries(count_max, too_many, problems);
                 entries.filter_map(|entry| entry.address(problems)).collect()
             }
-            one => Vec::from_iter(one.and_then(|_| self.address(problems))),
+            single_value => Vec::from_iter(single_value.and_then(|_| self.address(problems))),
         }
     }
 }

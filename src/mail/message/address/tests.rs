@@ -9,7 +9,7 @@ fn email(text: &str) -> String {
 }
 
 #[test]
-fn takes_addresses_that_strict_checks_refuse() {
+fn unusual_but_valid_addresses_are_accepted() {
     for text in [
         "a+b@example.com",
         "o'brien@example.com",
@@ -119,7 +119,7 @@ fn refuses_with_a_code_that_says_why() {
 }
 
 #[test]
-fn takes_addresses_as_address_books_and_keyboards_write_them() {
+fn commas_in_names_and_full_width_characters_are_accepted() {
     for (text, email, name) in [
         (
             "Lovelace, Ada <ada@example.com>",
@@ -199,7 +199,7 @@ fn debug_shows_nothing_of_the_person() {
 
 proptest! {
     #[test]
-    fn never_panics_and_what_passes_is_clean(text in "\\PC*|.*|[a-c@.<>\", \\\\]{0,20}") {
+    fn parsing_never_panics_and_its_result_is_safe_in_a_header(text in "\\PC*|.*|[a-c@.<>\", \\\\]{0,20}") {
         if let Ok(address) = parse(&text) {
             prop_assert!(address.email.is_ascii());
             prop_assert!(!address.mailbox().contains(breaks_a_header));

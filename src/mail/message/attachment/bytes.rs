@@ -93,10 +93,12 @@ impl Base64Decoder {
             self.pending.extend_from_slice(part);
             // Decode complete groups of four, but hold back at least one character, so that the last group is left for
             // `finish`.
-            let whole = self.pending.len().saturating_sub(1) / 4 * 4;
-            let decoded = STANDARD.decode(self.pending.drain(..whole).as_slice()).ok()?;
+            let decodable_length = self.pending.len().saturating_sub(1) / 4 * 4;
+            let decoded = STANDARD
+                .decode(self.pending.drain(..decodable_length).as_slice())
+                .ok()?;
             // A shorter result means that there was padding before the end.
-            (decoded.len() == whole / 4 * 3).then(|| bytes.push(&decoded))?;
+            (decoded.len() == decodable_length / 4 * 3).then(|| bytes.push(&decoded))?;
         }
         Some(())
     }
@@ -126,14 +128,14 @@ const WORD_BYTES_MAX: usize = 12;
 /// literal content. Returns `None` if the input is ambiguous, as damaged base64 is.
 pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let text = String::from_utf8(bytes.pieces().flatten().copied().collect()).ok()?;
-    let in_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));
-    let text = in_url.map_or(text.as_str(), |(_, digits)| digits).trim();
+    let data_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));
+    let text = data_url.map_or(text.as_str(), |(_, digits)| digits).trim();
     let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || b"+/-_=".contains(&byte);
     let mut lines = text.lines();
     let is_last_base64 = lines.next_back().is_some_and(|last| last.bytes().all(is_digit));
     // Unless it looks like base64, where all lines but the last are long, it can only be a text file's literal content.
     if !is_last_base64 || !lines.all(|line| line.len() >= LINE_DIGITS_MIN && line.bytes().all(is_digit)) {
-        return (is_text_file && in_url.is_none()).then(|| bytes.clone());
+        return (is_text_file && data_url.is_none()).then(|| bytes.clone());
     }
     // Convert it to the standard alphabet, with padding.
     let mut digits = text
@@ -145,7 +147,7 @@ pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
     let decoded = STANDARD.decode(digits).ok();
     // A text file must decode to UTF-8, unless a `data:` URL declares it as base64. Failing that, a short word is taken
     // literally.
-    match decoded.filter(|decoded| !is_text_file || in_url.is_some() || str::from_utf8(decoded).is_ok()) {
+    match decoded.filter(|decoded| !is_text_file || data_url.is_some() || str::from_utf8(decoded).is_ok()) {
         Some(decoded) => Some(decoded.as_slice().into()),
         None => (is_text_file && text.len() < WORD_BYTES_MAX && !text.contains('=')).then(|| bytes.clone()),
     }

@@ -112,7 +112,7 @@ pub(crate) fn check(
     }
     // `list.ready` has the entries already parsed if the request came through the Resend-compatible API. Otherwise
     // `open` reads each JSON object into its fields.
-    let (mut ready, mut was_cut_off) = (list.ready.iter().flatten(), false);
+    let (mut ready, mut has_discarded_file) = (list.ready.iter().flatten(), false);
     for entry in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems) {
         let opened = list
             .ready
@@ -135,7 +135,7 @@ pub(crate) fn check(
                     .content
                     .required(problems, |value| content(value, rules.uploads, is_text));
                 // `Some(None)` is a file that was discarded for its size. That is reported once, for the list, below.
-                was_cut_off |= read == Some(None);
+                has_discarded_file |= read == Some(None);
                 read.flatten()
             }
         };
@@ -152,7 +152,7 @@ pub(crate) fn check(
         true => (ATTACHMENT_BYTES_MAX, TOO_LARGE),
         false => (DATABASE_BYTES_MAX, NEEDS_STORE),
     };
-    if was_cut_off || total_bytes(&attachments) > bytes_max {
+    if has_discarded_file || total_bytes(&attachments) > bytes_max {
         problems.refuse(&list.place, fault);
     }
     attachments
@@ -195,17 +195,18 @@ pub(crate) fn content_id(value: &Value) -> Result<String, Fault> {
 pub(super) fn file_name(value: &Value) -> Result<String, Fault> {
     let name = fields::text(value)?;
     let is_forbidden = |character: char| breaks_a_header(character) || matches!(character, '/' | '\\');
-    let seen = name.replace(is_hidden, "");
+    let visible_name = name.replace(is_hidden, "");
     // Some systems strip trailing dots and spaces, so the extension is checked without them.
-    let bare = seen.trim_end_matches(|character: char| character == '.' || character.is_whitespace());
+    let trimmed_name = visible_name.trim_end_matches(|character: char| character == '.' || character.is_whitespace());
     let is_too_long = name.chars().count() > FILE_NAME_CHARS_MAX;
-    if bare.is_empty() || is_too_long || name.contains(is_forbidden) || has_needless(name) || is_reordered(name) {
+    if trimmed_name.is_empty() || is_too_long || name.contains(is_forbidden) || has_needless(name) || is_reordered(name)
+    {
         return Err(NAME_INVALID);
     }
-    match bare.rsplit_once('.') {
+    match trimmed_name.rsplit_once('.') {
         Some((_, ending)) if is_refused(ending) => Err(TYPE_REFUSED),
         // The name ends in a dot or a space.
-        _ if bare.len() < seen.len() => Err(NAME_INVALID),
+        _ if trimmed_name.len() < visible_name.len() => Err(NAME_INVALID),
         // An invisible joiner or mark could disguise the extension.
         Some((_, ending)) if is_extension(ending) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
         _ => Ok(name.to_owned()),

@@ -14,7 +14,7 @@ fn decoded_bytes(text: &str) -> Option<usize> {
 }
 
 /// Validates a list of attachments. Errors are pairs of path and code.
-fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static str)>> {
+fn validate(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static str)>> {
     let mut problems = Problems::default();
     let attachments = check(
         &Member::new(Pointer::default().field("attachments"), Some(attachments)),
@@ -36,7 +36,7 @@ fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static
 }
 
 /// Returns a list of one attachment whose member `name` is set to `value`.
-fn one(name: &str, value: Value) -> Value {
+fn attachment_with(name: &str, value: Value) -> Value {
     let mut attachment = json!({ "filename": "report.pdf", "content": "QQ==" });
     attachment[name] = value;
     json!([attachment])
@@ -44,21 +44,21 @@ fn one(name: &str, value: Value) -> Value {
 
 /// Asserts that there is exactly one error, and returns its code.
 fn code(attachments: &Value) -> &'static str {
-    let errors = checked(attachments).unwrap_err();
+    let errors = validate(attachments).unwrap_err();
     assert_eq!(errors.len(), 1, "{errors:?}");
     errors[0].1
 }
 
 /// Base64 of this many bytes.
-fn of_bytes(bytes: usize) -> String {
+fn base64_of_size(bytes: usize) -> String {
     let mut text = "AAAA".repeat(bytes / 3);
     text.push_str(["", "AA==", "AAA="][bytes % 3]);
     text
 }
 
 #[test]
-fn files_are_taken_as_they_are() {
-    let list = checked(&json!([
+fn valid_files_are_accepted_unchanged() {
+    let list = validate(&json!([
         { "filename": "R\u{e9}sum\u{e9} (1).tar.gz", "contentType": "application/gzip", "content": "QUJD" },
         { "filename": "exe", "content": "QQ==" },
         { "filename": "a.csv", "content": "+/8=", "contentType": "text/csv; charset=\"utf-8\"" },
@@ -67,23 +67,29 @@ fn files_are_taken_as_they_are() {
     assert_eq!(list.len(), 3);
     assert_eq!(list[0].content_type.as_deref(), Some("application/gzip"));
     assert_eq!((list[1].file_name.as_str(), &list[1].content_type), ("exe", &None));
-    assert!(checked(&json!(vec![one("content", json!("QQ=="))[0].clone(); ATTACHMENTS_MAX])).is_ok());
+    assert!(
+        validate(&json!(vec![
+            attachment_with("content", json!("QQ=="))[0].clone();
+            ATTACHMENTS_MAX
+        ]))
+        .is_ok()
+    );
 }
 
 #[test]
-fn each_fault_has_its_code_and_its_place() {
+fn each_error_has_its_code_and_path() {
     for list in [json!([]), json!({}), json!("QQ==")] {
         assert_eq!(code(&list), "attachments_expected", "{list}");
     }
     assert_eq!(
         code(&json!(vec![
-            one("content", json!("QQ=="))[0].clone();
+            attachment_with("content", json!("QQ=="))[0].clone();
             ATTACHMENTS_MAX + 1
         ])),
         "attachments_expected"
     );
     assert_eq!(
-        checked(&json!([{}, { "filename": "a", "content": "Q", "url": "https://x.example" }])).unwrap_err(),
+        validate(&json!([{}, { "filename": "a", "content": "Q", "url": "https://x.example" }])).unwrap_err(),
         [
             ("/attachments/0/filename".to_owned(), "required"),
             ("/attachments/0/content".to_owned(), "required"),
@@ -91,21 +97,24 @@ fn each_fault_has_its_code_and_its_place() {
             ("/attachments/1/content".to_owned(), "base64_invalid"),
         ]
     );
-    assert_eq!(code(&one("path", json!("https://x.example"))), "field_twice");
+    assert_eq!(
+        code(&attachment_with("path", json!("https://x.example"))),
+        "field_twice"
+    );
     assert_eq!(
         code(&json!([{ "filename": "a", "path": "/etc/passwd" }])),
         "file_path_invalid"
     );
     for id in ["", "a b", "a\r\nX: 1", &"a".repeat(128)] {
-        assert_eq!(code(&one("contentId", json!(id))), "content_id_invalid");
+        assert_eq!(code(&attachment_with("contentId", json!(id))), "content_id_invalid");
     }
     assert_eq!(code(&json!(["QQ=="])), "object_expected");
-    assert_eq!(code(&one("content", json!(""))), "attachment_empty");
-    assert_eq!(code(&one("content", json!([65]))), "string_expected");
+    assert_eq!(code(&attachment_with("content", json!(""))), "attachment_empty");
+    assert_eq!(code(&attachment_with("content", json!([65]))), "string_expected");
 }
 
 #[test]
-fn a_file_name_is_a_name_and_no_path() {
+fn paths_and_executable_file_names_are_refused() {
     for name in [
         "",
         " ",
@@ -118,11 +127,21 @@ fn a_file_name_is_a_name_and_no_path() {
         "a\u{2028}b",
         "fdp.\u{202e}exe",
     ] {
-        assert_eq!(code(&one("filename", json!(name))), "file_name_invalid", "{name:?}");
+        assert_eq!(
+            code(&attachment_with("filename", json!(name))),
+            "file_name_invalid",
+            "{name:?}"
+        );
     }
-    assert!(checked(&one("filename", json!("\u{e4}".repeat(FILE_NAME_CHARS_MAX)))).is_ok());
+    assert!(
+        validate(&attachment_with(
+            "filename",
+            json!("\u{e4}".repeat(FILE_NAME_CHARS_MAX))
+        ))
+        .is_ok()
+    );
     assert_eq!(
-        code(&one("filename", json!("a".repeat(FILE_NAME_CHARS_MAX + 1)))),
+        code(&attachment_with("filename", json!("a".repeat(FILE_NAME_CHARS_MAX + 1)))),
         "file_name_invalid"
     );
     for name in [
@@ -134,10 +153,14 @@ fn a_file_name_is_a_name_and_no_path() {
         "a.vbs ",
         "a.exe\u{a0}",
     ] {
-        assert_eq!(code(&one("filename", json!(name))), "file_type_refused", "{name:?}");
+        assert_eq!(
+            code(&attachment_with("filename", json!(name))),
+            "file_type_refused",
+            "{name:?}"
+        );
     }
     for name in ["a.json", "a.exe.pdf", "exe", ".pdf", "a.zip"] {
-        assert!(checked(&one("filename", json!(name))).is_ok(), "{name:?}");
+        assert!(validate(&attachment_with("filename", json!(name))).is_ok(), "{name:?}");
     }
 }
 
@@ -165,12 +188,12 @@ fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
             (format!("a.e{character}xe"), "file_type_refused"),
             (format!("a.exe{character}"), "file_type_refused"),
         ] {
-            assert_eq!(code(&one("filename", json!(name))), wanted, "{name:?}");
+            assert_eq!(code(&attachment_with("filename", json!(name))), wanted, "{name:?}");
         }
     }
     // This name would be displayed as `html.pdf`.
     assert_eq!(
-        code(&one("filename", json!("\u{200f}pdf\u{200f}.html"))),
+        code(&attachment_with("filename", json!("\u{200f}pdf\u{200f}.html"))),
         "file_name_invalid"
     );
 }
@@ -186,11 +209,19 @@ fn a_deceptive_file_name_is_refused() {
             format!("{character}a.pdf"),
             format!("a.pdf{character}"),
         ] {
-            assert_eq!(code(&one("filename", json!(name))), "file_name_invalid", "{name:?}");
+            assert_eq!(
+                code(&attachment_with("filename", json!(name))),
+                "file_name_invalid",
+                "{name:?}"
+            );
         }
     }
     for name in ["a.pdf.", "a.pdf ", "a.pdf. .", "a.pdf\u{a0}", "a.pdf\u{3000}"] {
-        assert_eq!(code(&one("filename", json!(name))), "file_name_invalid", "{name:?}");
+        assert_eq!(
+            code(&attachment_with("filename", json!(name))),
+            "file_name_invalid",
+            "{name:?}"
+        );
     }
     // Visible Hebrew, Arabic and emoji are fine.
     for name in [
@@ -199,7 +230,7 @@ fn a_deceptive_file_name_is_refused() {
         "a b.c.pdf",
         "\u{2764}\u{fe0f}.pdf",
     ] {
-        assert!(checked(&one("filename", json!(name))).is_ok(), "{name:?}");
+        assert!(validate(&attachment_with("filename", json!(name))).is_ok(), "{name:?}");
     }
 }
 
@@ -218,26 +249,26 @@ fn a_content_type_is_one_line_of_a_media_type() {
         "a/b; \u{e9}",
     ] {
         assert_eq!(
-            code(&one("contentType", json!(text))),
+            code(&attachment_with("contentType", json!(text))),
             "content_type_invalid",
             "{text:?}"
         );
     }
     let long = format!("a/{}", "b".repeat(CONTENT_TYPE_BYTES_MAX - 2));
-    assert!(checked(&one("contentType", json!(long))).is_ok());
+    assert!(validate(&attachment_with("contentType", json!(long))).is_ok());
     assert_eq!(
-        code(&one("contentType", json!(format!("{long}b")))),
+        code(&attachment_with("contentType", json!(format!("{long}b")))),
         "content_type_invalid"
     );
 }
 
 #[test]
 fn all_files_of_a_mail_together_have_a_limit() {
-    let file = |bytes| json!({ "filename": "a.bin", "content": of_bytes(bytes) });
+    let file = |bytes| json!({ "filename": "a.bin", "content": base64_of_size(bytes) });
     let half = DATABASE_BYTES_MAX / 2;
-    assert!(checked(&json!([file(half), file(half)])).is_ok());
+    assert!(validate(&json!([file(half), file(half)])).is_ok());
     assert_eq!(code(&json!([file(half), file(half + 1)])), "attachments_too_large");
-    assert!(checked(&json!([file(DATABASE_BYTES_MAX)])).is_ok());
+    assert!(validate(&json!([file(DATABASE_BYTES_MAX)])).is_ok());
     assert_eq!(code(&json!([file(DATABASE_BYTES_MAX + 1)])), "attachments_too_large");
 }
 
@@ -275,7 +306,7 @@ fn only_canonical_base64_is_accepted() {
 
 #[test]
 fn stored_attachments_round_trip_and_other_json_is_refused() {
-    let files = checked(&json!([
+    let files = validate(&json!([
         { "filename": "\"a\".csv", "contentType": "text/csv", "content": "QUJD" }, { "filename": "b", "content": "QQ==", "contentId": "b" }, { "filename": "c", "path": "https://x.example/c" },
     ]))
     .unwrap();
@@ -305,13 +336,16 @@ fn stored_attachments_round_trip_and_other_json_is_refused() {
 
 #[test]
 fn debug_shows_nothing_of_a_file() {
-    let shown = format!("{:?}", checked(&one("filename", json!("ada.pdf"))).unwrap());
+    let shown = format!(
+        "{:?}",
+        validate(&attachment_with("filename", json!("ada.pdf"))).unwrap()
+    );
     assert_eq!(shown, "[Attachment(1 bytes)]");
 }
 
 proptest! {
     #[test]
-    fn base64_is_judged_as_a_decoder_judges_it(text in "[A-Za-c+/=]{0,12}") {
+    fn the_decoder_agrees_with_the_base64_crate(text in "[A-Za-c+/=]{0,12}") {
         use base64::Engine as _;
         let decoded = base64::engine::general_purpose::STANDARD.decode(&text).ok();
         prop_assert_eq!(decoded_bytes(&text), decoded.map(|bytes| bytes.len()));

@@ -84,7 +84,7 @@ impl MailContent {
         let Self {
             recipients,
             head,
-            subject: _in_further_members,
+            subject: _in_optional_members,
             body,
             tags,
             tag_spelling,

@@ -61,7 +61,7 @@ fn the_reply_address_survives_a_round_trip() {
 }
 
 #[test]
-fn a_secret_stands_beside_the_data_and_the_template_sees_both() {
+fn secrets_are_stored_separately_and_merged_into_the_template_data() {
     let content = with_secret();
     assert!(content.to_json().contains(r#""secret":{"code":"81 \"27\""}"#));
     assert_eq!(content.secret_json().unwrap(), r#"{"code":"81 \"27\""}"#);
@@ -102,7 +102,7 @@ fn the_stored_form_of_a_whole_message_is_fixed() {
 }
 
 #[test]
-fn a_zone_is_named_as_it_was_sent() {
+fn a_time_zone_is_stored_as_it_was_sent() {
     assert_eq!(
         with_zone().to_json(),
         r#"{"data":{},"tags":{"plan":"pro"},"timeZone":"Europe/Kiev","to":{"email":"ada@b.example","name":"Ada"},"v":1}"#

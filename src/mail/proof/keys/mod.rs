@@ -77,7 +77,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         // The sender, reply addresses and headers.
         head,
         // Hashed at the end, with the other optional members.
-        subject: _in_further,
+        subject: _hashed_later,
         body,
         tags,
         // This is only their number. The files are hashed below.
@@ -96,7 +96,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         None => parts.absent(),
     }
     // If the body has values that depend on the recipient, such as a local date, a substitute without them is hashed.
-    let body = intent.meant.as_ref().unwrap_or(body);
+    let body = intent.fingerprint_body.as_ref().unwrap_or(body);
     parts.text(body.kind());
     parts.text(&canonical(&body.to_value(head)));
     parts.count(tags.len());
@@ -141,9 +141,9 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     }
     // The optional members, such as `cc` and `subject`, as canonical JSON. `absent` separates them from the parts
     // above.
-    if let Some(further) = &intent.further {
+    if let Some(optional_members_json) = &intent.optional_members_json {
         parts.absent();
-        parts.text(further);
+        parts.text(optional_members_json);
     }
     parts.finish()
 }

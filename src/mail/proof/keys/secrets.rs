@@ -157,7 +157,7 @@ mod tests {
     const B: &str = "b:YmJiYmJiYmJiYmJiYmJiYg==";
 
     #[test]
-    fn the_first_secret_mints_and_all_are_accepted() {
+    fn the_first_secret_is_primary_and_all_are_accepted() {
         let ring = KeyRing::parse(&format!(" {B}, {A}\n")).unwrap();
         assert_eq!(ring.mint().id(), "b");
         assert_eq!(ring.accepted().map(Secret::id).collect::<Vec<_>>(), ["b", "a"]);

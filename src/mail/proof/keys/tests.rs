@@ -54,9 +54,9 @@ fn intent() -> Intent {
             body: Body::Data(data.as_object().unwrap().clone()),
             ..MailContent::from_json(r#"{"v":1,"to":{"email":""},"data":{},"tags":{"plan":"pro"}}"#).unwrap()
         },
-        meant: None,
+        fingerprint_body: None,
         attachments: Vec::new(),
-        further: None,
+        optional_members_json: None,
         emails_request: None,
         send_id: None,
         refusal: None,
@@ -131,7 +131,7 @@ fn the_encoding_of_a_recipient_is_fixed() {
 
 #[test]
 fn different_identities_have_different_keys() {
-    let facts = [
+    let identities = [
         tuple(&[("a", text("1")), ("b", text("2"))]),
         tuple(&[("a", text("2")), ("b", text("1"))]),
         tuple(&[("b", text("1")), ("a", text("2"))]),
@@ -143,8 +143,8 @@ fn different_identities_have_different_keys() {
         Identity::Caller("1".to_owned()),
         Identity::Caller("a1b2".to_owned()),
     ];
-    let keys: std::collections::BTreeSet<String> = facts.iter().map(key).collect();
-    assert_eq!(keys.len(), facts.len());
+    let keys: std::collections::BTreeSet<String> = identities.iter().map(key).collect();
+    assert_eq!(keys.len(), identities.len());
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn an_intent_has_keys_under_every_accepted_secret() {
 
 /// A *fact* is the hash of family and identity without the revision. Index 0 is the one under the secret `a`.
 #[test]
-fn the_encoding_of_a_fact_is_fixed_and_knows_no_revision() {
+fn the_encoding_of_a_fact_is_fixed() {
     let ring = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==,b:YmJiYmJiYmJiYmJiYmJiYg==").unwrap();
     let facts = facts_for(&ring, "invitation", &intent().identity);
     assert_eq!(facts.len(), 2, "one for each accepted secret");

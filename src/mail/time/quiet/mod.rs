@@ -11,7 +11,7 @@ pub const ZONE_BYTES_MAX: usize = 64;
 
 /// The three-letter names in the IANA database. Some platforms accept others that are ambiguous: BST may mean London's
 /// summer time or Dhaka.
-const OF_THREE_LETTERS: [&str; 13] = [
+const THREE_LETTER_ZONES: [&str; 13] = [
     "CET", "EET", "EST", "GMT", "HST", "MET", "MST", "PRC", "ROC", "ROK", "UCT", "UTC", "WET",
 ];
 
@@ -23,16 +23,16 @@ const CHANGES_MAX: u32 = 4;
 /// Whether a text has the form of an IANA zone name or alias, and is no offset. The platform decides whether the zone
 /// exists. Names that only some platforms accept are refused here.
 pub fn is_zone_name(text: &str) -> bool {
-    let of_a_name = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'/' | b'_' | b'-' | b'+');
-    let is = |name: &&str| text.eq_ignore_ascii_case(name);
+    let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'/' | b'_' | b'-' | b'+');
+    let equals_text = |name: &&str| text.eq_ignore_ascii_case(name);
     text.len() <= ZONE_BYTES_MAX
         && text.starts_with(|first: char| first.is_ascii_alphabetic())
-        && text.bytes().all(of_a_name)
-        && !["Etc/Unknown", "Factory"].iter().any(is)
+        && text.bytes().all(is_name_byte)
+        && !["Etc/Unknown", "Factory"].iter().any(equals_text)
         && !text
             .get(.."SystemV/".len())
             .is_some_and(|folder| folder.eq_ignore_ascii_case("SystemV/"))
-        && (text.len() != 3 || OF_THREE_LETTERS.iter().any(is))
+        && (text.len() != 3 || THREE_LETTER_ZONES.iter().any(equals_text))
 }
 
 /// Returns the first instant from `at` on that is outside the quiet hours.
@@ -60,8 +60,8 @@ fn quiet_left((from, until): (u16, u16), local_ms: i64) -> i64 {
     let [from, until] = [from, until].map(|minutes| i64::from(minutes).saturating_mul(MINUTE_MS));
     // Working modulo one day also handles quiet hours that span midnight.
     let length = until.saturating_sub(from).rem_euclid(DAY_MS);
-    let gone = local_ms.saturating_sub(from).rem_euclid(DAY_MS);
-    length.saturating_sub(gone).max(0)
+    let elapsed = local_ms.saturating_sub(from).rem_euclid(DAY_MS);
+    length.saturating_sub(elapsed).max(0)
 }
 
 /// Bisects for the first millisecond after `before` at which the offset differs from `offset_s`. It must differ at

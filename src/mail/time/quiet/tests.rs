@@ -26,7 +26,7 @@ fn next(hours: (u16, u16), name: &str, at: &str) -> String {
 }
 
 #[test]
-fn over_midnight_from_is_quiet_and_until_is_not() {
+fn overnight_quiet_hours_include_their_start_but_not_their_end() {
     for (at, opens) in [
         ("2026-01-10T20:59:59.999Z", "2026-01-10T20:59:59.999Z"),
         ("2026-01-10T21:00:00Z", "2026-01-11T07:00:00.000Z"),
@@ -133,7 +133,7 @@ fn zones_of_half_and_quarter_hours_and_aliases() {
 }
 
 #[test]
-fn a_day_that_a_zone_left_out_changes_no_time_of_day() {
+fn quiet_hours_end_at_the_usual_time_after_a_skipped_day() {
     // Samoa went from the end of 29 December 2011 to the beginning of the 31st.
     assert_eq!(
         next((21 * 60, 7 * 60), "Pacific/Apia", "2011-12-30T08:00:00Z"),
@@ -142,12 +142,12 @@ fn a_day_that_a_zone_left_out_changes_no_time_of_day() {
 }
 
 #[test]
-fn a_zone_that_nobody_knows_permits_nothing() {
+fn an_unknown_zone_gives_no_result() {
     assert_eq!(next_permitted(NIGHT, Millis::new(0), &|_| None), None);
 }
 
 #[test]
-fn every_name_of_the_database_may_be_sent() {
+fn every_iana_zone_name_is_accepted() {
     let database = TimeZoneDatabase::bundled();
     let names: Vec<String> = database.available().map(|name| name.as_str().to_owned()).collect();
     assert!(names.len() > 400);
@@ -160,7 +160,7 @@ fn every_name_of_the_database_may_be_sent() {
 }
 
 #[test]
-fn names_are_names_and_no_offsets() {
+fn zone_names_are_accepted_but_offsets_and_ambiguous_names_are_not() {
     for name in [
         "Europe/Kiev",
         "Asia/Calcutta",

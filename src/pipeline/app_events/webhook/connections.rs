@@ -37,7 +37,7 @@ pub(super) struct EndpointState {
     /// Whether the database may have more that are due.
     pub(super) has_more: bool,
     /// Posts that wait for their response.
-    pub(super) open: usize,
+    pub(super) open_posts: usize,
     /// The number of posts started so far.
     posts: usize,
     /// How long its last response took.
@@ -52,7 +52,7 @@ impl EndpointState {
     /// Takes the next delivery for a post that begins now.
     pub(super) fn begin(&mut self, now: Millis) -> Option<Rc<Delivery>> {
         let delivery = self.leased.pop_front()?;
-        self.open = self.open.saturating_add(1);
+        self.open_posts = self.open_posts.saturating_add(1);
         self.posts = self.posts.saturating_add(1);
         self.silent_since.get_or_insert(now);
         Some(delivery)
@@ -60,10 +60,10 @@ impl EndpointState {
 
     /// Records the end of a post. `took` is its response time, or `None` if it timed out or was aborted.
     pub(super) fn end(&mut self, took: Option<Duration>, now: Millis) {
-        self.open = self.open.saturating_sub(1);
+        self.open_posts = self.open_posts.saturating_sub(1);
         self.took = took;
         self.has_hung = took.is_none();
-        self.silent_since = (self.open > 0).then_some(now);
+        self.silent_since = (self.open_posts > 0).then_some(now);
     }
 
     /// When the endpoint will count as hanging unless it responds: after twice its last response time, and at least a
@@ -85,12 +85,12 @@ impl EndpointState {
     }
 
     /// Whether it has events that are not posted yet.
-    pub(super) fn waits(&self) -> bool {
+    pub(super) fn has_unposted_events(&self) -> bool {
         self.has_more || !self.leased.is_empty()
     }
 
     pub(super) fn has_work(&self) -> bool {
-        self.waits() || self.open > 0
+        self.has_unposted_events() || self.open_posts > 0
     }
 
     pub(super) fn needs_lease(&self) -> bool {
@@ -99,9 +99,9 @@ impl EndpointState {
 }
 
 /// Counts the open posts of all endpoints of this speed.
-fn open_of(states: &[EndpointState], speed: Speed, now: Millis) -> usize {
+fn count_open_posts(states: &[EndpointState], speed: Speed, now: Millis) -> usize {
     let of_speed = states.iter().filter(|state| state.speed(now) == speed);
-    of_speed.map(|state| state.open).sum()
+    of_speed.map(|state| state.open_posts).sum()
 }
 
 /// The speed of the fastest endpoint that has work.
@@ -117,33 +117,34 @@ pub(super) fn next_to_post(states: &[EndpointState], connections: usize, now: Mi
     let may_post = |state: &EndpointState| {
         let speed = state.speed(now);
         // While others have work too, an endpoint of unknown speed gets only one connection.
-        let awaits_first_response = speed == Speed::Unknown && is_shared && state.open > 0;
-        !awaits_first_response && (speed == fastest || open_of(states, speed, now) < limited_share(connections))
+        let awaits_first_response = speed == Speed::Unknown && is_shared && state.open_posts > 0;
+        !awaits_first_response
+            && (speed == fastest || count_open_posts(states, speed, now) < limited_share(connections))
     };
     let turns = states.iter().enumerate().filter_map(|(at, state)| {
         let next = state.leased.front().filter(|_| may_post(state))?;
         // Ties go to the endpoint with the fewest posts so far, then to one without a backlog (`is_behind`).
-        Some((state.open, state.posts, next.is_behind, at))
+        Some((state.open_posts, state.posts, next.is_behind, at))
     });
     turns.min().map(|(.., at)| at)
 }
 
 /// Whether a hanging post must be aborted to make way for a responsive endpoint. Called when no connection is free.
-pub(super) fn must_cut_off(states: &[EndpointState], connections: usize, now: Millis) -> bool {
+pub(super) fn must_abort_post(states: &[EndpointState], connections: usize, now: Millis) -> bool {
     let next = next_to_post(states, connections, now).and_then(|at| states.get(at));
     let mut waiting = next
         .into_iter()
         .chain(states.iter().filter(|state| state.needs_lease()));
-    open_of(states, Speed::Hanging, now) > limited_share(connections)
-        && waiting.any(|state| state.open < limited_share(connections) && state.speed(now) != Speed::Hanging)
+    count_open_posts(states, Speed::Hanging, now) > limited_share(connections)
+        && waiting.any(|state| state.open_posts < limited_share(connections) && state.speed(now) != Speed::Hanging)
 }
 
 /// Whether a run that is out of time or subrequests should start its successor without awaiting its open posts. It
 /// should if only slow endpoints have open posts and a faster one has events waiting.
 pub(super) fn must_hand_over(states: &[EndpointState], now: Millis) -> bool {
-    let waiting = states.iter().filter(|state| state.waits());
-    let mut open = states.iter().filter(|state| state.open > 0);
+    let waiting = states.iter().filter(|state| state.has_unposted_events());
+    let mut open_posts = states.iter().filter(|state| state.open_posts > 0);
     let fastest = waiting.map(|state| state.speed(now)).min();
     // `max` ensures that only `Slow` and `Hanging` count as slower. A post of unknown speed is still awaited.
-    fastest.is_some_and(|fastest| open.all(|state| state.speed(now) > fastest.max(Speed::Unknown)))
+    fastest.is_some_and(|fastest| open_posts.all(|state| state.speed(now) > fastest.max(Speed::Unknown)))
 }

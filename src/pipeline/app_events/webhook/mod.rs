@@ -24,7 +24,7 @@ pub use run_state::RunState;
 
 use super::app_event;
 use crate::config::{AppEndpoint, Config};
-use crate::db::app_events::deliveries::{self, Delivery, LeaseRequest, Leased, PutOff};
+use crate::db::app_events::deliveries::{self, Delivery, LeaseRequest, Leased, PostponedDelivery};
 use crate::mail::app_event::next_try;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
@@ -35,7 +35,7 @@ use crate::provider::resend::signature::sign;
 /// How long an endpoint may take to respond.
 const POST_TIME_MAX: Duration = Duration::from_secs(10);
 /// How far back a newly configured webhook starts, because its first events are written before its first run.
-const FIRST_RUN_REACH: Duration = Duration::from_secs(300);
+const FIRST_RUN_LOOKBACK: Duration = Duration::from_secs(300);
 
 /// A delivery with the result of its post; `None` if it was not tried.
 type DeliveryResult = (Rc<Delivery>, Option<Result<(), PostError>>);
@@ -47,16 +47,20 @@ async fn lease<W: World>(
     config: &Config,
     token: &str,
     until: Millis,
-    asked: &[usize],
+    endpoint_indexes: &[usize],
     rows_max: usize,
 ) -> Option<Leased> {
     let now = world.clock().now();
-    let names: Vec<&str> = config.app_endpoints.iter().map(|one| one.name.as_str()).collect();
+    let names: Vec<&str> = config
+        .app_endpoints
+        .iter()
+        .map(|endpoint| endpoint.name.as_str())
+        .collect();
     let request = LeaseRequest {
         endpoints: &names,
-        asked,
+        asked: endpoint_indexes,
         // The apps whose events must never go to the shared endpoint.
-        kept_apart: &config.apps_kept_apart(),
+        kept_apart: &config.isolated_app_names(),
         apps: &Vec::from_iter(config.producers.names()),
         rows_max,
         token,
@@ -64,7 +68,7 @@ async fn lease<W: World>(
         until,
         // Another run's lease that expires before this was taken over a second ago, so its endpoint has a backlog.
         fresh_from: until.minus(connections::QUICK_TIME_MAX),
-        first_since: now.minus(FIRST_RUN_REACH),
+        first_since: now.minus(FIRST_RUN_LOOKBACK),
         // Older events are past their retention.
         kept_since: now.minus(config.timing.retention),
     };
@@ -138,7 +142,7 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<DeliveryResult>) 
             // Not posted in this run. A due time of 0 marks a delivery that has never been attempted.
             None => (Some(if *tries == 0 { 0 } else { now.get() }), None),
         };
-        put_off.push(PutOff {
+        put_off.push(PostponedDelivery {
             seq: event.seq,
             next_try_at,
             error,

@@ -21,7 +21,7 @@ use crate::db::app_events::deliveries::{Delivery, Leased};
 use crate::mail::app_event::AppEventType;
 use crate::mail::time::Millis;
 use crate::pipeline::files::CONNECTIONS_MAX;
-use crate::ports::subrequests::{REPEATED, REQUEST, Subrequests, WEBHOOK_END};
+use crate::ports::subrequests::{REQUEST, REQUEST_WITH_RETRY, Subrequests, WEBHOOK_END};
 use crate::ports::webhook::PostError;
 use crate::ports::{Clock as _, World, random_number};
 
@@ -51,14 +51,17 @@ pub async fn deliver_events<W: World>(
     let mut run = Run::new(world, config, before);
     // Post until nothing is left. Once the limits are reached, stop early if only slow endpoints are being awaited
     // while a faster one has events for the successor.
-    while !run.is_spent() || run.database.is_some() || !connections::must_hand_over(&run.states, clock.now()) {
+    while !run.is_out_of_budget() || run.database.is_some() || !connections::must_hand_over(&run.states, clock.now()) {
         run.use_connections();
         if run.posts.is_empty() && run.database.is_none() {
             break;
         }
-        run.await_one().await;
+        run.await_next_response().await;
     }
-    let (has_more, mut next) = (run.states.iter().any(EndpointState::waits), run.hand_over());
+    let (has_more, mut next) = (
+        run.states.iter().any(EndpointState::has_unposted_events),
+        run.hand_over(),
+    );
     let not_tried = run.states.iter_mut().flat_map(|state| state.leased.drain(..));
     run.results.extend(not_tried.map(|delivery| (delivery, None)));
     let (token, results, has_failed) = (run.token.clone(), core::mem::take(&mut run.results), run.has_failed);
@@ -77,7 +80,7 @@ pub async fn deliver_events<W: World>(
     };
     let last_responses = async {
         while !run.posts.is_empty() {
-            run.await_one().await;
+            run.await_next_response().await;
         }
     };
     join(hand_over, last_responses).await;
@@ -148,7 +151,7 @@ impl<'a, W: World> Run<'a, W> {
     }
 
     /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
-    fn is_spent(&self) -> bool {
+    fn is_out_of_budget(&self) -> bool {
         let needed = REQUEST + usize::from(self.states.iter().any(EndpointState::needs_lease));
         !self.subrequests.has(needed) || self.world.clock().now() >= self.ends_at
     }
@@ -157,18 +160,19 @@ impl<'a, W: World> Run<'a, W> {
     fn use_connections(&mut self) {
         let now = self.world.clock().now();
         let connections = CONNECTIONS_MAX.saturating_sub(self.before.connections).max(1);
-        while !self.is_spent() {
+        while !self.is_out_of_budget() {
             // A running database step occupies a connection too. If none is free, a hanging post may have to be
             // aborted.
             if self.posts.len().saturating_add(self.database.iter().len()) >= connections {
                 let hangs = |post: &OpenPost<'_>| {
                     self.states.get(post.endpoint).map(|state| state.speed(now)) == Some(Speed::Hanging)
                 };
-                let must_cut_off = self.database.is_none() && connections::must_cut_off(&self.states, connections, now);
-                let Some(newest) = self.posts.iter().rposition(hangs).filter(|_| must_cut_off) else {
+                let must_abort_post =
+                    self.database.is_none() && connections::must_abort_post(&self.states, connections, now);
+                let Some(newest) = self.posts.iter().rposition(hangs).filter(|_| must_abort_post) else {
                     return;
                 };
-                self.cut_off(newest, now);
+                self.abort_post(newest, now);
             } else if !self.begin_database_step(now) && self.begin_post(connections, now).is_none() {
                 return;
             }
@@ -177,7 +181,7 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Aborts the post at this index. That does not count as an attempt: the event is posted again when a connection is
     /// free.
-    fn cut_off(&mut self, at: usize, now: Millis) {
+    fn abort_post(&mut self, at: usize, now: Millis) {
         let post = self.posts.remove(at);
         if let Some(state) = self.states.get_mut(post.endpoint) {
             state.end(None, now);
@@ -207,28 +211,29 @@ impl<'a, W: World> Run<'a, W> {
     /// keep the run going.
     fn begin_database_step(&mut self, now: Millis) -> bool {
         let states = || self.states.iter().enumerate();
-        let asked: Vec<usize> = states()
+        let endpoints_to_lease: Vec<usize> = states()
             .filter(|(_, state)| state.needs_lease())
             .map(|(at, _)| at)
             .collect();
-        let is_idle = self.has_quick_results && connections::fastest(&self.states, now) > Some(Speed::Quick);
+        let are_quick_endpoints_done =
+            self.has_quick_results && connections::fastest(&self.states, now) > Some(Speed::Quick);
         // The subrequests must cover the settle with one retry, then a lease and a post.
-        let settles =
-            (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests.has(REPEATED + 2 * REQUEST);
-        if self.database.is_some() || (asked.is_empty() && !settles) {
+        let should_settle = (are_quick_endpoints_done || self.results.len() >= LEASE_EVENTS_MAX)
+            && self.subrequests.has(REQUEST_WITH_RETRY + 2 * REQUEST);
+        if self.database.is_some() || (endpoints_to_lease.is_empty() && !should_settle) {
             return false;
         }
         self.subrequests
-            .take(usize::from(!asked.is_empty()) + usize::from(settles) * REPEATED);
+            .take(usize::from(!endpoints_to_lease.is_empty()) + usize::from(should_settle) * REQUEST_WITH_RETRY);
         // Divide the events evenly among the endpoints that need a lease now, and the quick ones that soon will.
-        let sharing =
+        let competing_endpoints =
             states().filter(|(_, state)| state.needs_lease() || (state.has_more && state.speed(now) == Speed::Quick));
         let events_max = LEASE_EVENTS_MAX.min(self.subrequests.left);
-        let rows_max = events_max.checked_div(sharing.count()).unwrap_or(0).max(1);
+        let rows_max = events_max.checked_div(competing_endpoints.count()).unwrap_or(0).max(1);
         // A lease is identified by its expiry, so it must expire at least 1 ms after the previous one.
         self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
-        self.has_quick_results &= !settles;
-        let results = if settles {
+        self.has_quick_results &= !should_settle;
+        let results = if should_settle {
             core::mem::take(&mut self.results)
         } else {
             Vec::new()
@@ -236,17 +241,17 @@ impl<'a, W: World> Run<'a, W> {
         let (world, config, token, until) = (self.world, self.config, Rc::clone(&self.token), self.leased_until);
         let step = async move {
             settle(world, &token, results).await.then_some(())?;
-            if asked.is_empty() {
+            if endpoints_to_lease.is_empty() {
                 return Some(Leased::default());
             }
-            lease(world, config, &token, until, &asked, rows_max).await
+            lease(world, config, &token, until, &endpoints_to_lease, rows_max).await
         };
         self.database = Some(step.boxed_local());
         true
     }
 
     /// Waits until a post or the database responds, or until an endpoint starts to count as hanging.
-    async fn await_one(&mut self) {
+    async fn await_next_response(&mut self) {
         let clock = self.world.clock();
         let now = clock.now();
         let hangs_at = self
@@ -323,11 +328,11 @@ impl<'a, W: World> Run<'a, W> {
             next = next.at(now);
             next.until = next.until.max(newest.began.plus(POST_TIME_MAX).get());
             let states = self.states.iter().enumerate();
-            let slow = states.filter(|(_, state)| state.open > 0 || state.speed(now) == Speed::Hanging);
+            let slow = states.filter(|(_, state)| state.open_posts > 0 || state.speed(now) == Speed::Hanging);
             next.slow.extend(slow.map(|(at, _)| at));
-            let kept = KEPT_CONNECTIONS_MAX.saturating_sub(next.connections);
-            while self.posts.len() > kept {
-                self.cut_off(kept, now);
+            let posts_to_keep = KEPT_CONNECTIONS_MAX.saturating_sub(next.connections);
+            while self.posts.len() > posts_to_keep {
+                self.abort_post(posts_to_keep, now);
             }
             next.connections = next.connections.saturating_add(self.posts.len());
         }

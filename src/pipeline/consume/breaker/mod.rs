@@ -23,7 +23,7 @@ use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
 
 /// A streak starts a pause once first attempts to this many different recipients have been refused.
-const STREAK_PEOPLE: usize = 3;
+const STREAK_RECIPIENTS: usize = 3;
 /// A streak also starts a pause at this many mails, retries included. The number is high because the retries of a few
 /// invalid addresses often come together.
 const STREAK_MAILS: u32 = 20;
@@ -146,7 +146,7 @@ impl<'a> Breaker<'a> {
 
     /// Registers that a mail will be sent to this provider. If it is a probe, other mails under the same pauses must
     /// wait.
-    pub(super) fn admit(&mut self, mail: &Mail, provider: &str) {
+    pub(super) fn register_call(&mut self, mail: &Mail, provider: &str) {
         self.probes
             .extend(self.probed_by(mail, provider).map(|pause| pause.scope.clone()));
     }
@@ -170,7 +170,7 @@ impl<'a> Breaker<'a> {
 
     /// Whether the provider has refused this mail and accepted another since, which suggests that the mail itself is at
     /// fault.
-    pub(super) fn has_overtaken(&self, mail: &Mail, provider: &str) -> bool {
+    pub(super) fn has_accepted_others_since(&self, mail: &Mail, provider: &str) -> bool {
         let refused_at = mail.refusals_by(provider).and_then(|refusals| refusals.last_at);
         refused_at.is_some_and(|at| self.streak(provider).is_none_or(|streak| at < streak.since))
     }
@@ -181,7 +181,7 @@ impl<'a> Breaker<'a> {
         match signal {
             Signal::Nothing => {}
             Signal::Works => self.findings.ended.extend(probed.map(|pause| pause.scope.clone())),
-            Signal::Accepted => self.accepted(mail, provider),
+            Signal::Accepted => self.observe_acceptance(mail, provider),
             Signal::Unexplained {
                 failure,
                 is_new,
@@ -189,15 +189,15 @@ impl<'a> Breaker<'a> {
             } => {
                 // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address
                 // would keep renewing the pause before any other mail could probe.
-                let counts = is_new || !self.conditions.program.passes_partial_pause(mail, provider);
-                let is_overtaken = counts && self.has_overtaken(mail, provider);
-                let streak = self.lengthen_streak(provider, is_new.then_some(&mail.recipient_hash), is_overtaken, now);
+                let may_affect_pause = is_new || !self.conditions.program.passes_partial_pause(mail, provider);
+                let is_overtaken = may_affect_pause && self.has_accepted_others_since(mail, provider);
+                let streak = self.extend_streak(provider, is_new.then_some(&mail.recipient_hash), is_overtaken, now);
                 match (
-                    streak.recipients.len() >= STREAK_PEOPLE,
+                    streak.recipients.len() >= STREAK_RECIPIENTS,
                     streak.mails >= STREAK_MAILS,
                     outage,
                 ) {
-                    _ if !counts => {}
+                    _ if !may_affect_pause => {}
                     // Many mails to several people, each of which may have been delivered: start the full pause.
                     (true, true, Some(outage)) => self.observe(Signal::Fails(outage), mail, provider, now),
                     // Several different people were refused: start a partial pause.
@@ -219,8 +219,10 @@ impl<'a> Breaker<'a> {
             Signal::Fails(mut failure) => {
                 // A probe during an outage with ambiguous responses puts its mail at risk, so probes get rarer as the
                 // outage lasts.
-                let own = self.conditions.pause(&pause_scope(provider));
-                if let Some(pause) = own.filter(|pause| self.config.providers.is_unclear(pause)) {
+                let provider_pause = self.conditions.pause(&pause_scope(provider));
+                if let Some(pause) =
+                    provider_pause.filter(|pause| self.config.providers.is_for_ambiguous_failure(pause))
+                {
                     failure.mail_probes_after = failure
                         .mail_probes_after
                         .map(|time| probe_interval(time, now.since(Millis::new(pause.created_at))));
@@ -248,24 +250,24 @@ impl<'a> Breaker<'a> {
     /// retry.
     ///
     /// A retry counts only if its previous refusal was before this streak (`is_overtaken`), so each mail counts once.
-    fn lengthen_streak(
+    fn extend_streak(
         &mut self,
         provider: &'static str,
         person: Option<&String>,
         is_overtaken: bool,
         now: Millis,
     ) -> Streak {
-        let begun = || Streak {
+        let empty_streak = || Streak {
             provider: provider.to_owned(),
             since: now.get(),
             mails: 0,
             recipients: Vec::new(),
         };
-        let mut streak = self.streak(provider).cloned().unwrap_or_else(begun);
+        let mut streak = self.streak(provider).cloned().unwrap_or_else(empty_streak);
         streak.mails = streak.mails.saturating_add((person.is_some() || is_overtaken).into());
-        let another = person.filter(|person| !streak.recipients.contains(person));
-        streak.recipients.extend(another.cloned());
-        streak.recipients.truncate(STREAK_PEOPLE);
+        let new_recipient = person.filter(|person| !streak.recipients.contains(person));
+        streak.recipients.extend(new_recipient.cloned());
+        streak.recipients.truncate(STREAK_RECIPIENTS);
         self.set_streak(provider, Some(streak.clone()));
         streak
     }
@@ -278,18 +280,18 @@ impl<'a> Breaker<'a> {
 
     /// Handles an accepted mail: ends the streak, the earlier pauses in the mail's scopes, and any partial pause that
     /// this claim has started there.
-    fn accepted(&mut self, mail: &Mail, provider: &'static str) {
+    fn observe_acceptance(&mut self, mail: &Mail, provider: &'static str) {
         if self.streak(provider).is_some() {
             self.set_streak(provider, None);
         }
         for scope in scopes_of(mail, provider) {
             // `ProviderRefuses` marks a partial pause.
-            let has_begun = matches!(self.stopped.get(&scope), Some((Wait::ProviderRefuses, _)));
-            if has_begun {
+            let has_new_partial_pause = matches!(self.stopped.get(&scope), Some((Wait::ProviderRefuses, _)));
+            if has_new_partial_pause {
                 self.stopped.remove(&scope);
                 self.findings.pauses.retain(|pause| !pause.scopes.contains(&scope));
             }
-            if has_begun || self.conditions.pause(&scope).is_some() {
+            if has_new_partial_pause || self.conditions.pause(&scope).is_some() {
                 self.findings.ended.insert(scope);
             }
         }
@@ -315,7 +317,7 @@ impl<'a> Breaker<'a> {
             (vec![mail.family.clone()], Wait::Paused)
         } else {
             // Pause all the families that use this provider.
-            (self.config.paused_with(provider), Wait::Paused)
+            (self.config.scopes_to_pause_for(provider), Wait::Paused)
         };
         // A mail that a partial pause stops is due again at once, so that the next claim can route it.
         let stop = if is_partial {

@@ -68,7 +68,7 @@ fn conditions<'a>(config: &'a Config, pauses: &[Pause]) -> Conditions<'a> {
 }
 
 /// A mail that Resend has refused so many ms ago.
-fn refused(ago: i64) -> Mail {
+fn refused_mail(ago: i64) -> Mail {
     let refusals = mail("a").refusals_with(Refusal::ForNow, "resend", Millis::new(NOW.get() - ago));
     Mail { refusals, ..mail("a") }
 }
@@ -81,7 +81,7 @@ fn refused(ago: i64) -> Mail {
 /// - `<`: a mail that was refused before this streak is refused again.
 /// - `?`: a batch is refused.
 /// - a letter: a new mail to the recipient of that name is refused.
-fn respond(breaker: &mut Breaker<'_>, letters: &str) {
+fn respond(breaker: &mut Breaker<'_>, responses: &str) {
     let failure = Failure {
         reason: "refusal_unexplained",
         first: Duration::from_secs(60),
@@ -92,28 +92,28 @@ fn respond(breaker: &mut Breaker<'_>, letters: &str) {
         is_new,
         outage: None,
     };
-    for letter in letters.chars() {
-        let (signal, mail) = match letter {
+    for response in responses.chars() {
+        let (signal, mail) = match response {
             '+' => (Signal::Accepted, mail("a")),
             '!' => (Signal::Fails(FAILURE), mail("a")),
-            '-' => (refusal(false), refused(0)),
-            '<' => (refusal(false), refused(1)),
+            '-' => (refusal(false), refused_mail(0)),
+            '<' => (refusal(false), refused_mail(1)),
             '?' => (refusal(false), mail("a")),
-            _ => (refusal(true), mail(&letter.to_string())),
+            _ => (refusal(true), mail(&response.to_string())),
         };
         breaker.observe(signal, &mail, "resend", NOW);
     }
 }
 
 /// The scopes of the pauses that the breaker has started or renewed, separated by spaces.
-fn paused(breaker: &Breaker<'_>) -> String {
+fn paused_scopes(breaker: &Breaker<'_>) -> String {
     Vec::from_iter(breaker.findings.pauses.iter().map(|pause| pause.scopes.join(","))).join(" ")
 }
 
 #[test]
 fn consecutive_refusals_of_several_mails_start_a_pause() {
     // The columns are the fallback provider, the responses (see `respond`), and the scopes that end up paused.
-    for (fallback, letters, expected) in [
+    for (fallback, responses, expected) in [
         ("", "ab", ""),
         ("", "abc", "notice"),
         ("smtp", "abcd", "provider:resend"),
@@ -132,8 +132,8 @@ fn consecutive_refusals_of_several_mails_start_a_pause() {
         let config = config(fallback);
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        respond(&mut breaker, letters);
-        assert_eq!(paused(&breaker), expected, "{letters}");
+        respond(&mut breaker, responses);
+        assert_eq!(paused_scopes(&breaker), expected, "{responses}");
         // The streak is passed on to be stored, and concerns only Resend.
         assert_eq!(breaker.findings.streaks["resend"].as_ref(), breaker.streak("resend"));
         assert_eq!(breaker.streak("smtp"), None);
@@ -144,7 +144,7 @@ fn consecutive_refusals_of_several_mails_start_a_pause() {
 fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
     let down = Some(Wait::ProviderDown);
     // `expected` is why a new mail and a previously refused mail wait, in that order.
-    for (letters, expected, has_ended) in [
+    for (responses, expected, has_ended) in [
         ("abc", [None, Some(Wait::ProviderRefuses)], false),
         ("abc+", [None, None], true),
         ("abc!+", [down, down], false),
@@ -153,12 +153,12 @@ fn a_partial_pause_stops_no_first_attempt_and_yields_to_a_full_one() {
         let config = config("smtp");
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        respond(&mut breaker, letters);
-        let stops = [mail("d"), refused(0)].map(|mail| Some(breaker.stops(&mail, "resend")?.0));
+        respond(&mut breaker, responses);
+        let stops = [mail("d"), refused_mail(0)].map(|mail| Some(breaker.stops(&mail, "resend")?.0));
         assert_eq!(
             (stops, !breaker.findings.ended.is_empty()),
             (expected, has_ended),
-            "{letters}"
+            "{responses}"
         );
     }
 }
@@ -171,17 +171,17 @@ fn a_mail_that_passes_a_partial_pause_is_not_its_probe() {
     let conditions = conditions(&config, &[partial]);
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
     // The first attempt passes, so only the retry is a probe. Its unrelated failure does not renew a partial pause.
-    breaker.admit(&mail("a"), "resend");
-    breaker.admit(&refused(0), "resend");
-    breaker.observe(Signal::StillFails(FAILURE), &refused(0), "resend", NOW);
-    assert_eq!([breaker.probes.join(" "), paused(&breaker)], ["notice", ""]);
+    breaker.register_call(&mail("a"), "resend");
+    breaker.register_call(&refused_mail(0), "resend");
+    breaker.observe(Signal::StillFails(FAILURE), &refused_mail(0), "resend", NOW);
+    assert_eq!([breaker.probes.join(" "), paused_scopes(&breaker)], ["notice", ""]);
 }
 
 #[test]
-fn a_probe_that_other_mail_has_overtaken_ends_a_partial_pause_only() {
+fn a_probe_that_is_itself_at_fault_ends_only_a_partial_pause() {
     // `provider_refuses` is a partial pause, and `timed_out` a full one. With `<`, other mail was accepted since the
     // probe's last refusal, so the probe itself is at fault.
-    for (reason, letters, ends) in [
+    for (reason, responses, ends) in [
         ("provider_refuses", "<", true),
         ("provider_refuses", "a-", false),
         ("timed_out", "<", false),
@@ -190,8 +190,8 @@ fn a_probe_that_other_mail_has_overtaken_ends_a_partial_pause_only() {
         reason.clone_into(&mut pause.reason);
         let conditions = conditions(&config, &[pause]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
-        respond(&mut breaker, letters);
-        assert_eq!(breaker.findings.ended.contains("notice"), ends, "{reason} {letters}");
+        respond(&mut breaker, responses);
+        assert_eq!(breaker.findings.ended.contains("notice"), ends, "{reason} {responses}");
     }
 }
 
@@ -199,7 +199,7 @@ fn a_probe_that_other_mail_has_overtaken_ends_a_partial_pause_only() {
 fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
     // The columns are the earlier responses, the response under test, and for each pause that the latter starts,
     // whether it raises an alarm.
-    for (before, letter, alarms) in [
+    for (before, response, alarms) in [
         ("<".repeat(19), "<", vec![false]),
         ("ab".to_owned(), "c", vec![true]),
         ("abc".to_owned(), "?", vec![]),
@@ -209,7 +209,7 @@ fn retries_alone_raise_no_alarm_and_those_that_pass_renew_no_pause() {
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         respond(&mut breaker, &before);
         breaker.findings.pauses.clear();
-        respond(&mut breaker, letter);
+        respond(&mut breaker, response);
         assert_eq!(
             Vec::from_iter(breaker.findings.pauses.iter().map(NewPause::needs_a_person)),
             alarms
@@ -239,7 +239,7 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
             "resend",
             NOW,
         );
-        assert_eq!(paused(&breaker), expected);
+        assert_eq!(paused_scopes(&breaker), expected);
     }
 }
 
@@ -269,7 +269,7 @@ fn a_failure_pauses_all_mail_or_only_its_provider_and_the_longest_pause_wins() {
 }
 
 #[test]
-fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
+fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
     let (config, pauses) = (
         config("smtp"),
         ["notice", "report", "provider:resend", "provider:smtp"].map(|scope| pause(scope, 0)),
@@ -288,7 +288,7 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
         assert_eq!(
             [
                 Vec::from_iter(breaker.findings.ended.clone()).join(" "),
-                paused(&breaker)
+                paused_scopes(&breaker)
             ],
             [ended, renewed]
         );
@@ -306,11 +306,11 @@ fn a_failed_probe_renews_the_global_pause_but_not_the_family_pause() {
     let conditions = conditions(&config, &[pause("*", 0), pause("notice", 0)]);
     let mut breaker = Breaker::new(&config, &conditions, Vec::new());
     breaker.observe(Signal::StillFails(FAILURE), &mail("a"), "resend", NOW);
-    assert_eq!(paused(&breaker), "*");
+    assert_eq!(paused_scopes(&breaker), "*");
 }
 
 #[test]
-fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
+fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
     // `first` is the initial wait before a mail may probe, and `expected` the grown wait, in seconds. The wait grows to
     // the age of the pause (100 s), but at most eightfold. In the last three rows a failed probe is certainly not
     // delivered, so the wait does not grow.
@@ -363,6 +363,6 @@ fn a_refused_sender_pauses_one_family_only_if_it_is_that_familys_own() {
         let conditions = conditions(&config, &[]);
         let mut breaker = Breaker::new(&config, &conditions, Vec::new());
         breaker.observe(Signal::Fails(Failure { reason, ..FAILURE }), &mail("a"), "resend", NOW);
-        assert_eq!(paused(&breaker), expected, "{from:?} {reason}");
+        assert_eq!(paused_scopes(&breaker), expected, "{from:?} {reason}");
     }
 }

@@ -40,7 +40,7 @@ pub(crate) struct Case {
     /// Whether this provider has refused the mail before.
     pub(crate) was_refused: bool,
     /// Whether the provider has accepted other mail since that refusal, which suggests that this mail is at fault.
-    pub(crate) was_overtaken: bool,
+    pub(crate) others_accepted_since: bool,
     /// Whether the mail can still switch to a fallback provider that has not refused it permanently.
     pub(crate) may_fall_back: bool,
     /// The time until the mail's other provider is available: zero if it is not paused. `None` if there is no other
@@ -92,7 +92,7 @@ pub(crate) enum Recipients {
 
 impl Case {
     /// Whether the mail could switch to its other provider right now.
-    pub(super) fn can_move(&self) -> bool {
+    pub(super) fn can_switch_provider(&self) -> bool {
         self.other_provider_in == Some(Duration::ZERO)
     }
 }

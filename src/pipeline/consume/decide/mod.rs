@@ -97,17 +97,17 @@ impl Decision {
         decision
     }
 
-    const fn counted(mut self) -> Self {
+    const fn counting_as_attempt(mut self) -> Self {
         self.counts_as_try = true;
         self
     }
 
-    const fn because(mut self, cause: Cause) -> Self {
+    const fn with_cause(mut self, cause: Cause) -> Self {
         self.cause = cause.as_str();
         self
     }
 
-    const fn remembering(mut self, refusal: Refusal) -> Self {
+    const fn with_refusal(mut self, refusal: Refusal) -> Self {
         self.refusal = Some(refusal);
         self
     }
@@ -124,7 +124,9 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
         && !case.history.shows_acceptance;
     case.history.is_in_doubt &= !rules_out;
     let (case, history, timing) = (&case, &case.history, &timing);
-    let ends = |status, outcome, cause: Cause| Decision::new(Next::Ends(status), outcome, cause.as_str()).counted();
+    let ends = |status, outcome, cause: Cause| {
+        Decision::new(Next::Ends(status), outcome, cause.as_str()).counting_as_attempt()
+    };
     let paused = |outcome, failure: Failure| {
         (
             after_provider_failure(outcome, &failure, case, timing),
@@ -134,7 +136,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
     let (decision, signal) = match *response {
         ProviderResponse::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
         ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => {
-            (refused(code, case), Signal::Works)
+            (after_permanent_refusal(code, case), Signal::Works)
         }
         // A temporary refusal for which this mail is known to be at fault (`true`).
         ProviderResponse::Declined { code } => (after_temporary_refusal(code, true, case, timing), Signal::Works),
@@ -144,8 +146,8 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
         | ProviderResponse::Misconfigured {
             code: code @ Code::TestingRecipient,
         } => (
-            after_temporary_refusal(code, case.was_overtaken, case, timing),
-            unexplained(code, None, case, timing),
+            after_temporary_refusal(code, case.others_accepted_since, case, timing),
+            unexplained_signal(code, None, case, timing),
         ),
         ProviderResponse::Misconfigured { code } => match (code, case.sender) {
             // The configured sender has changed since the request was stored, so render the mail with the new one.
@@ -157,7 +159,9 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
                 )
             }
             // The app chose a sender in an unverified domain, and no other provider can send the mail.
-            (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => (refused(code, case), Signal::Works),
+            (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => {
+                (after_permanent_refusal(code, case), Signal::Works)
+            }
             // Only this mail's sender is affected, so nothing is paused. An operator can still verify the sender, so
             // the mail is not at fault (`false`).
             (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
@@ -175,14 +179,14 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
         } if wait < RATE_PAUSE_MIN => {
             let code = Cause::ProviderRateLimited.as_str();
             // A mail that will switch to its other provider after a few rate limits needs no back-off.
-            let own = if case.can_move() && history.idle_claims < RATE_LIMITS_PER_REFUSAL {
+            let retry_wait = if case.can_switch_provider() && history.idle_claims < RATE_LIMITS_PER_REFUSAL {
                 wait.max(SHORT_WAIT)
             } else {
                 history.throttled_wait(wait, timing)
             };
-            let decision = Decision::new(Next::Waits(own), Outcome::Throttled, code);
+            let decision = Decision::new(Next::Waits(retry_wait), Outcome::Throttled, code);
             (
-                decision.remembering(Refusal::RateLimit),
+                decision.with_refusal(Refusal::RateLimit),
                 Signal::SlowDown(outage(code, wait)),
             )
         }
@@ -199,7 +203,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             )
         }
         ProviderResponse::InProgress { wait } => {
-            let next = history.repeat(wait, timing);
+            let next = history.retry_while_key_is_valid(wait, timing);
             (
                 Decision::new(next, Outcome::InProgress, Cause::ProviderInProgress.as_str()),
                 Signal::Nothing,
@@ -225,7 +229,7 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
 
 /// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
 /// the responses to other mails.
-fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
+fn unexplained_signal(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
     // The pause needs a reason that makes it partial, so that first attempts still pass.
     let reason = if Code::is_partial_pause(code.as_str()) {
         code
@@ -242,10 +246,10 @@ fn unexplained(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing
 }
 
 /// Decides after a permanent refusal: the provider will never accept this request.
-fn refused(code: Code, case: &Case) -> Decision {
+fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
     let with_new_request =
         |gives_up, cause: Cause| Decision::with_new_request(gives_up, Outcome::Refused, cause.as_str());
-    let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counted();
+    let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counting_as_attempt();
     match (code, case.recipients) {
         // The database stores this as `unknown` (see `Next::Ends`).
         _ if case.history.is_in_doubt => failed,
@@ -256,7 +260,7 @@ fn refused(code: Code, case: &Case) -> Decision {
         (Code::RecipientUnknown, _) => failed,
         // The primary provider may still accept the mail.
         _ if case.role == Role::Fallback => {
-            with_new_request(DiscardReason::Outdated, Cause::FallbackRefused).remembering(Refusal::ForGood)
+            with_new_request(DiscardReason::Outdated, Cause::FallbackRefused).with_refusal(Refusal::ForGood)
         }
         _ if case.role == Role::Former => with_new_request(DiscardReason::Outdated, Cause::FrozenAnew),
         // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
@@ -266,7 +270,7 @@ fn refused(code: Code, case: &Case) -> Decision {
         }
         (Code::SuppressedByProvider, Recipients::Several) => Decision {
             next: Next::Ends(Status::DeadLetter),
-            ..with_new_request(DiscardReason::Outdated, Cause::SuppressedRecipientUnclear).counted()
+            ..with_new_request(DiscardReason::Outdated, Cause::SuppressedRecipientUnclear).counting_as_attempt()
         },
         _ => failed,
     }
@@ -277,7 +281,12 @@ fn refused(code: Code, case: &Case) -> Decision {
 fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timing: &Timing) -> Decision {
     let history = &case.history;
     if history.is_in_doubt {
-        return Decision::new(history.repeat(Duration::ZERO, timing), Outcome::Refused, code.as_str()).counted();
+        return Decision::new(
+            history.retry_while_key_is_valid(Duration::ZERO, timing),
+            Outcome::Refused,
+            code.as_str(),
+        )
+        .counting_as_attempt();
     }
     if history.is_a_batch {
         return Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str());
@@ -306,7 +315,7 @@ fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timi
         // Render the mail again if its next attempt may use another provider, or if the fix may be to configure another
         // sender.
         gives_up: (case.role.has_fallback() || !counts_as_try).then_some(DiscardReason::Outdated),
-        ..Decision::new(next, Outcome::Refused, code.as_str()).remembering(deferral.unwrap_or(Refusal::ForNow))
+        ..Decision::new(next, Outcome::Refused, code.as_str()).with_refusal(deferral.unwrap_or(Refusal::ForNow))
     }
 }
 
@@ -314,23 +323,23 @@ fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timi
 fn after_provider_failure(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> Decision {
     let waits = |wait| Decision::new(Next::Waits(wait), outcome, failure.reason);
     match case.role {
-        Role::Only => waits(failure.first).because(Cause::Paused),
+        Role::Only => waits(failure.first).with_cause(Cause::Paused),
         Role::Former => waits(case.history.throttled_wait(failure.first, timing)),
-        Role::Own | Role::Fallback if case.history.is_in_doubt => waits(failure.first).because(Cause::ProviderDown),
+        Role::Own | Role::Fallback if case.history.is_in_doubt => waits(failure.first).with_cause(Cause::ProviderDown),
         Role::Own | Role::Fallback => {
-            Decision::with_new_request(DiscardReason::Outdated, outcome, failure.reason).because(Cause::ProviderDown)
+            Decision::with_new_request(DiscardReason::Outdated, outcome, failure.reason).with_cause(Cause::ProviderDown)
         }
     }
 }
 
 /// Decides after an ambiguous result, such as a timeout. `asked` is the wait that the provider requested, if any.
 fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
-    let next = case.history.repeat(asked, timing);
+    let next = case.history.retry_while_key_is_valid(asked, timing);
     let is_repeated = matches!(next, Next::Waits(_));
     // With `at_least_once`, send a second copy if a safe retry is impossible or the other provider is available.
-    let decision = if case.may_go_twice && (!is_repeated || case.can_move()) {
+    let decision = if case.may_go_twice && (!is_repeated || case.can_switch_provider()) {
         let with_new_request = Decision::with_new_request(DiscardReason::FirstCopy, Outcome::Ambiguous, code);
-        with_new_request.because(Cause::SecondCopy)
+        with_new_request.with_cause(Cause::SecondCopy)
     } else {
         Decision::new(next, Outcome::Ambiguous, code)
     };
@@ -360,11 +369,11 @@ fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timi
         && Code::UnclearDelivery == code
     {
         return (
-            decision.counted(),
-            unexplained(Code::UnclearDelivery, Some(outage), case, timing),
+            decision.counting_as_attempt(),
+            unexplained_signal(Code::UnclearDelivery, Some(outage), case, timing),
         );
     }
-    (decision.counted(), signal)
+    (decision.counting_as_attempt(), signal)
 }
 
 const fn outage(reason: &'static str, first: Duration) -> Failure {
@@ -381,12 +390,12 @@ impl History {
     ///
     /// The wait that the provider `asked` for is capped, since waiting a day would let the key expire without any
     /// retry.
-    fn repeat(&self, asked: Duration, timing: &Timing) -> Next {
+    fn retry_while_key_is_valid(&self, asked: Duration, timing: &Timing) -> Next {
         let Repetition::OpenUntil(end) = timing.window.repetition(self.key_first_seen_at, self.now) else {
             return Next::Ends(Status::Unknown);
         };
-        let own = backoff(timing.backoff_base, self.attempt_count.saturating_add(1), self.random);
-        Next::Waits(own.max(asked.min(BACKOFF_CAP)).min(end.since(self.now)))
+        let backoff_wait = backoff(timing.backoff_base, self.attempt_count.saturating_add(1), self.random);
+        Next::Waits(backoff_wait.max(asked.min(BACKOFF_CAP)).min(end.since(self.now)))
     }
 
     /// The wait after hitting the provider's rate limit or our own.
@@ -394,9 +403,10 @@ impl History {
     /// It is `asked`, or a growing back-off if that is longer, so that the mail does not return every second. The
     /// back-off is at most half of the time until the mail expires.
     pub(super) fn throttled_wait(&self, asked: Duration, timing: &Timing) -> Duration {
-        let own = backoff(timing.backoff_base, self.idle_claims.saturating_add(1), self.random).min(THROTTLED_WAIT_MAX);
-        let own = own.min(self.not_after.map_or(own, |end| end.since(self.now) / 2));
-        spread(asked, timing.backoff_base, self.random).max(own)
+        let backoff_wait =
+            backoff(timing.backoff_base, self.idle_claims.saturating_add(1), self.random).min(THROTTLED_WAIT_MAX);
+        let backoff_wait = backoff_wait.min(self.not_after.map_or(backoff_wait, |end| end.since(self.now) / 2));
+        spread(asked, timing.backoff_base, self.random).max(backoff_wait)
     }
 }
 

@@ -30,7 +30,7 @@ const fn seconds(seconds: u64) -> Duration {
 }
 
 /// Runs `decide` for the situation that the keywords describe, and formats the result as in the table.
-fn decided(response: &ProviderResponse, words: &str) -> String {
+fn describe_decision(response: &ProviderResponse, words: &str) -> String {
     let (mut case, mut provider) = (Case::default(), "resend");
     for word in words.split_whitespace() {
         match word {
@@ -52,7 +52,7 @@ fn decided(response: &ProviderResponse, words: &str) -> String {
             "last_try" => case.is_last_try = true,
             // The provider has refused this mail before. With `overtaken`, it has accepted other mail since.
             "refused" => case.was_refused = true,
-            "overtaken" => (case.was_refused, case.was_overtaken) = (true, true),
+            "overtaken" => (case.was_refused, case.others_accepted_since) = (true, true),
             // The mail's other provider is available now, or in 3 s.
             "other_free" => case.other_provider_in = Some(Duration::ZERO),
             "other_paused" => case.other_provider_in = Some(seconds(3)),
@@ -84,13 +84,13 @@ fn decided(response: &ProviderResponse, words: &str) -> String {
         refusal,
         rules_out,
     } = decision;
-    let shown = |name,
-                 Failure {
-                     reason,
-                     first,
-                     max,
-                     mail_probes_after,
-                 }| {
+    let format_failure = |name,
+                          Failure {
+                              reason,
+                              first,
+                              max,
+                              mail_probes_after,
+                          }| {
         // The table omits the reason of the pause, so check it here. It is the mail's error, except that most
         // unexplained refusals share one reason.
         let is_partial = matches!(name, "New" | "Known") && error != Some("testing_recipient");
@@ -107,10 +107,10 @@ fn decided(response: &ProviderResponse, words: &str) -> String {
     };
     let signal = match signal {
         Signal::Nothing | Signal::Accepted | Signal::Works => format!("{signal:?}"),
-        Signal::Unexplained { failure, is_new, .. } => shown(if is_new { "New" } else { "Known" }, failure),
-        Signal::Fails(failure) => shown("Fails", failure),
-        Signal::StillFails(failure) => shown("StillFails", failure),
-        Signal::SlowDown(failure) => shown("SlowDown", failure),
+        Signal::Unexplained { failure, is_new, .. } => format_failure(if is_new { "New" } else { "Known" }, failure),
+        Signal::Fails(failure) => format_failure("Fails", failure),
+        Signal::StillFails(failure) => format_failure("StillFails", failure),
+        Signal::SlowDown(failure) => format_failure("SlowDown", failure),
     };
     let parts = [
         Some(format!("{}: {next:?} {cause}", outcome.as_str())),
@@ -232,7 +232,7 @@ fn each_response_has_one_decision() {
     ];
     for (response, rows) in table {
         for (case, expected) in *rows {
-            assert_eq!(decided(response, case), *expected, "{response:?}, {case}");
+            assert_eq!(describe_decision(response, case), *expected, "{response:?}, {case}");
         }
     }
 }

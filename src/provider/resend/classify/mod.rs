@@ -95,7 +95,7 @@ fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule
         (rule.from..=rule.to).contains(&status)
             && rule.name.is_none_or(|name| name == body.name)
             && rule.message_contains.is_none_or(|words| body.message.contains(words))
-            && (!rule.readable || body.is_object)
+            && (!rule.needs_json_body || body.is_object)
     })
 }
 
@@ -114,7 +114,7 @@ fn apply(classification: Classification, words: &Words, requested_wait: Option<D
         }
         // Only the message can blame the mail here. An invalid `from` does not count, because our account's
         // configuration may be the cause.
-        Classification::NotAccepted(code) if words.blame_the_mail() && !words.contains_any("from field") => {
+        Classification::NotAccepted(code) if words.blames_mail() && !words.contains_any("from field") => {
             ProviderResponse::Refused { code }
         }
         Classification::Refuse(_) | Classification::NotAccepted(_) => ProviderResponse::Unexplained {

@@ -54,17 +54,17 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     if kind == RECEIVED || OTHER_PREFIXES.iter().any(|prefix| kind.starts_with(prefix)) {
         return Reading::NotAboutAMail;
     }
-    let nothing = Map::new();
-    let data = event.get("data").and_then(Json::as_object).unwrap_or(&nothing);
+    let empty_data = Map::new();
+    let data = event.get("data").and_then(Json::as_object).unwrap_or(&empty_data);
     let header = header(data, MESSAGE_ID_HEADER).and_then(parse_message_id);
     // Sealpost labels each mail with its id and environment twice: in tags (escaped, hence `restore`), and in the
     // `Message-ID` as a fallback. The environment is checked first, so that a faulty event is reported only by the
     // deployment that sent the mail.
-    let is_elsewhere = match tag(data, ENVIRONMENT_TAG) {
+    let is_other_environment = match tag(data, ENVIRONMENT_TAG) {
         Some(value) => tags::restore(value).as_deref() != Some(environment),
         None => header.is_some_and(|(_, other)| other != environment),
     };
-    if is_elsewhere {
+    if is_other_environment {
         return Reading::OtherEnvironment;
     }
     let tagged_id = tag(data, OUTBOX_ID_TAG)
@@ -207,7 +207,7 @@ fn bounce_kind(data: &Map<String, Json>) -> BounceKind {
         .and_then(Json::as_str);
     BounceKind::ALL
         .into_iter()
-        .find(|known| kind.is_some_and(|kind| kind.eq_ignore_ascii_case(known.as_str())))
+        .find(|candidate| kind.is_some_and(|kind| kind.eq_ignore_ascii_case(candidate.as_str())))
         .unwrap_or(BounceKind::Undetermined)
 }
 
@@ -228,11 +228,11 @@ fn event_time(text: &str) -> Option<Millis> {
         return Some(at);
     }
     let (date, time) = text.split_once(' ')?;
-    let hours_alone = match time.as_bytes() {
+    let offset_lacks_minutes = match time.as_bytes() {
         [.., b'+' | b'-', tens, ones] => tens.is_ascii_digit() && ones.is_ascii_digit(),
         _ => false,
     };
-    let minutes = if hours_alone { ":00" } else { "" };
+    let minutes = if offset_lacks_minutes { ":00" } else { "" };
     Millis::parse_rfc3339(&format!("{date}T{time}{minutes}")).ok()
 }
 
@@ -240,7 +240,7 @@ fn event_time(text: &str) -> Option<Millis> {
 fn tag<'a>(data: &'a Map<String, Json>, name: &str) -> Option<&'a str> {
     match data.get("tags")? {
         Json::Object(tags) => tags.get(name)?.as_str(),
-        Json::Array(tags) => pair(tags, TAGS_LOOKED_AT_MAX, |other| other == name),
+        Json::Array(tags) => find_named_value(tags, TAGS_LOOKED_AT_MAX, |other| other == name),
         Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => None,
     }
 }
@@ -253,13 +253,13 @@ fn header<'a>(data: &'a Map<String, Json>, name: &str) -> Option<&'a str> {
             .iter()
             .take(HEADERS_LOOKED_AT_MAX)
             .find_map(|(other, value)| value.as_str().filter(|_| name_matches(other))),
-        Json::Array(headers) => pair(headers, HEADERS_LOOKED_AT_MAX, name_matches),
+        Json::Array(headers) => find_named_value(headers, HEADERS_LOOKED_AT_MAX, name_matches),
         Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => None,
     }
 }
 
 /// The first value in a list of `{name, value}` whose name fits; entries of another form are skipped.
-fn pair(list: &[Json], looked_at_max: usize, name_matches: impl Fn(&str) -> bool) -> Option<&str> {
+fn find_named_value(list: &[Json], looked_at_max: usize, name_matches: impl Fn(&str) -> bool) -> Option<&str> {
     list.iter().take(looked_at_max).find_map(|entry| {
         let name = entry.get("name")?.as_str()?;
         let value = entry.get("value")?.as_str()?;

@@ -17,24 +17,26 @@ pub(super) const PAGE_MAILS: usize = 100;
 
 /// Parses the response to `GET /emails/{id}`.
 pub(super) fn mail(response: &CallResult, now: Millis) -> LookUpResult<ProviderRecord> {
-    read(response, now, |json| read_mail(json).filter(|mail| !mail.id.is_empty()))
+    parse_response(response, now, |json| {
+        parse_record(json).filter(|mail| !mail.id.is_empty())
+    })
 }
 
 /// Parses the response to `GET /emails`.
 pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
-    read(response, now, |json| {
+    parse_response(response, now, |json| {
         let items = json.get("data")?.as_array()?;
         let mut page = Page {
             has_more: json.get("has_more").and_then(Json::as_bool).unwrap_or(false),
             ..Page::default()
         };
         for item in items.iter().take(PAGE_MAILS) {
-            let read = read_mail(item).filter(|mail| !mail.id.is_empty());
+            let record = parse_record(item).filter(|mail| !mail.id.is_empty());
             // An entry without an id is dropped. One without a time is kept, but also counts as unreadable.
-            if read.as_ref().is_none_or(|mail| mail.created_at.is_none()) {
+            if record.as_ref().is_none_or(|mail| mail.created_at.is_none()) {
                 page.unreadable = page.unreadable.saturating_add(1);
             }
-            page.mails.extend(read);
+            page.mails.extend(record);
         }
         Some(page)
     })
@@ -42,7 +44,11 @@ pub(super) fn page(response: &CallResult, now: Millis) -> LookUpResult<Page> {
 
 /// Parses a successful response's JSON with the given function, or classifies the error. `NotNow` means that the
 /// look-up failed and may be retried; `Restricted` that the API key may not read mails.
-fn read<T>(response: &CallResult, now: Millis, found: impl FnOnce(&Json) -> Option<T>) -> LookUpResult<T> {
+fn parse_response<T>(
+    response: &CallResult,
+    now: Millis,
+    parse_json: impl FnOnce(&Json) -> Option<T>,
+) -> LookUpResult<T> {
     let (status, body) = match response {
         CallResult::Response { status, body, .. } => (*status, body.as_deref()),
         CallResult::TimedOut | CallResult::Disconnected => return LookUpResult::NotNow,
@@ -51,7 +57,7 @@ fn read<T>(response: &CallResult, now: Millis, found: impl FnOnce(&Json) -> Opti
         return body
             .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok())
             .as_ref()
-            .and_then(found)
+            .and_then(parse_json)
             .map_or(LookUpResult::NotNow, LookUpResult::Found);
     }
     if status == 404 {
@@ -74,7 +80,7 @@ fn read<T>(response: &CallResult, now: Millis, found: impl FnOnce(&Json) -> Opti
     }
 }
 
-fn read_mail(json: &Json) -> Option<ProviderRecord> {
+fn parse_record(json: &Json) -> Option<ProviderRecord> {
     let members = json.as_object()?;
     let text = |name: &str| members.get(name).and_then(Json::as_str).map(str::to_owned);
     let tag = |name: &str| members.get("tags").and_then(|tags| read_tag(tags, name));

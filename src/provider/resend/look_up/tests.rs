@@ -19,7 +19,7 @@ fn response_of(status: u16, body: &str) -> CallResult {
     }
 }
 
-fn one(body: &Json) -> ProviderRecord {
+fn parse_found_record(body: &Json) -> ProviderRecord {
     let LookUpResult::Found(mail) = mail(&response_of(200, &body.to_string()), Millis::new(0)) else {
         panic!("no mail: {body}")
     };
@@ -27,22 +27,23 @@ fn one(body: &Json) -> ProviderRecord {
 }
 
 #[test]
-fn a_mail_is_read_whatever_else_it_has() {
-    let read = one(&json!({
+fn a_record_is_parsed_despite_unknown_or_missing_members() {
+    let parsed = parse_found_record(&json!({
         "object": "email", "id": ID, "message_id": "<ntc_10000.test@x.example>", "to": ["a@b.example"], "from": "c@d.example",
         "created_at": "2023-04-03 22:13:42.674981+00", "subject": "S", "html": null, "bcc": null, "new": [1],
         "tags": [{ "name": "sealpost_env", "value": "test" }, { "name": "sealpost_id", "value": "ntc_10000" }, 7],
     }));
-    assert_eq!(read.id, ID);
-    assert_eq!(read.to, ["a@b.example"]);
-    assert_eq!(read.subject.as_deref(), Some("S"));
-    assert_eq!(read.created_at.unwrap().to_string(), "2023-04-03T22:13:42.674Z");
-    assert_eq!(read.outbox_id.as_deref(), Some("ntc_10000"));
-    assert_eq!(read.environment.as_deref(), Some("test"));
-    let bare = one(&json!({ "id": ID, "to": "a@b.example", "subject": null, "tags": null }));
+    assert_eq!(parsed.id, ID);
+    assert_eq!(parsed.to, ["a@b.example"]);
+    assert_eq!(parsed.subject.as_deref(), Some("S"));
+    assert_eq!(parsed.created_at.unwrap().to_string(), "2023-04-03T22:13:42.674Z");
+    assert_eq!(parsed.outbox_id.as_deref(), Some("ntc_10000"));
+    assert_eq!(parsed.environment.as_deref(), Some("test"));
+    let bare = parse_found_record(&json!({ "id": ID, "to": "a@b.example", "subject": null, "tags": null }));
     assert_eq!(bare.to, ["a@b.example"]);
     assert!(!bare.has_tags && bare.subject.is_none() && bare.created_at.is_none());
-    let object = one(&json!({ "id": ID, "tags": { "sealpost_id": "ntc_10000", "sealpost_env": "test" } }));
+    let object =
+        parse_found_record(&json!({ "id": ID, "tags": { "sealpost_id": "ntc_10000", "sealpost_env": "test" } }));
     assert_eq!(object.is_of("ntc_10000", "test"), IsOurs::Yes);
 }
 
@@ -69,8 +70,9 @@ fn only_our_tags_or_our_message_id_make_a_mail_ours() {
         json!({ "id": ID, "message_id": "<x@provider>",
             "tags": [{ "name": "sealpost_id", "value": id }, { "name": "sealpost_env", "value": environment }] })
     };
-    let named = |header: &str| json!({ "id": ID, "message_id": header });
-    let headed = |tags: &Json| json!({ "id": ID, "message_id": "<ntc_10000.test@x.example>", "tags": tags });
+    let with_message_id = |header: &str| json!({ "id": ID, "message_id": header });
+    let with_our_message_id =
+        |tags: &Json| json!({ "id": ID, "message_id": "<ntc_10000.test@x.example>", "tags": tags });
     // We look for the mail `ntc_10000` of the environment `test`. Without tags, a Message-ID that does not match is
     // inconclusive, because Resend may have replaced ours.
     let cases = [
@@ -79,38 +81,41 @@ fn only_our_tags_or_our_message_id_make_a_mail_ours() {
         (tagged("ntc_10000", "staging"), IsOurs::No),
         (json!({ "id": ID, "tags": { "sealpost_id": "ntc_10000" } }), IsOurs::No),
         (json!({ "id": ID, "tags": { "topic": "x" } }), IsOurs::No),
-        (named("<ntc_10000.test@sealpost.example>"), IsOurs::Yes),
-        (named(" ntc_10000.test@sealpost.example "), IsOurs::Yes),
-        (named("<ntc_20000.test@sealpost.example>"), IsOurs::CannotSay),
-        (named("<ntc_10000.staging@sealpost.example>"), IsOurs::CannotSay),
-        (named("<ntc_10000@sealpost.example>"), IsOurs::CannotSay),
-        (named("<ntc_10000.test@>"), IsOurs::CannotSay),
-        (named("<xntc_10000.test@sealpost.example>"), IsOurs::CannotSay),
-        (json!({ "id": ID }), IsOurs::CannotSay),
-        (headed(&json!({ "sealpost_env": "staging" })), IsOurs::No),
-        // If only one of our two tags is present, the Message-ID does not make up for the other.
-        (headed(&json!({ "sealpost_env": "test" })), IsOurs::No),
-        (headed(&json!({ "sealpost_id": "ntc_10000" })), IsOurs::No),
+        (with_message_id("<ntc_10000.test@sealpost.example>"), IsOurs::Yes),
+        (with_message_id(" ntc_10000.test@sealpost.example "), IsOurs::Yes),
+        (with_message_id("<ntc_20000.test@sealpost.example>"), IsOurs::CannotSay),
         (
-            headed(&json!({ "sealpost_id": "ntc_20000", "sealpost_env": "test" })),
+            with_message_id("<ntc_10000.staging@sealpost.example>"),
+            IsOurs::CannotSay,
+        ),
+        (with_message_id("<ntc_10000@sealpost.example>"), IsOurs::CannotSay),
+        (with_message_id("<ntc_10000.test@>"), IsOurs::CannotSay),
+        (with_message_id("<xntc_10000.test@sealpost.example>"), IsOurs::CannotSay),
+        (json!({ "id": ID }), IsOurs::CannotSay),
+        (with_our_message_id(&json!({ "sealpost_env": "staging" })), IsOurs::No),
+        // If only one of our two tags is present, the Message-ID does not make up for the other.
+        (with_our_message_id(&json!({ "sealpost_env": "test" })), IsOurs::No),
+        (with_our_message_id(&json!({ "sealpost_id": "ntc_10000" })), IsOurs::No),
+        (
+            with_our_message_id(&json!({ "sealpost_id": "ntc_20000", "sealpost_env": "test" })),
             IsOurs::No,
         ),
-        (headed(&json!({ "topic": "x" })), IsOurs::Yes),
-        (headed(&json!({})), IsOurs::Yes),
+        (with_our_message_id(&json!({ "topic": "x" })), IsOurs::Yes),
+        (with_our_message_id(&json!({})), IsOurs::Yes),
     ];
     for (body, ours) in cases {
-        assert_eq!(one(&body).is_of("ntc_10000", "test"), ours, "{body}");
+        assert_eq!(parse_found_record(&body).is_of("ntc_10000", "test"), ours, "{body}");
     }
 }
 
 #[test]
 fn a_recipient_is_recognised_with_or_without_a_name() {
-    let read = one(&json!({ "id": ID, "to": ["\"Ada L.\" <Ada@Example.com>"], "subject": " Hello " }));
-    assert!(read.looks_like("Ada@example.com", "Hello"));
-    assert!(read.looks_like("Somebody <Ada@EXAMPLE.com>", "Hello"));
-    assert!(!read.looks_like("bob@example.com", "Hello"));
-    assert!(!read.looks_like("Ada@example.com", "Hello again"));
-    assert!(!one(&json!({ "id": ID, "to": ["a@b.example"] })).looks_like("a@b.example", ""));
+    let parsed = parse_found_record(&json!({ "id": ID, "to": ["\"Ada L.\" <Ada@Example.com>"], "subject": " Hello " }));
+    assert!(parsed.looks_like("Ada@example.com", "Hello"));
+    assert!(parsed.looks_like("Somebody <Ada@EXAMPLE.com>", "Hello"));
+    assert!(!parsed.looks_like("bob@example.com", "Hello"));
+    assert!(!parsed.looks_like("Ada@example.com", "Hello again"));
+    assert!(!parse_found_record(&json!({ "id": ID, "to": ["a@b.example"] })).looks_like("a@b.example", ""));
 }
 
 #[test]
@@ -121,12 +126,12 @@ fn a_page_counts_what_it_cannot_read() {
         { "id": "..", "created_at": "2023-04-03 22:13:42+00" },
         null,
     ] });
-    let LookUpResult::Found(read) = page(&response_of(200, &body.to_string()), Millis::new(0)) else {
+    let LookUpResult::Found(parsed) = page(&response_of(200, &body.to_string()), Millis::new(0)) else {
         panic!("a page")
     };
     // The first two entries have valid ids and are kept. The last three lack a valid time or id.
-    assert_eq!((read.mails.len(), read.unreadable, read.has_more), (2, 3, true));
-    assert_eq!(read.mails[1].created_at, None, "it can still be read whole");
+    assert_eq!((parsed.mails.len(), parsed.unreadable, parsed.has_more), (2, 3, true));
+    assert_eq!(parsed.mails[1].created_at, None, "it can still be read whole");
 }
 
 #[test]
@@ -158,10 +163,10 @@ fn errors_and_unreadable_responses_give_no_record() {
         (200, r#"{"id":null}"#, LookUpResult::NotNow),
         (200, r#"{"id":"a/../b"}"#, LookUpResult::NotNow),
     ];
-    for (status, body, seen) in cases {
+    for (status, body, expected) in cases {
         assert_eq!(
             mail(&response_of(status, body), Millis::new(0)),
-            seen,
+            expected,
             "{status} {body}"
         );
     }
@@ -179,8 +184,8 @@ proptest! {
     fn arbitrary_text_neither_panics_nor_matches(time in ".{0,40}", header in ".{0,40}", to in ".{0,40}", tag in ".{0,40}") {
         let body = json!({ "id": ID, "created_at": time, "message_id": header, "to": [to], "subject": tag,
             "tags": { "sealpost_id": tag, "sealpost_env": tag } });
-        let read = one(&body);
-        prop_assert_eq!(read.is_of("ntc_10000", "test") == IsOurs::Yes, false);
-        let _ = read.looks_like("a@b.example", "S");
+        let parsed = parse_found_record(&body);
+        prop_assert_eq!(parsed.is_of("ntc_10000", "test") == IsOurs::Yes, false);
+        let _ = parsed.looks_like("a@b.example", "S");
     }
 }

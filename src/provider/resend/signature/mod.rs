@@ -150,14 +150,14 @@ pub fn verify<'a>(
         return Err(SignatureError::Expired);
     }
     // Compare every key with every signature, without an early exit, so that the timing reveals nothing.
-    let mut found = Choice::from(0);
+    let mut has_match = Choice::from(0);
     for key in keys {
         let expected = signature_by(key, id, timestamp, body);
         for given in &signatures {
-            found |= expected.as_bytes().ct_eq(given.as_bytes());
+            has_match |= expected.as_bytes().ct_eq(given.as_bytes());
         }
     }
-    if bool::from(found) {
+    if bool::from(has_match) {
         Ok(Verified { event_id: id })
     } else {
         Err(SignatureError::Invalid)
@@ -198,8 +198,8 @@ pub fn sign(keys: &SigningKeys, id: &str, body: &str, now: Millis) -> Vec<(&'sta
     let signed = |key| format!("{VERSION},{}", signature_by(key, id, &timestamp, body.as_bytes()));
     let signatures = keys.0.iter().map(signed).collect::<Vec<_>>().join(" ");
     let values = [id.to_owned(), timestamp, signatures];
-    let under = |names: [&'static str; 3]| names.into_iter().zip(values.clone());
-    HEADER_NAMES.into_iter().flat_map(under).collect()
+    let with_names = |names: [&'static str; 3]| names.into_iter().zip(values.clone());
+    HEADER_NAMES.into_iter().flat_map(with_names).collect()
 }
 
 fn signature_by(key: &Hmac<Sha256>, id: &str, timestamp: &str, body: &[u8]) -> String {

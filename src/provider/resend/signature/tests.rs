@@ -47,7 +47,7 @@ impl Vector {
     }
 }
 
-fn open(setting: &str) -> WebhookSecrets {
+fn valid_secrets(setting: &str) -> WebhookSecrets {
     let secrets = WebhookSecrets::parse(Some(setting));
     assert!(matches!(secrets, WebhookSecrets::Open(_)), "{setting}");
     secrets
@@ -59,11 +59,11 @@ fn with_signature(signature: &str) -> Result<(), SignatureError> {
         signature: Some(signature),
         ..RUST.headers()
     };
-    verify(&open(RUST.secret), headers, RUST.body, RUST.at()).map(|_| ())
+    verify(&valid_secrets(RUST.secret), headers, RUST.body, RUST.at()).map(|_| ())
 }
 
 /// Signs a body at `timestamp_s`, and verifies it at `now`.
-fn signed_and_read(timestamp_s: i64, body: &[u8], now: Millis) -> Result<(), SignatureError> {
+fn sign_and_verify(timestamp_s: i64, body: &[u8], now: Millis) -> Result<(), SignatureError> {
     let timestamp = timestamp_s.to_string();
     let signature = sign(RUST.secret, "msg_1", &timestamp, body);
     let headers = SignatureHeaders {
@@ -71,7 +71,7 @@ fn signed_and_read(timestamp_s: i64, body: &[u8], now: Millis) -> Result<(), Sig
         timestamp: Some(&timestamp),
         signature: Some(&signature),
     };
-    verify(&open(RUST.secret), headers, body, now).map(|_| ())
+    verify(&valid_secrets(RUST.secret), headers, body, now).map(|_| ())
 }
 
 /// An independent implementation of the scheme, which can also sign invalid bodies and timestamps.
@@ -88,17 +88,24 @@ fn sign(secret: &str, id: &str, timestamp: &str, body: &[u8]) -> String {
 #[test]
 fn the_published_vectors_are_accepted() {
     for vector in [RUST, JAVASCRIPT] {
-        let verified = verify(&open(vector.secret), vector.headers(), vector.body, vector.at()).unwrap();
+        let verified = verify(
+            &valid_secrets(vector.secret),
+            vector.headers(),
+            vector.body,
+            vector.at(),
+        )
+        .unwrap();
         assert_eq!(verified.event_id(), vector.id);
         // The prefix of the secret is optional.
         let bare = vector.secret.strip_prefix("whsec_").unwrap();
-        assert!(verify(&open(bare), vector.headers(), vector.body, vector.at()).is_ok());
+        assert!(verify(&valid_secrets(bare), vector.headers(), vector.body, vector.at()).is_ok());
     }
 }
 
 #[test]
 fn another_secret_body_id_or_timestamp_is_rejected() {
-    let check = |secret: &str, headers, body: &[u8]| verify(&open(secret), headers, body, RUST.at()).map(|_| ());
+    let check =
+        |secret: &str, headers, body: &[u8]| verify(&valid_secrets(secret), headers, body, RUST.at()).map(|_| ());
     let invalid = Err(SignatureError::Invalid);
     assert_eq!(check(JAVASCRIPT.secret, RUST.headers(), RUST.body), invalid);
     // The same document, written differently.
@@ -128,7 +135,7 @@ fn a_timestamp_is_signed_as_it_was_written() {
         timestamp: Some("01649367553"),
         signature: Some(&signature),
     };
-    assert!(verify(&open(RUST.secret), headers, b"{}", RUST.at()).is_ok());
+    assert!(verify(&valid_secrets(RUST.secret), headers, b"{}", RUST.at()).is_ok());
 }
 
 #[test]
@@ -143,12 +150,12 @@ fn the_body_is_verified_as_raw_bytes() {
         b"",
         b"a.b.c",
     ] {
-        assert_eq!(signed_and_read(1_700_000_000, body, now), Ok(()));
+        assert_eq!(sign_and_verify(1_700_000_000, body, now), Ok(()));
     }
 }
 
 #[test]
-fn a_good_signature_counts_wherever_it_stands() {
+fn a_valid_signature_is_accepted_at_any_position() {
     let good = RUST.signature;
     for header in [
         format!("{WRONG} {good}"),
@@ -215,16 +222,16 @@ fn the_tolerance_is_five_minutes_in_both_directions() {
     ] {
         for fraction_ms in [0, 999] {
             let now = Millis::new(now_s * 1_000 + fraction_ms);
-            assert_eq!(signed_and_read(now_s + offset_s, b"{}", now), expected, "{offset_s}");
+            assert_eq!(sign_and_verify(now_s + offset_s, b"{}", now), expected, "{offset_s}");
         }
     }
     // A timestamp in milliseconds is read as seconds, fifty thousand years ahead.
     let now = Millis::new(now_s * 1_000);
-    assert_eq!(signed_and_read(now_s * 1_000, b"{}", now), Err(SignatureError::Expired));
+    assert_eq!(sign_and_verify(now_s * 1_000, b"{}", now), Err(SignatureError::Expired));
     // Extreme clock values do not overflow.
     for now in [i64::MIN, i64::MAX] {
         assert_eq!(
-            signed_and_read(now_s, b"{}", Millis::new(now)),
+            sign_and_verify(now_s, b"{}", Millis::new(now)),
             Err(SignatureError::Expired)
         );
     }
@@ -251,7 +258,7 @@ fn an_absurd_timestamp_is_refused_although_it_is_signed() {
             signature: Some(&signature),
             ..RUST.headers()
         };
-        let read = verify(&open(RUST.secret), headers, RUST.body, RUST.at());
+        let read = verify(&valid_secrets(RUST.secret), headers, RUST.body, RUST.at());
         assert_eq!(read, Err(SignatureError::Malformed), "{timestamp}");
     }
 }
@@ -267,7 +274,7 @@ fn an_id_that_could_be_read_in_two_ways_is_refused() {
             signature: Some(&signature),
             ..RUST.headers()
         };
-        verify(&open(RUST.secret), headers, RUST.body, RUST.at()).map(|_| ())
+        verify(&valid_secrets(RUST.secret), headers, RUST.body, RUST.at()).map(|_| ())
     };
     assert_eq!(read(&longest), Ok(()));
     for id in ["", "a.b", "a b", "a\tb", "é", "a\u{7f}", &too_long] {
@@ -276,7 +283,7 @@ fn an_id_that_could_be_read_in_two_ways_is_refused() {
 }
 
 #[test]
-fn a_header_that_is_not_there_is_missing() {
+fn all_three_headers_are_required() {
     let whole = RUST.headers();
     for headers in [
         SignatureHeaders { id: None, ..whole },
@@ -290,7 +297,7 @@ fn a_header_that_is_not_there_is_missing() {
         },
         SignatureHeaders::default(),
     ] {
-        let read = verify(&open(RUST.secret), headers, RUST.body, RUST.at());
+        let read = verify(&valid_secrets(RUST.secret), headers, RUST.body, RUST.at());
         assert_eq!(read, Err(SignatureError::Missing));
     }
 }
@@ -301,7 +308,7 @@ fn every_secret_is_tried_while_they_are_rotated() {
         format!("{},{}", RUST.secret, JAVASCRIPT.secret),
         format!(" {} ,\n{} ", JAVASCRIPT.secret, RUST.secret),
     ] {
-        let secrets = open(&setting);
+        let secrets = valid_secrets(&setting);
         for vector in [RUST, JAVASCRIPT] {
             assert!(verify(&secrets, vector.headers(), vector.body, vector.at()).is_ok());
         }
@@ -314,8 +321,8 @@ fn a_setting_that_is_missing_or_wrong_closes_the_endpoint() {
     let read = |secrets: &WebhookSecrets| verify(secrets, RUST.headers(), RUST.body, RUST.at()).map(|_| ());
     assert_eq!(read(&closed), Err(SignatureError::EndpointClosed));
     assert_eq!(read(&WebhookSecrets::default()), Err(SignatureError::EndpointClosed));
-    let of = |bytes: usize| format!("whsec_{}", STANDARD.encode(vec![7; bytes]));
-    let many = |count: usize| vec![RUST.secret; count].join(",");
+    let secret_of_length = |bytes: usize| format!("whsec_{}", STANDARD.encode(vec![7; bytes]));
+    let secret_list = |count: usize| vec![RUST.secret; count].join(",");
     for setting in [
         String::new(),
         ",".to_owned(),
@@ -326,26 +333,31 @@ fn a_setting_that_is_missing_or_wrong_closes_the_endpoint() {
         "whsec_***".to_owned(),
         format!("whsec_{}", RUST.secret),
         RUST.secret.replace('+', "-"),
-        of(WEBHOOK_SECRET_BYTES_MIN - 1),
-        of(WEBHOOK_SECRET_BYTES_MAX + 1),
-        of(WEBHOOK_SECRET_BYTES_MIN).trim_end_matches('=').to_owned(),
-        many(WEBHOOK_SECRETS_MAX + 1),
+        secret_of_length(WEBHOOK_SECRET_BYTES_MIN - 1),
+        secret_of_length(WEBHOOK_SECRET_BYTES_MAX + 1),
+        secret_of_length(WEBHOOK_SECRET_BYTES_MIN)
+            .trim_end_matches('=')
+            .to_owned(),
+        secret_list(WEBHOOK_SECRETS_MAX + 1),
     ] {
         let secrets = WebhookSecrets::parse(Some(&setting));
         assert_eq!(read(&secrets), Err(SignatureError::SecretInvalid), "{setting}");
     }
     for setting in [
-        of(WEBHOOK_SECRET_BYTES_MIN),
-        of(WEBHOOK_SECRET_BYTES_MAX),
-        many(WEBHOOK_SECRETS_MAX),
+        secret_of_length(WEBHOOK_SECRET_BYTES_MIN),
+        secret_of_length(WEBHOOK_SECRET_BYTES_MAX),
+        secret_list(WEBHOOK_SECRETS_MAX),
     ] {
-        assert!(read(&open(&setting)) != Err(SignatureError::SecretInvalid), "{setting}");
+        assert!(
+            read(&valid_secrets(&setting)) != Err(SignatureError::SecretInvalid),
+            "{setting}"
+        );
     }
 }
 
 #[test]
 fn debug_shows_no_secret() {
-    let shown = format!("{:?}", open(RUST.secret));
+    let shown = format!("{:?}", valid_secrets(RUST.secret));
     assert_eq!(shown, "Open(SigningKeys(1))");
 }
 

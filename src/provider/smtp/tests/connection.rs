@@ -19,7 +19,7 @@ fn written(message: &str, extensions: &str) -> String {
 }
 
 #[test]
-fn only_a_long_message_is_written_apart_from_its_dot() {
+fn a_short_message_is_buffered_until_the_final_dot() {
     // 8 kB stay in the client's 16 KiB buffer until the final dot, and 32 kB do not. DSN is an irrelevant extension.
     let [short, long] = [2_000, 8_000].map(|lines| "ab\r\n".repeat(lines));
     assert!(written(&short, "DSN").contains(&format!("DATA\r\n[handover]{short}.\r\n")));
@@ -32,7 +32,7 @@ fn the_size_is_announced_to_a_server_that_asks() {
 }
 
 #[test]
-fn a_server_without_plain_gets_user_and_password_in_turn() {
+fn auth_login_is_used_if_plain_is_not_offered() {
     let login = ["250-hi\r\n250 AUTH=LOGIN", "334 user", "334 password"];
     let (responses, written) = send(&[&SUCCESS_REPLIES[..3], &login, &SUCCESS_REPLIES[4..]].concat(), 1);
     assert_eq!(classification(&responses[0]), "Accepted");
@@ -51,7 +51,7 @@ fn nothing_more_is_written_to_a_server_that_waits_for_a_refused_message() {
         "550 no",
         "354 go on",
     ];
-    let body = addressed(&["a@example.net"], &[]);
+    let body = body_with_recipients(&["a@example.net"], &[]);
     let (_, written) = converse(
         &[&SUCCESS_REPLIES[..3], &rest].concat(),
         &body,

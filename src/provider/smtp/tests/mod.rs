@@ -74,9 +74,9 @@ impl Socket for Script {
 
 /// Mocks the callback before the final dot, and adds `[handover]` to the transcript. The last field is the timeout for
 /// the final reply; `None` cancels the mail.
-struct Consumer(Script, Waited, Option<Duration>);
+struct MockHandover(Script, Waited, Option<Duration>);
 
-impl Handover for Consumer {
+impl Handover for MockHandover {
     fn waited(&self) -> Waited {
         self.1
     }
@@ -126,7 +126,7 @@ fn converse(
     body: &str,
     mails: usize,
     waited: Waited,
-    wait: Option<Duration>,
+    final_reply_timeout: Option<Duration>,
 ) -> (Vec<CallResult>, String) {
     let script = Script::default();
     script
@@ -134,14 +134,17 @@ fn converse(
         .borrow_mut()
         .0
         .extend(replies.iter().map(|reply| (*reply).to_owned()));
-    let (client, consumer) = (Client::new(script.clone()), Consumer(script.clone(), waited, wait));
+    let (client, mock_handover) = (
+        Client::new(script.clone()),
+        MockHandover(script.clone(), waited, final_reply_timeout),
+    );
     let (server, mail) = (
         Server::parse(URL).unwrap(),
         Mime::of(Assembled::new(body, &[])).unwrap(),
     );
     let responses = Vec::from_iter((0..mails).map(|_| {
         client
-            .send_in_dialogue(&server, &mail, &script, TIMEOUT, &consumer)
+            .send_in_dialogue(&server, &mail, &script, TIMEOUT, &mock_handover)
             .now_or_never()
             .unwrap()
     }));
@@ -159,7 +162,7 @@ fn classification(response: &CallResult) -> String {
 }
 
 /// Returns the test mail's request body with other recipients.
-fn addressed(to: &[&str], bcc: &[&str]) -> String {
+fn body_with_recipients(to: &[&str], bcc: &[&str]) -> String {
     let mut body: serde_json::Value = serde_json::from_str(&frozen(&Smtp)).unwrap();
     (body["to"], body["cc"], body["bcc"]) = (to.into(), serde_json::json!([]), bcc.into());
     body.to_string()
@@ -252,7 +255,7 @@ fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
         &["250-hi\r\n250-PIPELINING\r\n250 AUTH PLAIN", "235 ok"],
     ]
     .concat();
-    let (refused, taken) = (
+    let (refused_replies, accepted_replies) = (
         ["250 ok", "550 No such user"],
         ["250 ok", "250 ok", "354 go on", "250 ok"],
     );
@@ -261,10 +264,10 @@ fn pipelined_replies_of_a_refused_mail_do_not_affect_the_next_mail() {
         (vec!["554 nobody", "250 reset"], 1),
         ([&["354 go on"], &opening[..]].concat(), 2),
     ] {
-        let script = [&opening[..], &refused, &between, &taken].concat();
+        let script = [&opening[..], &refused_replies, &between, &accepted_replies].concat();
         let (responses, written) = converse(
             &script,
-            &addressed(&["a@example.net"], &[]),
+            &body_with_recipients(&["a@example.net"], &[]),
             2,
             Waited::Briefly,
             Some(TIMEOUT),
@@ -340,7 +343,7 @@ proptest! {
     }
 
     #[test]
-    fn no_bytes_make_a_reply_longer_than_they_are(bytes in prop::collection::vec(prop::sample::select(&b"259- \r\nx\xff"[..]), 0..30)) {
+    fn a_parsed_reply_never_extends_beyond_the_input(bytes in prop::collection::vec(prop::sample::select(&b"259- \r\nx\xff"[..]), 0..30)) {
         if let Read::Whole(reply, length) = read(&bytes) {
             prop_assert!(length <= bytes.len() && (200..600).contains(&reply.code));
         }

@@ -20,11 +20,11 @@ const HANGS: &str = "";
 
 /// The mock server and its clock.
 #[derive(Default)]
-struct Host {
+struct MockServer {
     /// The number of connections that get a normal greeting.
-    allows: usize,
+    connection_limit: usize,
     /// The greeting of each further connection.
-    further: &'static str,
+    excess_greeting: &'static str,
     /// The delay of the reply to the final dot, which ends a message.
     last_reply_after: Duration,
     /// Overrides one reply: ((connection index, reply index), text, delay in seconds).
@@ -36,9 +36,9 @@ struct Host {
 }
 
 /// A connection: (server, next reply, its delay, (connection index, reply index)).
-struct MockConnection<'a>(&'a Host, &'static str, Duration, (usize, usize));
+struct MockConnection<'a>(&'a MockServer, &'static str, Duration, (usize, usize));
 
-impl Clock for Host {
+impl Clock for MockServer {
     fn now(&self) -> Millis {
         Millis::new(0).plus(self.now.get())
     }
@@ -57,15 +57,15 @@ impl Clock for Host {
     }
 }
 
-impl<'a> Sockets for &'a Host {
+impl<'a> Sockets for &'a MockServer {
     type Socket = MockConnection<'a>;
 
     async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<MockConnection<'a>, Broken> {
-        let others = self.connections.replace(self.connections.get() + 1);
-        Ok(match self.further {
-            _ if others < self.allows => MockConnection(self, "220 hi", ROUND_TRIP, (others, 0)),
+        let index = self.connections.replace(self.connections.get() + 1);
+        Ok(match self.excess_greeting {
+            _ if index < self.connection_limit => MockConnection(self, "220 hi", ROUND_TRIP, (index, 0)),
             HANGS => pending().await,
-            further => MockConnection(self, further, ROUND_TRIP / 2, (others, 0)),
+            excess_greeting => MockConnection(self, excess_greeting, ROUND_TRIP / 2, (index, 0)),
         })
     }
 }
@@ -104,7 +104,7 @@ impl Socket for MockConnection<'_> {
 }
 
 /// Sends `mails` mails, six at a time, and returns their distinct classifications.
-fn classifications(host: &Host, mails: usize) -> String {
+fn classifications(host: &MockServer, mails: usize) -> String {
     let (client, server, body) = (
         Client::new(host),
         Server::parse("smtp://127.0.0.1").unwrap(),
@@ -112,14 +112,14 @@ fn classifications(host: &Host, mails: usize) -> String {
     );
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
     // This callback lets every mail proceed, and allows 30 s for the final reply.
-    let consumer = Consumer(Script::default(), Waited::Briefly, Some(3 * TIMEOUT));
-    let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &consumer));
+    let mock_handover = MockHandover(Script::default(), Waited::Briefly, Some(3 * TIMEOUT));
+    let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &mock_handover));
     let all = calls.buffer_unordered(6).map(|response| classification(&response));
     Vec::from_iter(run(host, all.collect::<std::collections::BTreeSet<_>>())).join(", ")
 }
 
 /// Advances the simulated clock until `work` completes.
-fn run<T>(host: &Host, work: impl Future<Output = T>) -> T {
+fn run<T>(host: &MockServer, work: impl Future<Output = T>) -> T {
     let mut work = pin!(work);
     loop {
         if let Some(result) = work.as_mut().now_or_never() {
@@ -133,7 +133,7 @@ fn run<T>(host: &Host, work: impl Future<Output = T>) -> T {
 #[test]
 fn a_server_gets_as_many_connections_as_it_allows() {
     // (connections allowed, greeting of excess connections, seconds until the final reply, mails, distinct results)
-    for (allows, further, last_reply_s, mails, wanted) in [
+    for (connection_limit, excess_greeting, last_reply_s, mails, wanted) in [
         (9, HANGS, 0, 40, "Accepted"),
         (1, "421 busy", 0, 40, "Accepted"),
         (2, "554 go away", 0, 40, "Accepted"),
@@ -150,23 +150,23 @@ fn a_server_gets_as_many_connections_as_it_allows() {
         (0, "421 busy", 0, 5, "Unavailable ServiceUnavailable"),
         (0, HANGS, 0, 5, "Unavailable Unreachable"),
     ] {
-        let host = Host {
-            allows,
-            further,
+        let host = MockServer {
+            connection_limit,
+            excess_greeting,
             last_reply_after: Duration::from_secs(last_reply_s),
-            ..Host::default()
+            ..MockServer::default()
         };
         // The client always makes five connection attempts, and never repeats a failed one.
         assert_eq!(
             (&*classifications(&host, mails), host.connections.get()),
             (wanted, 5),
-            "{allows} {further} {last_reply_s}"
+            "{connection_limit} {excess_greeting} {last_reply_s}"
         );
     }
 }
 
 #[test]
-fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
+fn a_mail_switches_connection_only_if_the_server_limits_connections() {
     // The indexes of the greeting and of the reply to MAIL FROM.
     let (greeting, sender) = (0, 2);
     // (mails, ((connection, reply index), reply, delay in seconds), distinct results). Each mail opens one connection.
@@ -181,10 +181,10 @@ fn a_mail_moves_to_another_connection_only_if_its_own_is_one_too_many() {
             "Accepted, Unexplained RefusalUnexplained",
         ),
     ] {
-        let host = Host {
-            allows: 9,
+        let host = MockServer {
+            connection_limit: 9,
             overridden_reply: Some(overridden_reply),
-            ..Host::default()
+            ..MockServer::default()
         };
         assert_eq!(
             (&*classifications(&host, mails), host.connections.get()),
@@ -199,11 +199,11 @@ fn a_server_that_hangs_after_its_only_connection_was_given_up_is_down() {
     // Reply 7 follows the greeting, EHLO, MAIL, three RCPT and DATA. It makes the first mail close the only connection,
     // and the second mail's new connection then hangs.
     let final_dot = 7;
-    let host = Host {
-        allows: 1,
-        further: HANGS,
+    let host = MockServer {
+        connection_limit: 1,
+        excess_greeting: HANGS,
         overridden_reply: Some(((0, final_dot), "432 Concurrent connections limit exceeded", 1)),
-        ..Host::default()
+        ..MockServer::default()
     };
     let (client, body) = (Client::new(&host), frozen(&Smtp));
     let server = Server::parse("smtp://127.0.0.1").unwrap();

@@ -15,7 +15,7 @@ const UNEXPLAINED: &str = "Unexplained RefusalUnexplained";
 const REFUSED: &str = "Refused RefusedByServer";
 
 #[test]
-fn what_each_reply_means() {
+fn replies_are_classified_by_step_code_and_text() {
     // (index of the step, the server's reply, expected result). 0 is the greeting, 2 STARTTLS, 3 EHLO and 4 AUTH.
     #[rustfmt::skip]
     let table = [
@@ -111,19 +111,19 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
     // (`Minutes`) or 80 (`ToTheEnd`). A recipient who can never get the mail is left out at once. Otherwise the mail
     // usually waits: longer for `to` than for `bcc`, and longer if the reply suggests that our account is the cause.
     use Waited::{Briefly, Minutes, ToTheEnd, Tries};
-    let [ok, no, gone, later] = [
+    let [ok, no, unknown, deferred] = [
         "250 ok",
         "550 no",
         "550 5.1.1 User unknown",
         "450 4.1.2 Domain not found",
     ];
     let declined = "Declined DeferredByServer";
-    let body = addressed(&["a@example.net", "b@example.net"], &["c@example.net"]);
+    let body = body_with_recipients(&["a@example.net", "b@example.net"], &["c@example.net"]);
     // (replies for a and b in `to` and c in `bcc`, how long the mail has been retried, result, recipients reported as
     // refused)
     for (replies, waited, wanted, left_out) in [
-        ([ok, ok, gone], Briefly, "Accepted", "c"),
-        ([gone, gone, ok], Briefly, "Accepted", "ab"),
+        ([ok, ok, unknown], Briefly, "Accepted", "c"),
+        ([unknown, unknown, ok], Briefly, "Accepted", "ab"),
         ([ok, ok, "550 5.2.2 User quota exceeded"], Tries, "Accepted", "c"),
         (["553 Relay check failed", ok, ok], Minutes, declined, ""),
         (["553 Relay check failed", ok, ok], ToTheEnd, "Accepted", "a"),
@@ -141,14 +141,14 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
         ),
         ([ok, ok, "550 5.2.2 Sender hourly quota exceeded"], Tries, declined, ""),
         ([ok, ok, "550 You must be logged in"], Tries, declined, ""),
-        ([later, later, ok], ToTheEnd, declined, ""),
+        ([deferred, deferred, ok], ToTheEnd, declined, ""),
         ([ok, ok, "552 5.2.3 Message size exceeds limit"], Briefly, declined, ""),
         ([ok, ok, "451 Temporary local problem"], Tries, declined, ""),
         ([no, ok, ok], Briefly, "Accepted", "a"),
         ([ok, ok, "450 Greylisted"], Tries, declined, ""),
         ([ok, ok, "451 4.3.0 Lookup failure"], Briefly, declined, ""),
         ([ok, ok, "550 5.2.0 Hourly limit"], Tries, declined, ""),
-        ([no, gone, ok], Minutes, UNEXPLAINED, "b"),
+        ([no, unknown, ok], Minutes, UNEXPLAINED, "b"),
         (
             [ok, ok, "552 5.2.2 Mailbox size limit exceeded"],
             Briefly,
@@ -156,13 +156,17 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
             "c",
         ),
         (
-            ["556 Domain does not accept mail", "552 5.2.2 User is overquota", gone],
+            [
+                "556 Domain does not accept mail",
+                "552 5.2.2 User is overquota",
+                unknown,
+            ],
             Briefly,
             REFUSED,
             "abc",
         ),
         (
-            ["554 5.7.1 Over 300 mails this hour", gone, ok],
+            ["554 5.7.1 Over 300 mails this hour", unknown, ok],
             Minutes,
             UNEXPLAINED,
             "b",
@@ -170,13 +174,13 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
         (["554 5.7.1 Over 300 mails this hour", ok, ok], Minutes, declined, ""),
         ([ok, ok, no], Briefly, declined, ""),
         ([ok, ok, no], Tries, "Accepted", "c"),
-        ([no, ok, later], Briefly, declined, ""),
-        ([ok, ok, later], Tries, "Accepted", "c"),
-        ([later, ok, ok], Tries, declined, ""),
-        ([later, ok, ok], Minutes, "Accepted", "a"),
-        ([gone, gone, later], Minutes, declined, "ab"),
-        ([no, gone, gone], Minutes, UNEXPLAINED, "bc"),
-        ([gone, "552 Mailbox full", gone], Briefly, REFUSED, "abc"),
+        ([no, ok, deferred], Briefly, declined, ""),
+        ([ok, ok, deferred], Tries, "Accepted", "c"),
+        ([deferred, ok, ok], Tries, declined, ""),
+        ([deferred, ok, ok], Minutes, "Accepted", "a"),
+        ([unknown, unknown, deferred], Minutes, declined, "ab"),
+        ([no, unknown, unknown], Minutes, UNEXPLAINED, "bc"),
+        ([unknown, "552 Mailbox full", unknown], Briefly, REFUSED, "abc"),
         ([ok, "552 Too many recipients", ok], Minutes, declined, ""),
         ([ok, ok, "550 Hourly quota used up"], Tries, declined, ""),
         ([ok, ok, "550 User quota exceeded"], Minutes, "Accepted", "c"),
@@ -190,7 +194,7 @@ fn refused_recipients_are_left_out_depending_on_reply_and_wait() {
         let script = [&SUCCESS_REPLIES[..TO], &replies, &SUCCESS_REPLIES[DATA..]].concat();
         let (responses, _) = converse(&script, &body, 1, waited, Some(TIMEOUT));
         let refused = Smtp.refused_recipients(&responses[0]);
-        let names = String::from_iter(refused.iter().filter_map(|one| one.address.email.get(..1)));
+        let names = String::from_iter(refused.iter().filter_map(|recipient| recipient.address.email.get(..1)));
         assert_eq!(
             (&*classification(&responses[0]), &*names),
             (wanted, left_out),
@@ -225,7 +229,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         let refused = Smtp
             .refused_recipients(&response)
             .into_iter()
-            .map(|one| (one.address.email, one.is_unknown));
+            .map(|recipient| (recipient.address.email, recipient.is_unknown));
         assert_eq!(
             Vec::from_iter(refused),
             [("bo@example.net".to_owned(), is_unknown)],

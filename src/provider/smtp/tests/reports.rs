@@ -19,7 +19,7 @@ fn the_provider_reports_its_capabilities() {
 }
 
 #[test]
-fn it_cannot_carry_a_file_that_would_have_to_be_fetched() {
+fn an_attachment_given_as_a_url_is_rejected() {
     let file = Attachment {
         file_name: "a.txt".to_owned(),
         content_type: None,
@@ -49,7 +49,7 @@ fn each_mistake_in_the_set_up_has_its_remedy() {
 }
 
 #[test]
-fn each_refusal_is_quoted_once_and_that_of_the_login_never() {
+fn refusals_are_quoted_once_except_for_the_login() {
     for (step, reply, wanted) in [
         (END, "250 ok", None),
         // Reply 4 is the one to AUTH, which may quote the password.
@@ -57,7 +57,7 @@ fn each_refusal_is_quoted_once_and_that_of_the_login_never() {
         (END, "554 spam", Some("554 spam")),
         (CC, "450 later", Some("bo@example.net: 450 later")),
     ] {
-        assert_eq!(Smtp.reply(&send_with_reply(step, reply).0).as_deref(), wanted);
+        assert_eq!(Smtp.error_text(&send_with_reply(step, reply).0).as_deref(), wanted);
     }
 }
 
@@ -75,7 +75,7 @@ fn the_servers_id_is_kept_only_if_it_is_a_short_plain_word() {
 }
 
 #[test]
-fn a_deferred_copy_is_left_out_only_if_the_mail_goes() {
+fn a_deferred_cc_is_reported_only_if_the_mail_is_sent() {
     // (reply for the `cc`, reply to the final dot, result, number of recipients reported as refused). The mail has had
     // three attempts (`Waited::Tries`), which is enough to stop waiting for this `cc`.
     for (copy, end, wanted, left_out) in [

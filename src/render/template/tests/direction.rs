@@ -3,13 +3,13 @@
 
 use serde_json::json;
 
-use super::{invitation, render, samples, with};
+use super::{invitation, merge, render, samples};
 
 #[test]
 fn right_to_left_text_is_isolated_in_every_part() {
     let word = "\u{5d3}\u{5df}!";
     for (name, needed, optional) in samples() {
-        let mut data = with(&needed, &with(&optional, &json!({"companyAddress": ""})));
+        let mut data = merge(&needed, &merge(&optional, &json!({"companyAddress": ""})));
         for (field, value) in data.as_object_mut().unwrap() {
             // Skip links, `decision` (which is not printed) and multi-line texts (which are tested last).
             if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
@@ -23,7 +23,7 @@ fn right_to_left_text_is_isolated_in_every_part() {
             format!("\u{2068}{word}\u{2069}"),
             format!("<span dir=\"auto\">{word}</span>"),
         );
-        for (part, apart) in [
+        for (part, isolated) in [
             (&*content.subject, &plain),
             (&content.text, &plain),
             (head, &plain),
@@ -32,7 +32,7 @@ fn right_to_left_text_is_isolated_in_every_part() {
             // Equal counts mean that every occurrence of the word is isolated.
             assert_eq!(
                 part.matches(word).count(),
-                part.matches(apart).count(),
+                part.matches(isolated).count(),
                 "{name}: {part}"
             );
         }
@@ -40,9 +40,9 @@ fn right_to_left_text_is_isolated_in_every_part() {
     }
     // A line that starts with such a value gets a left-to-right mark (U+200E), to keep the line's direction.
     let content = invitation(json!({"inviterName": word, "programme": word})).unwrap();
-    let apart = format!("\u{2068}{word}\u{2069}");
-    assert_eq!(content.subject, format!("\u{200e}{apart} invites you to {apart}"));
-    assert!(content.text.contains(&format!("\n\u{200e}{apart} from Northwind")));
+    let isolated = format!("\u{2068}{word}\u{2069}");
+    assert_eq!(content.subject, format!("\u{200e}{isolated} invites you to {isolated}"));
+    assert!(content.text.contains(&format!("\n\u{200e}{isolated} from Northwind")));
     // A multi-line text relies on the `dir` of its enclosing element.
     let content = invitation(json!({"note": word})).unwrap();
     let (before, _) = content.html.split_once(word).unwrap();

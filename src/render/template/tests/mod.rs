@@ -53,7 +53,7 @@ pub(super) fn samples() -> Vec<(&'static str, Json, Json)> {
     ]
 }
 
-pub(super) fn with(base: &Json, more: &Json) -> Json {
+pub(super) fn merge(base: &Json, more: &Json) -> Json {
     let mut merged = base.clone();
     for (name, value) in more.as_object().unwrap() {
         merged[name] = value.clone();
@@ -63,7 +63,7 @@ pub(super) fn with(base: &Json, more: &Json) -> Json {
 
 /// Renders the invitation (the first sample) with its required data, overridden by `more`.
 pub(super) fn invitation(more: Json) -> Result<Rendered, RenderError> {
-    render("invitation", &with(&samples()[0].1, &more))
+    render("invitation", &merge(&samples()[0].1, &more))
 }
 
 #[test]
@@ -85,9 +85,9 @@ fn every_family_with_a_template_has_a_sample_and_a_version() {
 #[test]
 fn every_value_of_every_template_reaches_the_content() {
     for (name, needed, optional) in samples() {
-        let data = with(
+        let data = merge(
             &needed,
-            &with(&optional, &json!({"companyAddress": "1 Quay Street, Bergen"})),
+            &merge(&optional, &json!({"companyAddress": "1 Quay Street, Bergen"})),
         );
         let content = render(name, &data).unwrap();
         for (field, value) in data.as_object().unwrap() {
@@ -133,7 +133,7 @@ fn the_text_part_is_laid_out_in_paragraphs() {
     );
     let (_, needed, optional) = &samples()[3];
     assert_eq!(
-        render("demo_request_team", &with(needed, optional)).unwrap().text,
+        render("demo_request_team", &merge(needed, optional)).unwrap().text,
         "New demo request\n\n\
          Name: Ada\n\
          Organisation: Analytical Engines\n\
@@ -149,7 +149,7 @@ fn the_text_part_is_laid_out_in_paragraphs() {
          Northwind"
     );
     for (name, needed, optional) in samples() {
-        for data in [needed.clone(), with(&needed, &optional)] {
+        for data in [needed.clone(), merge(&needed, &optional)] {
             let text = render(name, &data).unwrap().text;
             let (content, foot) = text.split_once("\n\n-- \n").unwrap();
             assert!(
@@ -179,7 +179,7 @@ fn the_text_part_is_laid_out_in_paragraphs() {
 }
 
 #[test]
-fn bare_data_is_enough_and_each_needed_value_is_needed() {
+fn required_data_is_sufficient_and_every_required_value_is_enforced() {
     for (name, needed, _) in samples() {
         let content = render(name, &needed).unwrap();
         assert!(
@@ -195,7 +195,7 @@ fn bare_data_is_enough_and_each_needed_value_is_needed() {
                 Some(RenderError::DataIncomplete),
                 "{name}.{field}"
             );
-            let null = with(&needed, &json!({ field: null }));
+            let null = merge(&needed, &json!({ field: null }));
             let refused = render(name, &null).err();
             // The template has no text for a decision of null.
             let code = if field == "decision" {
@@ -219,7 +219,7 @@ fn an_optional_null_is_as_good_as_absent() {
 #[test]
 fn the_html_is_plain_and_self_contained() {
     for (name, needed, optional) in samples() {
-        let html = render(name, &with(&needed, &optional)).unwrap().html;
+        let html = render(name, &merge(&needed, &optional)).unwrap().html;
         assert!(
             html.starts_with("<!DOCTYPE html>\n<html lang=\"en\">"),
             "{name}: {html}"
@@ -238,14 +238,14 @@ fn the_html_is_plain_and_self_contained() {
 }
 
 #[test]
-fn markup_in_data_is_text() {
+fn markup_in_data_is_escaped() {
     let attack = "<script>alert('x')</script><a href=\"//evil.example\">&";
     for (name, needed, optional) in samples() {
-        for field in with(&needed, &optional).as_object().unwrap().keys() {
+        for field in merge(&needed, &optional).as_object().unwrap().keys() {
             if field.ends_with("Url") || field == "decision" {
                 continue;
             }
-            let data = with(&with(&needed, &optional), &json!({ field: attack }));
+            let data = merge(&merge(&needed, &optional), &json!({ field: attack }));
             let content = render(name, &data).unwrap();
             assert!(!content.html.contains("<script"), "{name}.{field}");
             assert!(!content.html.contains("<a href=\"//evil"), "{name}.{field}");
@@ -276,7 +276,7 @@ fn typed_lines_keep_their_breaks() {
 }
 
 #[test]
-fn a_link_is_a_web_address_or_nothing() {
+fn unsafe_links_are_encoded_or_refused() {
     let content = invitation(json!({})).unwrap();
     assert!(
         content.html.contains("href=\"https://app.example.com/i?t=1&amp;u=2\""),
@@ -338,7 +338,7 @@ fn lists_and_objects_are_not_text() {
 #[test]
 fn a_decision_that_the_template_has_no_text_for_is_refused() {
     let data = &samples()[1].1;
-    let decide = |decision: &str| render("application_decision", &with(data, &json!({"decision": decision})));
+    let decide = |decision: &str| render("application_decision", &merge(data, &json!({"decision": decision})));
     assert!(decide("accepted").unwrap().subject.contains("was accepted"));
     assert!(decide("declined").unwrap().text.contains("cannot offer"));
     assert!(decide("waitlisted").unwrap().html.contains("waiting list"));

@@ -10,7 +10,7 @@
 //! In the names, a mail is "in doubt" if the provider may have accepted it, and a "suspect" if a Worker crashed while
 //! holding it. "Keys" are idempotency keys. A "second copy" goes to the fallback provider while the first is in doubt.
 
-use super::{ANY_TIME, ORPHAN_MESSAGE, Path, UNREADABLE_MESSAGE, USUAL, notices, three};
+use super::{ANY_TIME, DEFAULTS, ORPHAN_MESSAGE, Path, UNREADABLE_MESSAGE, notices, three_families};
 use crate::script::Io;
 use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS, fact_of};
 use crate::stage::{LOST_RESPONSE, REFUSED, UNAVAILABLE};
@@ -27,7 +27,7 @@ fn batch_of_three() -> Vec<Fact> {
         .collect()
 }
 
-fn five() -> Vec<Fact> {
+fn five_notices() -> Vec<Fact> {
     notices(5)
 }
 
@@ -46,23 +46,23 @@ pub const ALL: &[Path] = &[
     Path {
         name: "consumer, a fresh row",
         facts: one_invitation,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, three fresh rows",
-        facts: three,
+        facts: three_families,
         prepare: |stage| stage.enqueued(&[0, 1, 2]),
         start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
         at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, mails that go out together",
         facts: batch_of_three,
         prepare: |stage| stage.enqueued(&[0, 1, 2]),
         start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a batch in doubt, one message of it",
@@ -70,7 +70,7 @@ pub const ALL: &[Path] = &[
         // Makes a first provider call, whose response is lost, and waits until the retry is due.
         prepare: |stage| stage.called(&[0, 1, 2], LOST_RESPONSE),
         start: |stage| _ = stage.consumer(&[1], &[]),
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a batch in doubt with somebody who is suppressed now",
@@ -83,7 +83,7 @@ pub const ALL: &[Path] = &[
         start: |stage| _ = stage.consumer(&[0, 1], &[]),
         at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a batch that was refused",
@@ -92,13 +92,13 @@ pub const ALL: &[Path] = &[
         start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
         at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a retry in doubt",
         facts: one_invitation,
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a suspect: its worker died",
@@ -110,7 +110,7 @@ pub const ALL: &[Path] = &[
             stage.until_claims_end(&[0]);
         },
         at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a suspect that was put aside",
@@ -122,12 +122,12 @@ pub const ALL: &[Path] = &[
             // The next consumer finds the family paused, and postpones the mail by a minute.
             stage.sim.pause("invitation", 60_000);
             stage.consumed(&[0]);
-            stage.are(&[0], "retry");
+            stage.assert_status(&[0], "retry");
             stage.until_due(&[0]);
         },
         at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, another's claim ended without a call",
@@ -135,18 +135,18 @@ pub const ALL: &[Path] = &[
         facts: one_invitation,
         prepare: |stage| {
             // A consumer crashes right after claiming, before it records an attempt.
-            stage.only_claimed(&[0]);
+            stage.claimed_without_attempt(&[0]);
             stage.until_claims_end(&[0]);
         },
         at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, another's claim is alive",
         profile: Profile::Short,
         prepare: |stage| stage.claimed(&[0]),
         at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, good and unreadable, expired, suppressed",
@@ -159,66 +159,66 @@ pub const ALL: &[Path] = &[
         },
         start: |stage| _ = stage.consumer(&[0, 1, 2, 3], &[]),
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, strange messages among good ones",
-        facts: three,
+        facts: three_families,
         prepare: |stage| stage.enqueued(&[0, 1]),
         start: |stage| _ = stage.consumer(&[0, 1], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
         at_least: &[(Io::Database, 5), (Io::Provider, 2), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     // Without keys, a crash makes every started attempt `unknown`, so the consumer starts only a few (a wave) at a
     // time.
     Path {
         name: "consumer, waves: a provider without keys",
         profile: Profile::WindowZero,
-        facts: five,
+        facts: five_notices,
         prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
         start: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
         at_least: &[(Io::Database, 5), (Io::Provider, 5), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, one row, a provider without keys",
         profile: Profile::WindowZero,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, one row, a mail server",
         profile: Profile::Smtp,
         at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, three rows, a mail server",
         profile: Profile::Smtp,
-        facts: three,
+        facts: three_families,
         prepare: |stage| stage.enqueued(&[0, 1, 2]),
         start: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
         at_least: &[(Io::Database, 4), (Io::Provider, 3), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, one row, SES",
         profile: Profile::Ses,
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a first copy",
         profile: Profile::SecondCopy,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, a second copy",
         profile: Profile::SecondCopy,
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, both copies in doubt",
@@ -230,12 +230,12 @@ pub const ALL: &[Path] = &[
             stage.wait(60_000);
         },
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "consumer, paced",
         profile: Profile::RateLimited,
-        facts: five,
+        facts: five_notices,
         prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
         start: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
         at_least: &[
@@ -245,6 +245,6 @@ pub const ALL: &[Path] = &[
             (Io::Acknowledge, 1),
         ],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
 ];

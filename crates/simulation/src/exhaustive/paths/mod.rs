@@ -30,12 +30,12 @@ fn notices(count: u32) -> Vec<Fact> {
         .collect()
 }
 
-fn one() -> Vec<Fact> {
+fn one_notice() -> Vec<Fact> {
     notices(1)
 }
 
 /// Three facts of different families. The first has attachments.
-fn three() -> Vec<Fact> {
+fn three_families() -> Vec<Fact> {
     vec![
         fact_of(0, "report", ANY_TIME, true),
         fact_of(1, "notice", ANY_TIME, true),
@@ -57,10 +57,10 @@ fn nothing(_: &Stage) {}
 const DATABASE_AND_CALL: &[(Io, usize)] = &[(Io::Database, 3), (Io::Provider, 1), (Io::Acknowledge, 1)];
 
 /// The defaults that each path overrides: a consumer gets one enqueued mail of the family `notice`.
-const USUAL: Path = Path {
+const DEFAULTS: Path = Path {
     name: "",
     profile: Profile::Usual,
-    facts: one,
+    facts: one_notice,
     prepare: |stage| stage.enqueued(&[0]),
     start: |stage| _ = stage.consumer(&[0], &[]),
     role: Role::Consumer,
@@ -80,17 +80,17 @@ const INTAKE: &[Path] = &[
         start: |stage| stage.submit(&[0]),
         role: Role::Intake,
         at_least: &[(Io::Database, 2), (Io::Queue, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "intake, three facts, one of them known",
-        facts: three,
+        facts: three_families,
         prepare: |stage| stage.enqueued(&[1]),
         start: |stage| stage.submit(&[0, 1, 2]),
         role: Role::Intake,
         at_least: &[(Io::Database, 2), (Io::Queue, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "intake, a repetition races",
@@ -103,7 +103,7 @@ const INTAKE: &[Path] = &[
         invocations: 2,
         at_least: &[(Io::Database, 3), (Io::Queue, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
 ];
 
@@ -112,13 +112,13 @@ const OTHERS: &[Path] = &[
         name: "relay, a row that is still pending",
         prepare: |stage| {
             stage.pending(&[0]);
-            stage.are(&[0], "pending");
+            stage.assert_status(&[0], "pending");
             stage.until_relay(&[0]);
         },
         start: |stage| _ = stage.tick(),
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Queue, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "relay, a row in every state that it finds",
@@ -131,7 +131,7 @@ const OTHERS: &[Path] = &[
             stage.claimed(&[3]);
             stage.enqueued(&[2]);
             stage.pending(&[0, 5, 6, 7]);
-            stage.only_claimed(&[4]);
+            stage.claimed_without_attempt(&[4]);
             stage.until_relay(&[0, 1, 2, 3, 4, 6, 7]);
             stage.sim.pause("invitation", 3_600_000);
         },
@@ -139,7 +139,7 @@ const OTHERS: &[Path] = &[
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Queue, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "relay, a health check",
@@ -153,17 +153,17 @@ const OTHERS: &[Path] = &[
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Provider, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "relay, something to prune",
-        facts: three,
+        facts: three_families,
         prepare: |stage| {
             stage.enqueued(&[0, 2]);
             stage.consumer(&[0, 2], &[]);
             // After nine days, the sent mails are past their retention.
             stage.wait(9 * 86_400_000);
-            stage.are(&[0, 2], "sent");
+            stage.assert_status(&[0, 2], "sent");
             stage.enqueued(&[1]);
             stage.until_relay(&[1]);
         },
@@ -171,18 +171,18 @@ const OTHERS: &[Path] = &[
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Queue, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "dead letters, open, settled, claimed and strange",
         profile: Profile::Short,
-        facts: three,
+        facts: three_families,
         prepare: |stage| {
             // The dead-letter queue delivers messages for a waiting mail (0), a sent one (1) and a claimed one (2).
             stage.enqueued(&[1]);
             stage.consumer(&[1], &[]);
             stage.wait(3_000);
-            stage.are(&[1], "sent");
+            stage.assert_status(&[1], "sent");
             stage.claimed(&[2]);
             stage.enqueued(&[0]);
         },
@@ -190,23 +190,23 @@ const OTHERS: &[Path] = &[
         role: Role::DeadLetters,
         at_least: &[(Io::Database, 3), (Io::Acknowledge, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "dead letters, an open row",
         start: |stage| _ = stage.dead_letter_consumer(&[0], &[]),
         role: Role::DeadLetters,
         at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "an event, a retry in doubt",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         // Delivers a provider event. The last argument is whether the event carries Sealpost's id of the mail.
-        start: |stage| stage.tell(0, "complained", true),
+        start: |stage| stage.send_event(0, "complained", true),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "an event, its worker died after the acceptance",
@@ -215,19 +215,19 @@ const OTHERS: &[Path] = &[
             stage.enqueued(&[0]);
             stage.claimed_after_acceptance(&[0]);
         },
-        start: |stage| stage.tell(0, "bounced", true),
+        start: |stage| stage.send_event(0, "bounced", true),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "an event without our id, which waits for the answer's repetition",
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
-        start: |stage| stage.tell(0, "bounced", false),
+        start: |stage| stage.send_event(0, "bounced", false),
         role: Role::Receipts,
         at_least: &[(Io::Database, 1)],
         pairs: false,
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "send again",
@@ -237,14 +237,14 @@ const OTHERS: &[Path] = &[
         start: |stage| stage.judge(0, r#"{"verdict":"send_again","note":"it matters"}"#),
         role: Role::People,
         at_least: &[(Io::Database, 1), (Io::Queue, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "an unsubscription",
-        start: |stage| stage.click(0),
+        start: |stage| stage.unsubscribe_recipient(0),
         role: Role::People,
         at_least: &[(Io::Database, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
     Path {
         name: "a retry of a dead letter",
@@ -254,6 +254,6 @@ const OTHERS: &[Path] = &[
         start: |stage| stage.retry_dead(),
         role: Role::People,
         at_least: &[(Io::Database, 1)],
-        ..USUAL
+        ..DEFAULTS
     },
 ];

@@ -43,13 +43,13 @@ enum Form {
         decoder: Base64Decoder,
         /// An incomplete JSON escape, including its backslash.
         escape: Vec<u8>,
-        takes_line_breaks: bool,
+        allows_line_breaks: bool,
     },
     /// A list of numbers, or an object around one.
     List {
         depth: usize,
         /// The value's shape: everything except the numbers, their commas and white space.
-        around: Vec<u8>,
+        shape: Vec<u8>,
         /// The number whose digits are being read.
         number: Option<u16>,
     },
@@ -62,11 +62,11 @@ impl File {
             b'"' => Form::Base64 {
                 decoder: Base64Decoder::default(),
                 escape: Vec::new(),
-                takes_line_breaks: forms == FileForms::Lenient,
+                allows_line_breaks: forms == FileForms::Lenient,
             },
             _ => Form::List {
                 depth: 0,
-                around: Vec::new(),
+                shape: Vec::new(),
                 number: None,
             },
         };
@@ -89,11 +89,11 @@ impl File {
     pub(super) fn read<'a>(&mut self, part: &'a [u8], bytes_max: usize) -> Option<&'a [u8]> {
         // Split the chunk exactly at `UNDECIDED_BYTES_MAX`, so that the choice between text and base64 does not depend
         // on how the body was chunked.
-        let undecided = self
+        let bytes_until_decision = self
             .json
             .as_ref()
             .map(|json| UNDECIDED_BYTES_MAX.saturating_sub(json.len()));
-        let first = undecided.filter(|bytes| (1..part.len()).contains(bytes));
+        let first = bytes_until_decision.filter(|bytes| (1..part.len()).contains(bytes));
         let (first, second) = part.split_at(first.unwrap_or(part.len()));
         let end = match self.read_piece(first, bytes_max) {
             Some(end) => end,
@@ -163,7 +163,7 @@ impl Form {
             // A JSON escape. Some serialisers escape `/` and `+`.
             Self::Base64 {
                 escape,
-                takes_line_breaks,
+                allows_line_breaks,
                 ..
             } => {
                 escape.push(byte);
@@ -183,11 +183,11 @@ impl Form {
                 };
                 escape.clear();
                 // Skip a line break if those are allowed. Otherwise the base64 decoder will reject it.
-                found.extend(Some(character?).filter(|character| *character != b'\n' || !*takes_line_breaks));
+                found.extend(Some(character?).filter(|character| *character != b'\n' || !*allows_line_breaks));
             }
-            Self::List { depth, around, number } => {
+            Self::List { depth, shape, number } => {
                 let is_outside = before == JsonString::Outside;
-                let is_in_list = is_outside && around.last() == Some(&b'[');
+                let is_in_list = is_outside && shape.last() == Some(&b'[');
                 match byte {
                     b'0'..=b'9' if is_in_list => {
                         let digit = u16::from(byte - b'0');
@@ -202,7 +202,7 @@ impl Form {
                             b'}' | b']' if is_outside => depth.saturating_sub(1),
                             _ => *depth,
                         };
-                        around.extend((around.len() < FORM_BYTES_MAX).then_some(byte));
+                        shape.extend((shape.len() < FORM_BYTES_MAX).then_some(byte));
                         found.extend(number.take().map(u8::try_from).transpose().ok()?);
                     }
                 }
@@ -224,7 +224,7 @@ impl Form {
     fn finish(&mut self, bytes: &mut Bytes) -> Option<()> {
         match self {
             Self::Base64 { decoder, .. } => decoder.finish(bytes),
-            Self::List { around, .. } => LIST_FORMS.contains(&around.as_slice()).then_some(()),
+            Self::List { shape, .. } => LIST_FORMS.contains(&shape.as_slice()).then_some(()),
         }
     }
 }

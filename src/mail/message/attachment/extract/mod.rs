@@ -153,7 +153,7 @@ impl Extractor {
                     self.file = Some(File::beginning_with(byte, self.forms));
                     return at;
                 }
-                self.follow(byte);
+                self.track_structure(byte);
             }
             self.string = before.after(byte);
             // Collect the string between its quotes. One byte more than the longest name is kept, so that
@@ -167,7 +167,7 @@ impl Extractor {
     }
 
     /// Updates the nesting depth and the current member for a byte outside of strings.
-    fn follow(&mut self, byte: u8) {
+    fn track_structure(&mut self, byte: u8) {
         match byte {
             b'"' => self.name.clear(),
             b'{' | b'[' => self.depth = self.depth.saturating_add(1),

@@ -49,7 +49,7 @@ fn every_spelling_of_the_same_bytes_is_read() {
 }
 
 #[test]
-fn what_is_not_certainly_a_file_is_invalid() {
+fn malformed_content_is_invalid() {
     for content in [
         r#""aGk=\u00""#,
         "{}",
@@ -130,7 +130,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(34), ..ProptestConfig::default() })]
 
     #[test]
-    fn a_body_says_the_same_with_its_files_put_back(
+    fn extraction_preserves_the_files_and_the_surrounding_json(
         files in prop::collection::vec((prop::collection::vec(any::<u8>(), 0..200), 0..3), 0..4),
         name in r#"[\\"{}\[\]:,a-z\u{e4}]{0,20}"#,
         part_bytes in 1usize..64,

@@ -11,7 +11,7 @@ use crate::mail::id::MESSAGE_ID_CHARS_MAX;
 
 /// The expected classification, without the wait, which `waits.rs` tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Want {
+enum Expected {
     Accepted,
     /// The mail fails permanently.
     Refused(Code),
@@ -28,7 +28,7 @@ enum Want {
     /// The mail may have been accepted.
     Ambiguous(Code),
 }
-use Want::{Accepted, Ambiguous, Declined, InProgress, Misconfigured, PayloadConflict, Refused, Throttled};
+use Expected::{Accepted, Ambiguous, Declined, InProgress, Misconfigured, PayloadConflict, Refused, Throttled};
 
 /// The response body of a row.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +42,7 @@ enum Body {
 }
 use Body::{Error, Lost, Raw};
 
-const UNEXPLAINED: Want = Want::Unexplained(Code::RefusalUnexplained);
+const UNEXPLAINED: Expected = Expected::Unexplained(Code::RefusalUnexplained);
 const HTML: Body = Raw("<html><body><h1>Bad Gateway</h1></body></html>");
 const TESTING: &str = "You can only send testing emails to your own email address (ada@example.com). To send emails to \
     other recipients, please verify a domain, and change the `from` address to an email using this domain.";
@@ -50,7 +50,7 @@ const NOT_FOR_THIS_KEY: &str = "This API key is not authorized to send emails fr
 const UNVERIFIED: &str = "The example.com domain is not verified. Please, add and verify your domain.";
 
 #[rustfmt::skip]
-const TABLE: &[(u16, Body, Want)] = &[
+const TABLE: &[(u16, Body, Expected)] = &[
     // 2xx: only a usable id is an acceptance.
     (200, Raw(r#"{"id":"49a3999c-0ce1-4ea6-ab68-afcd6dc2e794"}"#), Accepted),
     (201, Raw(r#"{"id":"e_1.x","more":[1]}"#), Accepted),
@@ -192,7 +192,7 @@ const TABLE: &[(u16, Body, Want)] = &[
 ];
 
 /// 21 October 2026, half an hour before midnight UTC.
-fn late() -> Millis {
+fn test_time() -> Millis {
     Millis::parse_rfc3339("2026-10-21T23:30:00Z").unwrap()
 }
 
@@ -208,20 +208,20 @@ fn bytes(body: Body) -> Option<Vec<u8>> {
     }
 }
 
-fn response_of(status: u16, body: Body, retry_after: Option<&str>) -> ProviderResponse {
+fn classify_response(status: u16, body: Body, retry_after: Option<&str>) -> ProviderResponse {
     let response = CallResult::Response {
         status,
         headers: crate::provider::retry_after::as_headers(retry_after),
         body: bytes(body),
     };
-    classify(&response, late())
+    classify(&response, test_time())
 }
 
-fn shape(response: &ProviderResponse) -> Want {
+fn to_expected(response: &ProviderResponse) -> Expected {
     match response {
         ProviderResponse::Accepted { .. } => Accepted,
         ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => Refused(*code),
-        ProviderResponse::Unexplained { code } => Want::Unexplained(*code),
+        ProviderResponse::Unexplained { code } => Expected::Unexplained(*code),
         ProviderResponse::Declined { code } | ProviderResponse::Unavailable { code } => Declined(*code),
         ProviderResponse::Throttled { kind, .. } => Throttled(*kind),
         ProviderResponse::Misconfigured { code } => Misconfigured(*code),
@@ -235,11 +235,11 @@ fn shape(response: &ProviderResponse) -> Want {
 fn each_response_is_classified_as_expected() {
     let wrong: Vec<String> = TABLE
         .iter()
-        .filter(|(status, body, want)| shape(&response_of(*status, *body, None)) != *want)
+        .filter(|(status, body, want)| to_expected(&classify_response(*status, *body, None)) != *want)
         .map(|(status, body, want)| {
             format!(
                 "{status} {body:?}: {:?} and not {want:?}",
-                response_of(*status, *body, None)
+                classify_response(*status, *body, None)
             )
         })
         .collect();
@@ -247,7 +247,7 @@ fn each_response_is_classified_as_expected() {
 }
 
 #[test]
-fn every_rule_has_a_line_and_none_is_hidden_by_another() {
+fn every_rule_is_the_first_match_for_some_row() {
     let hit: BTreeSet<usize> = TABLE
         .iter()
         .filter(|(status, ..)| !(200..=299).contains(status))
@@ -270,7 +270,7 @@ fn every_code_is_used() {
     let mut used: Vec<Code> = TABLE
         .iter()
         .filter_map(|(_, _, want)| match want {
-            Refused(code) | Declined(code) | Want::Unexplained(code) | Misconfigured(code) | Ambiguous(code) => {
+            Refused(code) | Declined(code) | Expected::Unexplained(code) | Misconfigured(code) | Ambiguous(code) => {
                 Some(*code)
             }
             Accepted | Throttled(_) | InProgress | PayloadConflict => None,
@@ -288,11 +288,11 @@ fn every_code_is_used() {
 #[test]
 fn a_missing_response_is_ambiguous() {
     assert_eq!(
-        shape(&classify(&CallResult::TimedOut, late())),
+        to_expected(&classify(&CallResult::TimedOut, test_time())),
         Ambiguous(Code::TimedOut)
     );
     assert_eq!(
-        shape(&classify(&CallResult::Disconnected, late())),
+        to_expected(&classify(&CallResult::Disconnected, test_time())),
         Ambiguous(Code::Disconnected)
     );
 }
@@ -308,25 +308,28 @@ fn the_message_id_is_the_providers() {
                 headers: Vec::new(),
                 body,
             },
-            late(),
+            test_time(),
         )
     };
     assert_eq!(accept(&id), ProviderResponse::Accepted { message_id: id.clone() });
-    assert_eq!(shape(&accept(&format!("{id}a"))), Ambiguous(Code::ResponseWithoutId));
+    assert_eq!(
+        to_expected(&accept(&format!("{id}a"))),
+        Ambiguous(Code::ResponseWithoutId)
+    );
 }
 
 #[test]
 fn messages_are_matched_ignoring_case_up_to_the_length_limit() {
-    let upper = response_of(
+    let upper = classify_response(
         403,
         Error("validation_error", "ONLY SEND TESTING EMAILS TO YOUR OWN EMAIL ADDRESS"),
         None,
     );
-    assert_eq!(shape(&upper), Misconfigured(Code::TestingRecipient));
+    assert_eq!(to_expected(&upper), Misconfigured(Code::TestingRecipient));
     // The padding pushes the known phrase beyond the limit, so only the general rule for 403 matches.
-    let far = format!("{}{TESTING}", "é".repeat(MESSAGE_BYTES_MAX));
+    let padded = format!("{}{TESTING}", "é".repeat(MESSAGE_BYTES_MAX));
     let body = Some(
-        serde_json::json!({"name": "validation_error", "message": far})
+        serde_json::json!({"name": "validation_error", "message": padded})
             .to_string()
             .into_bytes(),
     );
@@ -336,7 +339,7 @@ fn messages_are_matched_ignoring_case_up_to_the_length_limit() {
             headers: Vec::new(),
             body,
         },
-        late(),
+        test_time(),
     );
-    assert_eq!(shape(&cut), Misconfigured(Code::Forbidden));
+    assert_eq!(to_expected(&cut), Misconfigured(Code::Forbidden));
 }

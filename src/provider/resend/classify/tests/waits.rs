@@ -47,7 +47,7 @@ fn waits() {
     ];
     for (status, body, header, seconds) in cases {
         assert_eq!(
-            wait_of(&response_of(status, body, header)),
+            wait_of(&classify_response(status, body, header)),
             seconds,
             "{status} {body:?} {header:?}"
         );

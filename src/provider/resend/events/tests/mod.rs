@@ -9,21 +9,21 @@ use crate::mail::delivery::Named;
 mod recipients;
 
 /// Sealpost's id of the test mail.
-const OURS: &str = "inv_0123456789";
+const OUTBOX_ID: &str = "inv_0123456789";
 /// Resend's id of the test mail.
-const MAIL: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
+const RESEND_ID: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 /// 2026-01-01T00:00:00Z.
 const AT: Millis = Millis::new(1_767_225_600_000);
 
 /// Builds a typical event. `changes` overrides members of its `data`, and a null removes one.
 fn event(kind: &str, changes: &Value) -> Value {
     let mut data = json!({
-        "email_id": MAIL,
+        "email_id": RESEND_ID,
         "created_at": "2025-12-31T23:00:00.000Z",
         "from": "Sealpost <mail@example.com>",
         "to": ["a@example.com"],
         "subject": "Hello",
-        "tags": { "sealpost_env": "production", "sealpost_id": OURS },
+        "tags": { "sealpost_env": "production", "sealpost_id": OUTBOX_ID },
     });
     for (name, value) in changes.as_object().unwrap() {
         if value.is_null() {
@@ -40,7 +40,7 @@ fn read_value(event: &Value) -> Reading {
 }
 
 /// Builds and parses an event, and panics unless it is about a mail.
-fn about(kind: &str, changes: &Value) -> DeliveryEvent {
+fn parse_mail_event(kind: &str, changes: &Value) -> DeliveryEvent {
     match read_value(&event(kind, changes)) {
         Reading::About(provider_event) => provider_event,
         other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => {
@@ -74,11 +74,11 @@ fn every_type_about_a_mail_is_read() {
             bounce: (event_type == EventKind::Bounced).then_some(BounceKind::Undetermined),
             is_refusal: false,
             at: AT,
-            message_id: MAIL.to_owned(),
-            tagged_id: Some(OURS.to_owned()),
+            message_id: RESEND_ID.to_owned(),
+            tagged_id: Some(OUTBOX_ID.to_owned()),
             named: Named::One(crate::mail::message::address::parse("a@example.com").unwrap()),
         };
-        assert_eq!(about(kind, &json!({})), expected);
+        assert_eq!(parse_mail_event(kind, &json!({})), expected);
     }
 }
 
@@ -141,7 +141,7 @@ fn events_that_are_not_about_sent_mail_are_ignored() {
 }
 
 #[test]
-fn a_type_that_nobody_knows_is_not_guessed() {
+fn an_unknown_event_type_is_reported() {
     for kind in [
         "email.delayed",
         "email.read",
@@ -230,15 +230,15 @@ fn a_time_is_read_in_both_forms_and_never_invented() {
 }
 
 #[test]
-fn shapes_that_mean_the_same_are_read_alike() {
-    let usual = about("email.bounced", &json!({}));
+fn equivalent_formats_give_the_same_event() {
+    let usual = parse_mail_event("email.bounced", &json!({}));
     for changes in [
         json!({ "tags": [
             { "name": "sealpost_env", "value": "production" },
-            { "name": "sealpost_id", "value": OURS },
+            { "name": "sealpost_id", "value": OUTBOX_ID },
         ] }),
         json!({ "tags": [null, 5, "x", {}, { "name": 5, "value": "x" }, { "name": "sealpost_id" },
-            { "name": "sealpost_id", "value": OURS }] }),
+            { "name": "sealpost_id", "value": OUTBOX_ID }] }),
         json!({ "to": "a@example.com" }),
         json!({ "to": ["a@example.com", null] }),
         json!({ "unknown": { "deep": [[[{}]]] }, "subject": 5 }),
@@ -248,7 +248,7 @@ fn shapes_that_mean_the_same_are_read_alike() {
         json!({ "bounce": {} }),
         json!({ "from": null, "created_at": null, "subject": null }),
     ] {
-        assert_eq!(about("email.bounced", &changes), usual, "{changes}");
+        assert_eq!(parse_mail_event("email.bounced", &changes), usual, "{changes}");
     }
     let mut with_members = event("email.bounced", &json!({}));
     with_members["object"] = json!("event");
@@ -259,7 +259,7 @@ fn shapes_that_mean_the_same_are_read_alike() {
 }
 
 #[test]
-fn a_bounce_is_of_the_kind_that_it_says() {
+fn the_bounce_kind_is_parsed_ignoring_case() {
     for (kind, expected) in [
         ("Permanent", BounceKind::Permanent),
         ("permanent", BounceKind::Permanent),
@@ -267,10 +267,10 @@ fn a_bounce_is_of_the_kind_that_it_says() {
         ("Undetermined", BounceKind::Undetermined),
         ("", BounceKind::Undetermined),
     ] {
-        let provider_event = about("email.bounced", &json!({ "bounce": { "type": kind } }));
+        let provider_event = parse_mail_event("email.bounced", &json!({ "bounce": { "type": kind } }));
         assert_eq!(provider_event.bounce, Some(expected), "{kind}");
     }
-    let complained = about("email.complained", &json!({ "bounce": { "type": "Permanent" } }));
+    let complained = parse_mail_event("email.complained", &json!({ "bounce": { "type": "Permanent" } }));
     assert_eq!(complained.bounce, None);
 }
 
@@ -278,7 +278,7 @@ fn a_bounce_is_of_the_kind_that_it_says() {
 fn events_of_another_environment_are_recognised() {
     let read = |kind: &str, tags: Value| read_value(&event(kind, &json!({ "tags": tags })));
     for tags in [
-        json!({ "sealpost_env": "staging", "sealpost_id": OURS }),
+        json!({ "sealpost_env": "staging", "sealpost_id": OUTBOX_ID }),
         json!({ "sealpost_env": "" }),
         json!({ "sealpost_env": "Production" }),
         // This is `production` with a needlessly escaped `p`, which Sealpost never writes.
@@ -306,7 +306,7 @@ fn events_of_another_environment_are_recognised() {
 }
 
 #[test]
-fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
+fn our_mail_id_is_read_from_the_tag_or_else_the_message_id() {
     // Returns (Resend's id, Sealpost's id) as parsed from the event, or two `None` if the event is rejected.
     let ids = |changes: Value| match read_value(&event("email.sent", &changes)) {
         Reading::About(provider_event) => (Some(provider_event.message_id), provider_event.tagged_id),
@@ -315,7 +315,7 @@ fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
             (None, None)
         }
     };
-    let (mail, ours) = (Some(MAIL.to_owned()), Some(OURS.to_owned()));
+    let (mail, ours) = (Some(RESEND_ID.to_owned()), Some(OUTBOX_ID.to_owned()));
     // Somebody else's mail through the same account: nothing but the provider's id.
     assert_eq!(ids(json!({ "tags": null })), (mail.clone(), None));
     // A tag without the provider's id proves nothing.
@@ -328,8 +328,8 @@ fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
         assert_eq!(ids(json!({ "tags": tags })), (mail.clone(), None), "{tag}");
     }
     // Without tags, our id is read from the `Message-ID` header.
-    let message_id = format!("<{OURS}.production@mail.example.com>");
-    let of_staging = format!("<{OURS}.staging@mail.example.com>");
+    let message_id = format!("<{OUTBOX_ID}.production@mail.example.com>");
+    let of_staging = format!("<{OUTBOX_ID}.staging@mail.example.com>");
     for headers in [
         json!([{ "name": "Message-ID", "value": message_id }]),
         json!([{ "name": "X-A", "value": "1" }, { "name": "message-id", "value": message_id }]),
@@ -350,11 +350,11 @@ fn a_mail_is_known_by_its_id_and_ours_by_its_tag_or_its_message_id() {
     assert_eq!(read_value(&event("email.sent", &copied)), Reading::OtherEnvironment);
     // A header in any other format than `<id.environment@domain>` is ignored.
     for value in [
-        OURS.to_owned(),
-        format!("<{OURS}>"),
-        format!("{OURS}@a"),
-        format!("<{OURS}@mail.example.com>"),
-        format!("<{OURS}.production@a@b>"),
+        OUTBOX_ID.to_owned(),
+        format!("<{OUTBOX_ID}>"),
+        format!("{OUTBOX_ID}@a"),
+        format!("<{OUTBOX_ID}@mail.example.com>"),
+        format!("<{OUTBOX_ID}.production@a@b>"),
         "<@a>".to_owned(),
         "<a b@c>".to_owned(),
     ] {
@@ -373,6 +373,6 @@ fn unknown_event_types_about_other_programs_mails_are_ignored() {
 
 #[test]
 fn debug_shows_no_address() {
-    let shown = format!("{:?}", about("email.bounced", &json!({})));
+    let shown = format!("{:?}", parse_mail_event("email.bounced", &json!({})));
     assert!(!shown.contains("example.com"), "{shown}");
 }

@@ -6,7 +6,7 @@ use crate::mail::message::recipients::RECIPIENTS_MAX;
 /// Parses a bounce whose `data` has these members. Returns the address that it is attributed to, `None` if it could be
 /// any of several, or "nobody" if it has no valid address.
 fn bounced(changes: &Value) -> Option<String> {
-    match about("email.bounced", changes).named {
+    match parse_mail_event("email.bounced", changes).named {
         Named::One(address) => Some(address.hash_input()),
         Named::Several => None,
         Named::Each(_) => Some("each".to_owned()),
@@ -41,7 +41,7 @@ fn one_recipient_is_named_however_it_is_written() {
 #[test]
 fn of_several_recipients_only_the_one_that_the_bounce_mentions_is_named() {
     let to = json!(["a@example.com", "b@example.com"]);
-    let by = |bounce: Value| bounced(&json!({ "to": to, "bounce": bounce }));
+    let attributed_to = |bounce: Value| bounced(&json!({ "to": to, "bounce": bounce }));
     for text in [
         "smtp; 550 5.1.1 <A@example.com>: no such user",
         "a@example.com",
@@ -50,15 +50,18 @@ fn of_several_recipients_only_the_one_that_the_bounce_mentions_is_named() {
         "(a@example.com)",
     ] {
         assert_eq!(
-            by(json!({ "message": text })).as_deref(),
+            attributed_to(json!({ "message": text })).as_deref(),
             Some("a@example.com"),
             "{text}"
         );
         assert_eq!(
-            by(json!({ "diagnosticCode": [text] })).as_deref(),
+            attributed_to(json!({ "diagnosticCode": [text] })).as_deref(),
             Some("a@example.com")
         );
-        assert_eq!(by(json!({ text: { "status": 5 } })).as_deref(), Some("a@example.com"));
+        assert_eq!(
+            attributed_to(json!({ text: { "status": 5 } })).as_deref(),
+            Some("a@example.com")
+        );
     }
     for bounce in [
         json!(null),
@@ -73,10 +76,10 @@ fn of_several_recipients_only_the_one_that_the_bounce_mentions_is_named() {
         json!({ "message": "\u{e9}a@example.com" }),
         json!({ "message": "c@example.com" }),
     ] {
-        assert_eq!(by(bounce.clone()), None, "{bounce}");
+        assert_eq!(attributed_to(bounce.clone()), None, "{bounce}");
     }
     // A complaint is attributed only by its `complaint` member, never by `bounce`.
-    let complained = |detail: Value| about("email.complained", &detail).named;
+    let complained = |detail: Value| parse_mail_event("email.complained", &detail).named;
     let named = complained(json!({ "to": to, "complaint": { "recipient": "b@example.com" } }));
     assert!(matches!(named, Named::One(address) if address.email == "b@example.com"));
     let named = complained(json!({ "to": to, "bounce": { "recipient": "b@example.com" } }));

@@ -25,8 +25,8 @@ pub(in crate::pipeline) async fn send_inline<W: World>(
     mails: &[Reservation],
 ) -> Vec<(String, u32)> {
     // The comparison matches `IfSlotFree` and `Urgent`, the two highest variants.
-    let at_once = mails.iter().filter(|mail| mail.inline_send >= InlineSend::IfSlotFree);
-    let ids: Vec<&str> = at_once.map(|mail| mail.id.as_str()).collect();
+    let inline_mails = mails.iter().filter(|mail| mail.inline_send >= InlineSend::IfSlotFree);
+    let ids: Vec<&str> = inline_mails.map(|mail| mail.id.as_str()).collect();
     // If any mail is urgent, the claim does not depend on the rate limit being free right now.
     let kind = match mails.iter().map(|mail| mail.inline_send).max() {
         Some(InlineSend::Urgent) => ClaimKind::Ordinary,
@@ -42,9 +42,9 @@ pub(in crate::pipeline) async fn send_inline<W: World>(
     let Some((claimed, claim)) = run.claim(&ids, kind).await else {
         return Vec::new();
     };
-    let held: Vec<String> = claimed.mails.iter().map(|mail| mail.id.clone()).collect();
+    let claimed_ids: Vec<String> = claimed.mails.iter().map(|mail| mail.id.clone()).collect();
     run.send(claimed, &claim, run.calls_max).await;
-    let retried = held.into_iter().filter_map(|id| match run.outcomes.get(&id) {
+    let retried = claimed_ids.into_iter().filter_map(|id| match run.outcomes.get(&id) {
         Some(MessageOutcome::Decided(AckOrRetry::Retry { delay_seconds })) => Some((id, *delay_seconds)),
         _ => None,
     });
