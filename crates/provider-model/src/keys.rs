@@ -64,7 +64,7 @@ impl Keys {
         self.entries.len() >= KEYS_MAX
     }
 
-    /// Marks a key as running, until [`Keys::complete`] or [`Keys::free`].
+    /// Marks a key as running, until [`Keys::complete`].
     pub fn lock(&mut self, key: &str) {
         self.entries.insert(key.to_owned(), Entry::Running);
     }

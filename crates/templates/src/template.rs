@@ -3,7 +3,7 @@
 //!
 //! A template is used by one or more families (kinds of mail). Its untranslated files, such as `body.html`, are taken
 //! to be in the family's default language. `keys` lists the translations to try for a language, best first, such as
-//! `de-at`, `de` and "" (untranslated); `IsOwn(true)` means that the language is the default one.
+//! `de-at`, `de` and "" (untranslated); `IsDefaultLanguage(true)` means that the language is the default one.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
--- The columns from which Rust (`Reach`) works out what happened to the mail `o` for each of its recipients.
+-- The columns from which Rust (`RecipientResults`) works out what happened to the mail `o` for each recipient.
 --
 -- - `receipts` holds the events that providers report, and `news` is their type, such as 'bounced'.
 -- - `first_copy_provider` is set if the mail is deliberately sent twice, because its first outcome was unknown.

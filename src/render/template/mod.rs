@@ -5,8 +5,8 @@
 //! injected markup.
 //!
 //! Each family (kind of mail) has a default language, in which its untranslated files are written. `keys` lists the
-//! translations to try for a language, best first, such as `de-at`, `de` and "" (untranslated). `IsOwn(true)` marks the
-//! default language, for which the untranslated files are better than a related language.
+//! translations to try for a language, best first, such as `de-at`, `de` and "" (untranslated).
+//! `IsDefaultLanguage(true)` marks the default language, whose untranslated files are better than a related language.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
