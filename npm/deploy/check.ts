@@ -37,9 +37,11 @@ const RULES_WITHOUT_TOKEN = {
 interface Family {
   name: string;
   template: string | null;
+  /** `live` if its mails are really sent, and not held back or only recorded. */
   mode: string;
   bulk: boolean;
   quiet_hours: unknown;
+  /** If set, mails go out only within a period around a date that the app gives. */
   window_hours: unknown;
 }
 
@@ -110,9 +112,11 @@ export async function check({
     const id = await submitMail(deployment, appTokens, family, recipient);
     sayPart('recorded', `${id}, to ${recipient} through ${activeProvider}`);
     await followMail(deployment, id, recipient, Number(wait) * 1_000);
+    // Apps receive events at webhooks (`endpoints`), or in their `onEvent` functions (`handlers`).
     if (environment.endpoints.length + environment.handlers.length > 0)
       await followEvents(deployment, id, Number(wait) * 1_000);
   } else {
+    // No usable recipient was found. The team's own address (`team`) is `UNKNOWN_SENDER` if it cannot be read.
     if (settings.team === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
     const command = `${environment.command('check')}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
     sayPart(
@@ -232,6 +236,7 @@ async function followMail(deployment: Deployment, id: string, recipient: string,
       const isOver = Date.now() - started > waitMs || (await isFinal(deployment, mail));
       if (lacksCloudflareEvent(deployment, mail) && (isOver || Date.now() - started > EVENT_DUE_MS)) {
         missingEvent ??= await explainMissingEvent(deployment, recipient);
+        // The setup is correct, but Cloudflare may send no event for this recipient.
         if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
         if (isOver)
           throw failureAt(

@@ -6,7 +6,10 @@
 import { Failure } from '../lib/say.mjs';
 import type { Facts, Running } from './facts.ts';
 
-/** Fails if the facts do not show which of the two versions has the mails. */
+/**
+ * Chooses between the deployed version (`running`) and the last upload (`newest`). Fails if the facts do not show which
+ * of the two has the mails.
+ */
 export function versionWithMails({ environment, running, newest, health: { body } }: Facts): Running | undefined {
   if (!running || !newest || newest.database === running.database) return running;
   const { state, vars } = running;
@@ -22,6 +25,8 @@ export function versionWithMails({ environment, running, newest, health: { body 
   const hasRun = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some(
     (name) => newest.vars[name] && newest.vars[name] !== vars[name],
   );
+  // A rollback: the newest version has the mails. `migrationTag`, the last Durable Object migration that Cloudflare has
+  // applied, is still taken from the deployed version.
   if (hasRun && (state || troubles?.includes('database_closed')))
     return { ...newest, migrationTag: running.migrationTag, isRolledBack: true };
   // The newest version is a branch, and the deployed one reports where the mails went.

@@ -62,6 +62,10 @@ export class SecretPlan {
   readonly warnings: string[] = [];
   /** Whether that file has the current `APP_WEBHOOK_SECRETS`. */
   hasSigningSecrets = false;
+  /**
+   * The state before the deployment. `environment` is the target in wrangler.toml, such as staging, `running` is the
+   * deployed Worker, if any, and `secretNames` lists the secrets at Cloudflare.
+   */
   readonly #facts: Facts;
 
   constructor(facts: Facts, settings: Settings) {
@@ -107,6 +111,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
   checkHashSecrets({ keyIds = [], recipient }: Turso): void {
     const { environment, running, flag } = this.#facts;
     const { KEY_SECRETS: keys, RECIPIENT_SECRET: secret } = this.upload;
+    // `keyIds` names the entries of KEY_SECRETS with which that mail was recorded.
     const missingKeyIds = keyIds.filter((id) => keys?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
     const recipientHashDiffers = secret && recipient && recipientHash(secret, recipient.address) !== recipient.hash;
     const faults = [
@@ -121,7 +126,9 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
       throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
 Pass that Worker's values: this copy may be from before a rotation, or another environment's.
 If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
-    // Of KEY_SECRETS, only the ids were compared. Secrets stored at Cloudflare beforehand cannot be read at all.
+    // An uploaded KEY_SECRETS is untested, because only its ids were compared. An uploaded RECIPIENT_SECRET is untested
+    // if there is no recipient to hash. A secret that is not uploaded cannot be read from Cloudflare, so it counts as
+    // untested unless a running Worker already uses it.
     const untestedNames = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET']
       .filter(Boolean)
       .join(' and ');
@@ -131,7 +138,9 @@ If they are lost, or you have retired that secret since, \`${environment.command
       );
   }
 
-  /** Adds a secret to the upload, and to the file under `key`. `shellValue` is its value in the environment, if any. */
+  /**
+   * Adds a secret to the upload, and to the file under `key`. `shellValue` is its environment variable's value, if any.
+   */
   #set(name: string, value: string, key = name, shellValue = this.#facts.shell[name]): void {
     this.origins[name] = value === shellValue ? 'shell' : value === this.kept[key] ? 'file' : 'generated';
     this.upload[name] = value;
@@ -145,7 +154,8 @@ If they are lost, or you have retired that secret since, \`${environment.command
     const addSecret = (name: string, source?: string, forms = { [name]: '…' }): void => {
       // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
       if (environment.variable(name)) return;
-      // An optional secret that a running Worker lacks may have been deleted on purpose.
+      // The file fills in a missing secret if it is required, or if no Worker of this name runs yet. An optional secret
+      // that a running Worker lacks may have been deleted on purpose.
       const mayUseFile = !this.has(name) && (source || running?.name !== environment.config.name);
       const value = shell[name] ?? (mayUseFile && this.kept[name]);
       if (value) this.#set(name, value);
@@ -153,6 +163,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
       if (source && !(name === 'DATABASE_TOKEN' ? this.kept[name] : this.has(name)))
         throw new MissingSecret(name, source, withVariables(forms, environment.command('deploy')));
     };
+    // Without a Durable Object, the database is at Turso, which needs a token.
     if (!environment.object) {
       addSecret('DATABASE_TOKEN', `\`turso db tokens create ${environment.config.name}\` prints it`);
       // The Worker's token belongs to the old database, so here the file's value does replace it.

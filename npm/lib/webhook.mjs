@@ -24,7 +24,9 @@ export function endpointsOf({ vars, services = [] }) {
   );
 }
 
-/** The endpoints that an app's `onEvent` serves, which need no address and no secret. */
+/**
+ * Returns the handlers: apps that receive events in their `onEvent` function, and so need no URL and no signing secret.
+ */
 export function handlersOf({ vars, services = [] }) {
   // The Worker's parser sees a service binding as a setting of that name.
   return parseSettings({ ...vars, ...Object.fromEntries(services.map(({ binding }) => [binding, binding])) }).handlers;
@@ -36,6 +38,7 @@ export function handlersOf({ vars, services = [] }) {
  * @param {string} [existingSecrets]
  */
 export function withSecrets(endpoints, existingSecrets = '') {
+  // `signed` has the names of the endpoints that already have a secret.
   const { signed } = parseSettings({ APP_WEBHOOK_SECRETS: existingSecrets });
   const added = formatSetting(
     endpoints.filter(({ name }) => !signed.includes(name)).map(({ name }) => [name, newSigningSecret()]),

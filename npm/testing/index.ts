@@ -250,12 +250,15 @@ function testMail(mail: AcceptedMail, family: FamilyName): TestMail {
   };
 }
 
-/** Returns an event's webhook body. If the mail's id is a UUID, the body imitates Resend's and has no `id`. */
+/**
+ * Returns an event's webhook body. A mail from the Resend-compatible API can have a UUID as its id. The body then
+ * imitates Resend's, which omits the event's own `id`.
+ */
 function webhookBody({ id, ...rest }: MailEvent): object {
   return /^[\da-f-]{36}$/.test(rest.data.email_id) ? rest : { id, ...rest };
 }
 
-/** A request as Svix signs it. */
+/** Builds a webhook request with a signature in the format of Svix, which both Resend and Sealpost use. */
 function signedRequest(url: string, id: string, event: object, secret: string, nowMs: number): Request {
   const [timestamp, body] = [String(Math.floor(nowMs / 1_000)), JSON.stringify(event)];
   const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');

@@ -37,7 +37,7 @@ pub(super) enum CanSendAgain {
     ToAnybody,
     /// Not to another address, because the mail has a one-time code or its family is sensitive.
     ToItsRecipients,
-    /// To nobody, for this reason.
+    /// To nobody, for this reason. The reason is empty if the mail could not be read.
     No(&'static str),
 }
 
@@ -75,6 +75,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         context.run(operation, &fields),
     )
     .await;
+    // `course` is the `Timeline`, and `message` is the mail's content, if it is revealed.
     let (explained, story, course, message) = match &responses {
         (Ok(explained), Ok(story), Ok(OperationResponse::Message(message))) => {
             (explained, story, &message.course, Some(message))
@@ -211,6 +212,7 @@ fn render(
     let body = html! {
         div.card {
             p.standing { (state_badge(state)) " " (state_text(explained, recipient_states)) }
+            // A family with `at_least_once` sends a mail a second time if the first outcome is unknown.
             @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
             (recipients(visit, recipient_states))
             (facts(&[
@@ -349,6 +351,7 @@ fn recipients(visit: &Visit<'_>, recipient_states: &[RecipientState]) -> Markup 
                             @if recipient.address.is_some() { ": " (mailboxes(recipient.address.as_slice())) }
                         }))
                         " "
+                        // `left_out` means that the mail was not sent to this recipient.
                         @if recipient.left_out && recipient.state != "bounced" {
                             (badge("Left out", Tone::Plain))
                         } @else {
@@ -357,6 +360,7 @@ fn recipients(visit: &Visit<'_>, recipient_states: &[RecipientState]) -> Markup 
                     }
                 }
             }
+            // `unclear` means that a bounce or similar event did not name the recipient that it concerns.
             @if recipient_states.iter().any(|recipient| recipient.unclear) { p { small { (UNCLEAR) } } }
         }
     }

@@ -1,4 +1,6 @@
 //! The HTML components of the dashboard's pages: tables, badges, tiles, buttons and form fields.
+//!
+//! The parameter `given` always holds the fields of the current request, such as its filters.
 
 use maud::{Markup, html};
 
@@ -205,7 +207,7 @@ pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &
     }
 }
 
-/// Returns the choices in `first`, followed by one for each family.
+/// Returns the choices in `first`, followed by one for each family (kind of mail).
 pub(super) fn families<'a>(config: &Config, first: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
     let named = config.policy.families().map(|family| (family.name, family.name));
     first.iter().copied().chain(named).collect()

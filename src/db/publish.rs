@@ -25,7 +25,7 @@ use crate::ports::{Clock as _, World};
 pub struct Reservation {
     /// The mail.
     pub id: String,
-    /// How often it has been published. This includes the current time, unless `admitted` is set.
+    /// How often it has been published. The upcoming publication is already counted, unless `admitted` is set.
     pub publish_count: i64,
     /// How often a queue consumer has claimed (leased) it for sending.
     pub claim_count: i64,
@@ -52,8 +52,9 @@ pub enum InlineSend {
     Urgent,
 }
 
-// Lets `share` (group commit) write the reservations of concurrent callers in one transaction. Two that touch the same
-// mail are kept apart, and they have no long texts that would count towards its size.
+// Lets `share` (group commit) write the reservations of concurrent callers in one transaction. No HTTP client waits for
+// that write. Two reservations of the same mail go into separate transactions, and a reservation is too small to count
+// towards a transaction's size limit.
 impl Item for Reservation {
     const IS_IN_BACKGROUND: bool = true;
 
@@ -98,14 +99,14 @@ pub async fn mark_published(
         .map(drop)
 }
 
-/// How long a dead letter (a mail that was given up) that one version could not render waits before another version
-/// retries it.
+/// If one version of the Worker cannot render a mail, the mail is given up as a dead letter. This is how long it waits
+/// before another version retries it.
 ///
 /// Without the wait, two versions that run side by side would pass it back and forth every minute, with an alarm each
 /// time.
 const RETRY_UNRENDERABLE_AFTER_MS: i64 = 600_000;
-/// The most recipient domains whose first bulk mails are read, in addition to the first mails of each family (kind of
-/// mail).
+/// The most recipient domains from which waiting bulk mails are read. They are read for each domain as well as for each
+/// family (kind of mail), so that a backlog for one domain does not hold up the others.
 const DOMAINS_MAX: i64 = 40;
 
 /// The limits and settings for reserving one page of mails.
@@ -121,7 +122,7 @@ pub struct PageRequest<'a> {
     pub republish_base_ms: i64,
     /// The longest such wait, in ms.
     pub republish_cap_ms: i64,
-    /// JSON array of `{family, template, version}` that this version can render.
+    /// JSON array of the `{family, template, version}` that this Worker can render.
     pub known_templates: &'a str,
     /// If set, mails that are held by their app's `per_day` are released first, as far as the quota allows.
     pub releases: Option<daily::Release<'a>>,
@@ -137,10 +138,13 @@ pub struct PageRequest<'a> {
 pub struct Waiting {
     pub id: String,
     pub family: String,
+    /// The hash of the recipient's domain.
     pub domain_hash: Option<String>,
+    /// Whether it needs its own provider call, instead of joining a batch.
     pub goes_alone: bool,
     pub publish_count: i64,
     pub claim_count: i64,
+    /// The earliest time at which it may be sent (Unix ms); 0 if there is none.
     pub due_at: i64,
 }
 

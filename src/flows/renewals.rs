@@ -79,6 +79,7 @@ kinds! {
         let entries = member.entries(NOTICES_MAX, NOTICES_EXPECTED, problems);
         Some(entries.filter_map(|entry| Notice::check(&entry, problems)).collect())
     };
+    // A blank string is an invalid revision, whereas other optional fields treat it as absent.
     #[schemars(range(max = u32::MAX))]
     Revision(u32) -> u32 = |member, problems| member.required(problems, revision), BLANK_IS_ABSENT = false;
     #[schemars(extend("format" = "date-time"))]
@@ -112,8 +113,8 @@ pub async fn record_notices<W: World>(world: &W, config: &Config, request: &Valu
 
 /// Returns all hashes under which revisions of these notices may be stored.
 ///
-/// A hash depends on a secret, which can be rotated, and on the app's namespace (key space), which can change. So every
-/// combination is listed.
+/// A hash depends on a hashing secret from `KEY_SECRETS`, which can be rotated, and on the app's namespace (key space),
+/// which can change. So every combination is listed.
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
@@ -146,8 +147,9 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
                 secret_id,
                 is_shared,
             };
-            // Add the business key of revision 0, and the fact key. Both lists have the same order: by secret, and then
-            // the normalised spelling before the original one. A `secret_id` marks a fact key that is to be stored.
+            // Add the business key of revision 0, and the fact key. The fields that identify a notice are hashed both
+            // normalised and, if that differs, as the app wrote them. Both lists are ordered by secret and then by
+            // those two forms, so they can be zipped. A `secret_id` marks a fact key that is to be stored.
             let mut fact_keys = facts_for(&config.keys, space, identity).into_iter();
             for secret in config.keys.accepted() {
                 for (revision_zero_key, fact_key) in business_keys(secret, space, identity, 0)
@@ -235,7 +237,7 @@ fn draft(notice: &Notice) -> Value {
             "cancelBy": notice.cancel_by,
             "paymentMethod": notice.payment_method,
         })),
-        // The cancellation link is signed, so it is passed as a secret, which operators cannot see.
+        // The cancellation link is signed, so it goes into the mail's `secret` data, which operators cannot see.
         "secret": notice.cancel_url.as_ref().map(|url| json!({ "cancelUrl": url })),
     })
 }

@@ -175,8 +175,10 @@ const OUTCOMES: [Outcome; 4] = [
     ),
 ];
 
-/// These two lists map a stored counter's name to its label value.
+/// The counters of duplicates, as (stored name, label value). A request is a duplicate if its idempotency key is known,
+/// or if the app gave it the same id as a mail that still waits (`send_id`).
 const DUPLICATES: [(&str, &str); 2] = [("duplicate", "key"), ("send_id_duplicate", "send_id")];
+/// The counters of shadow mode, as (stored name, label value). `window_closed` means that the sending period had ended.
 const SHADOW: [(&str, &str); 3] = [
     ("shadow_duplicate", "duplicate"),
     ("shadow_recipient_suppressed", "recipient_suppressed"),

@@ -46,8 +46,8 @@ pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Co
     publish_again(world, broker, &send_inline(world, config, &[mail]).await).await;
 }
 
-/// Whether there are mails and all of them are left to the queue, whose consumer then starts delivering events to the
-/// app.
+/// Whether there are mails, and none is a candidate for an inline send. The API then need not start delivering events
+/// to the app's webhook, because the queue consumer will.
 pub fn are_all_left_to_queue(mails: &[Reservation]) -> bool {
     !mails.is_empty() && mails.iter().all(|mail| mail.inline_send == InlineSend::None)
 }

@@ -1,7 +1,7 @@
 //! The interface for forwarding an app's request to Resend, for the parts of Resend's API that Sealpost does not
 //! implement, such as contacts and domains.
 
-/// A request that is passed on. It has no `Debug`, because it holds a key and personal data.
+/// A request that is forwarded. It has no `Debug`, because it holds Resend's API key and personal data.
 #[derive(Clone, Copy)]
 pub struct ProxyRequest<'a> {
     /// The method.

@@ -39,6 +39,7 @@ pub(super) struct FilterContext {
     pub(super) lang: String,
     pub(super) time_zone: String,
     pub(super) link_schemes: &'static [&'static str],
+    /// The platform's locale-aware formatting, if it has any.
     pub(super) intl: Option<&'static dyn Intl>,
 }
 
@@ -64,7 +65,7 @@ impl FilterContext {
     }
 }
 
-/// Builds the base engine, with syntax, limits and filters but no template files.
+/// Builds the base engine, which defines the template language: syntax, limits and filters, but no template files.
 pub(super) fn language() -> Environment<'static> {
     let mut engine = Environment::new();
     // Drop the line break after each tag. The template compiler has marked the ones to keep.
@@ -88,8 +89,8 @@ pub(super) fn language() -> Environment<'static> {
     engine
 }
 
-/// Builds the engine for one part in one language. Files are parsed on first use, and `translations` maps a file to its
-/// replacement.
+/// Derives the engine for one part and one translation from the base engine. Files are parsed on first use, and
+/// `translations` maps a file's name to that of its translated file.
 pub(super) fn for_part(
     language: &Environment<'static>,
     part: Part,

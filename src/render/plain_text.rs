@@ -1,5 +1,5 @@
-//! Generates a plain-text part for a mail that has only HTML. It keeps paragraphs, lists, table rows and link targets,
-//! and omits hidden elements such as the inbox preview line.
+//! Generates a plain-text part for a mail that has only HTML. It keeps paragraphs, lists, table rows and link targets.
+//! It omits hidden elements, such as the *preview line*: text that is meant only for the inbox's list of mails.
 
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
@@ -67,7 +67,9 @@ pub(super) fn of_html(html: &str) -> String {
                 let visibility = sheet.visibility(&tag);
                 let has_content = !VOID.contains(&tag.name.as_slice()) && !tag.self_closing;
                 let element = || has_content.then(|| Element::new(&tag.name));
+                // Only a `<style>` that applies on every screen is read as a style sheet.
                 is_css = is_for_screens(&tag);
+                // `OnlyChildren` is a style such as `font-size:0`, which child elements may override.
                 is_tiny = has_content && visibility == Visibility::OnlyChildren;
                 if visibility == Visibility::Nothing {
                     hidden = element();

@@ -1,7 +1,7 @@
 //! Runs the subcommands that call the Worker's operator API, such as `stats`, `cancel` and `pause`.
 //!
-//! A subcommand that reads prints the response, repeatedly with `--watch`. One that changes something first shows a dry
-//! run and prompts for confirmation, unless `--yes` is given.
+//! A read-only subcommand prints the response, repeatedly with `--watch`. Before a subcommand changes anything, it
+//! shows a dry run and prompts for confirmation, unless `--yes` is given.
 
 use core::time::Duration;
 
@@ -111,6 +111,7 @@ fn with_dry_run(arguments: &Map<String, Value>) -> Map<String, Value> {
     arguments
 }
 
+/// Sends the operation to the Worker, and returns its response.
 async fn ask(
     client: &Client<'_, impl Host>,
     operation: &Operation,

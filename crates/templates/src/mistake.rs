@@ -104,7 +104,8 @@ pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
     at(file, source, range, &format!("{detail}. {hint}."))
 }
 
-/// The part of the line around the start of `range`.
+/// Returns the part of the line around the start of `range`, without the marker that the compiler inserts into a
+/// literal `{#` (`SEPARATOR`).
 fn excerpt(source: &str, range: Range<usize>) -> String {
     let (before, after) = source.split_at_checked(range.start).unwrap_or((source, ""));
     let before = before.rsplit('\n').next().unwrap_or_default();

@@ -41,14 +41,17 @@ pub(crate) struct Template<'a> {
     pub(crate) part_features: BTreeMap<String, [LanguageFeatures; 3]>,
     /// The files in use, by their names without a language.
     pub(crate) used: BTreeSet<&'a str>,
+    /// The inferred type of the mail's data.
     data: Shape,
+    /// The inferred type of the variable `secret`. Its kind stays at the default, `Tested`, as long as the template
+    /// only tests it or reads named members, such as `secret.code`.
     secret: Shape,
     /// Whether the template applies `is defined` to one of [`LANGUAGE_VALUES`], and so expects that it can be missing.
     tests_language: bool,
 }
 
-/// Adds `zh-hant` if there are only `zh` and simplified files. The entry for `zh` then prefers the simplified files, so
-/// readers of traditional Chinese need a separate entry.
+/// Adds traditional Chinese (`zh-hant`) to the languages if there are only general (`zh`) and simplified files. The
+/// language `zh` then uses the simplified files, so readers of traditional Chinese must not fall back to it.
 fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
     let has = |script: &str| languages.iter().any(|key| key != "zh" && is_same_language(key, script));
     if languages.contains("zh") && has("zh-hans") && !has("zh-hant") {
@@ -59,7 +62,8 @@ fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
 
 impl<'a> Template<'a> {
     /// Analyses the template in each language that any of its files is translated into. `locales` are the default
-    /// languages of the families that use it.
+    /// languages of the families that use it. `usage` visits the files, and collects the values and files that they
+    /// use.
     pub(crate) fn compile(name: &str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
         let part_files = PARTS.map(|part| format!("{name}/{part}"));
         let (mut languages, mut part_features, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
@@ -100,6 +104,7 @@ impl<'a> Template<'a> {
             }
         }
         let mut data = usage.shape;
+        // Mark the values that the template needs as required. With 0, each path is marked from its first step.
         needs
             .unwrap_or_default()
             .paths
@@ -185,7 +190,8 @@ impl<'a> Template<'a> {
         }
         let mut hash = Sha256::new();
         for (path, file) in names.iter().filter_map(|name| Some((name, files.get(name)?))) {
-            // Name and length go in too, so that text moved from one file to another is another version.
+            // `saved` is the file's text as it is on disk. Its name and length are hashed too, so that moving text from
+            // one file to another changes the version.
             hash.update(format!("{path}\n{}\n", file.saved.len()));
             hash.update(&file.saved);
         }

@@ -55,6 +55,8 @@ async fn route_batch(name: &str, env: &Env, context: &Context, received: &[Recei
             return retry_all(received);
         }
     };
+    // `world` gives access to the database, clock and providers. With group commit, concurrent invocations share a
+    // database transaction.
     let world = EdgeWorld::new(&config, env).with_group_commit(env);
     let decisions = if name == config.queue_name {
         consume(&world, &config, received).await
@@ -107,8 +109,8 @@ fn text_of(body: &JsValue) -> String {
     format!("{NOT_TEXT_MARK}{}", encoded.unwrap_or_default())
 }
 
-/// Applies the decision. The platform acknowledges a message that has none, so if the call throws, this logs an alarm
-/// and falls back to a retry without delay.
+/// Applies the decision. If that call throws, this logs an alarm and falls back to a retry without delay, because the
+/// platform acknowledges any message that is left undecided.
 fn ack_or_retry(message: &Message, decision: AckOrRetry) {
     let result = match decision {
         AckOrRetry::Acknowledge => message.ack(),

@@ -7,7 +7,10 @@ interface Bucket {
   put(key: string, body: ReadableStream | null): Promise<object>;
 }
 
-/** PUT stores the file, GET and POST return it, and any other method only checks that it exists. */
+/**
+ * PUT stores the file under the R2 object key `key`. GET and POST return it; an operator's download, which is logged,
+ * is a POST. Any other method only checks that the file exists.
+ */
 export async function transferFile(
   { FILES: bucket }: { FILES: Bucket },
   key: string,

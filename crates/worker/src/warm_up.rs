@@ -52,6 +52,7 @@ pub(super) fn run() {
         ..config
     };
     let env: Env = js_sys::Object::new().unchecked_into();
+    // `world` gives access to the database, clock and providers, here also to the rate limiter of public forms.
     let world = EdgeWorld::with_form_limiter(&config, &env);
     for (path, body) in [("/v1/intents", INTENTS), ("/emails", EMAIL)] {
         let request = Request {

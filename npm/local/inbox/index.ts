@@ -26,6 +26,7 @@ export interface Model {
 export class Inbox {
   readonly #model: Model;
   readonly #store: Store;
+  /** Reports and resets `max_per_recipient`, the Worker's limit on the mails that one address gets. */
   readonly #limits: Limits | undefined;
   readonly #changes = new EventEmitter().setMaxListeners(0);
   readonly #timer = setInterval(() => this.keepUp(), COLLECT_MS).unref();
@@ -106,6 +107,7 @@ export class Inbox {
 
     const mail = store.find(idOrAction ?? '');
     const body = mail && subpath === 'html' && store.body(mail).html;
+    // The HTML may load the mail's own images (`sources`), and remote ones only if `?pictures=` equals `key`.
     if (body)
       return frameReply(url, withImages(mail, body).html, { key: mail.id, sources: url.origin + filesPath(mail) });
     const index = Number(/^files\/(\d+)$/.exec(subpath)?.[1]);

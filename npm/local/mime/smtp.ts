@@ -7,7 +7,7 @@ import { SMTPServer } from 'smtp-server';
 import type { Running } from '../serve.ts';
 import type { Outcome } from './request.ts';
 
-/** The SMTP code for each HTTP status of the model. Any other status becomes `DOWN`. */
+/** The SMTP code for each HTTP status that `replyTo` has no special case for. The default is `DOWN`. */
 const CODES: Record<number, number> = { 400: 554, 401: 530, 403: 530, 409: 451, 422: 554 };
 const DOWN = 421;
 

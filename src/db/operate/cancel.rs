@@ -61,7 +61,7 @@ pub async fn cancel(
     } else {
         TransactionBuilder::repeatable_write()
     };
-    // `false`: a mail that a Worker is sending is not marked, because the caller can repeat its request.
+    // With `false`, a mail that a Worker is sending is left alone: the caller can ask again afterwards.
     transaction.add_all(statements(id, now, cause, false));
     let canceled = transaction.fetch(query!("operate/canceled", id = id, now = now, cause = cause));
     if let Some(by) = by {
@@ -83,8 +83,10 @@ pub(in crate::db) fn cancel_replaced_mail(transaction: &mut TransactionBuilder, 
     transaction.add_all(statements(id, now, BY_APP, true));
 }
 
-/// The first statement cancels at once. The second marks mails for later cancellation; with `also_claimed`, that
-/// includes mails which a Worker is sending.
+/// Returns two statements. The first cancels mails at once. The second records the cancellation on mails that have
+/// already ended, such as failed ones, so that no operator can retry them.
+///
+/// With `also_claimed`, the second also marks mails that a Worker is sending outside a batch.
 fn statements(id: &str, now: Millis, cause: &'static str, also_claimed: bool) -> Vec<Statement> {
     vec![
         query!("operate/cancel", id = id, now = now, cause = cause),

@@ -159,6 +159,8 @@ fn refusal_entry(refused: Refused) -> Holdup {
     }
 }
 
+// In a `Holdup`, `may` lists the actions that an operator can take, `dead_class` is one of `DEAD`, and `paused_for` is
+// the scope of the pause that holds the mails back.
 responses! {
     /// The mails that one cause keeps from going out.
     struct Holdup {

@@ -25,6 +25,7 @@ const FIELDS: &[(&str, &str)] = &[
     ("family", "The mail names a family or a template that is not in families.toml."),
     ("not_carried header_not_taken", "The family's provider would refuse a part of the mail, such as a header or a file."),
     ("key_known", "Another mail was recorded with the same key before."),
+    // `ide` matches both `identity_required` and `idempotency_key_invalid`.
     ("key ide revision send_id", "The key that identifies the mail is missing, or does not fit its family."),
     ("attachments_too_large", "The mail's files are too large together."),
     ("file_type", "A file is of a type that mail servers refuse, such as a program."),
@@ -33,6 +34,7 @@ const FIELDS: &[(&str, &str)] = &[
     ("content", "The mail has neither text nor HTML, or one of them is empty."),
     ("template", "The mail's data lack a value that its template needs, or have one of the wrong kind."),
     ("subject", "The subject is empty or too long, or has a line break or a control character in it."),
+    // In codes such as `letter_too_large`, "letter" means the mail's content.
     ("letter", "The mail's text is too large. Images that are embedded in the HTML are a common cause."),
     ("header", "The mail has too many headers, or one that is invalid, repeated, or set by Sealpost itself."),
     ("tag", "The mail has too many tags, or one that is invalid, too long or reserved."),

@@ -21,7 +21,7 @@ use crate::provider;
 
 /// How often a list of changes that the database refuses is halved: enough to isolate one bad row among a hundred.
 const HALVINGS_MAX: u32 = 7;
-/// The most settle transactions of one claim. The remaining mails wait for the claim to run out.
+/// After this many transactions for one claim, no list is halved again. Unsettled mails wait for the claim to expire.
 const SETTLES_MAX: u32 = 16;
 /// A mail that becomes a dead letter (needs an operator) without a provider call is logged as corrupt
 /// (`RowUnreadable`), unless it has one of these causes.
@@ -32,9 +32,12 @@ const READABLE_DEAD_LETTER_CAUSES: [&str; 3] = [
 ];
 
 impl<W: World> Run<'_, W> {
-    /// Step 4. If the database refuses the changes, they are halved until the bad row is isolated. Changes that still
-    /// cannot be written, or all of them if the database is down, are dropped: the attempt stays open, and once the
-    /// claim has run out the same bytes are sent again under the same key.
+    /// Stores the mails' new states. If the database refuses the list of changes, it is halved until the bad row is
+    /// isolated.
+    ///
+    /// Changes that still cannot be written, or all of them if the database is down, are dropped. Their attempts keep
+    /// no outcome, as after a crash, and the mails are picked up again once the claim has expired. A repeat of the
+    /// provider call has the same bytes and idempotency key.
     pub(super) async fn settle_halving(&mut self, claim: &Claim, changes: Vec<Change>, mut findings: Findings) {
         let (mut settles, mut raised) = (0u32, Vec::new());
         // Each entry is a list of changes, and how often it has been halved.
@@ -82,6 +85,7 @@ impl<W: World> Run<'_, W> {
             let is_accepted = change.message_id.is_some();
             // The row has our change if it has our time and cause. That also holds if the transaction was retried.
             let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
+            // The mail was given up without a provider call, which usually means that its row is corrupt.
             let is_unreadable = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
             // Two message ids for one mail indicate a duplicate, unless it was sent twice on purpose.
             if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
@@ -98,6 +102,7 @@ impl<W: World> Run<'_, W> {
             } else if mail.status == Status::DeadLetter {
                 log.write(Level::Alarm, LogCode::DeadLettered, &id);
             } else if Cause::CopiesLeftOut == change.cause {
+                // The provider blocks one of the recipients, so the mail is retried without `cc` and `bcc`.
                 log.write(Level::Warn, LogCode::CopiesLeftOut, &id);
             }
             if mail.status == Status::Unknown && !is_unreadable {
@@ -134,6 +139,7 @@ pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Set
         let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
         Some(("provider", Field::Code(provider.name())))
     };
+    // `begun` has a flag for each pause: whether this transaction started it.
     for (pause, is_new) in findings.pauses.iter().zip(&settled.begun) {
         let reason = ("reason", Field::Code(pause.reason));
         // `Some` is the pause of one provider, which a fallback covers. `None` pauses all mail or some kinds of mail.

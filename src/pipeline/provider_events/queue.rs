@@ -12,9 +12,10 @@ use crate::ports::World;
 use crate::ports::subrequests::EVENT;
 use crate::provider::Provider;
 
-/// The retry delay of the events for which the invocation has no subrequests left.
+/// The retry delay of the events that remain once the invocation has used up Cloudflare's limit on subrequests.
 const NEXT_INVOCATION_DELAY_S: u32 = 1;
-/// The retry delay of an event whose mail may still be in a call: longer than most calls.
+/// The retry delay of an event that may have arrived before the provider call that sends its mail has returned
+/// (`TooEarly`). It is longer than most calls.
 const CALL_RUNNING_DELAY_S: u32 = 60;
 
 /// Handles a queue batch and returns one decision for each message, in their order. It never fails: an event that

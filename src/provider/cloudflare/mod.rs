@@ -133,10 +133,12 @@ impl Provider for Cloudflare {
         channels.has_queue
     }
 
+    /// The service accepts no custom `Message-ID` header.
     fn takes_message_id(&self) -> bool {
         false
     }
 
+    /// Returns an error for the first field of the mail that the service does not support.
     fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
         limits::cannot_carry(mail)
     }
@@ -235,8 +237,8 @@ impl Provider for Cloudflare {
         vec![responses::classify(response)]
     }
 
-    /// Cloudflare sends no webhooks. `POST /v1/receipts/cloudflare` exists for compatibility, and accepts events signed
-    /// like Resend's.
+    /// Cloudflare sends no webhooks. If an event is nevertheless posted to `/v1/receipts/cloudflare`, a route that is
+    /// kept for compatibility, it must be signed like Resend's.
     fn verify_webhook<'a>(
         &self,
         trust: Trust<'_>,

@@ -46,6 +46,7 @@ export interface SpaceReport {
   isFull: boolean;
   /** Whether space is so short that the Worker should prune finished mails before their retention ends. */
   isShort: boolean;
+  /** The estimated days until the database is full, or Infinity if it does not grow. */
   daysLeft: number;
 }
 

@@ -29,11 +29,13 @@ FROM
   json_each(:mails) m
 -- CROSS JOIN fixes the join order, so that the list is read once.
 CROSS JOIN outbox o ON o.id = m.value ->> 'id'
+-- The stored request, whose bytes never change (`frozen`), must exist.
 CROSS JOIN provider_requests frozen ON frozen.id = o.request_id
 WHERE o.claim_token = :token
+  -- The mail's stored request must be the one that the Worker is about to send, by id and by hash.
   AND o.request_id = m.value ->> 'request'
   AND o.request_sha256 = m.value ->> 'sha256'
-  -- The delayed call must still start in time.
+  -- Even with the delay, the call must start by the deadline :latest.
   AND (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', late.urgent, late.ordinary) <= :latest
   -- The claim must hold every unfinished mail of the request.
   AND o.request_id NOT IN (

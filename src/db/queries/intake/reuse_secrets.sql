@@ -7,6 +7,7 @@
 -- content.
 UPDATE letters
 SET body = json_set(letters.body, '$.secret', json(page.secret))
+-- `page` pairs the id of each new mail with the secret that it should have.
 FROM (
   SELECT
     own.id,
@@ -18,7 +19,8 @@ FROM (
       JOIN letters l ON l.outbox_id = kept.outbox_id
       JOIN outbox o ON o.id = kept.outbox_id
       WHERE o.recipient_hash = j.value ->> 'recipient_hash'
-        -- An operator's resend counts in any state, because its original may have arrived.
+        -- Skip mails that ended unsent (`shadowed` means recorded only as a trial). An operator's resend counts in any
+        -- state, because its original may have arrived.
         AND (o.resend > 0 OR o.status NOT IN ('suppressed', 'expired', 'canceled', 'failed', 'shadowed'))
         AND l.body -> '$.secret' IS NOT NULL
       ORDER BY o.seq

@@ -1,7 +1,8 @@
 -- Selects the next mails when an operator retries failed mails, or undoes a purge (a cancellation of many mails). The
 -- oldest come first. :status is 'failed' or 'canceled' accordingly.
 --
--- {why_not_retryable} is NULL if the mail can be retried, or else a code for the obstacle, such as deleted content.
+-- {why_not_retryable} is NULL if the mail can be retried. Otherwise it is a code for why the mail `stays` as it is,
+-- such as deleted content.
 SELECT id, seq, {why_not_retryable} AS stays
 FROM outbox o INDEXED BY outbox_undoable
 -- The first two conditions are those of the partial index. A pruned mail has no content left to send.
