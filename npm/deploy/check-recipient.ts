@@ -13,14 +13,17 @@ export function addressIn(mailbox: string): string {
 }
 
 /**
- * Prefers the team's address (`TEAM_MAIL` or its default), and then `REDIRECT_TO`. Returns undefined if only a
- * no-reply address is known, because a bounce harms a new account's reputation.
+ * Prefers the team's address (`TEAM_MAIL`, else the reply address, else the sender). A no-reply address is skipped,
+ * because a bounce harms a new account's reputation. The second choice is `REDIRECT_TO`.
+ *
+ * If that leaves no address, or only the sender's, the user is prompted, except in CI. Returns undefined if there is
+ * still no address.
  */
 export async function defaultRecipient({ config }: Environment, { team, from }: Settings): Promise<string | undefined> {
   // `UNKNOWN_SENDER` stands for an address that is stored as a secret, and so cannot be read.
   const canReceiveMail = team !== UNKNOWN_SENDER && !NO_REPLY.test(addressIn(team));
   const suggestion = canReceiveMail ? team : (parseSettings(config.vars).allowed?.redirectTo ?? undefined);
-  // The sender's own address may have no mailbox either, so the user is asked when there is a terminal.
+  // The sender's own address needs confirming, because it may have no mailbox.
   if ((suggestion && suggestion !== from) || isCi(process.env)) return suggestion;
   const input = await ask(
     `Who gets the mail? Give an address that you can read${suggestion ? ` [${suggestion}]` : ''}: `,

@@ -8,7 +8,7 @@ import { stackHome } from '../lib/paths.mjs';
 import { Failure, say } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
-/** The secrets, and notes such as `workerUrl`. A deployment from another machine may have outdated any of them. */
+/** The secrets, and notes such as `workerUrl`. They may be stale if someone has since deployed from another machine. */
 export type DeployedFile = Record<string, string | undefined>;
 
 /** The path of an environment's file, relative to the working directory. */
@@ -33,7 +33,10 @@ export function writeDeployedFile(environment: Environment, deployedFile: Deploy
   writeFileSync(deployedFilePath(environment), `${JSON.stringify(deployedFile, null, 2)}\n`, { mode: 0o600 });
 }
 
-/** The tokens to try for an admin's request. Both are tried, because a colleague may have revoked the saved one. */
+/**
+ * The tokens to try for an admin's request: the saved one, and then `SEALPOST_OPERATOR_TOKEN`, in case a colleague has
+ * revoked the first.
+ */
 export function adminTokens(deployedFile: DeployedFile): string[] {
   return [deployedFile.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
 }

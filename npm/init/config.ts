@@ -66,6 +66,7 @@ export function parseConfig(path: string, text: string): RawConfig | string {
 
 export function readWrangler(path: string): RawConfig {
   const text = readFileSync(path, 'utf8');
+  // NUL characters suggest that the file was saved as UTF-16.
   const parsed = text.includes('\0') ? 'save it as UTF-8' : parseConfig(path, text);
   const isValid = (table: RawConfig | null): boolean =>
     Boolean(table) && Array.isArray(table?.services ?? []) && (table?.services ?? []).every(Boolean);
@@ -115,7 +116,8 @@ export function withItem(path: string, text: string, keys: string[], item: objec
 function withJsonItem(text: string, keys: string[], item: object | string): string {
   const root = parseTree(withoutBom(text), [], { allowTrailingComma: true });
   if (!root) return text;
-  // `depth` counts the keys that exist already. The others are written as nested objects around the new list.
+  // `depth` counts the keys that exist already. The others are written as nested objects around the new list, which
+  // `listLines` formats as JSON when given an empty path.
   const depth = keys.findLastIndex((_, at) => findNodeAtLocation(root, keys.slice(0, at + 1))) + 1;
   const parent = findNodeAtLocation(root, keys.slice(0, depth)) ?? root;
   const member = keys.slice(depth, -1).reduceRight((inner, key) => `"${key}": { ${inner} }`, listLines('', keys, item));

@@ -29,6 +29,7 @@ interface Job {
   options: Options;
   /** The HTTP client for Sealpost's Worker. Its `commands` formats commands to suggest to the user. */
   worker: Worker;
+  /** Stored with each suppression, so that an undo can find it. Undefined if the Worker is too old to accept it. */
   importId: string | undefined;
   dryRun: boolean;
 }
@@ -43,7 +44,9 @@ interface Outcome {
 interface Counts {
   /** The families (kinds of mail) that the suppressions stop, or `*` if they are not tied to a family. */
   families: string[];
+  /** How many addresses were newly suppressed. */
   suppressed: number;
+  /** How many were suppressed already or, after an undo, still are. */
   unchanged: number;
 }
 
@@ -54,12 +57,14 @@ interface Counts {
 interface BatchResponse extends Counts {
   lifted: number[];
   invalid: number[];
+  /** After an undo: for how many addresses the import was reverted. */
   undone?: number;
 }
 
 interface Report {
   dryRun: boolean;
   reasons: Partial<Record<Reason, Counts>>;
+  /** How many addresses the file repeats with the same reason. */
   repeated: number;
   /** "line" or "entry": what the positions in `lifted` and `leftOut` count. */
   unit: string;

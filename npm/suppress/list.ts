@@ -19,8 +19,12 @@ const NO_REASON = 'it gives no reason that Sealpost knows: say which with --reas
 const NOT_SUPPRESSED = 'it does not say that the address is suppressed';
 const REACTIVATED = 'the file says that the address was reactivated';
 
-/** These patterns match `Name <a@b>` or `a@b` and the separator after it. The Worker validates the address. */
+/** Captures an address, loosely: the Worker validates it. */
 const EMAIL = String.raw`(?:mailto:)?([^\s<>@,;:"]{1,254}@[^\s<>@,;"'’”]{1,254})`;
+/**
+ * Matches `Name <a@b>` or `a@b`, and the separator after it. An unquoted name must not begin with three digits, as the
+ * SMTP reply `550 <a@b>` does.
+ */
 const MAILBOX = new RegExp(
   String.raw`(?:(?:"[^"]*" *|(?!\d{3})[^<>@:;"]{0,256})<${EMAIL}>|["'‘“]?${EMAIL}["'’”]?)(?:[\s,;]+|$)`,
   'giy',
@@ -88,6 +92,7 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
 
 /** The information that the header and the file's name give about all rows. */
 interface Layout {
+  /** The normalised column names. Empty if the file has no header. */
   names: string[];
   /** For each column, the key of `COLUMNS` that its name matches. */
   roles: (string | undefined)[];
@@ -155,6 +160,7 @@ function reasonOf({ cells }: Row, layout: Layout, defaultReason?: Reason): Reaso
     fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: normalise(text) }));
   const isYes = ({ word }: { word: string }): boolean => WORDS.yes.test(word);
   const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
+  // A `state` column, such as "status", holds one of a fixed set of values. A `reason` column may hold free text.
   const statedReasons = [...fieldsWithRole('state'), ...fieldsWithRole('reason')];
 
   // First look for any sign that the address must not be suppressed. The roles of yes/no columns are `inForce` (such as

@@ -99,6 +99,7 @@ pub fn parse<T: serde::Serialize>(
 ) -> Value {
     let faults = &mut Vec::new();
     value_or_report(faults, read::mailbox(given, "MAIL_FROM"));
+    // `producers` holds the apps' tokens. Its `bound` lists the apps that may call by service binding, without a token.
     let producers = value_or_report(faults, apps::producers(given)).unwrap_or_default();
     let apps = value_or_report(faults, apps::read(given, &producers)).unwrap_or_default();
     let endpoints = app_endpoints::webhook_settings(given);
@@ -123,6 +124,7 @@ pub fn parse<T: serde::Serialize>(
         "endpoints": endpoints,
         "handlers": handlers.unwrap_or_default(),
         "boundApps": producers.bound,
+        // The event endpoints that have a signing secret.
         "signed": app_endpoints::names_with_secret(given),
         "tokens": tokens,
         "allowed": allowed,

@@ -1,8 +1,8 @@
 //! Records replays, predicts their result, and reads their totals.
 //!
 //! In a replay, an app submits a backlog of past business events (facts), such as all of last week's orders, each with
-//! a request for a mail (an intent). Only facts without a mail get one, which their deduplication keys reveal. In the
-//! mode `backfill`, they are instead recorded as already sent by another system.
+//! a request for a mail (an intent). A fact gets a mail only if its deduplication key is new. In the mode `backfill`,
+//! nothing is sent: the facts are recorded as already sent by another system.
 
 use crate::db::intake::former::{lookup_json, owners};
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
@@ -45,6 +45,7 @@ pub async fn record_replay(
     recording.insert(&mut transaction);
     if is_backfill {
         // Keep operators from retrying our own failed mails about these facts, then mark the facts as sent elsewhere.
+        // `also_claimed` would extend the first step to mails that a Worker has locked for sending.
         transaction.add(query!(
             "replays/mark_backfilled",
             intents = recording.identities(),
@@ -91,6 +92,7 @@ pub async fn predict_replay(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Vec<ReplayPrediction>, DatabaseError> {
+    // `owners` lets the query recognise the calling app's mails.
     let statement = query!(
         "replays/dry_run",
         intents = lookup_json(intents),

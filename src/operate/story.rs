@@ -97,7 +97,6 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         batch_id: row.batch_id,
         resolved_at: row.resolved_at.map(time),
         attempt_count: row.attempt_count,
-        // How often a Worker has locked the mail for sending, and how often it was put on the queue.
         claim_count: row.claim_count,
         publish_count: row.publish_count,
         next_attempt_at: effective.next_attempt_at.map(time),
@@ -153,6 +152,7 @@ responses! {
         closed_at: Option<Time>,
         outcome: Option<Outcome>,
         http_status: Option<u16>,
+        // The error code, if the call failed.
         code: Option<String>,
         /// The provider that was called. Releases before 0.5.0 did not store it.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -187,33 +187,46 @@ responses! {
         detail: Option<String>,
         at: Time,
         received_at: Time,
+        // True if the mail has several recipients, and the provider did not specify which one is meant.
         recipient_unclear: bool,
     }
 
     /// An intent's state and history, without personal data.
     struct Story {
         id: String,
+        // Its sequence number, which rises in the order of recording.
         seq: i64,
+        // The kind of mail, such as an invitation.
         family: String,
+        // The number that an app raises to send another mail with the same deduplication key.
         revision: u32,
         app: Option<String>,
         recipients: usize,
         recipients_left_out: usize,
         status: Status,
+        // The reason code for `status`.
         cause: String,
         /// The id of its replacement, if the state shown is that mail's. The attempts are still its own.
         #[serde(skip_serializing_if = "Option::is_none")]
         state_of: Option<String>,
+        // For a mail that was set aside for an operator: whether our side (`pipeline`) or the `recipient` is at fault.
         dead_letter_class: Option<String>,
+        // The result that the provider reported after accepting the mail, such as `delivered` or `bounced`.
         delivery: Option<String>,
         delivery_at: Option<Time>,
         delivery_detail: Option<String>,
+        // If an operator created this mail by resending an `unknown` one: the number of this repetition (otherwise
+        // 0), and the earlier mail's id.
         resend: u32,
         resend_of: Option<String>,
+        // The name of the replay (an app's submission of a backlog) that recorded the mail, if any.
         replay_batch: Option<String>,
+        // The id of its request to the provider, if that is a batch.
         batch_id: Option<String>,
+        // For a mail with an unknown outcome: when an operator chose to send it again.
         resolved_at: Option<Time>,
         attempt_count: u32,
+        // How often a Worker has locked the mail for sending, and how often it was put on the queue.
         claim_count: u32,
         publish_count: u32,
         next_attempt_at: Option<Time>,
@@ -227,6 +240,7 @@ responses! {
         last_error: Option<String>,
         created_at: Time,
         updated_at: Time,
+        // When the mail reached a final state.
         settled_at: Option<Time>,
         attempts: Vec<Attempt>,
         events: Vec<StateChange>,

@@ -14,7 +14,7 @@ use sealpost_provider_model::cut::Cut;
 use sealpost_provider_model::model::Settings;
 use sealpost_provider_model::{Feed, Options, server};
 
-/// The mock provider. It responds like Resend, and posts its events to the Worker.
+/// The mock provider. It responds like Resend, and posts its events to the URL that `POST /_/webhook` registers.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct Provider(Router, Feed);
@@ -23,6 +23,8 @@ pub struct Provider(Router, Feed);
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl Provider {
     /// Starts a mock with a rate limit per second (0 for none) and a minimum latency for each request.
+    ///
+    /// With `example_domains_allowed`, it accepts recipients at `example.com` and `test.com`, which Resend refuses.
     #[wasm_bindgen(constructor)]
     pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
         // `feed` collects the accepted mails and events for the local inbox page. The future posts the events, and

@@ -69,7 +69,8 @@ impl Keys {
         self.entries.insert(key.to_owned(), Entry::Running);
     }
 
-    /// Records the mail that went out under a key.
+    /// Records that the request with this key was accepted. `body` is the hash of its body, and `id` is the mail's id
+    /// or, for a batch, the response body.
     pub fn complete(&mut self, now: Millis, key: &str, body: &str, id: &str) {
         self.forget_old(now);
         self.entries.insert(

@@ -12,8 +12,8 @@ const ENGLISH: &str = include_str!("unsubscribe.toml");
 /// The TOML table that gives each family (a kind of mail, such as a newsletter) a title to show on the page.
 const TITLES: &str = "titles";
 
-/// Returns the page's texts by language, then by name. The empty language is the default. Entries of [`TITLES`] are
-/// named `titles.<family>`.
+/// Returns the page's texts by language, then by name. The default texts are under the language `""`. Entries of
+/// [`TITLES`] are named `titles.<family>`.
 pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String, BTreeMap<String, String>> {
     let mut default = parse(ENGLISH).unwrap_or_default();
     let mut languages = BTreeMap::new();

@@ -34,7 +34,8 @@ pub enum WireError {
     Constraint(usize),
     /// The statement at this position failed for another reason, and everything was rolled back.
     Failed(usize),
-    /// Any other failure, as [`DatabaseError`] names it.
+    /// Any other failure, as [`DatabaseError`] names it. Its `guard`, the name of the failed statement, is always
+    /// `None` in this module.
     Database(DatabaseError),
 }
 
@@ -52,7 +53,7 @@ pub struct TransactionResult {
 pub struct LeakedStream {
     /// The server's handle of the stream.
     pub baton: String,
-    /// Where follow-up requests must go; the address of the first request where it is missing.
+    /// The URL for follow-up requests. If `None`, they go to the same URL as the first request.
     pub base_url: Option<String>,
 }
 
@@ -197,20 +198,22 @@ pub fn read_response(body: &[u8], count: usize) -> TransactionResult {
     });
     let outcome = match pipeline.results.into_iter().next().map(StreamResult::into_result) {
         Some(Ok(response)) => read_batch(response, count),
-        // The batch as a whole was refused: unparsable SQL ran nothing, a response that grew too large rolls back
-        // with the stream. Neither can have committed.
         Some(Err(error)) if error.is_lost_lock() => Err(WireError::Aborted),
         // This request opened the stream. If the stream is gone, we cannot know how far the transaction got.
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
         Some(Err(error)) if error.is_refusal() => Err(error.refusal()),
+        // The batch as a whole was refused, and cannot have committed. For example, unparsable SQL runs nothing, and a
+        // transaction whose response grows too large is rolled back when its stream closes.
         Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
         None => Err(ambiguous()),
     };
     TransactionResult { outcome, leaked }
 }
 
-/// Reads the response to [`sequence_request`]: whether it ran, and a stream that the server kept open. The response does
-/// not say which statement failed.
+/// Reads the response to a *sequence*, a whole SQL script sent as one text.
+///
+/// Returns whether the script ran, and any stream that the server kept open. The response does not say which statement
+/// failed.
 pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<LeakedStream>) {
     let Ok(pipeline) = serde_json::from_slice::<PipelineResponse>(body) else {
         return (Err(ambiguous()), None);

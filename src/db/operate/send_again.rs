@@ -45,6 +45,7 @@ pub async fn record_copy(
     by: &Attribution<'_>,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
     let options = Options {
+        // The copy leaves the counters of its family (kind of mail) unchanged.
         skips_counters: true,
         ..Options::default()
     };

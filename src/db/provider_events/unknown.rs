@@ -13,8 +13,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// A mail with an unknown outcome, without personal data. Times are Unix ms, and `doubts` counts its ambiguous
-/// attempts.
+/// A mail with an unknown outcome, without personal data. Times are Unix ms.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -23,17 +22,23 @@ use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 #[derive_with(row)]
 pub struct UnknownRow {
     pub id: String,
+    /// Its sequence number, which rises in the order of recording.
     pub seq: i64,
+    /// The kind of mail, such as an invitation.
     pub family: String,
+    /// The reason code for its state.
     pub cause: String,
     pub updated_at: i64,
     pub attempt_count: u32,
+    /// The number of attempts that the provider may have accepted.
     pub doubts: u32,
     /// When the provider may first have seen the mail.
     pub window_anchor_at: Option<i64>,
     /// How often Sealpost has searched for it in the provider's list of sent mails.
     pub look_ups: u32,
+    /// When the next such search is due.
     pub look_up_at: Option<i64>,
+    /// If an operator created it by resending an earlier `unknown` mail: that mail's id.
     pub resend_of: Option<String>,
 }
 
@@ -220,7 +225,7 @@ pub struct Verdict {
     pub provider_message_id: Option<String>,
 }
 
-/// Reads a mail's state and its resend. `None` if there is no such mail.
+/// Reads a mail's state, and any new mail that `send_again` created from it. `None` if there is no such mail.
 pub async fn verdict_state(
     database: &impl Database,
     id: &str,

@@ -162,6 +162,7 @@ pub(super) const fn choice(name: &'static str, words: &'static [&'static str], a
 
 const NOTE_HELP: &str = "Your reason, for the operator log; include no personal data";
 
+// The shared arguments. In their help texts, an "intent" is a recorded mail, and a "family" is a kind of mail.
 pub(super) const LIMIT: Argument = optional("limit", ArgumentType::Number(1, 100), "The maximum number of entries");
 pub(super) const AFTER: Argument = optional(
     "after",
@@ -176,11 +177,14 @@ pub(super) const HASH: Argument = required("hash", ArgumentType::Text, "The entr
 pub(super) const DAY: Argument = required("day", ArgumentType::Text, "The day, as 2026-12-24");
 pub(super) const FAMILY: Argument = optional("family", ArgumentType::Text, "Only mails of this family");
 pub(super) const APP: Argument = optional("app", ArgumentType::Text, "Only mails of this app");
+/// Filters dead letters (mails set aside for an operator) by whose side is at fault: ours (`pipeline`), or the
+/// recipient's.
 pub(super) const DEAD_CLASS: Argument = optional(
     "class",
     ArgumentType::Word(&["pipeline", "recipient"]),
     "Ours to fix, or declined by the provider",
 );
+/// A caller identifies a recipient either by this email address or by its hash (`RECIPIENT`).
 pub(super) const ADDRESS: Argument = optional("address", ArgumentType::Text, "The recipient, or else recipientHash");
 pub(super) const RECIPIENT: Argument = optional(
     "recipientHash",

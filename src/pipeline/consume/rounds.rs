@@ -2,8 +2,9 @@
 //! followed by their calls.
 //!
 //! Usually one round is enough. But after a crash, an open attempt can only be retried while the provider honours its
-//! idempotency key; otherwise the mail becomes `unknown`. Requests without that protection go in small rounds, so that
-//! a crash affects few mails. Each call and each round costs one of the invocation's limited subrequests.
+//! idempotency key; otherwise the mail becomes `unknown` (possibly sent, and not retried). Requests without that
+//! protection go in small rounds, so that a crash affects few mails. Each call and each round costs one of the
+//! invocation's limited subrequests, of which `calls_max` are available.
 
 use super::request::ProviderRequest;
 use super::run::Run;
@@ -48,9 +49,11 @@ pub(super) fn plan_in_turn<W>(
 
 /// Puts all requests that are safe to retry into one round, and the risky ones into small rounds.
 ///
-/// A request is risky if its idempotency key would not outlast the lease. A small round has as many requests as are
-/// called concurrently, and its transaction is deducted from `calls_max`. SMTP requests (`has_dialogue`) count as safe,
-/// because `handover.rs` protects them.
+/// After a crash, a retry must wait until this consumer's lease (its lock on the mails) expires. A request is risky if
+/// its idempotency key would have expired by then. SMTP requests (`has_dialogue`) have no such key but count as safe,
+/// because their attempts are stored as "certainly not sent" until just before the last step.
+///
+/// A small round has as many requests as are called concurrently, and its transaction is deducted from `calls_max`.
 fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
     let (config, timing) = (run.config, &run.config.timing);
     let lease_end = now.plus(run.claim_time);

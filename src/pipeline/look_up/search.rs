@@ -45,6 +45,7 @@ pub(super) enum SearchStop {
 /// How the search for one mail ended.
 #[derive(Clone, Debug)]
 pub(super) enum SearchEnd {
+    /// The provider has the mail under this message id.
     Found(String),
     NotFound,
     /// The mail was not found, but some records could not be checked.
@@ -58,7 +59,7 @@ pub(super) struct SearchResult {
     pub(super) end: SearchEnd,
     pub(super) pages: usize,
     pub(super) candidates: usize,
-    /// Calls that were made for this row.
+    /// Calls that were made for this mail.
     pub(super) calls: u32,
 }
 
@@ -69,6 +70,7 @@ struct SearchCriteria<'a> {
     environment: &'a str,
     to: String,
     subject: String,
+    /// With `until`, the period in which the provider can have accepted the mail, widened to allow for clock skew.
     from: Millis,
     until: Millis,
 }
@@ -116,7 +118,9 @@ impl<'a> SearchCriteria<'a> {
 pub(super) struct Search<'a, W> {
     world: &'a W,
     config: &'a Config,
+    /// The earliest time for the first call, in Unix ms.
     first_slot_at: i64,
+    /// The time between two slots, in ms. It follows Resend's rate limit, because only Resend supports look-ups.
     interval: i64,
     /// Calls that were made; each took a slot.
     calls: u32,
@@ -151,7 +155,7 @@ impl<'a, W: World> Search<'a, W> {
         self.calls
     }
 
-    /// Calls that could have been made for the rows so far.
+    /// Calls that could have been made for the mails so far.
     pub(super) const fn calls_max(&self) -> u32 {
         self.calls_max
     }

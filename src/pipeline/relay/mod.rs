@@ -5,7 +5,7 @@
 //! right after each leaves behind:
 //!
 //! 0. *Adopt* the rows of the letterbox, a table into which apps can insert requests, by recording them as mails (see
-//!    [`crate::pipeline::letterbox`]).
+//!    [`crate::pipeline::letterbox`]). This optional step runs between steps 1 and 2, if step 1 reports such rows.
 //! 1. *Page* (one transaction): retry the dead letters (mails that were set aside) that this version can render, and
 //!    reserve the next due mails. After a crash the reservations expire, and the next tick finds the mails again.
 //!    `admission.rs` adds bulk mails. The first page also releases mails that waited for an app's daily limit. The
@@ -63,8 +63,9 @@ const PAGES_MAX: usize = 100;
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
 /// The corresponding limit for `sweep`, which the platform ends 30 s after the HTTP response.
 const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
-/// How long a tick sleeps when the maximum number of bulk mails is in flight. At the highest known rate, a thousand
-/// mails a second, a fifth of them is sent meanwhile.
+/// How long a tick sleeps when there is no *capacity*: the maximum of 10,000 bulk mails (mass mailings) is in flight.
+///
+/// At the highest known rate, a thousand mails a second, a fifth of that maximum is sent during the sleep.
 const CAPACITY_WAIT: Duration = Duration::from_secs(2);
 /// A tick stops waiting for capacity after this long. Even at that rate the queued mails last until the next tick, and
 /// some time remains for look-ups.
@@ -118,11 +119,12 @@ pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
 
 /// The subrequests available for publishing, after reserving those for step 4 and for provider health checks.
 ///
-/// Even the smallest budget gets one page. Health checks are rare, so their reserve never displaces the adoption of
-/// letterbox rows.
+/// Cloudflare limits an invocation's subrequests (outgoing calls). `PAGE`, `ADOPTION`, `TICK_END` (step 4) and
+/// `HEALTH_CHECKS` are the numbers that those steps need. Even the smallest budget gets one page.
 fn subrequests_for_pages(config: &Config) -> Subrequests {
     let checks = config.providers.fallback.map_or(0, |_| HEALTH_CHECKS);
     let all = config.timing.subrequests().beyond(TICK_END).max(PAGE);
+    // Health checks are rare, so their reserve never cuts into the cost of one page and one adoption.
     let left = all.saturating_sub(checks).max(all.min(PAGE + ADOPTION));
     Subrequests { left }
 }

@@ -131,7 +131,7 @@ impl<'a> MailView<'a> {
         }
     }
 
-    /// The `Message-ID` that the provider gets for the row `id` under today's settings: the app's own, or else ours.
+    /// The `Message-ID` that the provider gets for the mail `id` under today's settings: the app's own, or else ours.
     pub(crate) fn message_id(&self, id: &str) -> Option<String> {
         // Return `None` if the provider does not let us set this header.
         provider::named(self.config.providers.of_family(&self.mail.family)).filter(|one| one.takes_message_id())?;
@@ -329,8 +329,8 @@ impl<'a> MailView<'a> {
         if !self.has_secrets() {
             return self.render(&self.content, parts);
         }
-        // Masking lookalikes can hit a date or amount and break the template. In that case, mask only the known
-        // secrets.
+        // `self.hide` may also mask values that merely look like a secret. That can hit a date or amount and break the
+        // template, in which case only the known secrets are masked.
         self.render_hiding(&|text| self.hide(text), parts)
             .or_else(|| self.render_hiding(&|text| self.secrets.hide(text), parts))
     }

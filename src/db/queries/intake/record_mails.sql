@@ -1,5 +1,5 @@
--- Inserts the mails that an app submits, except for duplicates. Each item `j` of :intents is one requested mail, with
--- the column values that Rust has prepared (`NewIntent` documents them). `j.key` is its position in the request.
+-- Inserts the mails that an app submits, except for duplicates. Each item `j` of :intents is one requested mail, whose
+-- members Rust has prepared for the columns of the same names. `j.key` is its position in the request.
 --
 -- There are two kinds of duplicate:
 --

@@ -1,5 +1,5 @@
--- Reads the states of :ids for an app, in order. Unless :owner is JSON null, only mails of an app with those names are
--- returned.
+-- Reads the states of :ids for an app, in order. If the app may see only its own mails, :owner is a JSON list of the
+-- names under which they are recorded. Otherwise it is JSON null.
 --
 -- An id is that of a mail `o`, or of a row `l` that the app inserted into the table `letterbox` to request a mail. Such
 -- a row later gets its mail's id (`outbox_id`) or an error code (`refused`). Its `secret` shows whether the mail has

@@ -9,7 +9,8 @@ FROM (
   SELECT 1
   FROM outbox o INDEXED BY outbox_due_single
   WHERE relay_at IS NOT NULL
-    -- The condition of the partial index, which leaves out bulk mails (mass mailings) that wait to be queued.
+    -- The condition of the partial index. It leaves out only bulk mails (mass mailings) that wait to be queued and that
+    -- the provider cannot have accepted.
     AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))
     AND :waiting
     AND (:family IS NULL OR family = :family)

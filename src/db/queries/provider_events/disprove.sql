@@ -14,7 +14,8 @@ FROM (
     r.outbox_id AS id,
     min(r.message_id) AS message_id,
     min(r.provider) AS provider,
-    -- The other mail's account is compared, because PROVIDER_SCOPE may have changed since it was sent.
+    -- `provider_scope` names the account at the provider. Prefer the name stored with mail B (`o`) to the event's,
+    -- because the setting PROVIDER_SCOPE may have changed since B was sent.
     min(coalesce(o.provider_scope, r.provider_scope)) AS provider_scope
   FROM receipts r
   CROSS JOIN outbox o ON o.id = r.outbox_id

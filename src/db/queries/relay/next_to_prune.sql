@@ -1,7 +1,8 @@
 -- Counts the next mails that are past their retention, and their bytes, so that the relay (the job that runs every
 -- minute) can size its next pruning transaction.
 --
--- `letter_bytes` is the size of the content and its attachments.
+-- `settled_at` is when a mail ended, and `pruned_at` when its personal data was removed. `letter_bytes` is the size of
+-- the content and its attachments.
 SELECT count(*) AS mails, coalesce(sum(letter_bytes), 0) AS bytes
 FROM (
   SELECT letter_bytes

@@ -42,6 +42,8 @@ type DeliveryResult = (Rc<Delivery>, Option<Result<(), PostError>>);
 
 /// Step 1: leases up to `rows_max` due deliveries for each of the given endpoints. Returns `None` if the database
 /// failed.
+///
+/// A lease is a temporary lock against other runs. `token` is its unique id, and `until` is its expiry.
 async fn lease<W: World>(
     world: &W,
     config: &Config,
@@ -59,14 +61,15 @@ async fn lease<W: World>(
     let request = LeaseRequest {
         endpoints: &names,
         asked: endpoint_indexes,
-        // The apps whose events must never go to the shared endpoint.
+        // The apps whose events must never go to the endpoint that the other apps share.
         kept_apart: &config.isolated_app_names(),
         apps: &Vec::from_iter(config.producers.names()),
         rows_max,
         token,
         now,
         until,
-        // Another run's lease that expires before this was taken over a second ago, so its endpoint has a backlog.
+        // Detects a backlog. If another run's lease expires over a second before ours, that run has been posting for
+        // longer than a fast endpoint needs.
         fresh_from: until.minus(connections::QUICK_TIME_MAX),
         first_since: now.minus(FIRST_RUN_LOOKBACK),
         // Older events are past their retention.

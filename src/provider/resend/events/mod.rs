@@ -106,6 +106,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         at,
         message_id,
         tagged_id,
+        // The recipient whom the event is about, if that can be determined.
         named: named(data, event_type),
         // Only providers without tags need the subject to find the mail. The event's id is in the webhook's headers.
         subject: None,
