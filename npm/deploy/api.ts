@@ -64,6 +64,7 @@ interface Envelope<Result> {
 }
 
 interface RequestOptions {
+  /** The body of a PATCH request. Without it, the request is a GET. */
   patch?: object;
   jurisdiction?: string | undefined;
   /** The error codes that mean that the resource does not exist. */
@@ -138,6 +139,7 @@ export class Api {
   /** Returns null if there is no such Worker, and undefined if the version could not be read. */
   async #version(worker: string, which: 'deployed' | 'newest'): Promise<Version | null | undefined> {
     const path = `workers/scripts/${worker}`;
+    // `/settings` describes the newest version, which after a rollback is not the deployed one.
     const newest = await this.#accountRequest<Version>(`${path}/settings`);
     if (newest === null) return null;
     // The next request resets the last failure, which must be put back if `newest` is the result.
@@ -149,7 +151,10 @@ export class Api {
       : newest;
   }
 
-  /** Whether the deployed version is known to be the newest, whose secrets an upload keeps. False after a rollback. */
+  /**
+   * Whether the newest version is the deployed one, or none is deployed. This matters because an upload keeps the
+   * newest version's secrets. False after a rollback, or if the versions cannot be listed.
+   */
   async runsNewest(worker: string): Promise<boolean> {
     const id = await this.#deployedVersion(worker);
     const listed = await this.#accountRequest<{ items?: { id: string }[] }>(`workers/scripts/${worker}/versions`);
@@ -192,7 +197,10 @@ export class Api {
     return mailSubscriptions?.find(({ source }) => (source.domain?.toLowerCase() ?? domain) === domain)?.id;
   }
 
-  /** Points a subscription at another queue. Cloudflare may refuse a new subscription even after a deletion. */
+  /**
+   * Points an event subscription at another queue. This is safer than deleting and recreating it: a domain can have
+   * only one, and Cloudflare may refuse a new one even after the old one was deleted.
+   */
   async redirect(subscription: string, queue: string): Promise<void> {
     const destination = { type: 'queues.queue', queue_id: (await this.queues([queue]))[0]?.queue_id };
     await this.#accountRequest(`event_subscriptions/subscriptions/${subscription}`, { patch: { destination } });

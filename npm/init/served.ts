@@ -1,5 +1,5 @@
 // Warns if an app's dev server would serve Sealpost's secrets or backups. Vite serves any file in an app or its
-// workspace, unless Sealpost's plugin denies it. `home` is the folder that holds the project's secrets.
+// workspace, unless Sealpost's plugin denies it.
 import { globSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { appAround, MAIL_FOLDER } from '../lib/folders.mjs';
@@ -17,7 +17,10 @@ export function pluginCall(app: string, folder: string): string {
   return `sealpost(${dir === MAIL_FOLDER ? '' : `{ dir: '${dir}' }`})`;
 }
 
-/** Returns a warning, with the fix, for each app that serves the project or its secrets and lacks the plugin. */
+/**
+ * Returns a warning, with the fix, for each app that lacks the plugin and serves `folder` (the Sealpost project) or
+ * `home` (the folder that holds the project's secrets).
+ */
 export function servedWarnings(folder: string = project, home: string = stackHome): string[] {
   // If the secrets are kept outside the app, only stray files in the project's folder are at risk.
   if (hasOuterHome(folder) && home === homeOf(folder)) {
@@ -53,6 +56,7 @@ function configLackingPlugin(folder: string): string | undefined {
   const app = readApp(folder);
   if (app?.viteConfig) return app.hasPlugin ? undefined : relative('', app.viteConfig);
   const configs = globSync('*.config.*', { cwd: folder }).map((name) => join(folder, name));
+  // Without a Vite configuration, look for a framework: a dependency, other than Vitest, that depends on Vite.
   const bringsVite = (name: string) =>
     name !== 'vitest' && manifestIn(installedFor(folder, name) ?? folder).dependencies?.vite;
   if (!dependenciesIn(folder).some(bringsVite) || configs.some((path) => hasPlugin(textOf(path)))) return undefined;

@@ -11,8 +11,9 @@ const RULES_AGAINST_DISABLING = [
 ];
 
 /**
- * ESLint warns about an `eslint-disable` that suppresses nothing. This one is always in use, because it suppresses the
- * report that one of the rules above is not installed. oxlint obeys `eslint-disable` too.
+ * ESLint warns about an `eslint-disable` that suppresses nothing. This header avoids that warning: it names the rules
+ * above, ESLint reports those that are not installed, and the `eslint-disable` suppresses that report. oxlint obeys
+ * `eslint-disable` too.
  */
 const HEADER = `// Written by \`sealpost build\`. Do not edit it by hand.
 /* oxlint-disable unicorn/no-abusive-eslint-disable */

@@ -2,8 +2,11 @@
 //! are stuck or did not arrive, quarantined input, and events that the app has not accepted.
 //!
 //! A *dead letter* is a mail that is stuck until an operator retries or cancels it. *Quarantined input* (`parking` and
-//! `parked` in URLs) is a message or event that Sealpost could not read. `button_if_effective` renders a button only if
-//! a dry run of its operation would change something.
+//! `parked` in URLs) is a message or event that Sealpost could not read. A *report* is the provider's event about a
+//! delivery or bounce.
+//!
+//! In the list functions, `listed.visit` is the operator's request, and `visit.given` has its query or form fields.
+//! `button_if_effective` renders a button only if a dry run of its operation would change something.
 
 use az::SaturatingAs;
 use futures_util::future::join3;
@@ -149,6 +152,7 @@ fn filters(listed: &ListContext<'_>, rows: &[MailRow<'_>], page: &str, more: &Ma
     }
 }
 
+/// Renders the mails that wait to be sent, with buttons to skip the delay after a failed attempt, and to cancel them.
 pub(super) fn waiting(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
     let (visit, rows): (_, Vec<_>) = (listed.visit, items.iter().map(MailRow::from).collect());
     let (family, cause) = (visit.given.get("family"), visit.given.get("cause"));
@@ -194,6 +198,7 @@ pub(super) fn ended(listed: &ListContext<'_>, items: &[Mail]) -> Markup {
     html! { (filters(listed, &rows, "mails", &period, &[])) (mails(listed, "When", &rows)) }
 }
 
+/// Renders the mails that the provider may or may not have accepted, which an operator has to resolve.
 pub(super) fn unknown(listed: &ListContext<'_>, items: &[UnknownMail]) -> Markup {
     let rows = items.iter().map(|mail| MailRow {
         id: &mail.id,
@@ -271,7 +276,7 @@ pub(super) fn undelivered(listed: &ListContext<'_>, items: &[UndeliveredMail]) -
     }
 }
 
-/// The sources of quarantined input, each with its label.
+/// The sources of quarantined input, each with its label. The letterbox is a table in which apps insert mail requests.
 pub(super) const SOURCES: [(&str, &str); 6] = [
     ("", "Choose"),
     ("queue", "Queue message"),
@@ -351,6 +356,7 @@ pub(super) fn quarantined(listed: &ListContext<'_>, input: Option<&QuarantinedWi
     }
 }
 
+/// Renders the events that could not be posted to an app's webhook.
 pub(super) fn events(listed: &ListContext<'_>, items: &[UndeliveredEvent]) -> Markup {
     let now = listed.visit.now;
     let cells = |event: &UndeliveredEvent| {

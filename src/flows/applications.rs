@@ -160,6 +160,7 @@ fn repeated_decision(decision: Decision, (id, seq, status): (String, i64, Status
                 id,
                 seq,
                 duplicate: true,
+                // The API's value for a duplicate that was recognised by its deduplication key.
                 duplicate_of: Some("key"),
                 status,
                 cause: None,

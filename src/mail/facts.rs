@@ -43,16 +43,20 @@ pub struct Mail {
     /// The idempotency key, and so the `request_id`, of a provider request that carries only this mail.
     pub idempotency_key: String,
     pub status: Status,
+    /// The reason code for `status`.
     pub cause: String,
     pub last_error: Option<String>,
+    /// What the provider has reported about the delivery, such as a bounce.
     pub delivery: Option<EventKind>,
     /// When another consumer's claim expires; `None` if no other consumer holds the mail.
     pub claim_expires_at: Option<i64>,
     pub next_attempt_at: Option<i64>,
     pub not_before: Option<i64>,
+    /// The deadline for sending.
     pub not_after: Option<i64>,
     /// When the mail's cancellation was requested.
     pub called_off_at: Option<i64>,
+    /// When an operator resolved its unknown outcome by sending it again.
     pub resolved_at: Option<i64>,
     /// Whether it is mass mail, such as a newsletter, which is queued only as fast as the rate limit allows.
     pub bulk: bool,
@@ -69,18 +73,21 @@ pub struct Mail {
     pub ambiguous_attempts: u32,
     /// The provider that may have accepted an earlier request, in a family with `at_least_once`.
     pub first_copy_provider: Option<String>,
+    /// How often each provider has refused it.
     pub refusals: Vec<Refusals>,
     /// The time from which the lifetime of the provider's idempotency key is counted.
     pub window_anchor_at: Option<i64>,
+    /// The id of its frozen request, which the mails of a batch share.
     pub request_id: Option<String>,
+    /// Its position among the mails of that request.
     pub request_position: Option<usize>,
     /// The hash of its frozen request, once it has one.
     pub request_sha256: Option<String>,
     pub provider: Option<String>,
     /// The account that its frozen request is for.
     pub provider_scope: Option<String>,
-    /// Whether an operator resent a mail whose outcome was unknown, this is the copy, and the original or an earlier
-    /// copy has since proved to be sent.
+    /// Whether this mail has become needless: it is an operator's resend of a mail with an unknown outcome, and the
+    /// original or an earlier resend has since proved to be sent.
     pub earlier_was_sent: bool,
     /// The number of recipients to whom an operator has sent a copy that went out or still may. Older releases left the
     /// original as a dead letter, so retrying it could reach them twice.
@@ -209,7 +216,6 @@ impl Mail {
     /// Only repeating the whole batch reveals the result. Stopping it would leave the other mails unknown, and perhaps
     /// unsent. Bulk mails are stopped anyway, because honouring an unsubscribe matters more for them.
     pub fn must_be_repeated_for_others(&self) -> bool {
-        // A request for a single mail has that mail's idempotency key as its id, so any other id is a batch's.
         self.is_in_a_batch() && !self.bulk && self.may_have_been_accepted()
     }
 
@@ -220,6 +226,7 @@ impl Mail {
 
     /// Whether it is frozen in a batch request, so that it goes out with the other mails or not at all.
     pub fn is_in_a_batch(&self) -> bool {
+        // A request for a single mail has that mail's idempotency key as its id, so any other id is a batch's.
         self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key)
     }
 
@@ -245,6 +252,7 @@ impl Mail {
             entry.rate_limits = entry.rate_limits.saturating_add(1);
         } else {
             entry.count = entry.count.saturating_add(1);
+            // `deferrals` holds the number of consecutive deferrals, and the time of the first.
             let (deferrals, since) = entry.deferrals.unwrap_or((0, now.get()));
             entry.deferrals = (refusal == Refusal::Deferral).then_some((deferrals.saturating_add(1), since));
             (entry.last_at, entry.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
@@ -319,7 +327,7 @@ impl Program<'_> {
     }
 
     /// Whether the mail may get a new request although the current one may have been accepted. This requires
-    /// `at_least_once` and a fallback provider, and is allowed only once.
+    /// `at_least_once` and a fallback provider. It is allowed only once, and never in a batch.
     pub fn may_go_twice(&self, mail: &Mail) -> bool {
         let allows_it = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.at_least_once;
         let has_fallback = self.providers.candidates_for(&mail.family).count() > 1;

@@ -49,7 +49,8 @@ pub struct Family {
     /// The name callers use, in snake_case.
     #[serde(deserialize_with = "static_strings::text")]
     pub name: &'static str,
-    /// 3 to 8 lower-case letters; an outbox id is this prefix, `_` and random characters.
+    /// The start of its mails' ids (outbox ids), before `_` and random characters. A project's prefixes have 3 to 8
+    /// lower-case letters.
     #[serde(deserialize_with = "static_strings::text")]
     pub prefix: &'static str,
     /// The template's folder; `None` if apps supply the finished text or HTML.
@@ -168,12 +169,12 @@ pub const EMAILS: Family = Family {
 pub struct FamilyVersion {
     /// The family.
     pub family: Family,
-    /// The version of its template; `None` where the family has no template, or the program does not have it.
+    /// The version of its template; `None` if the family uses no template, or this deployment lacks it.
     pub version: Option<&'static str>,
 }
 
 impl FamilyVersion {
-    /// Whether this program can render the family's mails.
+    /// Whether this deployment can render the family's mails.
     pub fn can_be_rendered(&self) -> bool {
         self.family.template.is_none() || self.version.is_some()
     }

@@ -27,7 +27,8 @@ const STILL_THERE: &str =
 /// Replaces `STILL_THERE` if the request had `cancelWaiting`.
 const NOT_CANCELED: &str = "Some mails to this person stay: they have other recipients too, are being sent, or may have gone out. Run this again when they are over, or decided.";
 
-/// The warning if unfinished mails to other people contain the address.
+/// The warning if the address occurs in unfinished mails to other people, or in the letterbox (a table in which apps
+/// insert mail requests).
 const MENTIONS_STAY: &str =
     "Mails to others or rows in the letterbox name this person, and are not finished. Run this again when they are.";
 
@@ -37,7 +38,7 @@ const NOT_ALL_SEARCHED: &str = "Only the newest mails to other people were searc
 /// The warning if the person's mail is part of a stored batch request that is still needed.
 const SHARED_CALL_STAYS: &str = "This person's address and text are still in the stored request of a shared call, whose other mails are not sent yet. Run this again when those have ended.";
 
-/// The warning if the file store failed.
+/// The warning if attachments could not be deleted. The relay is the job that runs every minute.
 const FILES_STAY: &str =
     "Some files could not be deleted in R2. The relay deletes them once it can, after an hour at the earliest.";
 
@@ -46,13 +47,16 @@ const FILES_STAY: &str =
 struct ForgetArguments {
     address: Option<String>,
     recipient_hash: Option<String>,
+    // First cancels the waiting mails that have no other recipient.
     #[serde(default)]
     cancel_waiting: bool,
     // Keeps what the person submitted through a website's pledge form.
     #[serde(default)]
     keep_pledges: bool,
+    // Also erases other people's mails that contain the address.
     #[serde(default)]
     erase_elsewhere: bool,
+    // The operator's note for the operator log.
     note: Option<String>,
 }
 

@@ -49,12 +49,14 @@ fn stops_sending(pause: &Pause, all_pauses: &[Pause], config: &Config, now: Mill
     let is_wide = if let Some(paused_provider) = pause.scope.strip_prefix(PAUSE_PREFIX) {
         let providers_of = |family| config.providers.candidates_for(family);
         let mut families = config.policy.families();
+        // Providers are paused individually only if a fallback is configured. Without one, ignore such a pause.
         config.providers.fallback.is_some()
             && families.any(|family| {
                 providers_of(family.name).any(|candidate| candidate == paused_provider)
                     && providers_of(family.name).all(is_paused)
             })
     } else {
+        // No operator chose a family's pause if it is automatic (`system`), or was caused by restoring a backup.
         pause.scope == "*" || pause.set_by == "system" || Cause::Restored == pause.reason.as_str()
     };
     let is_serious = alarms_at_once(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;

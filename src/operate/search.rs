@@ -184,7 +184,7 @@ pub(super) fn filter<'a>(
     if state.is_some_and(|state| !STATES.contains(&state)) {
         return Err(Response::problem(
             RefusalCode::QueryInvalid,
-            "Send state as a mail of this list has it, such as waiting, delivered or bounced.",
+            "Send a state that search results can have, such as waiting, delivered or bounced.",
         ));
     }
     let before = page.after.as_deref().map_or(Ok(i64::MAX), str::parse);
@@ -199,7 +199,7 @@ pub(super) fn filter<'a>(
     })
 }
 
-/// Computes the key hashes that a text may stand for, for every app and every family (or `only` one).
+/// Computes the key hashes that a text may stand for, for every app, and for every family unless `only_family` is set.
 fn keys(config: &Config, text: &str, only_family: Option<&str>) -> Vec<String> {
     // The Resend-compatible API hashes an `Idempotency-Key` as `POSITION key TEXT`, and has no revisions. Position 0
     // finds a single mail, or the first mail of a batch.

@@ -20,7 +20,8 @@ type Place = Vec<String>;
 /// The name that the template compiler uses for any item of a list.
 pub(super) const ITEM: &str = "[]";
 
-/// Determines the error code and the path of the faulty value. `error` comes from the first, untraced rendering.
+/// Determines the error code and the path of the faulty value. `error` comes from the first rendering; `trace` and
+/// `traced_error` come from the second.
 pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) -> InvalidData {
     let error = innermost(error);
     // Sealpost's checks and filters attach a `Refusal` with the rejected value. The engine's own errors have none.
@@ -102,6 +103,7 @@ fn is_named(look_up: &LookUp, text: &str) -> bool {
     let mut names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
     match look_up.key.as_str() {
         Some(key) => !key.is_empty() && names.any(|name| name == key),
+        // A key that is no string is a list index.
         None => text.contains(ITEM) || text.contains(&format!("[{}]", look_up.key)),
     }
 }
@@ -118,6 +120,7 @@ fn missing_value_path(trace: &Trace, source_name: &str) -> Option<Place> {
         holder.filter(|look_up| !parent_names.is_empty() && look_up.found.kind() != ValueKind::Map)
     };
     let look_up = absent.or_else(non_object_parent)?;
+    // Append the parts of the name that follow the failed look-up, such as `name` after `offer`.
     let key = look_up.key.as_str();
     let rest = source_name.split('.').skip_while(|name| Some(*name) != key).skip(1);
     Some(look_up.place().into_iter().chain(rest.map(str::to_owned)).collect())
@@ -166,6 +169,7 @@ fn faulty_operand_path(trace: &Trace, expression: &str, code: RenderError) -> Op
     // Blame the operands of the wrong type; failing that, those whose expected type is unknown; failing that, a zero
     // divisor.
     let has_misfit = operands.iter().any(|operand| has_expected_type(operand) == Some(false));
+    // Keep `Some(false)` (wrong type) if there is any, and otherwise `None` (unknown).
     operands.retain(|operand| has_expected_type(operand) == has_misfit.then_some(false));
     if operands.is_empty() && last.value == Value::from(0) && expression.contains(['/', '%']) {
         operands.push(last);

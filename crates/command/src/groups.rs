@@ -8,6 +8,8 @@ use clap::Command;
 ///
 /// A summary fits one line and distinguishes the verb from similar ones; the verb's own help has the full description.
 /// `docs/commands.md` is generated from this list.
+///
+/// A "key" is the value by which an app's requests are deduplicated. A "closed" database is locked against writes.
 #[rustfmt::skip]
 pub const GROUPS: &[(&str, &[(&str, &str)])] = &[
     ("Develop and deploy", &[
@@ -103,7 +105,7 @@ pub(super) fn grouped(command: Command) -> Command {
     let verbs = GROUPS.iter().flat_map(|(_, verbs)| *verbs);
     let width = verbs.map(|(name, _)| name.len()).max().unwrap_or_default();
     let mut template = "{about}\n\n{usage-heading} {usage}\n".to_owned();
-    // Writing to a `String` cannot fail.
+    // `{header}` turns a terminal style on, and `{header:#}` resets it. Writing to a `String` cannot fail.
     for (heading, verbs) in GROUPS {
         let _ = writeln!(template, "\n{header}{heading}:{header:#}");
         for (name, summary) in *verbs {

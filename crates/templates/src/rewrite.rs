@@ -1,5 +1,5 @@
-//! Rewrites a template's source at build time: it inserts checks for missing data, preserves line breaks after tags,
-//! and protects minified CSS.
+//! Rewrites a Jinja template's source at build time. It applies the caller's edits, such as checks for missing data,
+//! preserves line breaks after tags, and protects minified CSS.
 //!
 //! No edit adds or removes a line, so line numbers in errors match the author's file.
 

@@ -73,10 +73,10 @@ pub async fn fetch_bound(
         .into())
 }
 
-/// Runs the relay, which queues the mails that are due, once a minute.
+/// Runs once a minute. It queues the mails that are due (the *relay*), and starts posting events to the apps' webhooks.
 ///
-/// The platform ignores the result, so errors go into the log and the health record. The handler is exported by hand,
-/// because the `worker` crate's macro hides the context's `exports`.
+/// The platform ignores the result, so errors go into the log and the health record. The handler does not use
+/// `#[event]`, because that macro hides `context.exports`, through which `webhook::start` calls this Worker.
 #[wasm_bindgen]
 pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::Context) {
     match settings::config(&env).await {
@@ -98,8 +98,9 @@ pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::C
     }
 }
 
-/// Sends a mail from within the Durable Object, which has just recorded it. The Worker *offers* the object this job
-/// together with the write, and `object/index.ts` calls this if the object accepts.
+/// Sends the mail `id` from within the Durable Object (`object`) that holds the database and has just recorded it.
+///
+/// The Worker *offers* the object this job together with the write. `object/index.ts` calls this if the object accepts.
 #[wasm_bindgen(js_name = sendOffered)]
 pub async fn send_offered(
     object: JsValue,

@@ -103,6 +103,7 @@ impl Mailer for ProviderMailer {
         self.execute(call, None, LOOK_UP_RESPONSE_BYTES_MAX).await
     }
 
+    /// Fetches a URL that the caller has validated, such as one in a provider's event.
     async fn get(&self, url: &str) -> CallResult {
         let (url, headers) = (url.to_owned(), Vec::new());
         let call = Call::Http {
@@ -148,8 +149,8 @@ impl ProviderMailer {
         let signal = time_limit(self.timeout);
         let call =
             async |body| call_result(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
-        // Without files, the body is sent as one string (the first two arms). With files it may be large, so it is
-        // streamed piece by piece. A derived body takes precedence over the stored one.
+        // Without files, the body is sent as one string (the first two arms). With files it may be large, so its
+        // `pieces` are streamed, and `bytes` is their total size. A derived body takes precedence over the stored one.
         let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) =
             match (derived_body, body.filter(Assembled::has_files)) {
                 (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,

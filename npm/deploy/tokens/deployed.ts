@@ -23,7 +23,8 @@ async function addressOf(environment: Environment, savedUrl: string | undefined)
   )
     return savedUrl;
   if (!savedUrl || savedUrl === configuredUrl) return configuredUrl;
-  // A `/health` with a list of `troubles`, even an empty one, identifies a Sealpost. Until then, no token is sent.
+  // The two URLs differ. Tokens go to the configured one only if a Sealpost already responds there, which is recognised
+  // by a list of `troubles`, even an empty one, in `/health`.
   return (await requestJson<Health>(`${configuredUrl}/health`)).body.troubles ? configuredUrl : savedUrl;
 }
 
@@ -42,7 +43,7 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
     command,
     async secretNames() {
       const names = await account.secretNames();
-      // wrangler would make an empty Worker to hold the secret.
+      // No secrets means no deployment. Stop here, because storing a token would make wrangler create an empty Worker.
       if (names.length === 0)
         throw new Failure(`${environment.title} is not deployed yet: run \`${environment.command('deploy')}\` first.`);
       const response = url ? await requestJson(`${url}/v1/tokens`) : undefined;
@@ -50,6 +51,8 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
       if (response?.status === 404 && response.body.code) throw new Failure(tooOld);
       return names;
     },
+    // Returns the tokens (`items`), the apps that use a service binding (`bound`) and the unreadable secrets
+    // (`broken`). On failure it returns a message.
     async list() {
       if (!url)
         return `The Worker's address is not known: set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.`;
@@ -73,6 +76,7 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
         others.map(({ name, hash }) => (name === idOf(hash) ? hash : `${name}:${hash}`)).join(',') || ',',
       );
     },
+    // Deletes this machine's saved copy of a removed token.
     forget(hash) {
       const stale = ['producerToken', 'operatorToken'].filter((name) => sha256(deployedFile[name] ?? '') === hash);
       for (const name of stale) delete deployedFile[name];

@@ -10,8 +10,11 @@ const COUNTED_MAILS_MAX = 10_000;
 type Purged = Record<'purged' | 'remaining' | 'passedOver', number>;
 
 /**
- * Counts an app's waiting mails with the dry run of a purge, whose three counts add up to the total whatever its
- * `limit`. `areHeld` means that the app's daily limit (`per_day`) stops them all.
+ * Returns the notice. It counts the mails with the dry run of a purge, whose three counts add up to the total whatever
+ * its `limit`.
+ *
+ * `areHeld` is set if the app has a daily limit (`per_day`) and no token left. The Worker then treats the limit as 0,
+ * and sends none of the app's mails.
  */
 export async function aboutWaitingMails(store: TokenStore, app: string, areHeld: boolean): Promise<string> {
   const trial = { app, scope: 'all', limit: 1, dryRun: true, note: 'token removed' };

@@ -78,7 +78,7 @@ pub struct Leased {
 
 /// The deliveries leased for one endpoint.
 pub struct Share {
-    /// The endpoint's position in the settings.
+    /// The endpoint's index in `LeaseRequest::endpoints`.
     pub endpoint: usize,
     /// Its leased deliveries.
     pub deliveries: Vec<Delivery>,
@@ -196,15 +196,20 @@ pub async fn settle(
 #[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
 #[derive_with(row)]
 pub struct Undelivered {
+    /// The event's sequence number.
     pub seq: i64,
+    /// The id of the event's mail.
     pub outbox_id: String,
     /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
     pub is_provider_event: bool,
+    /// When the event happened (Unix ms).
     pub at: i64,
+    /// The name of the app that owns the endpoint; empty for the endpoint that apps share.
     pub endpoint: String,
     pub tries: u32,
     pub last_error: String,
+    /// When the next attempt is due (Unix ms); `None` if the delivery was given up.
     pub next_try_at: Option<i64>,
 }
 

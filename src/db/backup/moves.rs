@@ -11,7 +11,8 @@ use crate::db::query::json;
 use crate::db::row::json_lists;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Stored instead of a backup's id when the move itself has closed the database, or has aborted a restore.
+/// A database records which backup closed it or is being restored. This value replaces the backup's id when a move has
+/// closed the database, or has aborted the restore.
 pub const NO_BACKUP: &str = "move";
 
 /// A change of the database, as `sealpost deploy` announces it.
@@ -28,11 +29,14 @@ pub struct Move {
 // Lets a list of moves be read from a JSON column.
 json_lists!(Move);
 
-/// Closes the database and records the move. It fails if `state` is outdated or, with `needs_empty`, if the database is
-/// open and has data.
+/// Closes the database and records the move.
 ///
-/// `left_behind` is set if an earlier `deploy --leave-mails` switched to this database without a backup, and that is
-/// not yet recorded. Recording it lets the database be reopened later.
+/// It fails if another backup, restore or move has changed `state` since the caller read it. With `needs_empty`, it
+/// also fails if the database is open and has data.
+///
+/// An earlier `deploy --leave-mails` may have switched to this database without a backup, using a marker in place of a
+/// backup's id. `left_behind` is that marker, if it is not stored yet. It is stored as if that backup had been
+/// restored, so that the database can be reopened later.
 pub async fn retire(
     database: &impl Database,
     state: &State,
@@ -47,7 +51,8 @@ pub async fn retire(
     }
     record_open_since(&mut transaction, state, left_behind);
     if !state.is_closed {
-        // Raise the lowest Worker version that may write above every release, and note that in the operator log.
+        // `serves_from` is the lowest schema version that may write. `CLOSED` is higher than that of any release, so it
+        // locks every Worker out. `line` adds an entry to the operator log.
         transaction.add(query!("backup/serve_from", serves_from = CLOSED));
         transaction.add(query!("backup/closed_by", backup = NO_BACKUP));
         transaction.add(line(by, "backed_up", NO_BACKUP, "closed"));

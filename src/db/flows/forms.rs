@@ -21,9 +21,9 @@ const TOO_MANY: Guard = Guard("too_many_forms");
 pub struct Submission<'a> {
     /// The id that the web page generated. A repeated id marks a duplicate, such as a double click.
     pub id: &'a str,
-    /// The sender's address.
+    /// The mail address of the person who filled in the form.
     pub email: &'a Address,
-    /// The sender's name.
+    /// That person's name.
     pub name: &'a str,
     /// The submitted fields, as JSON.
     pub fields: &'a str,
@@ -122,7 +122,9 @@ pub async fn submit(
             most = forms_max
         ),
     );
-    // If another app or page has submitted this form, point our keys at its mails, so that they are not sent twice.
+    // If another app or page has submitted this form, map this request's deduplication keys to the existing mails, so
+    // that they are not sent twice. The SQL finds those mails by `anybodys`, and recognises the calling app's mails by
+    // `owners`. `secret_id` names the secret with which `key` was hashed.
     let mails = intents.iter().zip(other_submitters_keys).map(|(intent, other_keys)| {
         serde_json::json!({
             "key": intent.key(),

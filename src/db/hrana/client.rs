@@ -12,7 +12,7 @@ use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Rows, 
 /// How often a transaction is retried after it failed to get the write lock. The server itself already waits for
 /// seconds.
 const BUSY_RETRIES_MAX: u32 = 4;
-/// The pause before the first retry, which then doubles, at most six times. It is long enough for another write to
+/// The pause before the first retry, which doubles with each further one. It is long enough for another write to
 /// finish.
 const BUSY_PAUSE_MS: u64 = 50;
 /// How often a repeatable transaction is sent again after a lost response. A gateway often fails once, and rarely twice.
@@ -54,8 +54,10 @@ pub trait Transport {
     /// [`TransportError`] where no whole response arrived.
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError>;
 
-    /// Posts a transaction. `kind` marks the steps of sending. Hrana has no field for it, so only the Durable Object's
-    /// transport uses it.
+    /// Posts a transaction.
+    ///
+    /// `kind` says whether the transaction leads to sending a mail. A nearly full Durable Object (the alternative to
+    /// Turso) refuses those, since it could not store the outcome. Other transports ignore `kind`.
     ///
     /// # Errors
     /// As [`Transport::post`].
@@ -210,6 +212,7 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                     lost_responses = lost_responses.saturating_add(1);
                     repeatable && lost_responses <= LOST_RETRIES_MAX
                 }
+                // This may have been committed too. A retry adds load, so the transaction has to opt in.
                 WireError::Overloaded => {
                     lost_responses = lost_responses.saturating_add(1);
                     transaction.repeat == Repeat::EvenIfOverloaded && lost_responses <= LOST_RETRIES_MAX

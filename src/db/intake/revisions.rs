@@ -21,7 +21,7 @@ pub struct RevisionKey {
     pub fact: usize,
     /// The business key of one revision, or a fact key.
     pub key: String,
-    /// Set only for a fact key that is to be stored: the secret that made it.
+    /// The id of the HMAC secret with which `key` was hashed. It is set only for a fact key that is to be stored.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_id: Option<String>,
     /// Whether the key is from the time when the app still shared its keys with other apps.
@@ -30,11 +30,12 @@ pub struct RevisionKey {
 
 /// Returns the statements that cancel replaced revisions on the app's behalf. They must follow the insert of the keys.
 ///
-/// Repeatable: a second run finds the same highest revision, and the others ended.
+/// Safe to retry: a second run finds the same highest revision, and the lower ones already canceled.
 pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Millis) -> Vec<Statement> {
     if keys.is_empty() {
         return Vec::new();
     }
+    // `owners` lets the SQL recognise the calling app's mails.
     let (keys, owners) = (json(&keys), owners(intents));
     vec![
         query!(

@@ -68,9 +68,11 @@ pub struct DeadLetter {
     pub seq: i64,
     pub family: String,
     pub dead_class: DeadClass,
+    /// The reason code with which it became a dead letter.
     pub cause: String,
     pub last_error: Option<String>,
     pub attempt_count: u32,
+    /// When the mail's row last changed (Unix ms).
     pub updated_at: i64,
 }
 
@@ -191,8 +193,8 @@ pub struct Retried {
     pub id: String,
     /// Its sequence number.
     pub seq: i64,
-    /// One of `retried`, `suppressed`, `expired`, `canceled`, `still_unreadable`, `stays` (left unchanged) or
-    /// `not_dead`.
+    /// The result shown to the operator. Besides `retried`, the mail may end as `suppressed`, `expired` or `canceled`,
+    /// or remain unchanged (`still_unreadable`, `stays`, `not_dead`).
     pub result: &'static str,
     /// The reason code, or the mail's current state if the result is `not_dead`.
     pub why: &'static str,

@@ -18,11 +18,15 @@ pub(super) const WINDOW_ROWS: i64 = 100_000;
 #[derive_with(row)]
 pub struct FoundRow {
     pub id: String,
+    /// Its sequence number, which is also the page cursor.
     pub seq: i64,
     pub family: String,
+    /// The reason code for its current state.
     pub cause: String,
     pub created_at: i64,
+    /// When it reached a final state (Unix ms).
     pub settled_at: Option<i64>,
+    /// The id of the original, if an operator sent this mail in its place.
     pub resend_of: Option<String>,
     /// The outcome for each recipient. `newest` fills in only the overall status and delivery.
     pub reach: RecipientResults,
@@ -54,7 +58,8 @@ pub struct SearchTerms<'a> {
     pub ids: &'a [String],
     /// The text in each form in which it may be the provider's id.
     pub texts: &'a [String],
-    /// The families that may be searched by key, as JSON.
+    /// The families that are not sensitive, as a JSON array. `keys` find only their mails, because a key may be derived
+    /// from a one-time code, and a match would confirm a guess.
     pub readable: &'a str,
     /// The providers whose id it may be.
     pub providers: Vec<&'static str>,

@@ -25,6 +25,7 @@ pub struct Reconciliation {
     pub recorded: i64,
     /// How many of the recorded mails still exist, or were deleted on purpose.
     pub counted: i64,
+    /// The number of mails sent on this day.
     pub sent: i64,
     /// The sent mails that have a provider event, or whose provider sends no events.
     pub heard: i64,
@@ -122,13 +123,15 @@ pub struct Undelivered {
     pub id: String,
     pub seq: i64,
     pub family: String,
+    /// When the mail was recorded as sent (Unix ms).
     pub settled_at: i64,
+    /// The progress that the provider has reported, if any: `scheduled`, `sent` or `delayed`.
     pub delivery: Option<String>,
     pub provider_message_id: Option<String>,
 }
 
-/// Lists the mails that were accepted until this time and are not known to have arrived, after the cursor, the oldest
-/// first.
+/// Lists the mails that the provider accepted by `taken_until` and that have no final event, the oldest first. The
+/// cursor is the `settled_at` and `seq` of the previous page's last mail.
 pub async fn undelivered(
     database: &impl Database,
     taken_until: Millis,

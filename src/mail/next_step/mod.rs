@@ -64,7 +64,8 @@ pub enum StopCause {
     WindowMissed,
     /// The Worker crashed too often while processing only this mail, so the mail is probably the cause.
     ClaimsExhausted,
-    /// This version cannot render it, because it does not know the family or the template.
+    /// The deployed version cannot render the mail, because it lacks the family or the template. "Unclaimed" means that
+    /// no family recognises the mail as its own.
     OutboxIdUnclaimed,
 }
 
@@ -164,7 +165,8 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
 
     // A mail in a batch that may have been accepted must stay in it, so that the batch can be retried unchanged.
     let can_be_stopped = !mail.must_be_repeated_for_others();
-    // `copied_recipients` counts the recipients to whom an operator has resent this mail.
+    // `copied_recipients` counts the recipients to whom an operator has resent this mail. `recipients` is empty if
+    // there is only one, so any copy then covers them all.
     let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
     if program.deduplicated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {

@@ -28,8 +28,8 @@ use crate::ports::{Clock as _, World};
 
 /// The first wait of a mail whose files cannot be read. It doubles.
 const UNAVAILABLE_WAIT: Duration = Duration::from_secs(2);
-/// The retry delay if the files do not fit into the memory budget. The consumer keeps its turn for memory longer than
-/// this.
+/// The retry delay if the files do not fit into the memory budget. It is short enough for the retry to keep the
+/// consumer's place among those waiting for memory, which is held for a few seconds.
 const BUSY_WAIT: Duration = Duration::from_secs(1);
 /// The time limit for reading while requests without files are waiting. It doubles each time the mail is rescheduled.
 const READ_TIME: Duration = Duration::from_secs(1);
@@ -53,11 +53,13 @@ pub(super) async fn load_files<W: World>(
     let bytes = files.map(|file| file.bytes).sum();
     let clock = world.clock();
     let read_time = doubled(READ_TIME, idle_claims, READ_TIME_MAX);
+    // Reading has a deadline only if it would delay requests without files.
     let read_by = (with_files().count() < requests.len()).then(|| clock.now().plus(read_time));
     let share = world
         .memory()
         .map(|memory| memory.share_for_consumer(bytes, clock.now()));
-    // `None` means that memory is not limited, and `Some(None)` that too little is free.
+    // `share` is the memory reservation, which `holding` renews during a read. `None` means that memory is not limited,
+    // and `Some(None)` that too little is free.
     let (is_busy, share) = (matches!(share, Some(None)), share.flatten());
     let mut store = world.file_store();
     for mut request in core::mem::take(requests) {

@@ -49,7 +49,7 @@ impl<C> Pool<C> {
         self.is_full_before(&Weak::new())
     }
 
-    /// Whether the busy connections and the callers queued ahead of `place` use up the limit.
+    /// Whether the busy connections and the callers queued ahead of `ticket` use up the limit.
     fn is_full_before(&self, ticket: &Weak<()>) -> bool {
         let mut queue = self.queue.borrow_mut();
         queue.retain(|other| other.strong_count() > 0);

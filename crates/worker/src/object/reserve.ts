@@ -1,5 +1,6 @@
 // Estimates the space that waiting mails will need until they are sent, which the Durable Object keeps in reserve.
-// Counting all of them is slow, so capacity.ts adds new mails to a running total, which is therefore an upper bound.
+// Counting all of them is slow, so between counts capacity.ts only adds new mails to a running total. The total is an
+// upper bound, because it includes mails that have since been sent.
 import type { SqlStorage } from 'cloudflare:workers';
 
 /** The bytes that a recorded mail will still add: attempts, history and provider events, with a few retries. */
@@ -46,7 +47,10 @@ export function recordedAfter(sql: SqlStorage, seq: number): Recorded | undefine
   return row.seq === null ? undefined : (row as Recorded);
 }
 
-/** Counts the waiting mails up to `seq`. Request sizes are summed only for those that are due first. */
+/**
+ * Counts the waiting mails up to `seq`. Request sizes are summed only for the `FROZEN_MAILS_MAX` mails that are due
+ * first, since no more requests are stored at a time.
+ */
 export function countWaiting(sql: SqlStorage, seq: number): Waiting {
   const fromWaitingMails = 'FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL AND seq <= ?1';
   const query = `SELECT ?1 AS seq, (SELECT count(*) ${fromWaitingMails}) AS mails, total(bytes) AS bodyBytes

@@ -1,5 +1,6 @@
--- Removes the pauses that a restore has put on families (kinds of mail), when an operator runs `lift-pause '*'`.
+-- Restoring a backup pauses the sending of families (kinds of mail). This removes those pauses when an operator resumes
+-- all mail with `lift-pause '*'`.
 --
--- {restore_pauses} lists the families that a restore paused. It is empty if all mail ('*') was paused later, because
--- the operator then means that pause.
+-- {restore_pauses} lists the paused families. It is empty if a separate pause of all mail began after the restore: the
+-- command then ends only that newer pause.
 DELETE FROM pauses WHERE scope IN {restore_pauses}

@@ -5,9 +5,7 @@
 -- :limits maps each family (kind of mail) to its limit of `mails` per `window_ms`, counted at the time `due_at`.
 -- `replaces` is empty, because rescheduling cancels no other mail.
 --
--- - {to_recipients} is a JSON list of the hashes of the mail's `to` addresses.
--- - `doubts` counts the attempts that the provider may have accepted.
--- - `request_sha256` is NULL until the mail has been rendered into a request to the provider.
+-- {to_recipients} is a JSON list of the hashes of the mail's `to` addresses.
 INSERT INTO outbox_limit_checks (id, family, hashes, replaces, due_at, mails, window_ms, now)
 SELECT
   o.id, o.family, {to_recipients}, '[]', j.value ->> 'due_at', j.value ->> 'mails', j.value ->> 'window_ms', :now
@@ -17,6 +15,8 @@ WHERE o.id = :id
   -- Only if reschedule.sql, earlier in this transaction, did move the mail.
   AND o.not_before = :at
   AND o.updated_at = :now
+  -- Only a mail that can safely be stopped: it is waiting, has not been rendered into a provider request
+  -- (`request_sha256`), and has no attempt that the provider may have accepted (`doubts`).
   AND o.status IN ('pending', 'enqueued', 'retry')
   AND o.request_sha256 IS NULL
   AND o.doubts = 0

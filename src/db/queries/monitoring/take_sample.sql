@@ -1,8 +1,8 @@
--- Adds the longest current delay, and the mails sent since the previous run, to the sample that begins at :at. A sample
--- is one point of the dashboard's chart, and covers ten minutes. It runs every minute. Two simultaneous runs may count
--- a mail twice, which is good enough for a chart.
+-- Runs every minute to update a sample: one point of the dashboard's chart, which covers the ten minutes from :at. The
+-- sample keeps the longest delay seen (`late_ms`), and adds up the mails sent. Two simultaneous runs may count a mail
+-- twice, which is good enough for a chart.
 --
--- `owed_since` is when a mail became due.
+-- `owed_mails` lists the unsent mails that are not held back on purpose, and `owed_since` is when each became due.
 INSERT INTO samples (at, seen_at, late_ms, sent)
 SELECT
   :at, :now,
@@ -13,6 +13,7 @@ SELECT
     -- Count from the previous run (`seen_at`), but at most from ten minutes ago (:since).
     WHERE settled_at > max(:since, coalesce((SELECT max(seen_at) FROM samples), 0))
       AND settled_at <= :now
+      -- `pruned_at` is set once a mail's content has been deleted after its retention period.
       AND pruned_at IS NULL
       AND status = 'sent'
   )

@@ -1,4 +1,4 @@
--- Reads the result of a cancellation, at the end of its transaction.
+-- Reads the result of canceling the mail :id with the reason code :cause, at the end of that transaction.
 --
 -- {mail_and_resends} defines the table `mail`: the mail :id, and the mails that operators sent in its place.
 WITH {mail_and_resends}
@@ -15,5 +15,6 @@ CROSS JOIN outbox o ON o.id = mail.id
 -- {reported_mail_seq} picks the mail (`told`) whose state is reported for `o`: itself, or one that an operator sent in
 -- its place.
 CROSS JOIN outbox told ON told.seq = (SELECT {reported_mail_seq} FROM outbox o WHERE o.id = :id)
--- The last row is a mail that is still unfinished (`relay_at` is set), or else a canceled one, or else the newest.
+-- The caller bases its response on the last row. This order makes that a mail that is still unfinished (`relay_at` is
+-- set), or else a canceled one, or else the newest.
 ORDER BY o.relay_at IS NOT NULL, o.cause = :cause, o.seq

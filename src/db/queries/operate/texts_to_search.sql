@@ -3,13 +3,14 @@
 --
 -- - `letters` holds each mail's content.
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- - `letterbox` is a table in which apps insert mail requests (`intent`).
 WITH texts (kind, id, edits, body) AS (
   -- Quarantined input. `edits` counts the changes to a letterbox row, and is 0 for every other kind of text.
   SELECT 'parked', hash, 0, body
   FROM parking
   WHERE state = 'parked' AND body <> ''
   UNION ALL
-  -- Mail requests (`intent`) that an app inserted into the table `letterbox`: the refused ones, then the waiting ones.
+  -- Letterbox rows: the refused ones, then the waiting ones.
   SELECT 'refused', b.id, b.edits, b.intent
   FROM parking p
   CROSS JOIN letterbox b ON b.id = p.origin

@@ -33,7 +33,8 @@ freed (family) AS MATERIALIZED (
 )
 UPDATE outbox
 SET
-  -- 'pause_ran_out' means that an expired pause still needs a probe. Otherwise an operator or a probe lifted it.
+  -- Record why the mail resumes. In order: an operator has just lifted its pause; a pause has expired but still needs a
+  -- probe; or no pause is left.
   cause = CASE
     WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope = :lifted AND p.until = :now) THEN 'pause_lifted'
     WHEN EXISTS (SELECT 1 FROM pauses p WHERE p.scope IN ('*', outbox.family)) THEN 'pause_ran_out'
@@ -47,8 +48,8 @@ WHERE seq IN (
   FROM freed
   CROSS JOIN outbox o INDEXED BY outbox_paused
     ON o.status = 'retry' AND o.cause = 'paused' AND o.family = freed.family
-  -- A pause for a provider's used-up quota expires many times before the quota is back, so only a few mails
-  -- (:probes_max) are resumed to test it.
+  -- Normally up to :rows_max mails resume. A pause for a provider's used-up quota expires many times before the quota
+  -- is renewed, so then only :probes_max mails resume to test it, unless an operator lifted the pause.
   LIMIT iif(
     :lifted IS NULL
     AND EXISTS (

@@ -6,7 +6,7 @@ WITH page AS MATERIALIZED (
     o.seq, o.id, o.created_at,
     -- `goes` is whether the mail can be deleted. Each WHEN is a reason to keep it.
     CASE
-      -- Its content has not been removed yet, or it is too recent.
+      -- Its content has not been removed yet, or it ended or was scheduled after the age cutoff :ended_until.
       WHEN o.pruned_at IS NULL OR max(o.settled_at, coalesce(o.not_before, 0)) > :ended_until THEN 0
       -- Until its deadline, the row keeps an app's repeated or outdated request from being sent.
       WHEN o.not_after > :now THEN 0
@@ -15,7 +15,8 @@ WITH page AS MATERIALIZED (
         OR EXISTS (SELECT 1 FROM outbox WHERE resend_of = o.id)
         OR EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id)
         THEN 0
-      -- The mail is evidence for an unfinished mail of the same request.
+      -- Its provider request is still stored, so another mail of that batch is unfinished. This row is evidence of what
+      -- happened to the request.
       WHEN EXISTS (SELECT 1 FROM provider_requests WHERE id = o.request_id) THEN 0
       -- A form's record refers to it.
       WHEN EXISTS (SELECT 1 FROM invitations WHERE outbox_id = o.id)
@@ -52,6 +53,6 @@ SET
     FROM page
     WHERE goes
   ),
-  -- The pass ends (0) at the first page that is short or has no old mail.
+  -- Continue after this page. If it is short or has no old mail, reset the position to 0, which ends the walk.
   after_seq = (SELECT iif(count(*) = :rows_max AND min(created_at) <= :ended_until, max(seq), 0) FROM page)
 WHERE id = 1

@@ -6,7 +6,8 @@
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 INSERT INTO relay_health (id, last_tick_at, published, settled, remaining, broker_error)
 SELECT
-  -- :published counts the mails that this run queued. `broker_error` is the queue's error, if it reported one.
+  -- :published counts the mails that this run queued, and :moved (stored as `settled`) those whose state it changed
+  -- without queueing them. :broker_error is the queue's error, if it reported one.
   1, :now, :published, :moved,
   (
     SELECT count(*)

@@ -99,14 +99,15 @@ impl fmt::Debug for Secret {
     }
 }
 
-/// All active secrets. Every mail's key is stored under each of them, and the first secret, `mint`, produces its
-/// primary key.
+/// All active secrets. A mail's deduplication key is hashed and stored once with each of them.
 ///
 /// To rotate, first add the new secret everywhere, and then move it to the front. Remove the old one only when no app
 /// can still repeat a request that was recorded under it alone.
 #[derive(Clone, Debug)]
 pub struct KeyRing {
+    /// The primary secret: the first in the setting. It produces the hash that counts as a mail's main one.
     mint: Secret,
+    /// The other secrets. During a rotation, one of them may be newer than the primary.
     older: Vec<Secret>,
 }
 
