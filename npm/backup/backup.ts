@@ -20,6 +20,7 @@ const STALLED_READS_MAX = 200;
 interface Changes {
   /** The cursor for the next page. */
   next: number;
+  /** How many changes follow this page. */
   remaining: number;
   /** How many mails are being sent at this moment. */
   claimed: number;
@@ -45,7 +46,8 @@ export async function backup(options: Record<string, string>): Promise<void> {
   // `move` names the database that has replaced this one, or is null. A Worker before 0.5.0 omits it.
   if (state.move === undefined && close === 'true') throw new Refusal(upgradeFirst(worker.commands));
   const advice = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
-  // A database that waits for a restore lacks mails, so its backup would too.
+  // A database that waits for a restore lacks mails, so its backup would too. It may wait for the backup of a move
+  // (`awaits`), be partly restored (`isLoading`), or have been lost, so that it `expects` any backup.
   const awaitsRestore = state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
   if (awaitsRestore || (state.move && close === 'true')) throw new Refusal(`No backup was taken. ${advice}`);
   worker.backup = newId();
@@ -75,16 +77,20 @@ export async function backup(options: Record<string, string>): Promise<void> {
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
   if (copy.lackingFiles > 0)
     sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
+  // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
   if (secrets) reportSecrets(state, secrets);
   // The mails have moved to another database. Failing keeps a nightly job from storing this as the newest backup.
   if (state.move) throw new Refusal(`${path} is of a former database. ${advice}`);
+  // Warn if the database was closed already. With `--close`, that matters only if it cannot simply be reopened.
   if (advice && (close !== 'true' || state.mayReopen === false)) sayPart('warning', advice);
   else if (close === 'true')
     say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${deploy()}.
 To stay, run ${command('restore --reopen')}.`);
 }
 
+/** Copies the Worker's tables and its attachments in R2 into the backup file. */
 class Copy {
+  /** Set before the request to close the database, which may take effect even if its response is lost. */
   mayHaveClosed = false;
   summary = '';
   lackingFiles = 0;
@@ -102,6 +108,7 @@ class Copy {
   async run(shouldClose: boolean): Promise<void> {
     const worker = this.#worker;
     const file = this.#file;
+    // The two secrets are only hashes, by which a restore checks that its Worker has the same ones.
     const { migrations, keySecrets, recipientSecret } = this.#state;
     file.begin(migrations);
     await worker.step('begin');
@@ -133,6 +140,7 @@ class Copy {
 
   async #copyTables(): Promise<void> {
     const { tables } = this.#state;
+    // `key` has the names of the table's primary key columns, separated by commas.
     for (const [index, [table, key]] of tables.entries()) {
       for (let after: Cell[] = [], count = 0; ; ) {
         const page: Rows = await this.#worker.step('page', () => ({ table, after }));

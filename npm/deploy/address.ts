@@ -21,7 +21,10 @@ export function ownDomainOf(environment: Environment): string | undefined {
   )[0];
 }
 
-/** Fails if the upload would take a domain away from another environment. wrangler itself only warns of that. */
+/**
+ * Fails if the upload would take a domain away from another environment. wrangler itself only warns of that. The top
+ * level, which has no name, is exempt: it is the named environments that inherit its `routes`.
+ */
 export function checkDomain(environment: Environment): void {
   const patternsOf = (owner: Environment): string[] =>
     routesOf(owner).map((each) => (typeof each === 'string' ? each : each.pattern));
@@ -80,6 +83,7 @@ export function addedFlags(environment: Environment): string[] | undefined {
   const zones = [environment.variable('ALARM_URL'), ...environment.endpoints.map(({ url }) => url)].map(zoneOf);
   // If the Worker's own subdomain is unknown, any workers.dev address may be on it.
   const isInZone = zones.some((zone) => zone && zone === (ownZone ?? zone));
+  // A `global_fetch_…` flag that the user has set is left as it is.
   return isInZone && !flags.some((flag) => flag.startsWith('global_fetch_'))
     ? [...flags, 'global_fetch_strictly_public']
     : undefined;

@@ -26,7 +26,8 @@ import { obstacleOf } from './worker.ts';
 
 export async function deploy(options: Record<string, string>): Promise<void> {
   await planAndAct(options).catch((error) => {
-    // The advice to run the command again must keep this flag, or that run would accept mail into an empty database.
+    // Add the flag to any advice to run `deploy` again, or that run would accept mail into an empty database. After the
+    // upload this is unnecessary, because the Worker itself then records that it waits for a backup.
     if (
       options['await-backup'] === 'true' &&
       error instanceof Failure &&
@@ -55,7 +56,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
   const account = new Account(environment);
   const flag = (['leave-mails', 'await-backup'] as const).find((each) => flags[each] === 'true');
   const facts = await readFacts(environment, account, flag);
-  // This comes before the plan, which may refuse a change because the Worker has not responded.
+  // Report a network or firewall problem first, because it explains why planning may fail for lack of a response.
   const obstacle = obstacleOf(facts.health);
   if (obstacle) sayPart('warning', `the Worker's address ${obstacle}`);
   const plan = await planWithPrompts(facts);
@@ -85,7 +86,8 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
 /** Makes the plan. On a terminal, it asks for each secret that is missing. */
 async function planWithPrompts(facts: Facts): Promise<Plan> {
   const { environment, shell, kept } = facts;
-  // If the Worker lacks one of these, samples are read from Turso to test the value that will be uploaded.
+  // These secrets key the hashes in the database. If the Worker lacks one, sample rows are read from Turso (the hosted
+  // database), to test that the value to be uploaded fits them.
   const lacksSecret = ['KEY_SECRETS', 'RECIPIENT_SECRET'].some((name) => !facts.secretNames.includes(name));
   for (;;) {
     const token = shell.DATABASE_TOKEN ?? kept.DATABASE_TOKEN;
@@ -111,6 +113,7 @@ function printNextSteps(
 ): void {
   const { kept } = secrets;
   const envFlag = `--env ${environment.title}`;
+  // Whether this machine's saved tokens apply. App tokens from an environment variable take precedence over them.
   const hasTokens = kept.producerToken && kept.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
   for (const trouble of troubles.filter((each) => each.endsWith('_without_token')))
     sayPart(
@@ -136,7 +139,8 @@ function printNextSteps(
     const which = awaitsAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
     const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db ${envFlag}`;
     const leave = `To start empty, run \`${environment.command('deploy')} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
-    // After a loss the command fails, so that CI does not report success for a Worker that refuses mail.
+    // Fail if this run has discovered that mails were lost (`terms.loss`), or if the previous version already waited
+    // for the same restore. Otherwise CI would report success for a Worker that refuses mail.
     if (awaitsAnyBackup(terms.awaited) && (terms.loss || terms.awaited === running?.vars.AWAITED_BACKUP))
       throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);
     say(`\n${restore}`);

@@ -93,7 +93,10 @@ export function addStaging(): void {
   changes.write();
 }
 
-/** Writes `.dev.vars` after `build`. A fresh clone of an app lacks the file, and wrangler's test harness needs it. */
+/**
+ * Writes `.dev.vars` after `build`. A fresh clone of an app lacks the file, and wrangler's test harness needs it. This
+ * applies only to a project in an app whose database is the Durable Object, and so has no `DATABASE_URL`.
+ */
 export function completeClone(): void {
   const { vars } = Object(parseConfig(projectConfig, textOf(projectConfig))) as RawConfig;
   if (vars?.BINDING_APPS && !vars.DATABASE_URL) writeDevVariables(project);
@@ -140,6 +143,7 @@ async function createProject(
     (app && devEnvironment(app)) ?? [],
     env ?? [],
   ].flat();
+  // The handler is the app's entrypoint for mail events. If none can be added, Sealpost gets no binding to the app.
   const noHandlerReason = app && whyNoHandler(app, app.main);
   const topLevel = {
     worker,
@@ -156,8 +160,9 @@ async function createProject(
       `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
     );
 
-  // Keep the secrets outside the app unless Sealpost's Vite plugin stops the dev server from serving them. In a
-  // monorepo the plugin is not enough, because every app's Vite server serves the whole workspace.
+  // An app's dev server may serve any file in the app, so the secrets get an "outer home" in ~/.local/state/sealpost/.
+  // They stay in the project only if the app uses Cloudflare's Vite plugin, and has or is about to get Sealpost's
+  // (`isGuarded`), which hides them. In a monorepo that is not enough: every Vite server serves the whole workspace.
   const isGuarded = app?.hasPlugin || changes.files.has(app?.viteConfig ?? '');
   if (app && (!app.hasCloudflarePlugin || !isGuarded || workspaceAround(app.folder))) giveOuterHome(folder);
   updateGitignore(folder);
@@ -245,7 +250,7 @@ function printJurisdiction({ jurisdiction, database, provider }: Choices): void 
 /** Writes the `.dev.vars` that a plain `wrangler dev` needs: the local stack's secrets and local URLs. */
 function writeDevVariables(folder: string): void {
   const [path, home] = [join(folder, '.dev.vars'), process.env.SEALPOST_HOME ? stackHome : join(folder, '.sealpost')];
-  // The app's dev server would serve the file.
+  // If the secrets are kept outside the app, write no copy that its dev server would serve.
   if (existsSync(path) || hasOuterHome(folder)) return;
   mkdirSync(home, { recursive: true, mode: 0o700 });
   // The three named variables are dropped: the database is the Durable Object, and wrangler.toml has the sender.
@@ -253,6 +258,7 @@ function writeDevVariables(folder: string): void {
     readSettings({}),
     loadSecrets(home),
   );
+  // `SES_EVENTS` lets the Worker accept the events of the simulated Amazon SES.
   writeEnvFile(path, { ...variables, ...SES_EVENTS });
   appendFileSync(
     path,

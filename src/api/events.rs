@@ -32,7 +32,7 @@ pub(super) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         .as_ref()
         .map(|cursor| cursor.parse().ok().filter(|seq| *seq >= 0).ok_or_else(query_invalid));
     // An app can be isolated with the rule `mails=own`. It then sees only the events of its own mails (`owner` is set),
-    // and no other app sees those (`kept_apart`).
+    // and no other app sees those (`kept_apart`). `families` is set if it is restricted to some kinds of mail.
     let owner = config.owner();
     let request = FeedRequest {
         after: after.transpose()?,

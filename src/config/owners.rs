@@ -44,6 +44,7 @@ impl Owners {
         let Some(caller) = &config.caller else {
             return Self::default();
         };
+        // `producers` are the configured apps.
         let others = config.producers.names().filter(|name| *name != caller.name);
         Self {
             own: caller.names(),

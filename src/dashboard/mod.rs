@@ -63,6 +63,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";
         return notice(403, "The dashboard is closed", text);
     }
+    // `given` holds the request's query or form fields.
     let (given, is_posted) = (Fields::read(request), request.method == "POST");
     // The URL to come back to, for example after signing in. A POST cannot be repeated by a link, so it gets the
     // overview.
@@ -115,7 +116,8 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
         };
         return visit.page(403, name, &parts::plain("Your role does not allow this"), &body);
     }
-    // Posting one of these forms is an explicit request for personal data, so it is shown in this one response.
+    // These forms ask for a mail's recipients (`reveal`), its content (`message`), or quarantined input (`parked`).
+    // That is an explicit request for personal data, so it is shown in this one response.
     if is_posted && matches!(name, "reveal" | "message" | "parked") {
         visit.reveals = Some(visit.given.get("note").to_owned());
     }
@@ -148,6 +150,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
                 ),
             }
         }
+        // These two switch the display of personal data on and off.
         "show" if visit.is_posted => personal::show(session, visit),
         "hide" if visit.is_posted => personal::hide(visit),
         "" | "alarms" | "causes" | "stats" => overview::show(context).await,

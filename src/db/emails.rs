@@ -22,10 +22,15 @@ pub const WITHIN_RECIPIENT_LIMIT: Guard = Guard("has_room");
 )]
 #[derive_with(row)]
 pub struct Email {
+    /// How far sending has got, such as `pending` or `sent`.
     pub status: Status,
+    /// The reason code for that status.
     pub cause: String,
+    /// The result that the provider has reported, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
+    /// When the mail was recorded (Unix ms).
     pub created_at: i64,
+    /// The time for which it is scheduled (Unix ms).
     pub not_before: Option<i64>,
     /// `clicked` or `opened`, if the provider has reported that.
     pub engagement: Option<String>,

@@ -4,8 +4,8 @@
 use super::backup::CLOSED;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement, Transaction};
 
-/// The oldest schema that this Worker works with. A newer schema is fine, unless its `serves_from` (the oldest Worker
-/// that it supports) is above this number.
+/// The oldest schema version that this Worker works with. A newer schema works too, unless its `serves_from`, the
+/// lowest `SCHEMA_VERSION` that it still supports, is above this number.
 pub const SCHEMA_VERSION: i64 = 26;
 
 /// The name of the schema guard. The first statement of a read has it too: if that statement cannot run, the tables are missing,

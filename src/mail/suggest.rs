@@ -26,8 +26,8 @@ fn normalise(name: &str) -> String {
     name.replace(['_', '-'], "").to_ascii_lowercase()
 }
 
-/// Returns the name closest to `sent`. A name qualifies if the edit distance is at most a third of its length, or if
-/// one contains the other and both have at least five letters.
+/// Returns the name closest to `misspelt`. A name qualifies if the edit distance is at most a third of its length, or
+/// if one contains the other and both have at least five letters.
 pub(crate) fn nearest<'a>(misspelt: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let misspelt = normalise(Some(misspelt).filter(|misspelt| misspelt.len() <= NAME_BYTES_MAX)?);
     let close_names = names.filter_map(|name| {
@@ -40,7 +40,7 @@ pub(crate) fn nearest<'a>(misspelt: &str, names: impl Iterator<Item = &'a str>) 
     close_names.min().map(|(_, name)| name)
 }
 
-/// Suggests a replacement for the unknown field `sent`. `declared` has the valid fields in snake case.
+/// Suggests a replacement for the unknown field `misspelt`. `declared` has the valid fields in snake case.
 pub(super) fn field(misspelt: &str, declared: &[&str]) -> Option<String> {
     let plain = normalise(misspelt);
     match OTHER_NAMES

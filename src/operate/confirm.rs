@@ -93,6 +93,7 @@ pub(crate) async fn step<W: World>(
         path: &call.path,
         body: &body,
     };
+    // The secret that hashes recipients' addresses also serves as the signing key.
     let secret = &config.recipient_secret;
     let new_token = || confirmation(secret, &signed_request, now.plus(GOOD_FOR));
     match token {
@@ -111,8 +112,9 @@ pub(crate) async fn step<W: World>(
     }
 }
 
-/// Returns the part of a dry run's response that a person confirms: everything but its times and volatile figures. It drops all
-/// times, because the command calls it on a machine with another clock.
+/// Returns the part of a dry run's response that a person confirms: everything but its times and volatile figures.
+///
+/// The `sealpost` command uses this. Its clock is not the Worker's, so it cannot tell which times fall within the run.
 pub fn confirmed_part(response: &Value) -> Value {
     stable_part(response, Millis::new(i64::MIN), Millis::new(i64::MAX))
 }

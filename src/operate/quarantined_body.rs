@@ -18,15 +18,16 @@ use crate::ports::database::{Database, DatabaseError};
 /// How many strings of a provider event are tried as mail ids at most. A real event has about fifty.
 const IDS_MAX: usize = 500;
 
-/// Returns the redacted body of a quarantine entry. Its `source` is `receipts` for a provider event, and `outbox` for a
-/// stored mail.
+/// Returns the redacted body of a quarantine entry. Its `source` is `receipts` for a provider event, and `outbox` for
+/// an entry that only points to an unreadable stored mail.
 pub(super) async fn without_secrets(
     database: &impl Database,
     config: &Config,
     source: &str,
     body: &str,
 ) -> Result<String, DatabaseError> {
-    // These bodies have no mail text to withhold. An `Envelope` is a queue message, which only refers to a mail.
+    // These bodies have no mail text to withhold. Like an `outbox` entry, an `Envelope` (a queue message) only refers
+    // to a mail.
     if body.is_empty() || source == "outbox" || Envelope::read(Some(body)).is_ok() {
         return Ok(redact_intent(body));
     }

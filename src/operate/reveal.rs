@@ -22,7 +22,7 @@ struct ListArguments {
     note: Option<String>,
 }
 
-/// Logs the access, and responds with the recipients of one mail.
+/// Logs the access, and responds with the recipients of one mail. `context.value` is the `{id}` in the path.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Revealed, Failure> {
     let (world, config, id) = (context.world, context.config, context.value);
     let note = note(context.only_note()?)?;

@@ -1,4 +1,6 @@
 //! `GET /v1/intents/{id}/timeline`: what happened to a mail, in one list of plain sentences without personal data.
+//!
+//! The API calls a requested mail an *intent*. Its *retention* is the time for which its content and history are kept.
 
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent, second_copy, time};
@@ -20,6 +22,7 @@ type TimedStep = (i64, TimelineStep);
 
 /// Responds with the timeline.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
+    // `course` loads the mail's history. `context.value` is the `{id}` in the path.
     let course = course(context.world.database(), intent_id(context.value)?).await?;
     let course = course.ok_or_else(no_such_intent)?;
     Ok(timeline(&course, context.config))
@@ -29,7 +32,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Timelin
 ///
 /// The sort is stable, and causes are added before their effects, so steps with the same time keep a logical order.
 pub(super) fn timeline(history: &TimelineData, config: &Config) -> Timeline {
-    // `story` is the mail's stored history, and `row` its own database row.
+    // `story` is the part of the history with the attempts, state changes and provider events. `row` is the mail's own
+    // database row, whose `settled_at` is when sending ended.
     let (story, row) = (&history.story, &history.story.intent);
     let recorded = match &row.resend_of {
         Some(original_id) => format!("An operator had the mail {original_id} sent again as this one."),

@@ -25,7 +25,7 @@ struct TryNowArguments {
     note: Option<String>,
 }
 
-/// Makes mails due.
+/// Ends the backoff of the selected mails. `context.value` is the queue's `{name}` in the path.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
     let Context { world, config, .. } = context;
     require_main_queue(config, context.value)?;

@@ -3,8 +3,10 @@
 //! `Fact`), so that Sealpost never repeats them.
 //!
 //! A replay's name (`batch`) goes into logs, the new rows and their first events, but never into a key, so duplicates
-//! are recognised as for any other request. A mail's *window* is the period in which it may be sent. The IO steps, and
-//! what a crash right after each leaves behind:
+//! are recognised as for any other request. A mail's *window* is the period in which it may be sent. To *publish* a
+//! mail is to put it on the queue, and the *relay* is a job that publishes due mails every minute.
+//!
+//! A replay has two steps:
 //!
 //! 1. *Record* the mails and the replay's counts (one transaction). An intent that conflicts with a recorded one is
 //!    reported and does not block the others. After a crash the relay publishes the mails, and a repeated request
@@ -182,7 +184,9 @@ pub async fn replay<W: World>(
     let (mode, new) = match &replayed {
         Replayed::Intents(intents) => {
             let new = new_intents(world, config, intents, now);
+            // Fail if the current settings refuse an intent, unless it repeats a mail that is already recorded.
             refuse_unless_duplicate(world, intents, &new).await?;
+            // Bulk mails are queued gradually, so that current mails do not wait behind the backlog.
             (ReplayMode::Send, mark_as_bulk(new, now))
         }
         Replayed::Facts(facts) => (ReplayMode::Backfill, backfill_rows(world, config, facts)),
@@ -205,6 +209,7 @@ async fn record<W: World>(
     mode: ReplayMode,
 ) -> Result<Done, IntakeError> {
     let replay = Replay { batch, mode };
+    // Large attachments are stored before the rows that refer to them. Those of duplicates are deleted afterwards.
     files::write(world, &work.unique).await?;
     let recorded = record_replay(world.database(), &work.unique, work.now, &replay).await?;
     files::delete_duplicates(world, &work.unique, &recorded).await;
@@ -223,7 +228,8 @@ async fn record<W: World>(
     Ok(done)
 }
 
-/// Builds the rows of a backfill. They are in the final state `external`, and have keys but no content.
+/// Builds the rows of a backfill. They are in the final state `external`, and have keys but no content. The fields that
+/// control sending, limits and one-time codes are left empty.
 fn backfill_rows<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
     facts
@@ -340,6 +346,7 @@ impl ReplayIntents {
                 status: accepted_intent.status,
                 cause: accepted_intent.cause,
                 duplicate_of: accepted_intent.duplicate_of.filter(|_| outcome == Outcome::Known),
+                // Whether the mail's one-time codes and links are this request's (`stored`) or earlier ones (`reused`).
                 secret: accepted_intent.secret,
             }
         });
@@ -352,8 +359,9 @@ impl ReplayIntents {
     /// Counts the outcomes of a dry run. `foreseen` holds the database's prediction for each intent of `unique`.
     fn forecast(&self, mode: ReplayMode, foreseen: &[ReplayPrediction]) -> Forecast {
         let mut forecast = Forecast::default();
-        // An app can give intents a `send_id` to merge them into one mail. These are the ones seen so far, each with
-        // whether its mail would be recorded as already ended (no `relay_at`). Ended and live mails are not merged.
+        // An app can give intents the same `send_id` to merge them into one mail. This lists the ids seen so far, each
+        // with whether its mail would be recorded as already ended, for example as expired (no `relay_at`). Such a mail
+        // is not merged with one that is still to be sent.
         let mut seen_send_ids: Vec<(&str, bool)> = Vec::new();
         for (position, intent) in self.new.iter().enumerate() {
             let unique_index = self.unique_index(position);

@@ -17,7 +17,7 @@ use sealpost::operate::catalogue::Operation;
 /// The largest page size that the endpoint allows.
 const PAGE_LINES: u32 = 100;
 
-/// Verifies the whole log, and returns the exit code.
+/// Verifies the whole log, and returns the exit code. `operation` is the API call that lists the log's lines.
 ///
 /// A gap in the line numbers means that lines were deleted, because a rolled-back operation uses up no number.
 /// `saved_link` is the value of `--since`, a link from an earlier run. The log must still contain it, which exposes a
@@ -48,6 +48,7 @@ pub(super) async fn verify(
         for item in items.context("the response has no lines of the log")? {
             let line = parse_line(item)
                 .context("a line of the log has an unexpected format: is this command as new as the Worker?")?;
+            // Messages identify a line by its number and its time: "line 7 of 2025-01-31T…".
             if line.seq != last_seq + 1 {
                 print_line(&format!(
                     "broken before line {} of {}: {} before it were taken out",

@@ -11,7 +11,7 @@ pub struct Reply {
     pub content_type: Option<&'static str>,
     /// Further headers, names in lower case.
     pub headers: Vec<(&'static str, String)>,
-    /// The body, which a fault may have truncated.
+    /// The body, which a simulated failure may have truncated.
     pub body: String,
 }
 
@@ -89,11 +89,11 @@ impl Reply {
 pub enum ErrorName {
     /// 400: the `Idempotency-Key` is empty or longer than 256 characters.
     InvalidIdempotencyKey,
-    /// A field, a key, a domain or a recipient is wrong; Resend uses it with 400, 401, 403 and 422.
+    /// A field, the API key, a domain or a recipient is wrong; Resend uses it with 400, 401, 403 and 422.
     ValidationError,
     /// 401: no `Authorization` header.
     MissingApiKey,
-    /// 401: a key that may only send was used to read.
+    /// 401: an API key that may only send was used to read.
     RestrictedApiKey,
     /// 403: a wrong API key. This is Resend's older form of 401 `validation_error`.
     InvalidApiKey,
@@ -101,9 +101,9 @@ pub enum ErrorName {
     NotFound,
     /// 405: the endpoint does not support the method.
     MethodNotAllowed,
-    /// 409: the key was used with another body.
+    /// 409: the idempotency key was used with another body.
     InvalidIdempotentRequest,
-    /// 409: the first request under the key still runs.
+    /// 409: the first request with this idempotency key is still running.
     ConcurrentIdempotentRequests,
     /// 413 here; Resend documents the limit of 40 MB and no name for it.
     PayloadTooLarge,

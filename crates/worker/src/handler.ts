@@ -6,8 +6,8 @@ interface Handler {
 }
 
 /**
- * An RPC stub appears to have every method, so only the error's text reveals a missing one. The event is retried in
- * both cases.
+ * An RPC stub appears to have every method, so only the error's text reveals a missing one. The event is retried
+ * whether the method is missing or has failed.
  */
 const MISSING = /does not implement.*onEvent/;
 

@@ -9,7 +9,10 @@ export const SANDBOX = 'allow-popups allow-popups-to-escape-sandbox';
 /** Gmail truncates a mail whose HTML is larger than this. */
 const CLIPPED_BYTES = 102 * 1024;
 
-/** A picture, font or style sheet that is not in the mail itself. */
+/**
+ * Matches a picture, font or style sheet that is not in the mail itself: a style sheet's `<link>`, or a reference that,
+ * after any spaces, quotes and entities, does not start with `cid:`, `data:` or `#`.
+ */
 const REMOTE =
   /(?:\s(?:src|srcset|background)\s*=|url\(|@import\s(?!\s*url))(?!(?:[\s"']|&[#\w]+;)*(?:cid:|data:|#))|<link\b[^<>]*stylesheet/i;
 

@@ -47,12 +47,15 @@ const FILE_PATH: &str = "/v1/backup/file";
 struct Arguments {
     /// The backup's id.
     backup: String,
+    /// The table to read, clear or insert into.
     table: String,
-    /// The key of the last row that was read, or the number of the last change.
+    /// The cursor: the primary key of the last row that was read, or the number of the last change, mail or erasure.
     after: Json,
     limit: usize,
+    /// For `insert`: the column names of `rows`.
     columns: Vec<String>,
     rows: Vec<Vec<Json>>,
+    /// For `canceled`: the ids of the mails to check.
     ids: Vec<String>,
     /// Whether the backup has been written to its file.
     is_saved: bool,
@@ -68,7 +71,7 @@ struct Arguments {
     r#move: Option<Move>,
     /// Whether `retire` may proceed even if mails would be left behind.
     force: bool,
-    /// Identifies the move that `unretire` removes.
+    /// Identifies the move that `unretire` removes, by a number that grows with each change of database.
     epoch: Option<i64>,
 }
 
@@ -184,7 +187,7 @@ pub(super) async fn respond<W: World>(
     }
     let mut response = Response::json(200, ()).with_header("cache-control", "no-store");
     response.body = result.map_err(explain_guard)?;
-    // Once the database is open, the mails that became due meanwhile are queued at once.
+    // If the step has opened the database, a *sweep* after the response queues the mails that became due meanwhile.
     response.sweeps = response.body.get("isOpen") == Some(&Json::Bool(true));
     Ok(response)
 }
@@ -230,7 +233,8 @@ pub fn secret_proof(secret: &Secret) -> String {
     emails_fingerprint(secret, FILE_PATH)
 }
 
-/// The step `state`. `npm/backup/state.ts` documents the members; commands of earlier releases do not read `phase`.
+/// The step `state`: reports on the database. `phase` sums up the flags, which commands of earlier releases read
+/// instead.
 async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let (state, config) = (step.state().await?, step.config);
     let tables = TABLES.iter().map(|table| [table.name, table.key]);
@@ -240,16 +244,22 @@ async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
         "holdsData": state.holds_data,
         "holdsFiles": state.holds_files,
         "isClosed": state.is_closed || step.awaited(&state).is_some(),
+        // The id of the only backup whose restore loses nothing, or `any_…` if the database was lost.
         "expects": step.expected_backup(&state),
+        // The id of the backup that must be restored to finish a move.
         "awaits": step.awaited_by_move(&state),
         "isInUse": state.holds_data && !state.is_closed,
+        // Whether a restore has begun and not finished.
         "isLoading": state.loading.is_some(),
         "mayReopen": phase == Phase::Closed,
+        // Set if another database has replaced this one.
         "move": step.newer_move(&state),
         "deployment": config.deployment,
         "createdAt": state.created_at.to_string(),
         "lastBackupAt": backup::read::last_saved_at(step.world.database()).await?,
+        // Unlike in some earlier releases, a restore keeps the addresses that are blocked at present.
         "keepsSuppressions": true,
+        // A hash of the secrets that sign the apps' webhooks.
         "appWebhookSha256": config.app_webhook_sha256,
         "hasFileStore": step.world.file_store().is_some(),
         "keySecrets": Vec::from_iter(config.keys.accepted().map(secret_proof)),

@@ -22,7 +22,7 @@ use crate::mail::time::Millis;
 use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
 
-/// A request that is about to be sent.
+/// A request to the provider, for one mail or a batch, that is about to be sent.
 #[derive(Clone, Debug)]
 pub struct Opening<'a> {
     /// Its idempotency key.
@@ -52,12 +52,12 @@ pub struct OpeningMail<'a> {
     pub id: &'a str,
     /// The new attempt's id.
     pub attempt: &'a str,
-    /// The bytes of this mail in the request; 0 where they are frozen already.
+    /// The size of this mail's part of the request; 0 if the request is frozen already.
     pub bytes: usize,
     /// The template's version; `None` if the app supplied the finished content.
     pub template_version: Option<&'a str>,
-    /// Whether a new request may contain an unsubscribe link with only the mail's id, which needs a database row to
-    /// work.
+    /// Whether the request may contain an older release's unsubscribe link. Such a link has only the mail's id, and
+    /// needs a database row to find the recipient.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub link_needs_row: bool,
     /// The positions of the recipients that a new request leaves out.
@@ -85,15 +85,16 @@ pub struct SlotReservation {
 /// The input of [`open`].
 #[derive(Clone, Debug)]
 pub struct OpenRequest<'a> {
-    /// The claim's token.
+    /// The token that proves this consumer's claim on the mails.
     pub token: &'a str,
     /// Now.
     pub now: Millis,
     /// When a probe (a call that tests whether a pause can end) times out, so that another consumer may probe.
     pub probe_ends: Millis,
-    /// The account at the providers, which is stored with new requests.
+    /// `PROVIDER_SCOPE`: a label for our provider account. It is stored with new requests, so that they are never sent
+    /// through another account.
     pub provider_scope: &'a str,
-    /// The changes of other mails, including the outcomes of earlier calls.
+    /// The state changes to write for mails that are not in `openings`, including the outcomes of earlier calls.
     pub changes: &'a [Change],
     /// The changes to pauses and to counts of refusals that those calls have led to.
     pub findings: &'a Findings,
@@ -200,7 +201,7 @@ impl<'a> OpenRequest<'a> {
 /// are computed from the stored attempts.
 ///
 /// # Errors
-/// [`DatabaseError`]; nothing was opened then, unless it is `Ambiguous`.
+/// [`DatabaseError`]; nothing was opened then, unless it is `Ambiguous`, which means that it may have committed.
 pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result<Opened, DatabaseError> {
     #[derive(Serialize)]
     struct Body<'a> {
@@ -218,6 +219,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     }));
     let mail_ids: Vec<&str> = request.mails().map(|(_, _, mail)| mail.id).collect();
     let (mails, takes) = (request.mails_as_json(), request.slots_as_json());
+    // The transaction that claimed the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(Kind::OpensAttempts(mail_ids.len()));
     let mut settlement = SettleStatements::add(&mut transaction, token, now, request.changes, request.findings);

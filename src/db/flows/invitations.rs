@@ -1,4 +1,5 @@
-//! Stores and reads invitations of people to a programme. Each is written in the same transaction as its mail.
+//! Stores and reads invitations of people to a programme: anything that an app lets them join, such as a course. Each
+//! invitation is written in the same transaction as its mail.
 //!
 //! An invitation's id is a hash, so inviting the same person twice gives the same id. The hash also covers a namespace
 //! (*key space*), which changes if the inviting app is renamed or isolated from other apps. The ids of the app's former
@@ -73,6 +74,7 @@ pub async fn invite(
     // and programme alone identify an invitation.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
+    // `owners` supplies the app names by which the SQL tells the calling app's mails from those of other apps.
     transaction.guard(
         UNDER_OTHER_ID,
         query!(
@@ -125,15 +127,20 @@ pub async fn ids_in_use(
 )]
 #[derive_with(row)]
 pub struct Invitation {
+    /// The sequence number, which is the cursor for listing.
     pub seq: i64,
     pub id: String,
+    /// The programme's name.
     pub programme: String,
     pub email: String,
     pub name: Option<String>,
     pub inviter_name: String,
     pub invited_at: i64,
+    /// The id of the invitation's mail.
     pub outbox_id: String,
+    /// How far sending that mail has got.
     pub status: Status,
+    /// The result that the provider has reported for it, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
 }
 

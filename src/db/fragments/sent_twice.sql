@@ -3,7 +3,7 @@
 -- deleted. For any other mail, `first_copy_provider` is NULL, and so is `content`.
 --
 -- - {stored_mail} is the mail's id, template and other columns needed to display it.
--- - `letters` holds each mail's content.
+-- - `letters` holds each mail's content. Its HTML and text are not needed here, and are left out.
 {stored_mail},
 (
   SELECT iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), NULL)

@@ -137,7 +137,7 @@ impl AlarmCheck {
     ///
     /// The rules, which `raise_alarms.sql` implements:
     ///
-    /// - Queue errors, and pauses for transient faults, are reported only after they have lasted a long time.
+    /// - Queue errors, and pauses for transient faults (`passing`), are reported only after ten minutes (`LATE_MAX`).
     /// - A missing queue binding, and any other automatic pause, is reported at once.
     /// - A provider is failing if a mail's third attempt has failed and no mail has had a response for a minute. With
     ///   several providers the second condition is dropped, because the last response may be another provider's.

@@ -44,7 +44,7 @@ pub struct NewProviderEvent<'a> {
     pub at: Millis,
     /// The provider's name.
     pub provider: &'a str,
-    /// The account that this program sends through.
+    /// `PROVIDER_SCOPE`: a label for our account at the provider. Message ids are looked up within an account.
     pub provider_scope: &'a str,
     /// The provider's id of the mail.
     pub message_id: &'a str,
@@ -52,7 +52,8 @@ pub struct NewProviderEvent<'a> {
     pub tagged_id: Option<&'a str>,
     /// Whom it is about.
     pub about: About<'a>,
-    /// Whether `about` is reliable even if the mail has several recipients.
+    /// Whether the event names a recipient, and its provider always names the affected one. `about` is then reliable
+    /// even if the mail has several recipients.
     pub is_exact: bool,
     /// Further fields of the event, which are passed on to the app.
     pub details: &'a Details,
@@ -144,14 +145,14 @@ impl Item for EventJson {
 
 /// Stores an event and applies all its effects in one transaction.
 ///
-/// Nearly all events are *ordinary*: they suppress nobody, and their mail is already recorded as sent. A short
-/// transaction tries that fast path first. If it finds no such mail it writes nothing, and the full transaction
-/// follows. Either may be batched with concurrent events.
+/// Nearly all events are *ordinary*: they report no failure or complaint, so they suppress nobody, and their mail is
+/// already recorded as sent. A short transaction tries that fast path first. If it finds no such mail it writes
+/// nothing, and the full transaction follows. Either may be batched with concurrent events.
 ///
 /// Safe to retry: an event id is stored only once, and every effect is derived from the stored events.
 ///
 /// # Errors
-/// [`DatabaseError`]; then nothing of the event was written, unless it is `Ambiguous`.
+/// [`DatabaseError`]; nothing was written then, unless it is `Ambiguous`, which means that it may have committed.
 pub async fn store_event(
     world: &impl World,
     provider_event: &NewProviderEvent<'_>,

@@ -39,7 +39,7 @@ pub(super) enum Step {
 /// as the HTTP providers.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Report {
-    /// The mail's id.
+    /// The mail's id, or `HEALTH_CHECK_ID` for a health check, which tests the server without sending a mail.
     pub(super) id: String,
     pub(super) step: Step,
     /// The reply at that step. Its code is 0 if none arrived.
@@ -60,6 +60,7 @@ impl Report {
     /// Whether the connection can be reused: the server ended with a success or a refusal other than 421 (closing), and
     /// awaits the next command.
     pub(super) fn is_connection_reusable(&self) -> bool {
+        // A successful health check ends at `Sender`, and a successful mail at `End`.
         matches!((self.step, self.reply.code), (Step::Sender | Step::End, 200..=299) | (_, 400..=420 | 422..))
     }
 

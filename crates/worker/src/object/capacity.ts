@@ -1,4 +1,5 @@
-// Keeps the Durable Object from filling up before it has sent the mails that it accepted.
+// Keeps the Durable Object, which holds the database, from filling up before the mails in it have been sent. This code
+// runs inside the object. A "request" is a SQL transaction that the Worker sends to it.
 //
 // Sending a mail writes more rows, so space is reserved for every waiting mail (`reserveBytes`). For example, with a
 // limit of 1,000 MB, 850 MB used and 60 MB reserved, an ordinary mail is refused (above 90 %), while an urgent one is
@@ -17,7 +18,7 @@ import { countClaimed, countWaiting, newestSeq, recordedAfter, reserveBytes, sum
 
 /** New mails are accepted up to these shares of the limit. The rest is for late events, operations and backups. */
 const SHARES = { bulk: 0.8, ordinary: 0.9, urgent: 0.95 };
-/** Above this share, contents that 0.4.0 stored uncompressed are compressed. */
+/** Above this share, mail contents that release 0.4.0 stored uncompressed are compressed. */
 const COMPRESS_SHARE = 0.5;
 /** Above this share, finished mails are pruned early. It is below `SHARES`, so pruning starts before refusals do. */
 const PRUNE_SHARE = 0.75;
@@ -51,7 +52,8 @@ const FULL_RESPONSE = JSON.stringify({ results: [{ type: 'error', error: { code:
 const NO_SPACE = new Error('no space');
 
 /**
- * Saved between instances, which end after seconds without a request. Anything that a crash loses is measured again.
+ * Saved between instances, which end after seconds without a request. Anything that a crash loses is measured again. A
+ * `Size` is a number of `bytes` with the time `at` which it was determined.
  */
 interface State {
   /** The largest size that a measurement has confirmed. `isLimit` means that the database cannot grow beyond it. */
@@ -97,7 +99,8 @@ export class Capacity {
   }
 
   /**
-   * Treats the current size as the limit. The Worker triggers this, because only it sees Cloudflare refuse a commit.
+   * Takes the current size as the limit of the Cloudflare plan, unless a higher one is known. The Worker triggers this,
+   * because only it sees Cloudflare refuse a commit.
    */
   hitPlanLimit(): void {
     this.#state.planLimit = {
@@ -137,13 +140,17 @@ export class Capacity {
     if (!this.#isCompressing) this.#compress();
   }
 
-  /** Runs a transaction, and returns its response. If it breaks a capacity rule, the response is `SQLITE_FULL`. */
+  /**
+   * Runs a transaction, and returns its response. It is rolled back with `SQLITE_FULL` if its new mails do not fit, or
+   * if it leaves less than `freeBytesMin` free.
+   */
   run(request: string, freeBytesMin: number | undefined): string {
     const state = this.#state;
     const bytesBefore = this.#usedBytes;
     state.sizes = withSize(state.sizes, { at: Date.now(), bytes: bytesBefore });
     this.#countNewMails();
-    // New content is stored twice: as it arrives, and later in the request for the provider.
+    // Measure again unless enough space is confirmed for the waiting mails and this request. They count double, because
+    // content is stored twice: as it arrives, and later in the request for the provider.
     const headroomFor = (waiting: Waiting): number =>
       Math.min(HEADROOM_BYTES.min + 2 * (reserveBytes(waiting) + request.length), HEADROOM_BYTES.max);
     if (!state.reach.isLimit && !this.#fits((waiting) => bytesBefore + headroomFor(waiting) <= state.reach.bytes))
@@ -182,7 +189,8 @@ export class Capacity {
       state.refusal = undefined;
     this.#save();
     const isFull = state.refusal !== undefined || now.bytes > limitBytes * SHARES.bulk;
-    // Pruning loses data, so it waits for compression to finish, unless there is no space to save `isCompressed`.
+    // `isShort` makes the Worker prune finished mails early. That loses data, so it waits for compression to finish,
+    // unless there is no space to save `isCompressed`.
     const isShort = (state.isCompressed || this.#freeBytes < SAVE_BYTES_MIN) && now.bytes > limitBytes * PRUNE_SHARE;
     return {
       bytes: now.bytes,
@@ -223,6 +231,7 @@ export class Capacity {
       !this.#fits((waiting) => neededBytes + reserveBytes(sum(waiting, recorded)) <= this.#limit) &&
       !this.#isRestoring()
     ) {
+      // Store the need without the size before the transaction, because `report` adds the size at that later time.
       state.refusal = { at: Date.now(), bytes: neededBytes - bytesBefore + reserveBytes(recorded) };
       throw NO_SPACE;
     }

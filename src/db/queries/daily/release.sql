@@ -8,13 +8,14 @@
 -- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH owners AS MATERIALIZED (
-  -- Step 1: each app with held mails, its usage, and the recipients released earlier but not yet counted (`under_way`).
+  -- Step 1: each app with waiting mails, its usage, and the recipients that were released earlier but are not yet
+  -- counted in that usage (`under_way`). Outside the subquery for `under_way`, `o` is the app's first waiting mail.
   SELECT
     -- {daily_ceiling} is the usage at which `o` has to wait: the quota minus a reserve for more urgent mail.
     -- {used_today} is how much of the quota `rule` the app has used today.
     waiting.name, rule.key AS position, {daily_ceiling} AS first_ceiling, {used_today} AS used,
     (
-      -- {daily_weight} is the mail's number of recipients, or 0 if it has already been charged today.
+      -- {daily_weight} is the mail's number of recipients, or 0 if it has already been counted today.
       SELECT coalesce(sum({daily_weight}), 0)
       FROM outbox_daily_counts noted
       CROSS JOIN outbox o ON o.id = noted.name

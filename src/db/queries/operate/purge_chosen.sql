@@ -77,6 +77,7 @@ WITH matching AS MATERIALIZED (
       -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
       AND seq > 0
       AND (:family IS NULL OR family = :family)
+      -- :class filters by where the fault lies: 'pipeline' (in Sealpost) or 'recipient'.
       AND (:class IS NULL OR dead_class = :class)
       AND status IN ('pending', 'enqueued', 'retry', 'dead_letter')
       AND doubts = 0

@@ -17,7 +17,7 @@ ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
   reason = excluded.reason, until = excluded.until, lifted_at = NULL, created_at = :now, fact_at = :now,
   outbox_id = NULL,
-  -- The exemption begins only when the existing suppression would have ended.
+  -- If the existing suppression is in force, the exemption begins only at its end (`until`, read from the old row).
   -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
   spares_from = iif(:spares AND {suppression_in_force}, until, excluded.spares_from),
   complained_about = excluded.complained_about
