@@ -8,13 +8,13 @@ import type { Cell, Rows } from './worker.ts';
 export interface Info extends Proofs {
   id: string;
   takenAt: string;
-  /** Whether it was taken with `--close`, and so has everything that happened in its database. */
+  /** Whether the database was closed to new mail for this backup (`--close`), so that no later change is missing. */
   isFinal: boolean;
 }
 
 /**
- * This value of `serves_from` marks a database as closed, so that no Worker sends from it (see src/db/backup/mod.rs).
- * Otherwise a Worker that used the file directly would send its waiting mails again.
+ * `finish` writes this value to `schema_migrations.serves_from`, which marks the file as a closed database (see
+ * src/db/backup/mod.rs). Otherwise a Worker that used the file directly would send its waiting mails again.
  */
 const CLOSED = 1_000_000;
 

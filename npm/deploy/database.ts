@@ -22,8 +22,9 @@ const STATE_QUERIES = [
 ];
 
 /**
- * The queries for `keyIds` and `recipient`; `letters` holds mails' contents. They may scan a table, so they run only if
- * the Worker lacks a secret.
+ * The queries for `keyIds` and `recipient`, which show which hashing secrets the stored mails need. They may scan a
+ * table, so they run only if the Worker lacks a secret. `letters` holds mails' contents, and `resend = 0` skips the
+ * mails that an operator sent again.
  */
 const SECRET_QUERIES = [
   'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
@@ -37,11 +38,11 @@ export interface Turso {
   hasFiles: boolean;
   /** False while it refuses mail during a restore or a change of database, or has no tables. */
   isOpen: boolean;
-  /** The time of its first migration, which identifies it under any address. A copy has the same value. */
+  /** The time of its first migration, which identifies it under any URL. A copy has the same value. */
   createdAt: string | undefined;
-  /** The ids of the `KEY_SECRETS` that its newest mail was recorded with. */
+  /** The ids of the secrets in `KEY_SECRETS` with which its newest mail's idempotency key was hashed. */
   keyIds: string[] | undefined;
-  /** A stored address and its hash, against which a `RECIPIENT_SECRET` can be tested. */
+  /** A stored email address and its hash. The right `RECIPIENT_SECRET` reproduces the hash. */
   recipient: { address: string; hash: string } | undefined;
 }
 
@@ -83,7 +84,8 @@ export async function readTurso(
   const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map(
     (result) => result?.response?.result?.rows?.[0]?.[0]?.value,
   );
-  // This machine's notes on other environments reveal a shared database, even under another address.
+  // Two environments must not share a database. Compare its creation time with those that earlier deployments saved on
+  // this machine. A copy of another environment's database has the same time, and is refused too.
   const other =
     createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
   if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;

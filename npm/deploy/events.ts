@@ -24,13 +24,16 @@ export function domainOf(from: string): string {
     .toLowerCase();
 }
 
-/** A domain can have only one event subscription, so other environments leave it to production if that uses it. */
+/**
+ * Whether production uses this domain's events. A domain has only one subscription, so `environment` then gets none.
+ */
 export function leavesEventsToProduction(environment: Environment, domain: string): boolean {
   const needsEvents = (other: Environment): boolean =>
     Boolean(other.variable('EVENTS_QUEUE_NAME')) && domainOf(other.variable('MAIL_FROM') ?? '') === domain;
   return environment.others().some((other) => other.isProduction && needsEvents(other));
 }
 
+/** The warning that follows an instruction to enable sending for `domain` at Cloudflare. */
 export function dmarcWarning(domain: string): string {
   return `That adds DNS records, and can add the DMARC policy p=reject. Recipients then refuse all other mail from ${domain} and its subdomains that passes neither SPF nor DKIM, such as your company's own. To be safe, put MAIL_FROM at a subdomain that sends nothing else.`;
 }
@@ -40,6 +43,7 @@ export function sendingStep(environment: Environment, domain: string): string {
   ${environment.wrangler(`email sending enable ${domain}`)}`;
 }
 
+/** The steps for Cloudflare Email Service. "The top level" is the unnamed environment of wrangler.toml. */
 export function cloudflareSteps(environment: Environment, from: string, zoneId?: string): string {
   const domain = domainOf(from);
   const queue = environment.variable('EVENTS_QUEUE_NAME');

@@ -25,7 +25,12 @@ export interface AcceptedMail {
   attachments?: { filename: string; content_type?: string; content_id?: string; content?: string; path?: string }[];
 }
 
+/** The running Worker, as the Wasm exports it. */
 interface Core {
+  /**
+   * Handles an HTTP request, and returns JSON with `status`, `headers` and `body`. The parameter `headers` alternates
+   * names and values, and `boundApp` names an app that calls through a service binding.
+   */
   respond(
     method: string,
     path: string,
@@ -34,6 +39,7 @@ interface Core {
     body: Uint8Array,
     boundApp?: string,
   ): Promise<string>;
+  /** Sends the due mails until none is left. */
   deliver(): Promise<void>;
 }
 

@@ -228,7 +228,8 @@ async fn list_invitations<W: World>(
     let (Some(before), Some(programme)) = (before(&page), request.parameter("programmeId")) else {
         return Ok(query_invalid());
     };
-    // An isolated app's programmes are stored under ids of its own, so it lists only its own invitations.
+    // `key_spaces` qualifies the programme's id with an isolated app's name, so that app lists only its own
+    // invitations.
     let stored_programme_id = Owners::of_caller(config).key_spaces(&programme).current;
     let rows = invitations::list(world.database(), &stored_programme_id, before, page.rows_max())
         .await
@@ -264,6 +265,8 @@ async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Resu
     })
 }
 
+// The response bodies. An *intent* is a request for one mail, and a renewal notice gets the same result as one. A
+// mail's `status` is its state in the outbox, and `delivery` is the provider's report, such as `bounced`.
 responses! {
     /// The result for each colleague, in the order of the request.
     struct Invited<'a> {

@@ -36,9 +36,10 @@ pub(crate) async fn respond<W: World>(
     let Ok(address) = address::parse(&body.to) else {
         return Ok(Response::problem(
             RefusalCode::AddressInvalid,
-            "Send one address in to, as an intent has it.",
+            "Send exactly one email address in the field to.",
         ));
     };
+    // Families are configured per deployment, which the message calls "this version".
     if config.policy.family(&body.family).is_none() {
         return Ok(Response::problem(
             RefusalCode::FamilyUnknown,

@@ -28,7 +28,10 @@ pub(super) struct HtmlWithImages {
     pub(super) lacks_images: bool,
 }
 
-/// Reads and embeds the images. They are read through the operation `file`, so that access is checked and logged.
+/// Reads and embeds the images of `message`.
+///
+/// They are read through the operators' download operation, `file`, so that access is checked and logged. `mail` holds
+/// the arguments that identify the mail to that operation.
 pub(super) async fn with_embedded_images<W: World>(
     context: &PageContext<'_, W>,
     message: Option<&ShownMessage>,
@@ -43,7 +46,7 @@ pub(super) async fn with_embedded_images<W: World>(
         .files
         .iter()
         .filter(|file| has_links && file.inline && file.can_be_downloaded);
-    // Bound the total bytes that are read, and skip an image that does not fit.
+    // Read at most 2 MiB (the limit for a mail's files in the database), and skip an image that does not fit.
     let (mut images, mut bytes_left) = (Vec::new(), DATABASE_BYTES_MAX);
     for file in files.take(IMAGES_MAX) {
         let Some(rest) = file

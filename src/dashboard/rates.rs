@@ -15,6 +15,7 @@ const NONE: &str = "–";
 /// Shown in place of the delivery rate if the provider reports no events.
 const NO_REPORTS: &str = "SMTP has no reports";
 
+/// Renders the page. `visit.given` holds its query parameters: the chosen `family` and number of `days`.
 pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     let (given, days, limits) = (&visit.given, &rates.total.days, &rates.limits);
     let chart = |title, value: fn(&RateCounts) -> Option<f64>, format, limit| {
@@ -154,9 +155,12 @@ pub(super) fn tiles(rates: &Rates, url_of_state: &dyn Fn(&str) -> String) -> Mar
 
 /// A bounce or complaint rate. Its colour shows whether it has reached the alarm's threshold or the provider's limit.
 struct Rate {
+    /// How many mails bounced, or were marked as spam.
     mails: i64,
+    /// The percentage, formatted for display.
     figure: String,
     tone: Tone,
+    /// The provider's limit, in percent.
     limit: f64,
 }
 

@@ -145,6 +145,8 @@ kinds! {
         BLANK_IS_ABSENT = false;
 }
 
+// `Form` has the fields that every public form shares. `PageMembers` are its technical fields, for spam protection (a
+// honeypot, and Cloudflare's CAPTCHA Turnstile) and for the redirect after submitting.
 flow_request! {
     struct PageMembers {
         /// A hidden field. A form with a text in it is refused.

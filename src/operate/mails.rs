@@ -46,7 +46,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Paged<M
     if cause.is_some() && which != MailList::Waiting {
         return Err(Failure::refused(
             RefusalCode::QueryInvalid,
-            "Send cause with which=waiting alone.",
+            "Send cause only with which=waiting.",
         ));
     }
     let mail_filter = MailFilter {
@@ -76,6 +76,8 @@ pub(crate) fn shown(mail: &ListedMail) -> Mail {
     }
 }
 
+// `cause` is the reason code for the mail's `status`, and `delivery` is the provider's report, such as `bounced`.
+// `settled_at` is when the mail was sent or ended otherwise.
 responses! {
     /// One mail in a list.
     struct Mail {

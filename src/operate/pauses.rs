@@ -109,6 +109,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, F
     })
 }
 
+/// Lifts the pause whose scope is the URL's path parameter (`value`).
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<PauseLifted>, Failure> {
     let Context { world, value, .. } = context;
     let now = world.clock().now();
@@ -136,6 +137,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
         scope: scope.to_owned(),
         pause: lifted.pause.as_ref().map(|pause| describe_pause(pause, now)),
         woken: lifted.woken,
+        // How many of the scope's mails have yet to be resumed.
         remaining: lifted.remaining,
     };
     // Queue the released mails right after the response.

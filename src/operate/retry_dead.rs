@@ -31,6 +31,10 @@ const NOT_FOUND: RetriedMail = RetriedMail {
     why: None,
 };
 
+/// The request body. `scope` is `dead` (the default), `purged` or `failed`.
+///
+/// The fields that choose dead letters become a `Selection`. Only the other two scopes accept `app` (the app that
+/// requested the mail) and the time filters. `note` is the operator's comment for the log.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct RetryArguments {
@@ -104,6 +108,7 @@ impl RetryArguments {
 
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = context;
+    // `context.value` is the `{name}` in the URL.
     require_main_queue(config, context.value)?;
     let mut arguments: RetryArguments = context.request.json_body()?;
     let note = note(arguments.note.take())?;

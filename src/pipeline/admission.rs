@@ -47,7 +47,8 @@ pub(super) struct Admission {
     pub(super) waits_for_capacity: bool,
 }
 
-/// Chooses at most `mails_max` bulk mails to publish now.
+/// Chooses at most `mails_max` bulk mails to queue now. `page` is what the relay has read from the database: the
+/// candidates (`waiting`), and counts of the mails in flight (`admitted`).
 ///
 /// Mails that are already in flight come first in every bucket. A mail stays in the database if its slot is too far
 /// ahead, or if its family is paused or held.
@@ -83,7 +84,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let cached_route = |family: &str| routes.get(family).copied().unwrap_or_else(|| route_of(family));
     let provider_of = |family: &str| cached_route(family).unwrap_or(config.providers.of_family(family));
     let interval_ms = |family: &str| config.timing_of(provider_of(family)).call_interval_ms();
-    // The cost of one mail, in hundredths of a provider call.
+    // The cost of one mail, in hundredths of a provider call. A mail that `goes_alone` may not join a batch.
     let call_cost = |family: &str, goes_alone: bool| {
         let is_batched = !goes_alone
             && config.policy.family(family).is_some_and(|family| family.batch)

@@ -48,7 +48,8 @@ pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage
     // Default files in the recipient's own language (the empty key) rank above related languages.
     keys.extend(is_default_language.then(String::new));
     keys.extend(related.map(|key| (*key).to_owned()));
-    // The bare language is a last resort: a plain `zh` file may be in either script.
+    // The bare language is a last resort, even in the wrong script: a reader of traditional Chinese gets `zh` before
+    // default files in another language.
     keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
     keys.push(String::new());
     keys
@@ -89,7 +90,8 @@ fn keys_of_language(tag: &str) -> Vec<String> {
         for subtags in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
             let key = |start: &[&str]| [start, subtags].concat().join("-");
             keys.extend(script.map(|script| key(&[code, script])));
-            // A key without a script implies the language's likely script. For plain `zh`, that is simplified Chinese.
+            // Add the key without a script only if it suits the reader. With a region (`zh-tw`), it stands for that
+            // region's likely script. A bare language suits every script, except `zh`, which means simplified Chinese.
             let is_script_implied = match subtags {
                 [] => code != "zh" || script == Some("hans"),
                 _ => likely_script.is_none() || script == likely_script,

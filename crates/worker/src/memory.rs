@@ -1,5 +1,5 @@
 //! Holds two things that all invocations of a Worker instance share: the memory budget for large requests, and the
-//! cache of public keys.
+//! cache of the public keys that verify Cloudflare Access tokens.
 
 use sealpost::ports::key_cache::KeyCache;
 use sealpost::ports::memory::Memory;
@@ -19,6 +19,7 @@ mod shared {
     }
 }
 
+/// Returns a handle to the instance's memory budget.
 pub(super) fn of_instance() -> Memory {
     shared::MEMORY.with(|memory| memory.get_or_init(Memory::default).clone())
 }

@@ -21,8 +21,9 @@ static CACHED: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
 
 /// Returns the configuration.
 ///
-/// While the outbox moves to a new database, `AWAITED_BACKUP` names a backup that must be restored before the Worker
-/// does any work. Once the database reports that restore, `awaited_backup` is cleared in the cached configuration.
+/// While the outbox moves to a new database, `AWAITED_BACKUP` names a backup that must be restored first, and the
+/// Worker does no other work while `awaited_backup` is set. This function then queries the database on each call, and
+/// clears that field in the cached configuration once the restore is complete.
 pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
     let config = as_set(env)?;
     let Some(awaited) = &config.awaited_backup else {

@@ -24,8 +24,8 @@ use crate::ports::database::{Database, DatabaseError, Kind};
 /// claimed whole even if it has more.
 const MAILS_MAX: i64 = 500;
 
-/// Applies if `ClaimRequest::slot_by` is set. Once this many mails are claimed, the rate limit counts as used up,
-/// because they will take its next slots (turns to call the provider).
+/// A claim with `ClaimRequest::slot_by` takes nothing if other consumers already hold this many mails. Those mails are
+/// about to use the rate limit's next slots (turns to call the provider).
 const CLAIMED_MAILS_MAX: i64 = 4;
 
 /// The mails to claim, and the limits of the claim.
@@ -33,7 +33,7 @@ const CLAIMED_MAILS_MAX: i64 = 4;
 pub struct ClaimRequest<'a> {
     /// The mails that the dequeued messages point to, each once.
     pub ids: &'a [&'a str],
-    /// The claim's token, new and secret.
+    /// A new, unguessable value that is written to the claimed mails and identifies this claim.
     pub token: &'a str,
     /// Now.
     pub now: Millis,
@@ -45,8 +45,10 @@ pub struct ClaimRequest<'a> {
     /// The most provider calls that the claim may need. A hundred mails of a family (kind of mail) that is sent in
     /// batches count as one.
     pub calls_max: usize,
-    /// Replaces `calls_max` if one of the mails may have crashed an earlier consumer. That mail runs in isolation and
-    /// must fit into the invocation too, or a steady stream of other mails would starve it.
+    /// Replaces `calls_max` if one of the mails is *poison*: suspected of crashing an earlier consumer.
+    ///
+    /// Such a mail is claimed separately (`alone`). This limit leaves capacity for it in the same invocation, or a
+    /// steady stream of other mails would starve it.
     pub calls_beside_poison: usize,
     /// The most bytes of contents, attachments and stored requests. The first request is claimed even if it is larger.
     pub bytes_max: usize,
@@ -54,7 +56,8 @@ pub struct ClaimRequest<'a> {
     pub alone: bool,
     /// JSON array of the families whose mails go out in batch calls.
     pub batch_families: &'a str,
-    /// If set, nothing is claimed unless the rate limit has a free slot by then and few other mails are claimed.
+    /// If set, nothing is claimed unless the rate limit for ordinary mail allows a call by this time, and fewer than
+    /// `CLAIMED_MAILS_MAX` mails are claimed already.
     pub slot_by: Option<Millis>,
     /// The apps that have a daily quota (`per_day`).
     pub daily_limits: &'a [DailyLimit],
@@ -89,7 +92,7 @@ pub struct FrozenRequest {
     pub body: String,
     /// When the provider may first have seen it (Unix ms).
     pub first_call_at: Option<i64>,
-    /// True if one of its mails is sent or unknown, so that the provider may have accepted it.
+    /// True if the provider may have accepted it: one of its mails is `sent`, or `unknown` (its outcome is unclear).
     pub may_be_accepted: bool,
     /// True if a response or an event suggests that the provider has accepted it.
     pub shows_acceptance: bool,
@@ -127,6 +130,9 @@ pub struct Claimed<'a> {
 }
 
 /// Claims those of the mails that are due, and reads everything that the consumer needs for them.
+///
+/// `program` is the deployed configuration. Its `isolated_crashes_max` is how often a mail may crash a consumer on its
+/// own before it is set aside.
 ///
 /// Repeatable: a second run finds what the first one took by its token, and takes no more.
 pub async fn claim<'a>(

@@ -2,7 +2,7 @@
 -- the suppression `s`. For example, an address that was in two imported lists stays blocked when one is undone.
 --
 -- `s.grounds` is a JSON object of all sources, the oldest first. A key is "IMPORT_ID REASON", or "before" for a
--- suppression that preceded the imports. A value is [reason, end time, time from which requested mail is exempt].
+-- suppression that preceded the imports. A value is [reason, ends_at, spares_at], where either time may be null.
 --
 -- 9223372036854775807, the largest integer, stands for "no end".
 (

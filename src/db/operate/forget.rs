@@ -36,7 +36,7 @@ pub struct Person<'a> {
     /// The hash of the address that receives notifications about web forms. Those mails contain the submitter's
     /// address.
     pub team_hash: &'a str,
-    /// Whether pledges and their forms stay, because accounts have to be kept for years.
+    /// Whether pledges (promised donations) and their forms stay, because financial records must be kept for years.
     pub keeps_pledges: bool,
     /// Whether to first cancel waiting mails that have no other recipient.
     pub cancels_waiting: bool,
@@ -64,6 +64,8 @@ impl Person<'_> {
     }
 }
 
+// The fields count rows. `leads` (demo requests), `applications` (to a programme) and `pledges` come from web forms. A
+// *shared call* is a batch request to the provider, which also carries other people's mails.
 /// How much was removed, kind by kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
@@ -232,6 +234,7 @@ pub async fn forget(
         recipient_hash = recipient_hash,
         naming_mails = &naming_mails
     ));
+    // Record the operation in the operator log.
     transaction.add(line(by, "person_forgotten", person.recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
     let attachments: Vec<String> = results.all(&attachments)?;

@@ -31,7 +31,10 @@ pub(super) struct PlannedCall<'a> {
 pub(super) struct RateLimits(pub(super) BTreeMap<String, i64>);
 
 impl RateLimits {
-    /// Gives a slot to each request, in their order of urgency. Those up to `latest` are charged to the buckets.
+    /// Gives a slot to each of the `requests`, which are ordered by urgency.
+    ///
+    /// All calls are returned, but only a call whose slot is no later than `latest` advances its buckets' times in
+    /// `self`.
     pub(super) fn plan<'a>(
         &mut self,
         requests: &'a [ProviderRequest],

@@ -22,6 +22,9 @@ pub(super) enum Obstacle<'a> {
 
 /// Returns why a mail does not go out now, if there is a reason.
 ///
+/// `intent` is the app's request for the mail, `new` the row prepared from it, and `row` what the database holds after
+/// the insert. `conditions` has the current pauses and suppressions (blocked recipients).
+///
 /// For a mail that the queue consumer has not handled yet, this predicts the consumer's decision with `next_step`. A
 /// predicted suppression is reported as a wait, since it may be lifted in time. Only a stored final state counts as
 /// stopped.
@@ -49,7 +52,8 @@ pub(super) fn obstacle<'a>(
         bulk: new.bulk,
         ..Mail::default()
     };
-    // Recipients are checked only if the mail is queued and due now. An unscheduled mail is due: `None` sorts first.
+    // Recipients are checked only if this request queues the mail (`publish_count`) and it is due now. A mail without
+    // `not_before` is due, because `None` compares below any `Some`.
     let is_queued_and_due = new.publish_count > 0 && row.not_before <= Some(now.get());
     if is_queued_and_due {
         mail.recipient_hash.clone_from(&new.recipient_hash);

@@ -44,6 +44,7 @@ impl Provider for Ses {
         "ses"
     }
 
+    /// Reads and validates the settings. In the result, `key` is the AWS secret key, and `others` has the rest by name.
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
         let names = [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL];
         // A missing secret key is reported last, after any error in the other settings.
@@ -109,10 +110,12 @@ impl Provider for Ses {
         "SES_PACE_PER_SECOND"
     }
 
+    /// SES does not accept a custom `Message-ID` header.
     fn takes_message_id(&self) -> bool {
         false
     }
 
+    /// Returns an error for the first field of the mail that cannot be sent as MIME.
     fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
         mime::cannot_carry(mail)
     }
@@ -125,6 +128,7 @@ impl Provider for Ses {
         true
     }
 
+    /// SES may allow one sender of a domain and refuse another.
     fn authorises_each_sender(&self) -> bool {
         true
     }

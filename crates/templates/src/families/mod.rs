@@ -1,5 +1,7 @@
 //! Parses and validates `families.toml`. A family is a kind of mail, such as a password reset, with its template and
 //! sending rules. Error messages name the file, the family and the broken rule.
+//!
+//! A family's *key* lists the fields, such as `orderId`, by which a repeated request for the same mail is recognised.
 
 mod times;
 
@@ -20,7 +22,7 @@ const NAME_CHARS_MAX: usize = 40;
 const FOLDER_CHARS_MAX: usize = 80;
 /// The minimum length of an id prefix. Shorter ones are easily confused.
 const PREFIX_CHARS_MIN: usize = 3;
-/// The maximum length of an id prefix. The whole id must fit into a provider tag.
+/// The maximum length of an id prefix. A mail's id is sent to the provider as a tag, whose length is limited.
 const PREFIX_CHARS_MAX: usize = 8;
 /// The maximum number of fields in a key. A key that needs more is probably modelled wrongly.
 const KEY_FIELDS_MAX: usize = 8;
@@ -113,7 +115,7 @@ pub struct FileFamily {
     /// If it is unclear whether the provider accepted a mail, it is also sent once through the fallback provider.
     #[serde(default)]
     pub at_least_once: bool,
-    /// The whole content of the mails is treated as secret.
+    /// The whole content of the mails is hidden from operators.
     #[serde(default)]
     pub sensitive: bool,
     /// The language used if a request names none, or one that the template lacks.
@@ -196,8 +198,9 @@ pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
 
 fn family_of(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]) -> Result<FileFamily, String> {
     let has_prefix = table.get("prefix").is_some();
-    // `[family.emails]` without a `key` overrides settings of the built-in family behind `/emails`. That family has no
-    // key fields, so a dummy gets it through validation and is removed afterwards.
+    // The Resend-compatible API (`/emails`) has a built-in family, whose settings `[family.emails]` without a `key`
+    // overrides. That family allows batches and attachments by default. It has no key fields, which `check` would
+    // refuse, so a dummy field is added here and removed afterwards.
     let is_built_in = name == "emails" && table.get("key").is_none();
     if let Some(table) = table.as_table_mut().filter(|_| is_built_in) {
         table.insert("key".to_owned(), vec!["none"].into());

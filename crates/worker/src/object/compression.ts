@@ -5,9 +5,9 @@
 // {"bytes":30412,"MARK":"help@shop.example",
 // "content":{"html":{"MARK":"eJzt…","MARK-end":0},"subject":"Hi","text":{"MARK":"","MARK-end":1}},…}
 //
-// The first two members are the original size, and the addresses inside the compressed parts, which `sealpost forget`
-// searches for. All parts are deflated together and stored in the first, because the text repeats the HTML's words.
-// `MARK-end` is each part's index.
+// The first two members are the original size, and the email addresses inside the compressed parts, which `sealpost
+// forget` searches for to erase a person's data. All parts are deflated together and stored in the first, because the
+// text repeats the HTML's words. `MARK-end` is each part's index.
 import { deflateSync, inflateSync } from 'fflate';
 
 /** Shorter content is not compressed. */
@@ -86,8 +86,8 @@ function partsOf(json: string): Span[] {
 }
 
 /**
- * Returns a readable copy of the part's member `secret`, which SQL reads. A nested one gives `"secret":null`, because
- * SQL also searches for that name at any depth.
+ * Returns an uncompressed copy of the part's member `secret` (one-time codes and links), because SQL reads it. If the
+ * member is nested deeper, the copy is `"secret":null`: SQL then only searches for the name, to detect a secret.
  */
 function secretOf(part: string): string {
   if (!part.includes('"secret":')) return '';

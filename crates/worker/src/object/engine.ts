@@ -60,6 +60,7 @@ export class Engine {
   readonly longTexts: LongTexts;
   readonly contents: StoredContents;
   readonly #prepared = new Map<string, Prepared>();
+  /** The schema version that `hasVersion` last accepted, cached to save its queries. */
   #version = 0;
 
   constructor(storage: Storage) {
@@ -181,7 +182,8 @@ export class Engine {
    * Rewrites each parameter as `(+CAST(?N AS type))`, where the plus removes the cast's affinity. There are two
    * reasons:
    * - The runtime binds every number as REAL, so integers are bound as text and must be cast back.
-   * - SQLite recompiles a statement on every run if a bare parameter decides whether a partial index applies.
+   * - SQLite recompiles a statement on every run if a bare parameter decides whether a partial index applies. The
+   *   cast hides the value from the query planner.
    */
   #prepare(text: string, values: Map<string | number, WireValue>): Prepared {
     // The casts depend on the arguments' types, so the cache key starts with the initial of each type.
@@ -231,7 +233,8 @@ function toWire(value: Value): WireValue | { type: 'integer'; value: number } {
 
 function toSqlError(error: unknown): SqlError {
   const message = error instanceof Error ? error.message : '';
-  // The runtime's errors have only a message. SQLite's code comes last in it, after any text from a trigger.
+  // The runtime's errors have only a message. SQLite's code comes last in it, after any text from a trigger. An
+  // exceeded platform limit has no such code, and becomes `BLOCKED`, which the Rust client treats as a refusal.
   const code =
     message.match(/SQLITE_[A-Z]+/g)?.at(-1) ?? (/Exceeded allowed/.test(message) ? 'BLOCKED' : 'SQLITE_UNKNOWN');
   return { code: isFull(message) ? 'SQLITE_FULL' : code, message };

@@ -1,9 +1,11 @@
 // Applies compression.ts to the table `letters`, which holds mails' contents: to new rows as they are inserted, and in
 // batches to the rows that release 0.4.0 stored uncompressed.
 //
-// After a rollback, 0.4.0 would mistake compressed content for damaged content. Its object starts only if `object_mark`
-// has exactly one row, so the first compression adds a second row to lock it out. That row also stores the last rowid
-// that the batches have examined.
+// The first row of the table `object_mark` holds the *mark*: a random string that labels compressed or split values.
+//
+// After a downgrade, 0.4.0 would mistake compressed content for damaged content. That release starts only if
+// `object_mark` has exactly one row, so the first compression adds a second row to lock it out. The second row's column
+// `mark` stores the last rowid of `letters` that the batches have examined.
 import type { Storage } from 'cloudflare:workers';
 import { CONTENT_BYTES_MIN, Compression } from './compression.ts';
 import { isFull } from './free-space.ts';

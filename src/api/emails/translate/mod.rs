@@ -38,7 +38,7 @@ const FAMILY_TAG: &str = "sealpost_family";
 /// The tag that sets the intent's `locale`.
 const LOCALE_TAG: &str = "sealpost_locale";
 
-/// The field names that differ, as (name in an intent, name at Resend).
+/// The field names that differ, as (name in an intent, name at Resend). The locale is sent as one of the tags.
 const NAMES: [(&str, &str); 6] = [
     ("locale", "tags"),
     ("replyTo", "reply_to"),
@@ -209,6 +209,8 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         schedule: ScheduleRequest {
             not_before: Member::ready(mail.scheduled_at.place, at),
             not_after: Member::default(),
+            // Resend has no such field. It still needs a path, because a family with a sending window reports it as
+            // missing.
             business_at: Member::new(root.place.field("businessAt"), None),
             delay: Member::default(),
             time_zone: Member::default(),
@@ -297,6 +299,7 @@ fn normalised(mail: EmailRequest<'_>) -> EmailRequest<'_> {
         attachments: map_member(mail.attachments, |files| normalise::list(files).into()),
         ..mail
     };
+    // Remove the custom headers that the mail's own fields set. The addresses of a `Reply-To` header join `reply_to`.
     if let Some(Value::Object(headers)) = mail.headers.value.as_mut().map(Cow::to_mut) {
         let mut reply_to = mail.reply_to.get().cloned().map(normalise::list).unwrap_or_default();
         let people = [&mail.from, &mail.to, &mail.cc, &mail.bcc].map(Member::get);

@@ -1,8 +1,11 @@
 -- Aborts the transaction if the backup state differs from the parameters, which the caller read earlier: a concurrent
 -- backup, restore or move has then changed it. Any insert into `guards` fails.
 --
--- The state consists of the backup that made the database refuse new mail (`closed_by`), the one being restored
--- (`loading`), the outdated ones (`restored`), and the transfers of the data to another database (`moves`).
+-- The state consists of:
+-- - `closed_by`: the backup that made the database refuse new mail.
+-- - `loading`: the backup that is being restored.
+-- - `restored`: the backups that are outdated, because the database has been open for mail since.
+-- - `moves`: the transfers of the data to another database.
 INSERT INTO guards (broken)
 SELECT 'backup' FROM outbox_backup
 WHERE id = 1 AND (closed_by IS NOT :closed_by OR loading IS NOT :loading OR restored <> :restored OR moves <> :moves)

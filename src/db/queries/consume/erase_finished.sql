@@ -1,8 +1,8 @@
 -- Erases personal data from a stored batch request, which holds the text of several mails for one provider call. It
 -- runs when a Worker saves its results, which :changes lists by mail.
 --
--- If one mail of the batch has become `unknown`, the request is kept until an operator resolves that mail. The text of
--- the batch's finished mails must not be kept that long.
+-- If one mail of the batch has become `unknown` (it may or may not have been sent), the request is kept until an
+-- operator decides about that mail. The text of the batch's finished mails must not be kept that long.
 --
 -- {erase_from_requests} is the UPDATE that removes the finished mails in the table `mail` from their requests.
 WITH mail (id) AS (

@@ -37,6 +37,7 @@ FROM (
   CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed' AND o.not_after <= :now
 ) AS page
+-- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
 GROUP BY page.name, page.family
 ON CONFLICT (name, family) DO UPDATE

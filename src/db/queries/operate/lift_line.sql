@@ -1,6 +1,6 @@
 -- Logs that an operator lifted a pause, if end_pause.sql, which runs just before, has changed it.
 --
--- `was` records the state before the operation.
+-- `was` records why sending had been paused. Lifting only expires the pause, so its row still has the reason.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, :scope, (SELECT reason FROM pauses WHERE scope = :scope), :result, :note
 WHERE changes() > 0

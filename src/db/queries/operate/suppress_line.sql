@@ -1,5 +1,6 @@
--- Logs that an operator suppresses a recipient, with the family (kind of mail) as the result. Nothing is logged if the
--- suppression (a block on mail to an address) in force lasts at least as long, because nothing changes then.
+-- Logs that an operator suppresses a recipient (blocks mail to their address) until :until. The log's column `result`
+-- holds the family (kind of mail) that is blocked. Nothing is logged if the suppression in force lasts at least as
+-- long, because nothing changes then.
 --
 -- - From `spares_from` on, a suppression allows mail that the person asks for, such as password resets.
 -- - `was` records the state before the operation.

@@ -1,6 +1,8 @@
--- Runs right after prove.sql, which gives each mail the message id from its new provider events (`proof`). If a mail
--- still has none, that id already belongs to another mail. This statement stops sending such a mail, and marks it as
--- `unknown` for an operator to decide.
+-- Handles a provider event whose message id already belongs to another mail. It runs right after prove.sql, which gives
+-- each mail the message id from its new events (`proof`), so a mail that still has none has such a conflict.
+--
+-- The mail becomes `unknown`: an operator must decide whether it was sent. Its lock and its schedule are cleared so
+-- that no Worker sends it, and so are the marks of an earlier outcome (`settled_at`, `pruned_at`, `dead_class`).
 --
 -- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 -- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.

@@ -4,7 +4,8 @@
 -- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 -- - `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 -- - {new_events} unpacks the incoming JSON into the table `event`, whose columns are those below up to `is_refusal`.
---   `of_the_row` and `is_exact` say how an event identifies its recipient.
+--   `of_the_row` is 1 if the event names no recipient, and so means the mail's only one. `is_exact` is 1 if it names
+--   which of several recipients it is about.
 -- - {accounts} defines `s`: every account (`scope`) ever used at the providers in `event`. A message id can only be
 --   looked up together with an account.
 WITH RECURSIVE {new_events}, {accounts}

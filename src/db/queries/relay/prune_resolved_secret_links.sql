@@ -2,8 +2,8 @@
 -- is unknown and an operator has sent it again. Its retention counts from then, and is over if that was by
 -- :settled_until.
 --
--- - `letter_secrets` records which mails carry the one-time codes or links for an app's key (`fact`), so that a
---   corrected version of the mail can repeat them.
+-- - `letter_secrets` records which mails carry one-time codes or links, so that a corrected version of such a mail
+--   can repeat them.
 -- - `letter_gone` is 1 once the content of a resolved mail has been deleted.
 DELETE FROM letter_secrets
 WHERE outbox_id IN (
