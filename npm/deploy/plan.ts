@@ -18,6 +18,7 @@ import { deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { tokenFindings } from './tokens/findings.ts';
 
+/** The name of a step. `stepsOf` describes what each one does. */
 export type Step =
   | 'verify'
   | 'address'
@@ -48,7 +49,10 @@ export interface Plan extends AppPlan {
   hasFiles: boolean;
 }
 
-/** `settingsWith` reads the project's settings with these secrets. */
+/**
+ * Checks that deploying is safe, and returns the plan. `settingsWith` parses the project's settings as the Worker
+ * would, given the secrets to upload.
+ */
 export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<string, string>) => Settings): Plan {
   checkWorkerIsOurs(initialFacts);
   // After a rollback, the mails may be in the database of a newer version than the deployed one.
@@ -57,12 +61,13 @@ export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<str
   checkSubdomain(environment, facts.subdomain);
   const app = planApp(facts);
   const secrets = new SecretPlan(facts, settingsWith({}));
-  // A string is the reason why Turso could not be read.
+  // `turso` describes the project's Turso database, if it uses one. A string is the reason why it could not be read.
   if (typeof turso === 'string') throw new Failure(turso);
   const terms = planDatabase(facts, turso);
   // The upload must neither delete the Durable Object with the mails, nor cut them off from their attachments.
   checkObjectStays(facts, turso, terms);
   const hasFiles = checkFilesStay(facts, turso, terms);
+  // Stored mails are found by keyed hashes, so the secrets for those hashes must stay the same once there are mails.
   secrets.addHashSecrets(earlierMails(facts, turso, terms));
   if (turso?.hasMails) secrets.checkHashSecrets(turso);
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
@@ -83,6 +88,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
   if (terms.loss) warnings.push(`${terms.loss}. So it stays closed until a backup is restored`);
+  // A new Worker takes over existing mails. It gets "the first two tokens": one for an app, and one for an operator.
   if (!running && (turso?.hasMails || awaitsBackup(terms.awaited)))
     warnings.push(
       'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
@@ -103,7 +109,8 @@ function checkWorkerIsOurs({ environment, shell, bindings, secretNames, running,
   if (ciWorkerName && ciWorkerName !== name)
     throw new Failure(`This build belongs to the Worker ${ciWorkerName} (WRANGLER_CI_OVERRIDE_NAME), and wrangler would replace that with ${name}. Nothing was uploaded.
 Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci.md says how.`);
-  // Workers Builds and `wrangler secret put` make an empty Worker before the first upload.
+  // Workers Builds (Cloudflare's CI) and `wrangler secret put` create a Worker that has only secrets before the first
+  // upload. It may be replaced, as may the empty Worker with which `deploy` reserves the name.
   const isPrepared =
     (ciWorkerName || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
   const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
@@ -131,7 +138,8 @@ function checkFilesStay(
 ): boolean {
   const keepsDatabase = running?.database === environment.database;
   const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
-  // The running version's files count if its Durable Object stays, or if its mails are not being given up.
+  // The running version's report of files matters in two cases: its Durable Object remains the database, or its mails
+  // move to another database (no `flag`). A Turso database that stays is read directly, as `turso.hasFiles`.
   const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
   if (!turso?.hasFiles && !inheritsFiles) return false;
   const again = `run \`${environment.command('deploy')}\` again`;
@@ -153,7 +161,7 @@ function checkFilesStay(
 Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${currentLocation} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
 }
 
-/** If there are or will be mails that depend on earlier secrets, returns a sentence that explains why. */
+/** Returns a sentence for the user if the database has, or will get, mails that were hashed with existing secrets. */
 function earlierMails(
   { environment, running }: Facts,
   turso: Turso | undefined,

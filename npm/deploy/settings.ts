@@ -20,6 +20,7 @@ export interface Settings {
   team: string;
   /** The provider of each family, which is a kind of mail declared in families.toml. */
   providerOf: Record<string, string>;
+  /** The provider in `FALLBACK_PROVIDER`. */
   fallback: string | null;
   /**
    * Whether an app may use Resend's account API through Sealpost (the rule `resend=`), which needs a full-access key.
@@ -41,6 +42,7 @@ export function checkPlaceholders(environment: Environment): void {
       'who the mails are from, at a domain that your provider has verified, such as at https://resend.com/domains or under Email Sending in the Cloudflare dashboard',
     SES_REGION: 'the AWS region in which SES has verified your sender, such as eu-west-1',
   };
+  // PUBLIC_URL may keep its placeholder, because `deploy` fills it in.
   const unfilledNames = Object.keys(vars).filter(
     (variable) => variable !== 'PUBLIC_URL' && environment.variable(variable)?.includes(PLACEHOLDER),
   );
@@ -105,7 +107,10 @@ export function readSettings(
   };
 }
 
-/** Loads wrangler's variables from the .env files, so that both use one account. Returns warnings about the rest. */
+/**
+ * Loads wrangler's own variables from the .env files, so that `deploy` uses the same Cloudflare account as wrangler.
+ * Returns warnings about the files' other contents.
+ */
 export function loadEnvFiles(environmentName: string): string[] {
   const { name } = findEnvironment(environmentName);
   // With `true`, the process's own variables take precedence over the files.

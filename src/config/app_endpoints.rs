@@ -99,7 +99,9 @@ pub(super) fn names_with_secret(lookup: &dyn Lookup) -> Vec<String> {
     entries(&secrets).map(|(name, _)| name.to_owned()).collect()
 }
 
-/// Reads and validates all endpoints. One whose app has no token is allowed, since that app may have earlier mails.
+/// Reads and validates all endpoints. `producers` has the apps' tokens, and `apps` their rules.
+///
+/// An endpoint may name an app that has no token, because that app's earlier mails can still cause events.
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> Result<Vec<AppEndpoint>, SettingError> {
     let types = read::list(lookup, EVENTS).unwrap_or_default();
     let secrets = read::list(lookup, SECRETS);
@@ -108,8 +110,8 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     let handlers = app_handlers::read(lookup, &producers.bound, apps, &webhooks)?;
     for candidate in webhooks {
         let (name, url) = (candidate.name.as_str(), candidate.url.as_deref().unwrap_or(BINDING_URL));
-        // The closure supplies this one URL as the setting's value. The normalised result is discarded, because a
-        // trailing slash matters to many apps.
+        // Validate the URL. `read::hook` reads a setting, so it gets a lookup that returns just this URL. Its
+        // normalised result is discarded, because a trailing slash matters to many apps.
         read::hook(&|_: &str| Some(url.to_owned()), URLS)?.ok_or(SettingError::Missing(URLS))?;
         if !(name.is_empty() || is_name(name)) || endpoints.iter().any(|other| other.name == name) {
             return Err(SettingError::invalid(
@@ -180,7 +182,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
         let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
         let endpoint = endpoints.iter_mut().find(can_get_forwarded);
         let endpoint = endpoint.ok_or(SettingError::invalid(FORWARD, rule))?;
-        // A name without a token may be a misspelling of an isolated app's name, so it gets nothing.
+        // If no app has the endpoint's name, it may be a misspelling of an isolated app's, so nothing is forwarded.
         endpoint.gets_forwarded = endpoint.name.is_empty() || producers.has_name(&endpoint.name);
     }
     Ok(endpoints)
@@ -227,6 +229,7 @@ fn keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> 
         .filter(|(app, _)| *app == name)
         .map(|(_, secret)| secret);
     let own_secrets = own_secrets.collect::<Vec<_>>().join(",");
+    // `Open` means that there are valid secrets, and `Closed` that there are none.
     match WebhookSecrets::parse(Some(own_secrets.as_str()).filter(|own_secrets| !own_secrets.is_empty())) {
         WebhookSecrets::Open(keys) => Ok(Some(keys)),
         WebhookSecrets::Closed => Ok(None),

@@ -1,8 +1,9 @@
 //! The bearer tokens of apps and operators. The settings hold only their SHA-256 hashes. The first eight hex digits of
 //! a hash are the token's *id*, which also serves as its name if it has none.
 //!
-//! They come from one list, and from secrets that hold one token each. Cloudflare never shows a secret again, so a list can only be
-//! replaced as a whole, whereas `sealpost token add` adds a secret and touches no other.
+//! The hashes are stored in Worker secrets (Cloudflare's encrypted settings) of two forms: a list such as
+//! `OPERATOR_TOKENS`, and *single-token secrets* named `OPERATOR_TOKEN_…`. Cloudflare never shows a secret again, so
+//! nothing can be appended to the list. `sealpost token add` therefore creates a single-token secret.
 
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
@@ -14,14 +15,14 @@ use crate::mail::sorting::StableSort as _;
 /// The most tokens in one list.
 const TOKENS_MAX: usize = 16;
 
-/// Characters of a token's name.
+/// The maximum length of a token's name.
 const NAME_CHARS_MAX: usize = 32;
 
 /// The tokens of the apps, or those of the operators. Without any, their endpoints are closed.
 #[derive(Clone, Default)]
 pub struct TokenList {
     tokens: Vec<Token>,
-    /// The names of the secrets that could not be read.
+    /// The names of the single-token secrets that are ignored because their values are invalid.
     pub broken: Vec<String>,
     /// `BINDING_APPS`: the *bound* apps, which authenticate by a service binding instead of a token.
     pub bound: Vec<String>,
@@ -34,14 +35,14 @@ pub struct Token {
     /// What its holder is called in the operator log: the name that it was given, or the first eight digits of its hash.
     pub name: String,
     hash: [u8; 32],
-    /// The name of the secret that holds the token's hash.
+    /// The name (not the value) of the Worker secret that holds the token's hash, such as `OPERATOR_TOKENS`.
     pub secret: String,
     /// The restrictions, such as `role=support`, that follow the hash in a single-token secret; otherwise empty.
     pub(super) rules: String,
 }
 
 impl Token {
-    /// The rules in its own secret, which a setting may override.
+    /// The restrictions stored with the token's hash. A setting such as `PRODUCER_RULES` may override them.
     pub fn own_rules(&self) -> &str {
         &self.rules
     }
@@ -128,15 +129,17 @@ impl TokenList {
         token_id.filter(|id| self.names().all(|taken| taken != id)).collect()
     }
 
-    /// This name, followed by the ids of its tokens.
+    /// This name, followed by the ids of its tokens. An app's mails may be stored under any of them.
     pub fn names_of(&self, name: &str) -> Vec<String> {
         [name.to_owned()].into_iter().chain(self.token_ids_of(name)).collect()
     }
 
-    /// The names and ids of all usable tokens and bound apps. It skips the placeholders that `sealpost token remove`
-    /// leaves, whose hashes have zeros after the id.
+    /// The names and ids of all usable tokens and bound apps.
+    ///
+    /// `sealpost token remove` may leave a placeholder that preserves a token's name, id and rules under a made-up
+    /// hash. Nobody can authenticate with a placeholder, so it is skipped.
     pub fn usable_names(&self) -> Vec<String> {
-        // The id is bytes 0 to 3. No real hash has 16 zero bytes after them.
+        // A placeholder's hash has 16 zero bytes after the id, which is bytes 0 to 3.
         let real = self
             .tokens
             .iter()
@@ -146,6 +149,7 @@ impl TokenList {
             .collect()
     }
 
+    /// Whether this token comes first and has no name, like the initial token that `sealpost deploy` creates.
     pub(super) fn is_first_and_unnamed(&self, token: &Token) -> bool {
         token.name == token_id(&token.hash) && self.tokens.first().is_some_and(|first| first.hash == token.hash)
     }
@@ -179,7 +183,7 @@ pub fn is_name(name: &str) -> bool {
     (1..=NAME_CHARS_MAX).contains(&name.len()) && name.bytes().all(plain)
 }
 
-/// Parses an entry of the form `hash` or `name:hash`.
+/// Parses an entry of the form `hash` or `name:hash`. `secret` names the Worker secret that it came from.
 fn token(entry: &str, secret: &str) -> Option<Token> {
     let (name, hash) = match entry.split_once(':') {
         Some((name, hash)) => (Some(name.trim()), hash),

@@ -24,8 +24,8 @@ pub struct RecipientResults {
     /// The hashes of the recipients that were omitted because they had already had too many mails
     /// (`max_per_recipient`).
     pub limited: Vec<String>,
-    /// Whether the mail went by SMTP, which has no events, so that a bounce can only concern a recipient in `left_out`.
-    /// It is `None` in lists of mails, which do not load it.
+    /// Whether the mail went by SMTP. Its only bounces are then recipients whom the server refused during sending, and
+    /// who are in `left_out`. It is `None` in lists of mails, which do not load it.
     pub has_only_refusals: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
     pub provider_events: Vec<RecipientEvent>,
@@ -66,8 +66,9 @@ impl RecipientResults {
     pub fn each(&self) -> impl Iterator<Item = RecipientResult<'_>> {
         let is_left_out = |position: &usize| self.left_out.contains(position);
         let sent_to = (0..self.hashes.len()).filter(|position| !is_left_out(position)).count();
-        // The mail's overall result is the default for all recipients, unless it can be traced to a particular one: by
-        // that recipient's own events (an equal `rank` means an equal result), or because an SMTP server refused them.
+        // Recipients without a result of their own inherit the mail's overall result, unless that is known to belong to
+        // somebody else. This is so if an SMTP server refused a recipient, or if one recipient's events give the same
+        // result (compared by `rank`). For example, Bob does not inherit `bounced` if an event shows that Ada bounced.
         let default_result = self.delivery.filter(|delivery| {
             let mut own_result = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
             self.has_only_refusals != Some(true) && !own_result.any(|own_result| own_result.rank() == delivery.rank())

@@ -89,8 +89,11 @@ const OTHER_ADDRESS: Obstacle = (
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct SendAgainArguments {
+    /// Sends the copy only to this address, which may be a new one.
     to: Option<String>,
+    /// Sends the copy only to the original's recipient with this address hash. It cannot be combined with `to`.
     recipient_hash: Option<String>,
+    /// The operator's comment for the log.
     note: Option<String>,
 }
 
@@ -139,9 +142,11 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Done<Ne
         (None, hash) => hash.map(|hash| hash.to_ascii_lowercase()),
     };
     if let Some(copy) = find_earlier_copy(&identity, &source_mail, &copies, config) {
-        // This request repeats an earlier one. It counts as a duplicate only if it has the same recipients: both went
-        // to one person or both to everybody, and the first recipient is the same. `further_recipients` counts the
-        // copy's recipients after the first, and is `None` if the original has only one.
+        // An earlier request had this `orderId`. Return its copy if it has the requested recipients, and refuse
+        // otherwise.
+        //
+        // If the original has several recipients, `further_recipients` counts the copy's recipients after the first. It
+        // must be 0 exactly if this request chooses one person. In any case, the first recipient must match.
         let has_same_scope = copy
             .further_recipients
             .is_none_or(|extra_count| (extra_count == 0) == hash.is_some());
@@ -329,10 +334,11 @@ fn intent(
         identity,
         revision: 0,
         content,
-        // These two only affect the fingerprint with which an app's repeated request is compared.
+        // The next two fields serve to compare an app's repeated request with its first, so a copy needs neither.
         fingerprint_body: None,
         optional_members_json: None,
         emails_request: None,
+        // `record_copy` copies the attachments within the database.
         attachments: Vec::new(),
         not_before: window.opens,
         not_after: window.closes,

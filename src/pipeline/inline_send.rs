@@ -58,7 +58,8 @@ pub(super) fn inline_send(intent: &NewIntent, mails: usize, config: &Config, now
     }
 }
 
-/// Invites the Durable Object to do the inline send of a request's only mail, which saves database round trips.
+/// If the database is a Durable Object, invites it to do the inline send of a request's only mail, which saves database
+/// round trips.
 ///
 /// Mails with files in R2 are excluded, because the object cannot check that it has the same bucket as the Worker.
 pub(super) fn offer<W: World>(world: &W, intents: &[NewIntent], config: &Config, now: Millis) {

@@ -57,7 +57,9 @@ pub(super) fn arguments() -> [Arg; 4] {
 ]
 }
 
-/// Reads the settings. The command line overrides the environment, and both override the file.
+/// Reads the settings. The command line overrides environment variables, and both override the file.
+///
+/// With `--env`, the deployment of that name supplies the URL, and the configuration file is not read.
 pub(super) async fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Settings> {
     let given = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     if let Some(environment) = given(ENV) {

@@ -10,7 +10,8 @@ use clap_complete::Shell;
 use super::command_line::DRY;
 use super::settings;
 
-/// Options of `migrate` and of every operation.
+/// The names of the options `--url` and `--token`, which refer to the database in `migrate`, and to the Worker
+/// elsewhere.
 pub(super) const URL: &str = "url";
 pub(super) const TOKEN: &str = "token";
 /// The subcommands that the host runs against a Worker.
@@ -43,7 +44,7 @@ pub(super) fn tools() -> [Command; 12] {
             .about("Deploys the project to Cloudflare step by step; run it again at any point")
             .arg(environment())
             .arg(wait("30").help("How long the new Worker may take to respond at PUBLIC_URL"))
-            .arg(flag("leave-mails").help("Give up earlier mails, with their keys and suppressions"))
+            .arg(flag("leave-mails").help("Give up earlier mails, with their idempotency keys and suppressions"))
             .arg(
                 flag("await-backup")
                     .conflicts_with("leave-mails")
@@ -66,6 +67,7 @@ pub(super) fn tools() -> [Command; 12] {
                     .help("Load nothing, and open a database that `backup --close` has closed"),
             )
             .arg(
+                // A mail "becomes unknown" if the backup cannot show whether it has been sent since.
                 flag(DRY).conflicts_with("reopen").help(
                     "Check the file, count the mails that would be dropped or become unknown, and change nothing",
                 ),
@@ -116,7 +118,7 @@ fn init() -> Command {
                 .long("jurisdiction")
                 .value_name("JURISDICTION")
                 .value_parser(["eu", "fedramp"])
-                .help("Where Cloudflare must keep the Durable Object and the bucket; a later change is a move"),
+                .help("Where Cloudflare must keep the Durable Object and the bucket; changing it later means moving the data"),
         )
         .arg(
             Arg::new("from")
@@ -156,7 +158,7 @@ fn check() -> Command {
             Arg::new("to")
                 .long("to")
                 .value_name("ADDRESS")
-                .help("Who gets the mail; without it, a noreply@ gets none [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
+                .help("Who gets the mail; a no-reply address is never chosen by default [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
         )
         .arg(
             Arg::new("family")
@@ -169,7 +171,7 @@ fn check() -> Command {
 
 fn token() -> Command {
     let name = Arg::new("name").value_name("NAME").required(true);
-    let wait = wait("60").help("How long the Worker may take to follow the change");
+    let wait = wait("60").help("How long the Worker may take to apply the change");
     let add = Command::new("add")
         .about("Makes a token and prints it, once")
         .override_usage("sealpost token add <NAME> <--role <ROLE>|--app> [OPTIONS]")
@@ -180,7 +182,7 @@ fn token() -> Command {
                 .value_name("ROLE")
                 .value_parser(["viewer", "support", "admin"])
                 .required_unless_present("app")
-                .help("For an operator: a viewer sees no person, support helps people, an admin may do all"),
+                .help("For an operator: a viewer sees no personal data, support handles recipients' mails, an admin may do everything"),
         )
         .arg(flag("app").conflicts_with("role").help("For an app that sends mails"))
         .arg(

@@ -200,6 +200,7 @@ async fn state(State(shared): State<Arc<Shared>>) -> Response {
         "counts": counts,
         // The counters of provider events, such as "delivered".
         "news": event_counts,
+        // The numbers of requests that injected faults are keeping unanswered.
         "held": waiting.held,
         "stalled": waiting.stalled,
     }))

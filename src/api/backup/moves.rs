@@ -15,6 +15,7 @@ use crate::ports::World;
 /// or, if none is given, the database must be empty.
 pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let arguments = &step.arguments;
+    // During a deployment, the request may reach another version of the Worker than the one it was meant for.
     step.require_deployment()?;
     let new_move = arguments
         .r#move
@@ -30,7 +31,8 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         step.require_unmoved(&state)?;
         let loses_nothing = match needs_empty {
             true => step.is_empty(&state),
-            // The expected backup is the only one that is known to have all the mails.
+            // Only one backup is known to have all the mails: the one that this database is waiting to load, or else
+            // the one that closed it (`backup --close`).
             false => step.expected_backup(&state) == Some(&arguments.backup),
         };
         if !loses_nothing {
@@ -44,7 +46,8 @@ pub(super) async fn retire<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
         &state,
         new_move,
         needs_empty,
-        // Set if this version was deployed with `--leave-mails`, and the database has not recorded that yet.
+        // `deploy --leave-mails` gives a version a marker, and that version may reopen only a database that stored the
+        // marker while it was open. Pass the marker if it has yet to be stored.
         step.left_behind(&state),
         &step.by,
     )

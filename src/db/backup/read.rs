@@ -34,8 +34,9 @@ const EVENTS: [(&str, &[&str]); 3] = [
 
 /// Begins a backup, which supersedes any that is running, and writes a line to the operator log.
 ///
-/// `left_behind` is the marker of an earlier `deploy --leave-mails`. Recording it lets the database reopen if this
-/// backup closes it.
+/// `left_behind` is a marker that the Worker has if it was deployed with `--leave-mails`, which switches databases
+/// without moving the mails. Such a Worker may reopen only a database that stored the marker while it was open. So the
+/// marker is stored here, before this backup can close the database.
 pub async fn begin(
     database: &impl Database,
     state: &State,
@@ -134,7 +135,7 @@ pub async fn page(
     transaction.run(database).await?.take(&rows)
 }
 
-/// Lists the mails before this `seq`, newest first. It is independent of any running backup.
+/// Lists the mails before this sequence number, newest first, so that a restore can count those that its backup lacks.
 pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize) -> Result<Rows, DatabaseError> {
     rows_of(
         database,
@@ -143,7 +144,7 @@ pub async fn newest_mails(database: &impl Database, before: i64, rows_max: usize
     .await
 }
 
-/// Reads which of these mails have been canceled.
+/// Reads which of these mails have been canceled, so that a restore can warn that it would bring them back.
 pub async fn canceled(database: &impl Database, ids: &[String]) -> Result<Rows, DatabaseError> {
     rows_of(database, query!("backup/canceled", ids = json(&ids))).await
 }
@@ -191,8 +192,10 @@ pub struct Changes {
     pub rows: Vec<Rows>,
 }
 
-/// Reads the current values of the next changed rows. `skew` is the allowed difference between clocks. Safe to repeat:
-/// it writes only the time and its position.
+/// Reads the current values of the rows that follow position `after` in the list of changes. Safe to repeat: it writes
+/// only the time and its position.
+///
+/// Workers' clocks may differ by `skew`, so a mail counts as being sent for that long after its lock has expired.
 pub async fn changes(
     database: &impl Database,
     reading: Reading<'_>,

@@ -52,6 +52,7 @@ pub(super) fn statement(intents: &[NewIntent], revisions: &[RevisionKey], now: M
             "intake/limit_recipients",
             limited = json(&limited),
             keys = json(&revisions),
+            // Lets the SQL recognise the calling app's earlier mails.
             owners = owners(intents),
             now = now
         )

@@ -25,8 +25,11 @@ pub struct ListedMail {
     pub id: String,
     pub seq: i64,
     pub family: String,
+    /// Sealpost's own state of the mail, such as `retry` or `sent`.
     pub status: String,
+    /// The reason code for that status.
     pub cause: String,
+    /// The result that the provider reported, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
     pub created_at: i64,
     /// Not to be sent before (Unix ms).

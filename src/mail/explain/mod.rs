@@ -3,6 +3,7 @@
 //! explanation matches what will happen.
 //!
 //! A *pause* blocks sending for all mail, a provider or a *family* (kind of mail). A *suppression* blocks a recipient.
+//! A *dead letter* could not be sent and waits for an operator. An *unknown* mail may or may not have been sent.
 
 mod why;
 

@@ -12,10 +12,10 @@ use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
 /// Merges the new requests that may be batched, into batches as large as the provider and the database allow. A request
 /// that is left over goes out by itself. The order stays, the most urgent first: a batch takes the place of its first mail.
 ///
-/// A batch can only be retried as a whole, so one mail's restrictions block all the others. Mails with quiet hours are
-/// therefore batched only if their UTC offsets agree for as long as a retry may be needed (there are about forty
-/// offsets). Likewise, a mail that expires within that time is batched only with mails of the same expiry, unless it is
-/// bulk.
+/// A batch can only be retried as a whole, so one mail's restrictions block all the others. Mails with quiet hours
+/// (local times at which nothing is sent) are therefore batched only if their recipients' UTC offsets agree for as long
+/// as a retry may be needed. There are only about forty offsets, so batches still form. Likewise, a mail that expires
+/// within that time is batched only with mails of the same expiry, unless it is bulk.
 pub(super) fn merge_into_batches(
     requests: Vec<ProviderRequest>,
     world: &impl World,

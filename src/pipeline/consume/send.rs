@@ -1,5 +1,6 @@
-//! Steps 2 to 4 of the consumer, for the mails that it has claimed (leased): decide which go out, render them, record
-//! their attempts, call the provider, and *settle* them by storing the results.
+//! Sends the mails that the queue consumer has claimed (leased) in its step 1. After deciding which mails go out and
+//! rendering them, it *opens* their attempts by recording them in the database (step 2), calls the provider (step 3),
+//! and *settles* the mails by storing the results (step 4).
 //!
 //! A *round* is one transaction that records attempts, followed by their calls. A *slot* is the time at which the rate
 //! limits allow a call. A *probe* is a call that tests whether a pause can end. A mail that gets no call is *released*:
@@ -34,7 +35,7 @@ use crate::ports::memory::holding;
 use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Log as _, World};
 
-/// How long mails wait when the database is too full to send them. The relay prunes old mails once in that time.
+/// How long mails wait when the database is too full to send them. The cleanup job runs once in that time.
 const FULL_DATABASE_WAIT: Duration = Duration::from_secs(60);
 
 impl<W: World> Run<'_, W> {
@@ -45,11 +46,13 @@ impl<W: World> Run<'_, W> {
         let now = world.clock().now();
         let requests = group_by_request(&mut claimed, world, config);
         let conditions = &claimed.conditions;
+        // The circuit breaker pauses sending after provider faults. `streaks` counts unexplained refusals in a row.
         let mut breaker = Breaker::new(config, conditions, claimed.streaks);
         let mut daily_quota = DailyQuota::new(claimed.allowances);
         let (mut ready, mut changes) = (Vec::new(), Vec::new());
         // Three checks can hold a request back: its mails' own state (such as expired or suppressed), the app's daily
-        // limit, and routing and rendering. Each yields `changes`, the new states to store.
+        // quota (`place` returns the reasons to wait), and routing and rendering. Each adds the mails' new states to
+        // `changes`.
         for mut request in requests {
             if let Some(next) = changes_if_withheld(&request, conditions, world, config) {
                 changes.extend(next);
@@ -91,6 +94,7 @@ impl<W: World> Run<'_, W> {
         let Dispatch {
             run, changes, breaker, ..
         } = dispatch;
+        // Step 4. If the database refuses the changes, they are stored in halves, to isolate the faulty one.
         run.settle_halving(claim, changes, breaker.findings).await;
         calls
     }
@@ -108,7 +112,7 @@ struct Dispatch<'a, 'run, W> {
 }
 
 impl<W: World> Dispatch<'_, '_, W> {
-    /// Runs the rounds until one cannot be opened.
+    /// Runs the rounds in order, and stops early if a round's transaction fails.
     async fn run_rounds(&mut self, plan: RoundPlan) {
         let mut rounds = plan.rounds.into_iter();
         for round in rounds.by_ref() {
@@ -132,6 +136,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         }
         let now = self.run.world.clock().now();
         let planned = self.plan_slots(&round, now);
+        // The transaction counts against Cloudflare's limit on an invocation's subrequests.
         self.run.subrequests.take(REQUEST);
         let probed = Vec::from_iter(planned.iter().flat_map(|call| call.request.probes(&self.breaker)));
         let opened = self.open_attempts(&planned, &probed, now).await;
@@ -169,8 +174,9 @@ impl<W: World> Dispatch<'_, '_, W> {
     /// Assigns each request a slot, and releases those whose slot is too far ahead.
     fn plan_slots<'r>(&mut self, round: &'r [ProviderRequest], now: Millis) -> Vec<PlannedCall<'r>> {
         let config = self.run.config;
-        // The first call can only start after the next round trip. If the slots began now, every call would be late, and the
-        // last one would come too close to the first call of the next queue batch.
+        // No call can start until the attempts are recorded, which takes about as long as the claim did (`claim.took`).
+        // So the slots begin that much later. Otherwise every call would miss its slot, and the last one would come too
+        // close to the first call of the next queue batch.
         let is_rate_limited = |request: &ProviderRequest| config.timing_of(request.provider).call_interval_ms() > 0;
         let lead = if round.iter().any(is_rate_limited) {
             self.claim.took.min(config.timing.rate_limit_wait)
@@ -201,7 +207,8 @@ impl<W: World> Dispatch<'_, '_, W> {
         let probes = planned
             .iter()
             .filter(|call| !call.request.probes(&self.breaker).is_empty());
-        // Other Workers must not probe the same pauses until the last of our probes would have timed out.
+        // Other Workers must not probe the same pauses until the last of our probes would have timed out. An SMTP call
+        // (`has_dialogue`) gets extra time for the server's final reply.
         let responded_at = probes.map(|call| {
             let last_reply = call.request.has_dialogue().then(|| config.timing.last_reply_time());
             let timed_out = call.at.plus(config.timing.provider_timeout);

@@ -82,8 +82,9 @@ impl<S: Sockets> Client<S> {
             ..Report::default()
         };
         let mut lease = None;
-        // Send everything but the last chunk with the final dot, which is returned. How long the mail has been retried
-        // (`waited`) decides whether refused recipients are left out.
+        // Send everything but the last chunk with the final dot, which is returned. If the server refuses some
+        // recipients, `waited` (how long the mail has been retried) decides whether to send without them or to retry
+        // later.
         let send_message = async {
             let (_, connection) = lease.insert(self.begin(server, mail, clock, &mut report).await?);
             connection

@@ -52,6 +52,7 @@ impl Memory {
     /// The first setting that is missing or wrong, and its rule.
     pub async fn open(host: Host) -> Result<Memory, JsValue> {
         let setting = |name: &str| host.setting(name);
+        // Resend is the default provider, so hiding these two settings selects it.
         let without_provider =
             |name: &str| setting(name).filter(|_| !["PROVIDER", "FALLBACK_PROVIDER"].contains(&name));
         let config = Config::read(&setting).map_err(|error| error.to_string())?;

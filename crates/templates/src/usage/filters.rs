@@ -49,7 +49,8 @@ impl<'a> Usage<'a, '_> {
             return Referent::Computed;
         }
         let input_kind = input_kind_of(name);
-        // The input may be missing: `tojson` prints null, `bool` returns false, and `refuse` rejects the mail anyway.
+        // These filters handle a missing input themselves, so it needs no check before them: `tojson` prints null,
+        // `bool` returns false, and `refuse` rejects the mail.
         let operand_use = if matches!(name, "tojson" | "bool" | "refuse") {
             Use::Tested
         } else {
@@ -63,6 +64,7 @@ impl<'a> Usage<'a, '_> {
             Some(value) => self.expression(value, operand_use, input_kind),
             None => Referent::Computed,
         };
+        // `has_words` records that the template has text to translate. Save it, because a string argument may set it.
         let (had_words, is_format) = (
             self.features.has_words,
             matches!(name, "money" | "number") || input_kind == Kind::Time,
@@ -98,10 +100,12 @@ impl<'a> Usage<'a, '_> {
                 .extend(forms.map(|forms| Plural { warning, forms }));
         }
         if name == "refuse" {
-            // `value|refuse` always rejects the mail, so the value is required (`true`) in order to avoid this branch.
+            // A template puts `value|refuse` in the branch for unexpected values, where it rejects the mail. A missing
+            // value would end up there too, so the value is recorded as required (`true`).
             self.record_use(&value, true, input_kind);
             self.needs.refuses = true;
         }
+        // Return what the filter's result stands for. The first five filters pick a part of their input.
         match (name, value) {
             ("first" | "last" | "min" | "max" | "attr", _) => Referent::Unknown,
             // `items|sum(attribute="price")` requires each item to have a numeric `price`; `join` is similar.

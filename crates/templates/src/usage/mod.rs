@@ -63,8 +63,8 @@ pub(crate) struct Needs {
 impl Needs {
     /// Merges two alternative branches. A value is required if both need it.
     ///
-    /// If one branch always rejects the mail (with the filter `refuse`), the other must be taken, so the values of both
-    /// are required.
+    /// A branch that always rejects the mail (`value|refuse`) is no real alternative. All values of the other branch
+    /// are then required, and so are those of the rejecting branch, such as `value`.
     pub(crate) fn either(self, other: Self) -> Self {
         Self {
             paths: match (self.refuses, other.refuses) {
@@ -102,10 +102,13 @@ pub(crate) struct Usage<'a, 'f> {
     is_default_language: bool,
     /// The language-dependent features found so far in the current subject or body.
     features: LanguageFeatures,
+    /// The file being analysed.
     file: &'a str,
+    /// The names that the template has defined, with the innermost scope last.
     scopes: Vec<Scope<'a>>,
     /// The names that each imported file defines.
     modules: BTreeMap<&'a str, Scope<'a>>,
+    /// The values that the current branch has required so far.
     needs: Needs,
     /// Whether a `break` or `continue` may skip the current statement.
     may_be_skipped: bool,
@@ -247,6 +250,7 @@ impl<'a, 'f> Usage<'a, 'f> {
         names.iter().for_each(|name| self.bind(name, Referent::Unknown));
     }
 
+    /// Defines a name in the innermost scope.
     fn name(&mut self, name: &'a str, referent: Referent<'a>) {
         if let Some(scope) = self.scopes.last_mut() {
             scope.insert(name, referent);
@@ -259,8 +263,10 @@ impl<'a, 'f> Usage<'a, 'f> {
         self.scopes.pop();
     }
 
-    /// Analyses text that is captured into a value, such as a macro's body. Unlike printed text, it may be outside the
-    /// blocks of a file that extends a layout.
+    /// Analyses text that is captured into a value, such as a macro's body.
+    ///
+    /// In a file that extends a layout, text outside a block causes a warning, because it is never printed. Captured
+    /// text can be printed later, so `layouts` is emptied during the walk to prevent that warning.
     fn visit_captured(&mut self, walk: impl FnOnce(&mut Self)) {
         let layouts = take(&mut self.layouts);
         walk(self);

@@ -79,7 +79,7 @@ ranked AS (
     *,
     -- Urgent units (priority 0) go first until they fill half of :calls_max. The rest (`yields`) go last.
     priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS yields,
-    -- Files in the store have a separate budget of :bytes_max.
+    -- Attachments in the file store have a separate budget of :bytes_max. The first unit with such files always fits.
     stored = 0 OR sum(stored) OVER (ORDER BY priority, seq) <= max(stored, :bytes_max) AS files_fit
   FROM units
 ),
@@ -102,8 +102,9 @@ SET
   -- `lone_claim` marks an isolated run, and `lone_deaths` counts those that crashed.
   lone_deaths = lone_deaths + (status = 'processing' AND lone_claim = 1),
   lone_claim = :alone, suspect = 0, next_attempt_at = NULL, relay_at = :relay_at, updated_at = :now,
-  -- Monitoring measures a bulk mail's delay from `kept_until`, which is set when the mail is marked as queued. Set it
-  -- here if the mail arrived before that. A mail that may have been accepted (`doubts`) keeps its time.
+  -- A bulk mail waits for its turn on purpose, so monitoring counts its delay only from `kept_until`, the time when it
+  -- was queued. If its queue message arrives before that time is stored, store it here. The delay is not reset if the
+  -- provider may have accepted an earlier attempt (`doubts` > 0).
   kept_until = iif(bulk = 1 AND doubts = 0 AND status IN ('pending', 'retry'), :now, kept_until)
 WHERE
   id IN (
@@ -124,9 +125,10 @@ WHERE
   )
   -- If this statement is repeated after a lost response, it claims nothing more.
   AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token)
-  -- With :slot_by, claim only if the providers' ordinary rate limits (named in :lanes) allow a call by that time.
-  -- `pace` has the time of each limit's next free call. Also, fewer than :claimed_max mails may be claimed already,
-  -- because they are about to use the next calls.
+  -- :slot_by is set if the Worker wants the mails only if it can call the provider by that time. Two things must hold:
+  -- - Each rate limit in :lanes allows a call by then (`pace.next_free_at`). The shares reserved for urgent mail
+  --   ('urgent:…') are ignored.
+  -- - Fewer than :claimed_max mails are claimed already, because those will use up the next calls.
   AND (
     :slot_by IS NULL
     OR (

@@ -13,8 +13,9 @@ SET
   template_version = new.value ->> 'template_version',
   provider = new.value ->> 'provider', provider_scope = :provider_scope, left_out = new.value ->> 'left_out',
   updated_at = :now,
-  -- An older release's unsubscribe link needs this row to find the recipient (`link_needs_row`). A request without such
-  -- a link is marked with the start of its hash, so that nothing has to be kept when the mail is deleted.
+  -- Unsubscribe links of older releases contain only the mail's id, so they need a database row even after the mail is
+  -- deleted. `link_needs_row` is true if the request may have such a link. Otherwise `standalone_request` gets the
+  -- start of the request's hash, which shows the deletion job that this exact request needs no row.
   standalone_request = iif(new.value ->> 'link_needs_row', NULL, substr(new.value ->> 'sha256', 1, 8))
 FROM json_each(:mails) new
 WHERE outbox.id = new.value ->> 'id'

@@ -1,5 +1,5 @@
--- Refuses a verdict unless the mail is still `unknown` and unresolved. A verdict is an operator's decision about a mail
--- whose outcome is `unknown`.
+-- Guards an operator's decision about the mail :id, whose status 'unknown' means that the provider may or may not have
+-- accepted it. The transaction aborts if the status has changed, or somebody has decided already (`resolved_at`).
 --
 -- Any row inserted into `guards` violates a constraint, which aborts the transaction.
 INSERT INTO guards (broken)

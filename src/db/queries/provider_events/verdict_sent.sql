@@ -1,5 +1,8 @@
--- Marks an `unknown` mail as `sent`, with the message id that an operator has entered. A unique index refuses an id
--- that another mail has. That index includes provider and account (`provider_scope`), so both are set.
+-- Stores an operator's finding that a mail was sent, with the provider's message id as evidence. It applies to a mail
+-- that may or may not have been accepted ('unknown'), and about which nobody has decided yet (`resolved_at`).
+--
+-- A unique index refuses a message id that another mail has. That index includes the provider and our account there
+-- (`provider_scope`), so both are set.
 --
 -- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 -- - `first_copy_provider` is set if the mail is sent a second time on purpose (`at_least_once`).
