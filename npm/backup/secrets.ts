@@ -1,5 +1,6 @@
-// A backup is usable only with the KEY_SECRETS and RECIPIENT_SECRET that its keys and addresses were hashed with. This
-// file compares those secrets between the backup, the Worker and this machine, by their hashes (`Proofs`).
+// A backup is usable only with the secrets that its data was hashed with: KEY_SECRETS for idempotency keys, and
+// RECIPIENT_SECRET for email addresses. This file compares those secrets between the backup, the Worker and this
+// machine, by their hashes (`Proofs`). `State` is the Worker's report on its database, and includes its `Proofs`.
 import { findEnvironment } from '../deploy/environment.ts';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { Proofs, State } from './state.ts';
@@ -34,7 +35,10 @@ export function reportSecrets(state: State, secrets: string): void {
     );
 }
 
-/** Refuses to restore a backup into a Worker that has other secrets. */
+/**
+ * Refuses to restore a backup into a Worker that has other secrets. `env` is the value of `--env`, if given, and
+ * `secrets` is the same JSON list as for `placeOf`.
+ */
 export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Record<string, string>): void {
   const matches = {
     KEY_SECRETS: backup.keySecrets.some((hash) => state.keySecrets.includes(hash)),
@@ -52,6 +56,7 @@ export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Rec
   const refusal = (advice: string): Failure =>
     new Failure(`The backup was made with other values of ${mismatchedNames.join(' and ')}, so it may be another deployment's. Here, repeated requests would be second mails, and suppressions would not hold.
 ${advice}`);
+  // Replacing the Worker's secrets is safe only if its database is empty and no restore has begun (`isLoading`).
   if (state.holdsData || state.isLoading)
     throw refusal(
       "Leave the Worker's secrets as they are: its own mails depend on them. Check the file and the deployment that you named.",

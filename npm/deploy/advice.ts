@@ -18,6 +18,7 @@ export interface Deployment {
   operatorToken: string;
   /** The provider that is configured for the test mail. */
   provider: string;
+  /** The test mail's sender. */
   from: string;
   /** The provider that takes over while the first is down. */
   fallback: string | undefined;
@@ -61,7 +62,10 @@ const IN_PROGRESS = ['pending', 'enqueued', 'processing', 'retry'];
 /** The delivery states of a mail that can still arrive. */
 const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 
-/** Whether waiting longer would change nothing. */
+/**
+ * Whether waiting longer would change nothing. If there is a fallback provider, it may still send a mail that the main
+ * provider refuses or is paused for.
+ */
 export async function isFinal(deployment: Deployment, mail: Mail): Promise<boolean> {
   const { troubles, fallback, hasOtherEvents } = deployment;
   // The provider's account is in test mode, and refuses this recipient.
@@ -84,6 +88,7 @@ async function staysPaused({ url, operatorToken }: Deployment, { id }: Mail): Pr
   return items.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
 }
 
+/** Returns the text to print about a test mail that has not been delivered to `recipient`. */
 export async function advice(deployment: Deployment, mail: Mail, recipient: string): Promise<string> {
   const { environment, url, operatorToken } = deployment;
   const provider = mail.provider ?? deployment.provider;
@@ -108,7 +113,8 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   const { text = '', pausedFor, pauseReason } = explained.body;
   if (pausedFor && !pausedFor.startsWith('provider:'))
     return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
-  // If the main provider is paused and the mail still waits, the fallback has failed too.
+  // Only the pause of a single provider remains. If the main provider is paused and the mail still waits, the fallback
+  // has failed too.
   const pause = IN_PROGRESS.includes(mail.status) && (await pauseOf(deployment));
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
@@ -122,7 +128,10 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${hint}`;
 }
 
-/** Advice for an app that has not accepted an event. `refusal` is the entry in the mail's timeline. */
+/**
+ * Advice for an app that has not accepted an event. `refusal` is the entry in the mail's timeline, with a code such as
+ * `http_401` for a webhook, or `handler_missing` for an app that should have an `onEvent` method.
+ */
 export function endpointAdvice(environment: Environment, refusal: string): string {
   if (refusal.includes('handler_') || environment.endpoints.length === 0)
     return handlerAdvice(environment, refusal.includes('handler_missing'));
@@ -164,6 +173,7 @@ export async function pauseAdvice(
   const cause = items.find(({ pausedFor }) => pausedFor === scope);
   const pausedProvider = /^provider:(.*)/.exec(scope)?.[1] ?? provider;
   const reason = knownReason ?? cause?.pauseReason ?? '';
+  // `secretsFail` matches the reasons that suggest wrong credentials. A secret's `form` is a placeholder for its value.
   const { secrets = {}, secretsFail } = NEEDS[pausedProvider] ?? {};
   const exampleSecrets = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
   const commands = [

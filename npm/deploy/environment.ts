@@ -25,7 +25,7 @@ export interface Service {
   props?: { app?: unknown };
 }
 
-/** Whether a binding of this name leads to an app's `onEvent`. */
+/** Whether a service binding of this name is one through which Sealpost calls an app's event handler, `onEvent`. */
 export const isHandler = (binding: string): boolean => /^APP_EVENTS(_|$)/.test(binding);
 
 /** The parts of wrangler's configuration that Sealpost reads. */
@@ -140,7 +140,10 @@ export class Environment {
     return `npx sealpost ${verb} ${this.name}`.trimEnd();
   }
 
-  /** A command of wrangler for this environment. Without the two options it would reach an app in a folder above. */
+  /**
+   * Formats a wrangler command for this environment. Without `--config` and `--env`, wrangler could pick up the
+   * configuration of an app in a parent folder, and act on that app's Worker.
+   */
   wrangler(words: string): string {
     return `npx wrangler ${words} --config ${relative('', join(findProject(), 'wrangler.toml'))} --env=${this.name || '""'}`;
   }
@@ -154,8 +157,9 @@ export class Environment {
 }
 
 /**
- * A name by which databases can be compared. For an address, it leaves out what may vary for one database: the scheme,
- * the case, a trailing slash and Turso's region.
+ * Returns a name that is equal for two environments if they use the same database. If DATABASE_URL is set, the name is
+ * that URL without what may vary: the scheme, the case, a trailing slash and Turso's region. Otherwise it describes the
+ * Durable Object of the Worker named `worker`.
  */
 export function databaseName(vars: Config['vars'], worker: string): string {
   const [address, place] = [vars.DATABASE_URL, vars.DATABASE_JURISDICTION].map((value) =>
@@ -176,7 +180,10 @@ export function filesAt(
   return `${jurisdiction && jurisdiction !== 'default' ? `${jurisdiction}:` : ''}${name ?? `${worker}-files`}/${String(vars.ENVIRONMENT).trim()}/`;
 }
 
-/** The environment that a person named. Without a name, and as `production`, it is the file's top level. */
+/**
+ * Finds an environment by name. '' means the file's top level, and so does `production` if there is no
+ * `[env.production]`.
+ */
 export function findEnvironment(name: string): Environment {
   const knownNames = environmentNames();
   if (knownNames.includes(name)) return new Environment(name);

@@ -16,19 +16,21 @@ const VERIFIED_ADDRESS_ADVICE =
   "Cloudflare may send no event for a verified destination address of your account, and the free plan allows no others. Look into the recipient's mailbox, and try the events with --to and another address.";
 
 /**
- * There are two likely causes: the domain's events are not subscribed, or the recipient is a verified address. Telling
- * them apart needs a login at Cloudflare, which is optional for `check`. Without one, the advice names both.
+ * There are two likely causes: our queue is not subscribed to the events of the sender's domain, or the recipient is a
+ * *verified destination address* of the Cloudflare account, for which there may be no events. Telling them apart needs
+ * a login at Cloudflare, which is optional for `check`. Without one, the advice names both.
  */
 export async function explainMissingEvent({ environment, from }: Deployment, recipient: string): Promise<MissingEvent> {
   const queue = environment.variable('EVENTS_QUEUE_NAME')?.trim();
   const domain = domainOf(from);
   const unconnected = { isExpected: false, advice: cloudflareSteps(environment, from) };
+  // A domain can have only one subscription, so this environment has none if production needs the same domain's events.
   if (!queue || leavesEventsToProduction(environment, domain)) return unconnected;
   try {
     loadEnvFiles(environment.name);
     const api = await new Account(environment, { isDeploying: false }).api();
-    // No result means either that the request failed (`failUnread` throws to the `catch`), or that there is no
-    // subscription.
+    // No result means that there is no subscription, unless the request failed (`api.fault`). In that case `failUnread`
+    // throws, and the `catch` below gives the advice.
     if (!(await api.emailSubscription(queue, domain)))
       return api.fault ? api.failUnread('its subscriptions') : unconnected;
     if (await api.isVerifiedDestination(addressIn(recipient)))

@@ -39,6 +39,7 @@ export function dependenciesIn(folder: string): string[] {
   return Object.keys({ ...dependencies, ...devDependencies });
 }
 
+/** The folder itself and all its ancestors, the nearest first. */
 function foldersAbove(folder: string): string[] {
   return dirname(folder) === folder ? [folder] : [folder, ...foldersAbove(dirname(folder))];
 }
@@ -68,7 +69,7 @@ export function installedFor(folder: string, name: string): string | undefined {
   return path && realpathSync(path);
 }
 
-/** The apps with a wrangler file, up to two folders below `cwd`. */
+/** The apps with a wrangler file, up to two folders below `cwd`. A Sealpost project (`isProject`) is not an app. */
 export function appsBelow(cwd: string): string[] {
   const configs = globSync('{!(node_modules),!(node_modules)/*}/wrangler.{toml,json,jsonc}', { cwd });
   return [...new Set(configs.map((path) => dirname(join(cwd, path))))].filter((each) => !isProject(each)).sort();

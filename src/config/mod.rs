@@ -56,7 +56,7 @@ use crate::render::Sender;
 pub struct Config {
     /// Who the mails are from, and the environment that every mail is tagged with.
     pub sender: Sender,
-    /// Where the database is, as an `http(s)` address without a trailing slash; `None` for the Durable Object `DATABASE`.
+    /// The database's `http(s)` URL without a trailing slash; `None` if it is the Durable Object `DATABASE`.
     pub database_url: Option<String>,
     /// `DATABASE_LIMIT_MB`: the size that the Durable Object can reach.
     pub database_limit_mb: u64,
@@ -65,24 +65,26 @@ pub struct Config {
     /// `AWAITED_BACKUP`: during a move to this database, the backup that must be restored before the Worker does any
     /// other work.
     pub awaited_backup: Option<String>,
-    /// The value of `AWAITED_BACKUP` if it begins with `none_`. It then names no backup, but records that `sealpost
-    /// deploy --leave-mails` abandoned mails in the previous database, so no earlier backup is complete.
+    /// The value of `AWAITED_BACKUP` if it begins with `none_`, and so names no backup.
+    ///
+    /// `sealpost deploy --leave-mails` sets such a value when it switches databases without moving the mails. No
+    /// earlier backup then counts as complete.
     pub left_behind: Option<String>,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
-    /// `DATABASE_EPOCH`: increases with each move to another database, so that an older version cannot reopen a
-    /// database that was left.
+    /// `DATABASE_EPOCH`: increases with each move to another database, so that a Worker that is rolled back cannot
+    /// reopen the previous database.
     pub database_epoch: i64,
     /// The hash of `APP_WEBHOOK_SECRETS`, by which `sealpost deploy` knows whether its copy is current.
     pub app_webhook_sha256: Option<String>,
-    /// Where recipients reach this Worker, without a trailing slash. It is set whenever a family that is sent has unsubscribe links.
+    /// The Worker's public URL, without a trailing slash. It is always set if mails go out with unsubscribe links.
     pub public_url: Option<String>,
     /// The provider of each family, and the fallback.
     pub providers: Providers,
     /// `PROVIDER_SCOPE`: a label for our account at the providers. A request that was stored for one account is never
     /// sent through another.
     pub provider_scope: String,
-    /// Name of the main queue, as the batch carries it.
+    /// The name of the main queue, by which the Worker recognises that queue's batches of messages.
     pub queue_name: String,
     /// Name of the dead-letter queue.
     pub dead_letter_queue_name: String,
@@ -108,9 +110,11 @@ pub struct Config {
     pub allowed: Option<AllowList>,
     /// The operators, who may run operations and see the details of `/health`.
     pub operators: Operators,
-    /// The secrets that sign the provider's events. An invalid setting closes only that endpoint, and mail still goes out.
+    /// The secrets that sign the provider's events. If the setting is invalid, those events are refused, but mail still
+    /// goes out.
     pub webhooks: WebhookSecrets,
-    /// `PARKED_ALARM_AT`: how many quarantined inputs make `/health` report a problem; 0 turns that off.
+    /// `PARKED_ALARM_AT`: how many quarantined inputs (unreadable ones, kept for an operator) make `/health` report a
+    /// problem; 0 turns that off.
     pub quarantined_alarm_at: u32,
     /// `ALARM_URL`: where alarms are sent to, beside the log.
     pub alarm_url: Option<String>,
@@ -152,7 +156,7 @@ impl core::fmt::Debug for Credentials {
 /// The longest environment name. It is sent to the provider as a tag.
 const ENVIRONMENT_BYTES_MAX: usize = 64;
 
-/// Longest public address: with path and token it has to fit a header line of 998 bytes.
+/// The longest `PUBLIC_URL`. An unsubscribe link, which adds a path and a token, must fit a header line of 998 bytes.
 const PUBLIC_URL_BYTES_MAX: usize = 512;
 /// The highest `PARKED_ALARM_AT`: `/health` counts no further.
 const QUARANTINED_ALARM_AT_MAX: u64 = 1_000;
@@ -248,8 +252,10 @@ impl Config {
         app.has_own_mails.then(|| app.names())
     }
 
-    /// The ids (hash prefixes) of a named caller's tokens. Its mails were recorded under those ids before it had a
-    /// name.
+    /// The ids (hash prefixes) of the calling app's API tokens.
+    ///
+    /// If the settings give a token no app name, its mails are recorded under its id. These ids therefore find the
+    /// mails from before the app was named.
     pub fn caller_tokens(&self) -> Vec<String> {
         self.caller.as_ref().map(|app| app.tokens.clone()).unwrap_or_default()
     }
@@ -320,7 +326,8 @@ impl Config {
 
     /// JSON array of the families whose mails go out in batch calls.
     pub fn batch_families(&self) -> String {
-        // A mail of an `at_least_once` family may have to move to the fallback provider alone, so it is never batched.
+        // An `at_least_once` family prefers a duplicate to a lost mail. One of its mails may have to be sent again
+        // through the fallback provider by itself, so it is never batched.
         let goes_in_batch_calls =
             |family: &&Family| family.batch && !family.at_least_once && self.providers.takes_batches_of(family.name);
         let names: Vec<&str> = self
@@ -368,7 +375,7 @@ fn recipient_secret(lookup: &dyn Lookup) -> Result<Option<Secret>, SettingError>
         .map_err(|_| SettingError::invalid("RECIPIENT_SECRET", "must be base64 of at least 16 bytes"))
 }
 
-/// Reads the base URL of links in mails. It is required if any family that is sent has unsubscribe links.
+/// Reads the base URL of links in mails. It is required if mails go out with unsubscribe links.
 fn public_url(lookup: &dyn Lookup, policy: &Policy) -> Result<Option<String>, SettingError> {
     const NAME: &str = "PUBLIC_URL";
     if read::optional(lookup, NAME).is_none() {

@@ -15,10 +15,11 @@ use crate::mail::message::content::MailContent;
 use crate::mail::sorting::Gather;
 use crate::render::template;
 
-/// The families that this deployment can send. They are constant within an instance, but two versions may run at once
-/// during a rollout.
+/// The families that this deployment can send. They never change while a Worker runs, but during a rollout two
+/// deployments with different families may run at once.
 #[derive(Clone, Debug)]
 pub struct Policy {
+    /// Each family, paired with the version of its template.
     kinds: Vec<FamilyVersion>,
     known_templates: String,
     held_families: String,
@@ -32,7 +33,7 @@ impl Policy {
         BUILT_IN.get_or_init(|| Self::of(Self::built_in_kinds()))
     }
 
-    /// Pairs each of the families of `built_in` with its template's version.
+    /// Pairs each installed family with its template's version.
     pub fn built_in_kinds() -> Vec<FamilyVersion> {
         families()
             .iter()
@@ -43,7 +44,7 @@ impl Policy {
             .collect()
     }
 
-    /// Makes the policy of a version that has exactly these families.
+    /// Builds the policy of a deployment that has exactly these families.
     pub fn of(kinds: Vec<FamilyVersion>) -> Self {
         let known: Vec<_> = kinds
             .iter()
@@ -83,7 +84,7 @@ impl Policy {
         self.families().filter(|family| family.urgent).map(|family| family.name)
     }
 
-    /// Every family of this version.
+    /// Every family of this deployment.
     pub fn families(&self) -> impl Iterator<Item = &Family> {
         self.kinds.iter().map(|kind| &kind.family)
     }
@@ -93,8 +94,8 @@ impl Policy {
         self.families().find(|family| family.name == name)
     }
 
-    /// Whether the entire content of this family's mails is secret. An unknown family counts as sensitive, since it may
-    /// have been.
+    /// Whether the entire content of this family's mails is secret. An unknown family counts as sensitive, because it
+    /// may have been so before it was removed from the settings.
     pub fn is_sensitive(&self, family: &str) -> bool {
         self.family(family).is_none_or(|family| family.sensitive)
     }
@@ -134,7 +135,7 @@ impl Policy {
         &self.known_templates
     }
 
-    /// JSON object with each family that this version knows: 1 if its mails are held because it is not live, and otherwise 0.
+    /// JSON object that maps each family's name to 1 if its mode is hold or shadow, and to 0 if it is live.
     pub fn held_families(&self) -> &str {
         &self.held_families
     }

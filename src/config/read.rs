@@ -59,7 +59,8 @@ pub enum SettingError {
 /// Two settings that contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TimingError {
-    /// `LEASE_MS` is shorter than a *claim*, the time for which a queue consumer reserves the mails that it is sending.
+    /// `LEASE_MS`, the time for which a queue consumer reserves mails, is shorter than it may need to send them (a
+    /// *claim*).
     #[error("LEASE_MS must be at least {needed_ms}, the length of a claim; or leave it unset")]
     LeaseTooShort {
         /// The smallest valid value.
@@ -106,7 +107,7 @@ impl SettingError {
     }
 }
 
-/// An empty value counts as not set.
+/// Reads a setting and trims it. An empty value counts as not set.
 pub(super) fn optional(lookup: &dyn Lookup, name: &str) -> Option<String> {
     debug_assert!(super::names::is_known(name), "add {name} to names.rs");
     lookup
@@ -172,15 +173,16 @@ pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<Str
     Ok(Some(if query.is_empty() { checked } else { text }))
 }
 
-/// Whether the part of a URL after `//` begins with a host and cannot be parsed as another: it has no credentials, no query, and
-/// no character that URL parsers drop (tab, line end) or replace (backslash).
+/// Whether the part of a URL after `//` begins with a host that every URL parser reads the same way.
+///
+/// It must have no credentials, no query, and no character that parsers drop (tab, line end) or replace (backslash).
 fn is_unambiguous_url(rest: &str) -> bool {
     let authority = rest.split('/').next().unwrap_or_default();
     let legal = |byte: u8| byte.is_ascii_graphic() && !b"?#@\\\"'<>^`{|}".contains(&byte);
     !authority.is_empty() && !authority.starts_with(':') && rest.bytes().all(legal)
 }
 
-/// Whether an HTTP address is on this machine.
+/// Whether an `http://` URL points to this machine.
 pub(super) fn is_loopback(address: &str) -> bool {
     ["http://127.0.0.1", "http://localhost", "http://[::1]"]
         .iter()
@@ -191,7 +193,7 @@ pub(super) fn is_loopback(address: &str) -> bool {
         })
 }
 
-/// Whether an address from [`address`] has a host under `.invalid`, which never resolves (RFC 2606).
+/// Whether a validated URL has a host under `.invalid`, which never resolves (RFC 2606).
 pub(super) fn has_invalid_tld(address: &str) -> bool {
     let rest = address.split_once("//").map_or(address, |(_, rest)| rest);
     let authority = rest.split('/').next().unwrap_or_default();
@@ -208,7 +210,7 @@ pub(super) fn mailbox(lookup: &dyn Lookup, name: &'static str) -> Result<Option<
         .map_err(|_| SettingError::invalid(name, "must be one mailbox, such as Name <mail@example.com>"))
 }
 
-/// Normalises a domain as in parsed addresses; `None` if it is invalid.
+/// Normalises a domain by parsing it as part of a dummy email address; `None` if it is invalid.
 pub(super) fn domain(text: &str) -> Option<String> {
     let parsed = address::from_parts(&format!("a@{text}"), None).ok()?;
     parsed.email.strip_prefix("a@").map(str::to_owned)

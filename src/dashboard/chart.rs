@@ -53,6 +53,7 @@ impl Chart<'_> {
                         line x2=(width) y1=(y) y2=(y) {}
                     }
                 }
+                // The CSS class `each` centres a label under each bar.
                 p.axis.each[is_short] {
                     @if is_short {
                         @for (label, value) in bars { span { b { (format(*value)) } (label) } }

@@ -13,7 +13,7 @@ use crate::operate::send_again::NewCopy;
 use crate::ports::World;
 
 /// Renders the list from the dry run's result, with a button to send to one recipient alone. It is empty if the mail
-/// has one recipient, or if the copy goes to another address.
+/// has one recipient, or if the operator has entered another address for the copy (the form field `to`).
 pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &NewCopy) -> Markup {
     // `resend_of` is the original mail's id. Its timeline lists the recipients by hash, each with a delivery state.
     let (visit, mail_fields) = (&context.visit, Fields::of(&[("id", &copy.resend_of)]));
@@ -23,7 +23,8 @@ pub(super) async fn recipients<W: World>(context: &PageContext<'_, W>, copy: &Ne
         }
         _ => return html! {},
     };
-    // Only the operation `message` returns the addresses. It is used if the operator has chosen to see personal data.
+    // Only the operation `message` returns the addresses. It is used if the operator has chosen to see personal data
+    // (`reveals`), and records that access with the operator's `note`.
     if let Some(note) = &visit.reveals
         && let Ok(OperationResponse::Message(message)) = context.run("message", &mail_fields.with("note", note)).await
     {

@@ -1,8 +1,11 @@
 //! Handles the dashboard's search box, and renders the list of all mails with its filters.
 //!
-//! There are two searches. The exact search (`FoundMails`) looks up a whole id, idempotency key or address, and runs
-//! first. The *search by parts* (`FoundByParts`) looks for words in addresses, names and subjects. It reads personal
-//! data, so it is written to the operator log. `context.read` runs the operation that returns the requested type.
+//! There are two searches. The exact search (`FoundMails`) looks up a whole id, idempotency key or email address, and
+//! runs first. The *word search* (`FoundByParts`) looks for words in addresses, names and subjects. It reads personal
+//! data, so it is written to the operator log.
+//!
+//! `context.read` runs the operation that returns the requested type, and `visit.given` has the request's query or form
+//! fields.
 
 use std::collections::BTreeSet;
 
@@ -40,7 +43,7 @@ const SEND_AGAIN_ROWS_MAX: usize = 10;
 pub(super) async fn handle_search_box<W: World>(context: &PageContext<'_, W>) -> Response {
     let PageContext { session, visit, .. } = context;
     let response = find(context).await;
-    // A search that succeeded responds with a redirect.
+    // A search that succeeded responds with a redirect. The empty string is the optional note for the operator log.
     if response.status == 303 && visit.is_posted && visit.given.has("reveal") {
         return response.with_header("set-cookie", session.reveal(visit.config, "", visit.now));
     }
@@ -67,8 +70,9 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
             return visit.page(status, "/mails", &plain("No mail found"), &body);
         }
     };
-    // While personal data is hidden, a key that matches is not also searched by parts, because that would be logged.
-    // This holds only for a key entered by itself: `bare` strips decoration, as from `Re: #4711`.
+    // An exact match on an idempotency key is normally followed by a word search. Skip that logged access to personal
+    // data if the operator has not asked to see any, and has entered only the key: `4711`, but not `Re: #4711`, which
+    // `bare` reduces to `4711`.
     let skips_word_search = visit.reveals.is_none() && !visit.given.has("reveal") && bare(text) == text;
     // The hash is empty unless the text was recognised as a recipient.
     let target_url = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
@@ -91,8 +95,8 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     redirect(&target_url)
 }
 
-/// Whether the search by parts finds mails that the exact search did not, as when the key `4711` also occurs in other
-/// mails' subjects.
+/// Whether the word search finds mails that the exact search did not, as when the idempotency key `4711` also occurs in
+/// other mails' subjects.
 async fn finds_more_by_parts<W: World>(context: &PageContext<'_, W>, text: &str, exact_matches: &FoundMails) -> bool {
     // A mail's id is unambiguous, so there is nothing more to find.
     if exact_matches.items.iter().any(|mail| text.contains(&mail.id)) {
@@ -104,7 +108,7 @@ async fn finds_more_by_parts<W: World>(context: &PageContext<'_, W>, text: &str,
 }
 
 /// Whether an address without mails seems to be incomplete, such as `ada@example.co`. That is so if it has no
-/// suppression or refusal to show either, and the search by parts finds a mail.
+/// suppression (`entries`) or refused mail either, and the word search finds a mail.
 async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &str, hash: &str) -> bool {
     let record = context.read::<Recipient>(&Fields::of(&[("recipientHash", hash)])).await;
     if !record.is_ok_and(|record| record.entries.is_empty() && record.refused.is_empty()) {
@@ -116,7 +120,7 @@ async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &st
     found.is_ok_and(|found| !found.items.is_empty())
 }
 
-/// Redirects to the search by parts. The words are passed in a cookie, to keep them out of the URL.
+/// Redirects to the word search. The words are passed in a cookie, and the URL has only a number that refers to them.
 fn redirect_to_word_search(visit: &Visit<'_>, text: &str) -> Response {
     let (cookie, number) = visit
         .session
@@ -126,6 +130,7 @@ fn redirect_to_word_search(visit: &Visit<'_>, text: &str) -> Response {
 
 /// Lists the mails that the URL selects.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+    // This list uses the search. An operator whose role may not search gets the list of sent mails instead.
     if !context.visit.may_open("/dashboard/search") {
         return redirect(&url(
             "mails",
@@ -139,6 +144,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     show_all(context).await
 }
 
+/// Renders the mails that match the query and filters. If the query is a recipient, the page also shows their
+/// suppressions and refused mails.
 async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, given) = (&context.visit, &context.visit.given);
     let (found, refused) = match context.read(given).await {
@@ -177,6 +184,7 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
         (_, Some(address)) => html! { "Mails to " (address) },
         (_, None) => html! { "Mails to recipient " (short(hash)) },
     };
+    // The text to show if the table is empty. `next` is the cursor of the next page, and empty on the last one.
     let empty = match or_empty(&found.next) {
         "" if FILTERS.iter().any(|name| given.has(name)) => "No mail matches these filters.",
         "" if matches!(&recipient, Some(Ok(record)) if !record.refused.is_empty()) => {

@@ -91,17 +91,18 @@ async fn cancel_for_app<W: World>(
     id: &str,
 ) -> Result<Response, Failure> {
     let mut options = options(request)?;
-    // The prefix keeps the operation ids of apps and operators from colliding.
+    // `options.id` is the `orderId`. The prefix keeps those of apps ("producers") and operators from colliding.
     options.id = options.id.map(|id| format!("producer {id}"));
     let without_options = Request {
         body: options.body.as_deref().or(request.body),
         ..request.clone()
     };
-    // An unreadable body is refused, because it may have asked for a dry run.
+    // Once the options are removed, the body must be empty or `{}`. An unreadable body is refused, because it may have
+    // asked for a dry run.
     if without_options.body != Some(&[]) {
         without_options.json_body::<NoArguments>()?;
-        // `options` ignores a body that its stricter parser rejects, such as one with a duplicate field. Refuse it
-        // here.
+        // `options` uses the stricter parser `json::read`, and finds no options in a body that it rejects, such as one
+        // with a duplicate field. So that parser must accept the body too.
         if without_options.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
             return Ok(Response::problem(
                 RefusalCode::OperationInvalid,
@@ -134,7 +135,8 @@ pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Op
     }
 }
 
-/// Runs an operator's request, or its dry run if the body has `dryRun`. `value` is the path parameter.
+/// Runs an operator's request, or its dry run if the body has `dryRun`. `path_parameter` is the variable part of the
+/// URL's path, such as a mail's id.
 pub(crate) async fn operate<W: World>(
     world: &W,
     config: &Config,

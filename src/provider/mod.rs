@@ -124,8 +124,8 @@ pub trait Provider: Debug + Sync {
 
     /// The body of the request for one message, with its senders, reply address, headers and files.
     ///
-    /// The same message always gives the same bytes. Sender, recipient and subject must come early enough for
-    /// [`Self::summarize`].
+    /// The same message always gives the same bytes. Sender, recipient and subject must come near the start, because
+    /// [`Self::summarize`] may be given only the start of the body.
     ///
     /// # Errors
     /// If the message has no JSON form, which cannot happen.
@@ -170,7 +170,8 @@ pub trait Provider: Debug + Sync {
         else {
             return None;
         };
-        // `details_in` maps names to the texts at JSON pointers. Both spellings are stored under one dummy name.
+        // `details_in` takes pairs of a name and a JSON pointer, and returns the texts found, by name. Both pointers
+        // have the name "", so either spelling of the field is returned.
         details_in(body, &[("", "/message"), ("", "/Message")]).remove("")
     }
 
@@ -182,7 +183,8 @@ pub trait Provider: Debug + Sync {
     /// The URL of the certificate that verifies a webhook, if one is needed.
     ///
     /// # Errors
-    /// [`WebhookRefusal`], if the webhook cannot be ours or names an address that is not the provider's.
+    /// [`WebhookRefusal`], if the webhook is not meant for this deployment, or its certificate URL is not the
+    /// provider's.
     fn certificate_url(
         &self,
         _access: Option<&Access>,
@@ -194,7 +196,7 @@ pub trait Provider: Debug + Sync {
     /// Checks that the provider sent a webhook, before its event is read.
     ///
     /// # Errors
-    /// [`WebhookRefusal`], if the webhook cannot be trusted or `trust` has nothing to check it with.
+    /// [`WebhookRefusal`], if verification fails, or if `trust` lacks the secret, setting or certificate that it needs.
     fn verify_webhook<'a>(
         &self,
         _trust: Trust<'_>,
@@ -262,20 +264,20 @@ pub enum Call<'a> {
     Http {
         /// The method.
         method: &'static str,
-        /// The whole address.
+        /// The full URL.
         url: String,
-        /// Further headers.
+        /// The provider's own request headers, such as its authorisation.
         headers: Vec<(&'static str, String)>,
     },
-    /// A POST whose body is made from the frozen bytes.
+    /// An HTTP POST whose body is not the frozen request itself, but is generated from it. SES uses this.
     Post {
-        /// The whole address.
+        /// The full URL.
         url: String,
-        /// Further headers.
+        /// The provider's own request headers, such as its authorisation.
         headers: Vec<(&'static str, String)>,
         /// The length of the body.
         bytes: usize,
-        /// The body.
+        /// The body, as consecutive chunks.
         pieces: Box<dyn Iterator<Item = String> + 'a>,
     },
     /// A message that [`smtp::Client`] sends to this server. The client reports the outcome as the response's body.

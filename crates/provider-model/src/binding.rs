@@ -155,8 +155,8 @@ pub fn result_of(reply: &Reply) -> Reply {
 
 /// Converts a Resend event to the message that Cloudflare puts into its event queue.
 ///
-/// Returns `None` for event types that Cloudflare does not report. The result names the first recipient, or the one
-/// that was passed to [`super::model::Model::event_about`].
+/// `id` becomes the event's id. Returns `None` for event types that Cloudflare does not report. Cloudflare's events are
+/// about one recipient, so the result names the first in the Resend event's `to`.
 pub fn to_cloudflare_event(event: &str, id: &str) -> Option<String> {
     let event: Value = serde_json::from_str(event).ok()?;
     let data = at(&event, "/data");

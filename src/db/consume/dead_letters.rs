@@ -17,6 +17,7 @@ pub async fn return_to_retry(
 ) -> Result<Vec<String>, DatabaseError> {
     let ids = json(&ids);
     let mut transaction = TransactionBuilder::repeatable_write();
+    // This kind declares that the database may refuse the transaction without harm: the mails then keep waiting.
     transaction.set_kind(Kind::PreparesSending);
     transaction.add(query!(
         "consume/return_to_retry",

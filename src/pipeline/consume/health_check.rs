@@ -31,7 +31,8 @@ const PASSES: u32 = 3;
 /// The interval between those checks, long enough for the lowest rate limit.
 const PASS_DISTANCE: Duration = Duration::from_millis(1_100);
 
-/// Checks each provider whose own pause has run out. It does nothing without a fallback.
+/// Checks each paused provider whose pause has expired. Single providers are paused only if there is a fallback, so
+/// without one this does nothing.
 pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, config: &Config) {
     if config.providers.fallback.is_some()
         && let Err(error) = check_all(world, config).await
@@ -53,8 +54,9 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
     let mut findings = Findings::default();
     for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
         if let Some(Signal::Fails(failure)) = signal {
-            // A renewed pause doubles from `first` up to `max`. An outage keeps its first length, so that every run
-            // rechecks it. Other faults back off, since repeating a wrong password could lock the account.
+            // With each renewal, a pause's length doubles from `first` up to `max`. A fault that ends by itself, such
+            // as an outage, stays at `first`, so that every run rechecks it. Other faults back off, since repeating a
+            // wrong password could lock the account.
             let max = if ends_by_itself(failure.reason) {
                 failure.first
             } else {

@@ -34,7 +34,8 @@ pub(super) fn route_and_render(
     config: &Config,
     now: Millis,
 ) -> Result<(), NotCalled> {
-    // Unless `may_move` is set, the request's current provider is the only candidate.
+    // Unless `may_move` is set, the request's current provider is the only candidate. A request always has a mail, so
+    // the error `BatchStopped` does not occur.
     let choose = |request: &ProviderRequest, may_move: bool| {
         let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
         let chosen = breaker.route(&claimed.mail, now).choose(may_move);
@@ -55,8 +56,11 @@ pub(super) fn route_and_render(
         let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
         let template = claimed.mail.template.as_deref();
         claimed.template_version = template.and_then(|name| config.policy.version_of(name));
-        // A newly rendered unsubscribe link identifies its recipient without a database row.
+        // Unsubscribe links of older releases need a database row to identify their recipient. A newly rendered one
+        // does not.
         claimed.link_needs_row = false;
+        // The positions of the recipients to omit: those who are suppressed (blocked), and those who were already left
+        // out.
         let mut suppressed = conditions.suppressed_positions(&claimed.mail, now);
         suppressed.extend(&claimed.left_out);
         let (body, left_out) = render(claimed, content, &suppressed, provider, config, now)?;
@@ -190,8 +194,8 @@ fn unsubscribe_link(claimed: &ClaimedMail, content: &MailContent, config: &Confi
     if !claimed.family.is_some_and(|family| family.unsubscribe) {
         return Ok(None);
     }
-    // The settings require `PUBLIC_URL` for such a family, except in shadow mode (record, but do not send). The family
-    // may have been switched to that mode since the mail was recorded.
+    // `PUBLIC_URL` can be missing only if the family has been switched to shadow mode (record, but do not send) since
+    // the mail was recorded. In any other mode the settings require it.
     let public_url = config.public_url.as_deref().ok_or(Cause::PublicUrlMissing)?;
     let (secret, mail) = (&config.recipient_secret, &claimed.mail);
     let token = unsubscribe::token(secret, &mail.id);

@@ -37,7 +37,7 @@ pub(super) struct ProviderRequest {
     /// The name of the provider that it goes to.
     pub(super) provider: &'static str,
     pub(super) body: RequestBody,
-    /// The stored files of its body, once they are read.
+    /// The bytes of the large attachments that its body refers to, once they have been read from the file store (R2).
     pub(super) files: Vec<Bytes>,
     /// Its mails that are still to be sent, in their order.
     pub(super) mails: Vec<ClaimedMail>,
@@ -76,10 +76,11 @@ pub(super) struct ClaimedMail {
     pub(super) attempt: String,
     /// Its position in the batch request, from 0.
     pub(super) position: usize,
-    /// The bytes of its own body in a new request, with its stored files.
+    /// Its share of a newly rendered request, in bytes, including attachments in the file store. It is 0 until then.
     pub(super) size: usize,
     /// The positions of the recipients that its request leaves out.
     pub(super) left_out: Vec<usize>,
+    /// The version of the template, if this claim has rendered the mail from one.
     pub(super) template_version: Option<&'static str>,
     /// Whether the request may have an older release's unsubscribe link, which has only the mail's id and needs a
     /// database row to find the recipient.
@@ -88,8 +89,8 @@ pub(super) struct ClaimedMail {
     pub(super) place: Option<Place>,
 }
 
-/// Groups the claimed mails by their frozen requests, the most urgent first. A mail without one gets a request of its
-/// own.
+/// Groups the claimed mails by their frozen requests. A mail without one gets a request of its own. The order of
+/// `read.mails`, the most urgent first, is kept.
 pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, config: &Config) -> Vec<ProviderRequest> {
     let mut contents: BTreeMap<_, _> = read.contents.drain(..).map(|row| (row.id.clone(), row)).gather();
     let mut frozen: BTreeMap<_, _> = read.requests.drain(..).map(|row| (row.id.clone(), row)).gather();
@@ -158,7 +159,7 @@ impl ProviderRequest {
         self.ready().map_or("", FrozenBody::body)
     }
 
-    /// The files of its body that are in the store.
+    /// The large attachments that its body only refers to, because they are kept in the file store.
     pub(super) fn stored_files(&self) -> &[StoredFile] {
         self.ready().map_or(&[], FrozenBody::files)
     }
@@ -200,8 +201,10 @@ impl ProviderRequest {
         let most = |count: fn(&Mail) -> u32| self.mails.iter().map(|claimed| count(&claimed.mail)).max().unwrap_or(0);
         History {
             attempt_count: most(|mail| mail.attempt_count),
+            // Claims that did not count as an attempt.
             idle_claims: most(|mail| mail.idle_claims),
             is_in_doubt: self.is_in_doubt(),
+            // Whether a response or an event suggests that the provider has accepted the request.
             shows_acceptance: self.earlier.shows_acceptance,
             key_first_seen_at: self.key_first_seen_at().unwrap_or(now),
             not_after: deadlines.min().map(Millis::new),

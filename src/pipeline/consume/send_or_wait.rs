@@ -88,6 +88,8 @@ fn why_not_called(
     if request.is_in_doubt() && request.key_first_seen_at().is_some() && !request.can_be_repeated(config, now, now) {
         return Some(stop_request(request, &stops, Cause::ProviderWindowClosed));
     }
+    // A mail must not go out: either one of these, or another mail of the stored batch that has already ended unsent
+    // (`has_ended_mails`).
     if stops.iter().any(Option::is_some) || request.earlier.has_ended_mails {
         return Some(stop_request(request, &stops, Cause::BatchStopped));
     }
@@ -130,8 +132,8 @@ fn has_forbidden_recipient(request: &ProviderRequest, config: &Config) -> bool {
 
 /// Stops a request. `stops` has the final state and cause of each mail that must not be sent.
 ///
-/// If the request is in doubt, all its mails become `unknown`, with `cause` as the default cause. Otherwise the mails
-/// without a stop are retried in a new request.
+/// If the request is in doubt, all its mails become `unknown` (possibly sent), and those without a stop get `cause`.
+/// Otherwise the mails without a stop are retried in a new request.
 fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], cause: Cause) -> Withheld {
     let reason_for_mail = |stop: &Option<(Status, Cause)>| match *stop {
         _ if request.is_in_doubt() => {
@@ -143,9 +145,11 @@ fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], ca
     Withheld::Each(stops.iter().map(reason_for_mail).collect())
 }
 
-/// Applies quiet hours. The mails of one request wait until all of them may go out. If their quiet hours end at
-/// different times, no hour may suit them all. So a request that was certainly not accepted is then dropped, and each
-/// mail waits for its own hours.
+/// Applies quiet hours, the times of day at which a recipient must not be mailed. Returns `None` if all mails may go
+/// out now.
+///
+/// If the mails' quiet hours end at different times, the batch is split up, because there may be no hour that suits
+/// them all. A batch in doubt cannot be split, and waits for the latest end.
 fn wait_for_quiet_hours(request: &ProviderRequest, world: &impl World, now: Millis) -> Option<Withheld> {
     let permitted = |claimed: &ClaimedMail| match &claimed.hours {
         Some(hours) => hours.earliest_call_at(world.zones(), now),

@@ -50,7 +50,7 @@ pub enum EventOutcome {
     Unmatched,
     /// It belongs to another environment, or is not about a mail.
     Skipped,
-    /// It may be about a mail whose call is still running, so it should be sent again later.
+    /// It may be about a mail whose call is still running. If it came through the events queue, it is retried later.
     TooEarly,
     /// It is unreadable for this reason, and belongs in the quarantine.
     Unreadable(&'static str),
@@ -96,7 +96,8 @@ pub async fn receive<W: World>(
 /// Parses and records an event. On [`EventOutcome::Unreadable`], the caller must quarantine it.
 ///
 /// # Errors
-/// [`DatabaseError`]; nothing was written, unless it is `Ambiguous`.
+/// [`DatabaseError`]. The failed transaction wrote nothing, unless the error is `DatabaseError::Ambiguous`, which means
+/// that it may have committed.
 pub async fn record_event<W: World>(
     world: &W,
     config: &Config,
@@ -182,6 +183,7 @@ async fn record<W: World>(
             (Named::Nobody, _) => About::OnlyRecipient,
             (Named::Each(_) | Named::Several, _) | (Named::One(_), None) => About::Unclear,
         },
+        // Whether `about` is reliable even if the mail has several recipients.
         is_exact: hash.is_some() && provider.events_name_their_recipient(),
     };
     match store_event(world, &new, now).await {
@@ -242,9 +244,11 @@ fn log_event<W: World>(world: &W, provider_event: &DeliveryEvent, recorded: &Sto
     if recorded.proved {
         log.write(Level::Warn, LogCode::SentByProviderEvent, &[id]);
     }
+    // The event shows that the mail went out twice.
     if recorded.second_mail {
         log.write(Level::Alarm, LogCode::DuplicateSeen, &[id]);
     }
+    // The event's message id belongs to another mail.
     if recorded.conflict {
         log.write(Level::Alarm, LogCode::MessageIdConflict, &[id]);
     }

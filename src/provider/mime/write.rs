@@ -17,7 +17,7 @@ use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
 use crate::render::{Message, inline};
 
-/// Returns the message as MIME text with the files' base64 in between.
+/// Returns the message as a sequence of parts, each either MIME text or a file's base64.
 ///
 /// The second list has an entry for each file. It is `Some` for text files and attached mails, whose headers depend on
 /// their bytes and are rewritten at send time.
@@ -155,6 +155,7 @@ fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
             id.map(|id| fold_header("Content-ID", &format!("<{id}>")))
                 .unwrap_or_default(),
         ),
+        // The empty list means that no parameters have been detected from the file's bytes yet.
         Part::Text(FileMetadata::of(file, is_shown).head(&[])),
         Part::File(file.content.base64().unwrap_or_default()),
     ]

@@ -20,7 +20,7 @@ pub const MAIL_BYTES_MAX: usize = 512 * 1024 * 1024;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RequestOutcome {
-    /// Still being worked on, or held.
+    /// The request has not finished yet.
     Running,
     /// A mail went out.
     Accepted,
@@ -47,7 +47,7 @@ pub struct RecordedRequest {
     pub method: String,
     /// Path with its query.
     pub path: String,
-    /// The key as received.
+    /// The `Idempotency-Key` header as received.
     pub idempotency_key: Option<String>,
     /// SHA-256 of the body in lower-case hexadecimal; `None` for a read.
     pub body_sha256: Option<BodyHash>,
@@ -70,7 +70,7 @@ pub struct RecordedRequest {
 pub struct Sent {
     /// The provider's message id.
     pub id: String,
-    /// The key it went out under.
+    /// The idempotency key of the request that sent it.
     pub idempotency_key: Option<String>,
     /// SHA-256 of the request body.
     pub body_sha256: BodyHash,

@@ -1,9 +1,10 @@
 // Stores JSON bodies that exceed the Durable Object's 2 MB per row. A mail's content, an attachment or a stored
 // provider request can have 5 MB.
 //
-// The long parts of such a body move to `object_pieces`, and a reference `{"MARK":"id"}` replaces each. The body stays
-// JSON, so SQL can read and change it as on Turso, and the parts are put back into every result. Triggers count each
-// part's references in `object_parts`, and delete it with the last one.
+// Each *part* of such a body (a long string, or one mail of a batch) moves to `object_pieces`, cut into *pieces* that
+// fit into a row. A reference `{"MARK":"id"}` replaces the part. The body stays JSON, so SQL can read and change it as
+// on Turso (the other supported database), and the parts are put back into every result. Triggers count each part's
+// references in `object_parts`, and delete it with the last one.
 import type { SqlStorage } from 'cloudflare:workers';
 import { deflateSync, inflateSync } from 'fflate';
 import { closingQuote } from './compression.ts';
@@ -12,7 +13,10 @@ import { closingQuote } from './compression.ts';
 const VALUE_BYTES_MAX = 2_000_000;
 /** Longer bodies are split. The margin is for the row's other columns. */
 const BODY_BYTES_MAX = 1_800_000;
-/** Strings with fewer UTF-16 units stay in the body, because SQL reads names, addresses and secrets. */
+/**
+ * Strings with fewer UTF-16 units stay in the body. SQL cannot follow a reference, and has to read short values such as
+ * names, email addresses and one-time codes.
+ */
 const STRING_UNITS_MIN = 16_384;
 /** A part is stored in pieces of this many UTF-16 units, each of which needs up to three bytes. */
 const PIECE_UNITS_MAX = 500_000;
@@ -27,7 +31,7 @@ export function isTooLong(text: string, bytesMax = VALUE_BYTES_MAX): boolean {
 
 export class LongTexts {
   readonly #sql: SqlStorage;
-  /** The key of a reference. It is random and never leaves the database, so no mail can contain it. */
+  /** The JSON member name in every reference. It is random and never leaves the database, so no mail can contain it. */
   readonly mark: string;
   readonly #references: RegExp;
 
@@ -73,7 +77,8 @@ export class LongTexts {
    * database. Returns false if there is none left. The caller must provide a transaction.
    */
   deflateAttachment(): boolean {
-    // The margin ensures that the file itself is long enough to be a part, and not only the row with its name.
+    // The body also has the file's name. Requiring 2000 extra bytes ensures that the base64 alone is long enough to be
+    // a part.
     const findLarge = 'SELECT body, outbox_id, position FROM attachments WHERE octet_length(body) > ? + 2000 LIMIT 1';
     const [value, ...key] = this.#sql.exec(findLarge, STRING_UNITS_MIN).raw().toArray()[0] ?? [];
     const body = String(value ?? '');
@@ -83,8 +88,11 @@ export class LongTexts {
     // `slice` copies the result into a buffer of exactly its size.
     const bytes = deflateSync(new TextEncoder().encode(body.slice(...span))).slice().buffer;
     const shortBody = `${body.slice(0, span[0])}{"${this.mark}":"${id}"}${body.slice(span[1])}`;
-    // The row shrinks first, to free pages. Its trigger cannot count the part yet, so `uses` is set to 1 here. Each
-    // SELECT yields one row, and serves only to make `SQLITE_FULL` fail the statement instead of resetting the object.
+    // The row shrinks first, to free space for the inserts. The part does not exist yet when the row's trigger runs, so
+    // its `uses` is set to 1 by hand.
+    //
+    // If a plain single-row write finds the database full, Cloudflare resets the Durable Object. With a SELECT, only
+    // the statement fails. That is the sole purpose of these SELECTs, which each yield one row.
     this.#sql.exec('UPDATE attachments SET body = ? WHERE outbox_id IN (SELECT ?) AND position = ?', shortBody, ...key);
     this.#sql.exec('INSERT INTO object_parts (id, uses) SELECT ?, 1 FROM json_each(0)', id);
     this.#sql.exec('INSERT INTO object_pieces (id, start, text) SELECT ?, 0, ? FROM json_each(0)', id, bytes);
@@ -144,7 +152,7 @@ function* partsOf(json: string): Generator<[number, number]> {
       if (depth === 2) itemStart = at;
     } else if (character === '}' || character === ']') {
       depth -= 1;
-      // An empty object stands for a mail that was erased, and statements look for that.
+      // An empty object stands for an erased mail. It stays in the body, where SQL statements test for it.
       if (isList && depth === 1 && at > itemStart + 1) yield [itemStart, at + 1];
     }
   }

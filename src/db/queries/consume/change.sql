@@ -17,10 +17,12 @@ SET
   -- The retry delay grows with the number of claims, minus `claims_before`. Raising that number keeps a cause in
   -- :without_backoff from lengthening later delays.
   claims_before = claims_before + (change.cause IN (SELECT value FROM json_each(:without_backoff))),
+  -- `refusals` lists the providers' rejections of this mail. The Worker passes the list only if it has changed.
   refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
-  -- A mail that is `suspect` of crashing Workers runs in isolation (`lone_claim`), and `lone_deaths` counts its crashes
-  -- there. Getting as far as an attempt (`was_opened`) clears the suspicion; merely being postponed does not.
+  -- A mail that is `suspect` of crashing Workers runs in isolation. `lone_claim` is 1 during such a run, and
+  -- `lone_deaths` counts its crashes there. The mail stays suspect only if that run postponed it ('retry') without
+  -- recording an attempt (`was_opened`).
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim),
   lone_claim = 0,
   lone_deaths = iif(change.was_opened, 0, lone_deaths),
@@ -28,7 +30,8 @@ SET
 FROM (
   SELECT
     o.id,
-    -- A mail that may have been accepted can only be retried or become `unknown`.
+    -- A mail that may have been accepted must not be reported as unsent. Unless it is retried, it becomes 'unknown',
+    -- which means that it may or may not have gone out.
     iif(o.doubts > 0 AND c.value ->> 'status' <> 'retry', 'unknown', c.value ->> 'status') AS status,
     c.value ->> 'cause' AS cause, c.value ->> 'error' AS error, c.value ->> 'dead_class' AS dead_class,
     c.value ->> 'next_attempt_at' AS next_attempt_at,

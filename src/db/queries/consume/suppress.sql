@@ -9,13 +9,16 @@ SELECT one.value ->> 'hash', '*', 'bounced', :now, :now, :now, c.value ->> 'id'
 FROM json_each(:changes) c
 CROSS JOIN attempts a ON a.id = c.value ->> 'attempt'
 CROSS JOIN json_each(c.value -> 'bounces') one
--- This transaction goes on to close the attempt, so repeating it cannot block an address that was unblocked meanwhile.
+-- Only an unfinished attempt counts, and this transaction later sets its `closed_at`. So if the transaction is
+-- repeated, it does not block an address again that was unblocked meanwhile.
 WHERE a.closed_at IS NULL AND one.value ->> 'is_unknown'
 ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
-  -- An existing suppression becomes permanent and loses its exemptions. An active spam complaint stays its reason.
+  -- An existing suppression becomes permanent, and loses its exemption for mail that the person asks for
+  -- (`spares_from`, `complained_about`). If it is an active spam complaint, it keeps that reason.
   reason = iif(lifted_at IS NULL AND reason = 'complained', reason, 'bounced'),
   created_at = iif(lifted_at IS NULL AND until IS NULL, created_at, :now),
   until = NULL, lifted_at = NULL, spares_from = NULL, complained_about = NULL, fact_at = :now, news_at = :now,
   outbox_id = excluded.outbox_id
+-- Leave the suppression alone if it already reflects a report that is at least as recent.
 WHERE coalesce(news_at, 0) < :now

@@ -9,7 +9,7 @@ INSERT INTO letter_secrets (fact, outbox_id)
 SELECT k.value, own.id
 FROM json_each(:intents) j
 JOIN outbox own ON own.id = j.value ->> 'id', json_each(j.value, '$.facts') k
--- No Worker has picked the mail up yet. One may have, if this transaction is a repetition.
+-- Skip a mail that a Worker has already picked up, which is possible only if this transaction is being repeated.
 WHERE own.claim_count = 0
   AND (
     j.value ->> 'secret' IS NOT NULL
@@ -21,7 +21,8 @@ WHERE own.claim_count = 0
       JOIN letters l ON l.outbox_id = kept.outbox_id
       JOIN outbox o ON o.id = kept.outbox_id
       WHERE o.recipient_hash = j.value ->> 'recipient_hash'
-        -- An operator's resend counts in any state, because its original may have arrived.
+        -- A mail in one of these states was not sent. An operator's resend counts in any state, because its original
+        -- may have arrived.
         AND (o.resend > 0 OR o.status NOT IN ('suppressed', 'expired', 'canceled', 'failed', 'shadowed'))
         AND l.body -> '$.secret' IS NOT NULL
     )

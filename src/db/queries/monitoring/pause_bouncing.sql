@@ -62,10 +62,12 @@ doubtful AS MATERIALIZED (
   )
 )
 INSERT INTO pauses (scope, reason, until, created_at)
--- The rule's code becomes the reason. min() picks one if several rules are broken.
+-- The rule's code becomes the reason. min() picks one if several rules are broken. :until is ten years away, so the
+-- pause lasts until an operator lifts it.
 SELECT family, min(code), :until, :now
 FROM doubtful p
--- Step 4: count exactly, among the mails first attempted after the lift. `person` is NULL for an unaffected mail.
+-- Step 4: count exactly, among the period's newest :mails_max mails that were first attempted after the lift. `person`
+-- is the recipient who bounced or complained, and NULL for an unaffected mail.
 WHERE (
   SELECT count(*) >= p.sent_min
     AND count(person) * 10000 >= count(*) * p.per_10000

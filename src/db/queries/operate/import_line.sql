@@ -1,8 +1,9 @@
--- Writes one line into the operator log for the import of a suppression list, unless the import changes nothing. The
--- result is the number of recipients. `selection` holds at most 1000 characters.
+-- Writes one line into the operator log for the import of a suppression list (addresses to block), unless the import
+-- changes nothing. `result` is the number of affected recipients. `selection` names the blocked families (kinds of
+-- mail), cut to the column's limit of 1000 characters.
 --
--- {imported} has a row for each recipient in the list. `is_new` means that more of their mail will be blocked, and
--- `is_lifted` that an earlier block was lifted, which an import respects.
+-- {imported} has a row for each recipient in the list. `is_new` is 1 if the import blocks more of their mail than
+-- before.
 INSERT INTO operator_log (at, operator, action, subject, result, selection, note)
 SELECT
   :now, :operator, 'suppressions_imported', :reason,

@@ -2,7 +2,7 @@
 -- mail without a usable search text is returned with its content, for Rust to check. :words is a JSON object that maps
 -- each word to its alternative spelling.
 --
--- `letters` holds each mail's content.
+-- `letters` holds each mail's content, and `pruned_at` is set once that has been deleted.
 SELECT
   -- {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
   {stored_mail}, o.seq,

@@ -2,10 +2,11 @@
 -- matter. For example, 'delivered' and 'complained' give 'complained' in either order. src/mail/recipient_results.rs
 -- applies the same rules to a single recipient.
 --
--- :ranks maps each event type to its delivery state (`word`), its `rank`, and `worse`, which is the rank of a bad event
--- and 0 for any other.
+-- :ranks maps each event type to its delivery state (`word`), a `rank` that breaks ties, and `worse`, which equals the
+-- rank for a bad event, such as a bounce, and is 0 for any other.
 --
 -- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
+-- - `detail` is the kind of a bounce. `is_refusal` marks a bounce that is certainly not an out-of-office reply.
 -- - An event with a mail (`outbox_id`) but no `processed_at` is new: this transaction is processing it.
 WITH touched (id) AS MATERIALIZED (
   -- Step 1: the mails to recompute: those with new events, those of the events :event_ids, and the mail :id.
@@ -31,7 +32,8 @@ said (id, person, news, at, detail, is_refusal) AS (
     ),
     r.news, r.at, r.detail, r.is_refusal
   FROM receipts r
-  -- {counts_for_delivery} leaves out events with another message id, with exceptions for a mail sent twice on purpose.
+  -- {counts_for_delivery} leaves out events about another copy of the mail (one with another provider message id). It
+  -- keeps some of them if the mail was sent twice on purpose.
   JOIN outbox o ON o.id = r.outbox_id AND {counts_for_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL
@@ -72,7 +74,8 @@ UPDATE outbox
 SET
   delivery = news.word, delivery_at = news.at, delivery_rank = news.rank, delivery_detail = news.detail,
   updated_at = :now
--- Step 4: choose the worst event, then the latest, then the one with the highest rank.
+-- Step 4: choose each mail's worst event. Among equally bad ones, prefer a permanent bounce, then the latest, then the
+-- highest rank.
 FROM (
   SELECT
     *,

@@ -1,5 +1,8 @@
--- Selects the mails of :providers that are due for a look-up. A look-up queries the provider about a mail whose outcome
--- is `unknown`. Mails that were never looked up come first, and those looked up :look_ups_max times are left out.
+-- Selects the mails of :providers that are due for a look-up, which queries the provider about a mail that may or may
+-- not have gone out (status 'unknown'). Mails that were never looked up come first, then those whose next look-up
+-- (`look_up_at`) is due.
+--
+-- A mail is left out after :look_ups_max look-ups, or once an operator has sent it again (`resolved_at`).
 SELECT id
 FROM (
   SELECT *

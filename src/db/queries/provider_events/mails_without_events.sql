@@ -5,6 +5,7 @@
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, seq AS place
 FROM outbox INDEXED BY outbox_undelivered
 WHERE status = 'sent'
+  -- `pruned_at` is set once a mail's content has been deleted.
   AND pruned_at IS NULL
   AND delivery IS NULL
   AND settled_at >= :day

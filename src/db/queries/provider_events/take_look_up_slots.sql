@@ -1,12 +1,14 @@
 -- Reserves rate limit capacity before querying a provider about the mails :ids, whose outcome is unknown (a look-up).
--- With :due_only, mails whose next look-up is not due are skipped.
+-- Mails that an operator has sent again (`resolved_at`) are skipped. With :due_only, so are those whose next look-up is
+-- not due.
 --
 -- `pace.next_free_at` is when the provider may next be called, and each reserved call advances it by :interval_ms. For
 -- example, 2 mails with up to 3 calls each (:calls_max) at 500 ms advance it by 3 seconds.
 INSERT INTO pace (name, next_free_at)
 SELECT asked.provider, max(:now, coalesce(p.next_free_at, 0)) + asked.calls * :interval_ms
 FROM (
-  -- {look_up_provider} is the name of the provider to query about the mail `o`.
+  -- {look_up_provider} is the name of the provider to query about the mail `o`. Only Resend offers look-ups, so min()
+  -- merely reduces the rows to one name.
   SELECT min({look_up_provider}) AS provider, count(*) * :calls_max AS calls
   FROM json_each(:ids) j
   JOIN outbox o ON o.id = j.value

@@ -1,4 +1,5 @@
--- Marks an `unknown` mail as `failed`, because an operator has decided that it was not sent.
+-- Records an operator's decision that a mail was not sent. It applies to a mail that may or may not have gone out
+-- (status 'unknown'), unless an operator has already sent it again (`resolved_at`).
 UPDATE outbox
 SET
   status = 'failed', cause = 'verdict_not_sent', last_error = 'verdict_not_sent', settled_at = :now,

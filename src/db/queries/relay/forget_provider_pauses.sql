@@ -2,7 +2,8 @@
 -- providers that are not configured any more. :scopes lists the configured ones as 'provider:NAME', and is empty if
 -- there is no fallback provider.
 --
--- `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
+-- Lifting a pause sets `strikes`, its count of consecutive failures, to 0, and `until`, its end, to the time of the
+-- lift.
 DELETE FROM pauses
 WHERE scope LIKE 'provider:%'
   -- A delayed run leaves newer pauses alone, because they may come from a deployment with other providers.

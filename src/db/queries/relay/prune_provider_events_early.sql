@@ -7,6 +7,7 @@ WHERE
   outbox_id IN (
     SELECT id
     FROM outbox
+    -- `settled_at` is when a mail finished, and `pruned_at` is set once its content has been deleted.
     WHERE settled_at <= :settled_until AND pruned_at IS NULL
     ORDER BY settled_at
     LIMIT :rows_max

@@ -76,7 +76,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         recipients,
         // The sender, reply addresses and headers.
         head,
-        // Hashed at the end, with the other optional members.
+        // The subject is hashed at the end, as part of `optional_members_json`.
         subject: _hashed_later,
         body,
         tags,
@@ -86,6 +86,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         tag_spelling: _,
         time_zone: _,
         locale: _,
+        // The mail's one-time codes and links, not the HMAC secret.
         secret: _,
     } = &intent.content;
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);

@@ -1,8 +1,11 @@
 //! The event loop of one webhook run, which posts pending events (*deliveries*) to the app's endpoints.
 //!
-//! The run leases deliveries from the database, posts them concurrently, and *settles* them by storing the results.
-//! Cloudflare limits an invocation's time, subrequests and connections. When time or subrequests run out, the run
-//! starts a successor in a new invocation. `connections.rs` decides which endpoint gets each connection.
+//! The run leases (reserves) deliveries in the database, posts them concurrently, and *settles* them by storing the
+//! results. Cloudflare limits an invocation's time, subrequests and connections. When time or subrequests run out, the
+//! run *hands over* to a successor in a new invocation. The whole chain of runs shares one connection limit.
+//!
+//! `connections.rs` decides which endpoint gets each connection. An endpoint is *quick* if it responds within a second,
+//! *slow* if it takes longer, and *hanging* while its response is overdue.
 
 use core::future::poll_fn;
 use core::pin::pin;
@@ -27,8 +30,8 @@ use crate::ports::{Clock as _, World, random_number};
 
 /// For how long a run starts new posts. The platform ends the invocation after 30 s.
 const RUN_TIME_MAX: Duration = Duration::from_secs(15);
-/// The most successors of one run. The platform allows 32 invocations for each request. The run that is scheduled every
-/// minute continues the work.
+/// The most successors in one chain of runs, since the platform allows 32 invocations for each request. Any remaining
+/// events wait for the run that is scheduled every minute.
 const RUNS_MAX: usize = 16;
 /// The most connections that earlier runs keep when they start the next.
 const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
@@ -62,6 +65,7 @@ pub async fn deliver_events<W: World>(
         run.states.iter().any(EndpointState::has_unposted_events),
         run.hand_over(),
     );
+    // The result `None` marks a delivery that was leased but not posted.
     let not_tried = run.states.iter_mut().flat_map(|state| state.leased.drain(..));
     run.results.extend(not_tried.map(|delivery| (delivery, None)));
     let (token, results, has_failed) = (run.token.clone(), core::mem::take(&mut run.results), run.has_failed);
@@ -70,8 +74,8 @@ pub async fn deliver_events<W: World>(
         let is_settled = settle(world, &token, results).await;
         if is_settled && !has_failed && next.runs_before <= RUNS_MAX && (has_more || !next.slow.is_empty()) {
             if !has_more {
-                // Only the slow endpoints that were skipped may have more events, so wait until their open posts have
-                // ended.
+                // Only the endpoints in `next.slow` may have more events. The successor would skip them until
+                // `next.until`, when their open posts have ended. So wait until then, and clear that restriction.
                 clock.sleep(Millis::new(next.until).since(clock.now())).await;
                 next.until = 0;
             }
@@ -99,7 +103,10 @@ struct OpenPost<'a> {
 struct Run<'a, W> {
     world: &'a W,
     config: &'a Config,
+    /// The state from earlier runs: how many connections their open posts occupy, until when, and which endpoints to
+    /// skip meanwhile (`slow`).
     before: RunState,
+    /// A random value that marks this run's leases in the database.
     token: Rc<str>,
     ends_at: Millis,
     subrequests: Subrequests,
@@ -111,6 +118,7 @@ struct Run<'a, W> {
     posts: Vec<OpenPost<'a>>,
     /// The settle or lease that is running; it gives `None` if it fails.
     database: Option<LocalBoxFuture<'a, Option<Leased>>>,
+    /// Whether a database step has failed. The run then starts no successor.
     has_failed: bool,
     /// The results that are not stored yet.
     results: Vec<DeliveryResult>,
@@ -215,6 +223,7 @@ impl<'a, W: World> Run<'a, W> {
             .filter(|(_, state)| state.needs_lease())
             .map(|(at, _)| at)
             .collect();
+        // `Speed` is ordered from fastest to slowest, so `>` means that only slower endpoints still have work.
         let are_quick_endpoints_done =
             self.has_quick_results && connections::fastest(&self.states, now) > Some(Speed::Quick);
         // The subrequests must cover the settle with one retry, then a lease and a post.
@@ -311,6 +320,7 @@ impl<'a, W: World> Run<'a, W> {
                 state.has_more = share.has_more;
             }
         }
+        // More new events follow in the database, and they may be for any endpoint.
         if leased.has_more_events {
             self.expect_more();
         }

@@ -51,6 +51,8 @@ pub fn classify(response: &CallResult, now: Millis) -> ProviderResponse {
                 .and_then(|header| retry_after::parse(header, now));
             let error = ErrorBody::read(json.as_ref());
             match first_rule(*status, &error).map(|(_, rule)| rule.classification) {
+                // `Malformed` is stronger than a refusal: no earlier call with the same bytes can have been accepted
+                // either.
                 Some(Classification::Refuse(code) | Classification::NotAccepted(code))
                     if is_malformed(*status, &error) =>
                 {
@@ -108,7 +110,8 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
 /// account is at fault, the result is `Unexplained`, which keeps the mail for a retry.
 fn apply(classification: Classification, words: &Words, requested_wait: Option<Duration>) -> ProviderResponse {
     match classification {
-        // The error's name blames the mail. "Limit exceeded" then refers to a limit on the mail, not on our account.
+        // The error's name blames the mail, which is final unless the message points to our account. Words that begin
+        // with "limit" or "exceed" are ignored, because here they refer to a limit on the mail.
         Classification::Refuse(code) if !words.without("limit|exceed").may_blame_our_account() => {
             ProviderResponse::Refused { code }
         }
