@@ -63,9 +63,11 @@ export async function verifyEvent(
   // Sealpost's own events always name a mail. An event forwarded from Resend only has to have `data`.
   if (typeof event?.type !== 'string' || !(options?.forwarded ? event.data : typeof event.data?.email_id === 'string'))
     throw new EventError('body_invalid');
+  // Only Sealpost's own events have the member `data.sealpost`.
   if (options?.forwarded && !event.data?.sealpost)
     return { id, ...event, forwarded: true } as unknown as ForwardedEvent;
-  // If the mail's id is a UUID, the body imitates Resend's and has no `id`, so the header supplies it.
+  // The event's own id is normally in the body. For a mail with a Resend-style id (a UUID), the body omits it as
+  // Resend's does, so it is taken from the header `svix-id`.
   return { id, ...event } as MailEvent;
 }
 

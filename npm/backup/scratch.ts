@@ -19,7 +19,7 @@ import { Failure, WrongArguments } from '../lib/say.mjs';
 import { BackupFile } from './file.ts';
 
 const CHUNK_BYTES = 4 * 2 ** 20;
-/** Another backup's `.part` file counts as abandoned after this long without a write. */
+/** A `.part` file for a different destination counts as abandoned after this long without a write. */
 const LEFT_OVER_MS = 600_000;
 /** Where SQLite's header has the two bytes that are 1 for a file without a write-ahead log. */
 const LOG_MODE_AT = 18;
@@ -71,6 +71,7 @@ export class Scratch {
   }
 }
 
+/** Throws if a file exists at `path`. */
 export function requireFree(path: string): void {
   if (existsSync(path))
     throw new WrongArguments(`${path} is there already, and a backup replaces no file. Choose another name.`);
@@ -106,7 +107,10 @@ function remove(path: string): boolean {
   }
 }
 
-/** Removes the `.part` files that killed runs have left behind. */
+/**
+ * Removes the `.part` files that killed runs have left in the folder: all for `path`, and the abandoned ones of other
+ * backups.
+ */
 function removeLeftOvers(path: string): void {
   for (const name of writing(path, () => readdirSync(dirname(path)))) {
     const part = join(dirname(path), name);

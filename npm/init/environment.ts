@@ -41,6 +41,7 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
       !('migrations' in topLevel || 'exports' in topLevel),
     ),
   );
+  // A string is a syntax error. TOML does not allow adding sections to an inline table.
   if (typeof parseConfig('wrangler.toml', changed) === 'string')
     throw refusal('wrangler.toml has `env` as an inline table, so write that as sections first');
   return changed;

@@ -12,7 +12,10 @@ import { upgradesFor } from './runtimes.ts';
 
 const WORKERS_TYPES = '@cloudflare/workers-types';
 
-/** The environment that the app's dev script runs, unless that is the top level. */
+/**
+ * The environment that the app's dev script selects, if the app's wrangler file defines it and its name has only
+ * lower-case letters and digits.
+ */
 export function devEnvironment({ folder, config }: WorkerApp): string | undefined {
   const name = devScriptOf(folder).env;
   return name && /^[a-z0-9]+$/.test(name) && config.env?.[name] ? name : undefined;
@@ -31,6 +34,7 @@ export function addSetupSteps({ folder, config, wranglerConfig }: WorkerApp, cha
     );
   }
   const dev = devScriptOf(folder);
+  // `remote` is a warning, set if the dev script passes `--remote` and so runs the app at Cloudflare.
   if (dev.remote) changes.addManualStep(dev.remote);
   if (
     dev.config &&

@@ -55,6 +55,8 @@ struct Form<'a> {
 
 /// Shows the next page of an action. Only a posted confirmation changes anything.
 pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action) -> Response {
+    // `given` has the fields of the URL's query or of the posted form. Its `with` returns a copy with one field set, or
+    // removed if the value is empty.
     let (visit, given, is_posted) = (&context.visit, &context.visit.given, context.visit.is_posted);
     let Some(operation) = Operation::named(action.name) else {
         return super::not_found();
@@ -80,6 +82,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
             ""
         },
     );
+    // Apply a default limit, unless the request has one or selects mails by id or sequence number (`seq`).
     if action.name == "retry_dead" && !["ids", "seq", "limit"].iter().any(|name| given.has(name)) {
         operation_fields = operation_fields.with("limit", RETRIES_MAX);
     }
@@ -106,7 +109,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         let outcome = Box::pin(outcome).await;
         Some(outcome.unwrap_or_else(|_| Step::Refused(query_invalid())))
     };
-    // Show above the form which mail the action concerns or, for an erasure (`forget`), which person.
+    // Show above the form which mail the action concerns. It is found by a search, whose search term is `q`.
     if let Some(id) = form.mail_id()
         && let Ok(FoundMails { items, .. }) = context.read(&Fields::of(&[("q", id)])).await
         && let Some(mail) = items.iter().find(|mail| mail.id == id)
@@ -114,6 +117,8 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
         let revealed = Revealed::of(context, &[id]).await;
         form.mail = mail_table(visit, &[MailRow::from(mail)], &revealed, "Recorded", "");
     }
+    // For an erasure (`forget`), show the person's address, if the operator has chosen to see personal data
+    // (`reveals`).
     if action.name == "forget" && given.has("recipientHash") && visit.reveals.is_some() {
         let hash = given.get("recipientHash");
         let found: FoundMails = context.read(&Fields::of(&[("q", hash)])).await.unwrap_or_default();
@@ -199,7 +204,7 @@ impl Form<'_> {
         }
     }
 
-    /// The fields that a person fills in.
+    /// The fields that the operator fills in: all but the ids (`Input::Reference`) that the link to this page supplied.
     fn visible_fields(&self) -> Vec<&Field> {
         let is_supplied_by_link =
             |field: &Field| matches!(field.input, Input::Reference) && self.visit.given.has(field.name);
@@ -236,6 +241,7 @@ impl Form<'_> {
         self.visit.form(self.action.name, "stack", &content)
     }
 
+    /// Renders one input. In a drop-down list, `first` is what precedes the generated choices.
     fn field(&self, field: &Field) -> Markup {
         let Field { name, label, need, .. } = *field;
         let value = self.visit.given.get(name);
@@ -292,8 +298,8 @@ impl Form<'_> {
         }
     }
 
-    /// When erasing a person who has pledged donations, offers to keep those records. Changing the choice starts a new
-    /// dry run.
+    /// Sealpost's donation form stores *pledges*. When erasing a person who has some, this offers to keep them.
+    /// Changing the choice starts a new dry run.
     fn pledges(&self, response: &OperationResponse) -> Markup {
         let (text, value, button) = if matches!(response, OperationResponse::Forget(done) if done.removed.pledges > 0) {
             (

@@ -47,8 +47,10 @@ pub(super) struct List {
     name: &'static str,
     /// A field of the query, and the value that selects this page among those of the operation.
     selector: Option<(&'static str, &'static str)>,
+    /// The menu tab to highlight, as its path below `/dashboard`.
     tab: &'static str,
     title: &'static str,
+    /// The introduction below the title.
     about: &'static str,
 }
 
@@ -68,6 +70,9 @@ const fn list(
 }
 
 /// Each entry is: (operation, selecting field and value), menu tab, title, introduction. The first match wins.
+///
+/// `parking` lists the quarantine, which holds unreadable input, and `parked` shows one of its entries. The letterbox
+/// is a table into which apps write requests for mail.
 #[rustfmt::skip]
 const LISTS: [List; 20] = [
     list(("mails", Some(("which", "unreached"))), "/mails?which=unreached", "Mails that did not arrive",
@@ -171,7 +176,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         rendered = render(&listed, response.as_ref());
     }
     let (content, next) = rendered;
-    // An operator whose role cannot search gets a switch between waiting and sent mails instead.
+    // An operator whose role cannot search gets a switch between waiting and sent mails instead. Its links drop the
+    // filters by cause and time: an empty value removes a field.
     let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
     let has_switch = list.tab == "/mails" && !visit.may_open("/dashboard/search");
     let body = html! {

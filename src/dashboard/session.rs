@@ -6,7 +6,8 @@
 //! recent searches, which must not appear in URLs.
 //!
 //! Each cookie carries a `proof` of the form `expiry.signature`. `confirmation` creates a proof over the data in a
-//! `ConfirmedRequest`, and `is_confirmed` checks its signature and expiry.
+//! `ConfirmedRequest`, and `is_confirmed` checks its signature and expiry. The signing secret is `recipient_secret`,
+//! which is named after its other use, hashing addresses.
 
 use core::time::Duration;
 
@@ -89,7 +90,8 @@ impl Session {
             token.name == name && is_confirmed(&config.recipient_secret, &session(name, &token.hash()), proof, now)
         };
         let token = config.operators.tokens.all().iter().find(matches_cookie)?;
-        // A token without a role is an admin. It is refused if a misspelt rule may have been meant to restrict it.
+        // A token without a role is an admin, so the misspelt rule `helpdsk: role=support` would leave the token
+        // `helpdesk` with full access. Such a token is refused.
         (!config.operators.is_blocked_by_misspelt_rule(token)).then(|| Self {
             operator: Operator::of(&config.operators, token),
             proof: proof.to_owned(),

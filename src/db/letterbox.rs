@@ -10,8 +10,8 @@ use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// The most bytes of intents that one read returns, unless a single one is longer. The response escapes them, and a
-/// Worker has only 128 MB.
+/// The most bytes of intents that one read returns, unless a single one is longer. They grow when the database encodes
+/// its response, and a Worker has only 128 MB of memory.
 const LETTERBOX_BYTES_MAX: i64 = 2 * 1024 * 1024;
 
 /// A row as the app wrote it. It has no `Debug`, because it is personal data.
@@ -34,6 +34,7 @@ pub struct LetterboxRow {
 /// Returns the statement that retries rows which were refused for an unknown family (kind of mail), if this deployment
 /// has that family. `templates_json` lists its families and templates as JSON.
 pub(in crate::db) fn reopen_refused_rows(templates_json: &str, now: Millis) -> Statement {
+    // Only rows that were refused by this time are reopened.
     let since = now.get().saturating_sub(REOPENED_AFTER_MS);
     query!(
         "letterbox/reopen_rows",
@@ -104,8 +105,8 @@ pub struct Refused<'a> {
 /// Returns the mails in the order of the intents, and the ids of the adopted rows. Returns `None` and writes nothing if
 /// a row has changed since it was `seen`: the app rewrote or removed it, or an operator discarded it.
 ///
-/// Safe to repeat: a row that was adopted or refused meanwhile is left alone. If two Workers adopt a row at once, its
-/// key ensures that they record one mail.
+/// Safe to repeat: a row that was adopted or refused meanwhile is left alone. If two Workers adopt a row at once, the
+/// intent's deduplication key ensures that they record one mail.
 pub async fn adopt(
     database: &impl Database,
     seen: &[LetterboxRow],

@@ -78,8 +78,10 @@ pub enum DiscardReason {
     Refused,
     /// The next request leaves out the recipients in `cc` and `bcc`.
     Copies,
-    /// The request may have been accepted, but this kind of mail has `at_least_once` and prefers a duplicate to a lost
-    /// mail. For all other reasons, the request was certainly not accepted.
+    /// The request may have been accepted, but the mail is sent anew: its kind has the setting `at_least_once`, which
+    /// prefers a duplicate to a lost mail.
+    ///
+    /// The name refers to that possible first copy. For all other reasons, the request was certainly not accepted.
     FirstCopy,
 }
 

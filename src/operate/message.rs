@@ -78,7 +78,8 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<ShownMe
     let (mail, files, reports, history) = message(world.database(), id, &attribution)
         .await?
         .ok_or_else(no_such_intent)?;
-    // `Ok` if the mail can be sent again, with `true` if it may also go to another address.
+    // `Ok` if the mail can be sent again, or else an error with the reason. It is `Ok(true)` if the mail may also go to
+    // another address, because it has no *secrets*: one-time codes or links meant for its recipient.
     let may_redirect =
         sendable(world, config, &mail, now).map(|(family, stored)| !config.policy.has_secrets(family.name, &stored));
     let mail = mail.into_stored();

@@ -31,7 +31,7 @@ use crate::provider::author_of;
 
 /// The most entries that one operation discards.
 const DISCARDS_MAX: usize = 100;
-/// An entry for a stored mail is named by this prefix and the mail's id, instead of a hash.
+/// An entry's name (`hash`) is normally a SHA-256. For a stored mail, it is this prefix and the mail's id instead.
 const ROW_PREFIX: &str = "row-";
 /// The corresponding prefix for a letterbox row.
 const LETTERBOX_PREFIX: &str = "box-";
@@ -132,6 +132,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Di
         reason: arguments.reason.as_deref(),
     };
     let rows_max = limit.saturating_as::<i64>();
+    // The operator log records the filter, as JSON.
     let selection = selection(json!({ "source": arguments.source, "reason": arguments.reason, "limit": limit }));
     let attribution = Attribution {
         selection: Some(&selection),
@@ -293,6 +294,10 @@ fn still_unreadable() -> Response {
     )
 }
 
+/// Converts an entry for the response.
+///
+/// `source` is the kind of input, `reason` says why it was unreadable, and `origin` is the id of its event, mail or
+/// letterbox row. `times` counts how often it arrived. `body_gone` means that its body was deleted.
 fn describe_entry(entry: &Entry) -> Quarantined {
     Quarantined {
         hash: entry.hash.clone(),

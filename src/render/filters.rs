@@ -119,7 +119,7 @@ fn has_direction(text: &str) -> bool {
 
 /// Returns a link's URL as written, or normalised as a browser would send it.
 ///
-/// It accepts what people copy: outer spaces, other scripts, quotation marks and an upper-case scheme. It refuses
+/// It accepts what people paste: outer spaces, non-ASCII letters, quotation marks and an upper-case scheme. It refuses
 /// characters that could change the target.
 pub(crate) fn normalise_web_url(text: &str) -> Option<Cow<'_, str>> {
     let text = text.trim();

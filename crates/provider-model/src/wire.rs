@@ -25,6 +25,7 @@ pub(super) struct CutStream {
 }
 
 impl CutStream {
+    /// Fails if a handler has cut the connection.
     fn check(&self) -> io::Result<()> {
         if self.cut.is_thrown() {
             Err(io::ErrorKind::ConnectionAborted.into())

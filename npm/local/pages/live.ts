@@ -59,6 +59,7 @@ export function live(): void {
   document.getElementById('search')?.addEventListener('input', ({ target }) => {
     const url = new URL(location.href);
     url.searchParams.set('search', (target as HTMLInputElement).value);
+    // `before` is the page cursor. A new search starts on the first page.
     url.searchParams.delete('before');
     history.replaceState(null, '', url);
     refresh();

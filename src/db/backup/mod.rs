@@ -41,8 +41,11 @@ pub struct State {
     pub closed_by: Option<String>,
     /// The backup that is being restored.
     pub loading: Option<String>,
-    /// The ids of backups that are outdated because the database has been open since. It includes former values of
-    /// `AWAITED_BACKUP`, the setting that makes a deployment wait for a restore.
+    /// The ids of backups that are outdated, because the database has been open for writes since they were taken or
+    /// restored.
+    ///
+    /// It includes former values of `AWAITED_BACKUP`, the setting that makes a deployment wait for the restore of the
+    /// backup that it names.
     pub restored: Vec<String>,
     /// The moves away from this database since it was last open.
     pub moves: Vec<moves::Move>,
@@ -56,8 +59,8 @@ pub async fn state(database: &impl Database) -> Result<State, DatabaseError> {
     state.ok_or(DatabaseError::Shape)
 }
 
-/// Whether a mail has an attachment with this key. Fails unless `backup` is being taken or, with `is_restore`,
-/// restored.
+/// Whether any mail has an attachment stored under this R2 object key. Fails unless `backup` is being taken or, with
+/// `is_restore`, restored.
 ///
 /// Safe to repeat: it writes only a timestamp, which shows that the backup is not abandoned.
 pub async fn has_file(
@@ -100,10 +103,11 @@ fn while_unchanged(state: &State) -> TransactionBuilder {
     transaction
 }
 
-/// `deploy --leave-mails` switches databases without a backup, and sets a marker (`left_behind`) instead of a backup's
-/// id.
+/// Records the marker `left_behind` as if it were the id of a restored backup, unless the database is closed.
 ///
-/// If the database is open, this adds the marker to `restored`, so that it may reopen after it has been closed.
+/// A move normally makes the deployment wait until a named backup is restored. `deploy --leave-mails` switches
+/// databases without a backup, and names a marker instead. Nothing is ever restored under that name, so the marker is
+/// added to `restored` here, which lets the database reopen if it is closed later.
 fn record_open_since(transaction: &mut TransactionBuilder, state: &State, left_behind: Option<&String>) {
     if let Some(mark) = left_behind.filter(|_| !state.is_closed) {
         let restored = Vec::from_iter(state.restored.iter().chain([mark]));

@@ -26,7 +26,8 @@ pub struct Candidate {
     pub is_match: bool,
 }
 
-/// Records the search in the operator log, without the words. Returns the lowest `seq` that this page may scan.
+/// Records the search in the operator log, without the words. Returns the lowest `seq` that this page may scan. The
+/// page starts just below the `seq` in `before`.
 pub async fn begin(database: &impl Database, before: i64, by: &Attribution<'_>) -> Result<i64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(line(by, "mails_searched", "mails", "shown"));
@@ -36,8 +37,8 @@ pub async fn begin(database: &impl Database, before: i64, by: &Attribution<'_>) 
 
 /// Returns the newest candidates down to `lowest_seq`. The scan is read-only, so it does not block sending.
 ///
-/// Each of `words` is a search word with its alternative spelling. `readable` lists, as JSON, the families (kinds of
-/// mail) whose content operators may see.
+/// Each of `words` is a search word in two spellings, such as `muller` and `mueller`. `readable` lists, as JSON, the
+/// families (kinds of mail) whose content operators may see.
 pub async fn candidates(
     database: &impl Database,
     words: &[[String; 2]],

@@ -2,6 +2,7 @@
 //! family (kind of mail) or for all. Each mail is checked against this table before it is sent.
 //!
 //! So that an import can be undone, a row records which imports contributed to it. These entries are its *grounds*.
+//! Queries whose names end in `_line` write to the operator log, and `by` says who acts, when and why.
 
 use super::mails::RecentMail;
 use super::operator_log::Attribution;
@@ -29,10 +30,14 @@ const GROUNDS_MAX: i64 = 8;
 pub struct Entry {
     pub recipient_hash: String,
     pub family: String,
+    /// Why mail is blocked, such as `bounced` or `complained`.
     pub reason: String,
+    /// When it expires (Unix ms); `None` if it is permanent.
     pub until: Option<i64>,
+    /// When it was lifted, that is, ended early (Unix ms).
     pub lifted_at: Option<i64>,
     pub created_at: i64,
+    /// The mail that led to it, if any.
     pub outbox_id: Option<String>,
 }
 
@@ -43,7 +48,8 @@ impl Entry {
     }
 }
 
-/// One change to a suppression, recorded by a database trigger.
+/// One change to a suppression, recorded by a database trigger. `family`, `reason`, `until` and `outbox_id` mean the
+/// same as in `Entry`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(
     missing_docs,
@@ -52,10 +58,12 @@ impl Entry {
 #[derive_with(row)]
 pub struct Change {
     pub family: String,
+    /// `suppressed` or `lifted`.
     pub change: String,
     pub reason: String,
     pub until: Option<i64>,
     pub outbox_id: Option<String>,
+    /// When the change happened (Unix ms).
     pub at: i64,
 }
 
@@ -200,8 +208,8 @@ impl List<'_> {
                 undoes_lift = lifts == Lifts::Undone,
                 now = now
             ),
-            // A longer existing suppression is kept above, but may exempt requested mail. Unless the new suppression
-            // has the same exemption, suspend it for as long as the new one lasts.
+            // The statement above keeps an existing suppression that lasts longer, but that one may let requested mail
+            // through. If the new suppression blocks such mail, postpone the exemption until the new one ends.
             query!(
                 "operate/stop_requested",
                 hashes = &hashes,
@@ -218,7 +226,9 @@ impl List<'_> {
 #[allow(missing_docs, reason = "the fields are the columns of import_counts.sql")]
 #[derive_with(row)]
 pub struct ImportCounts {
+    /// For how many recipients more mail is blocked than before.
     pub suppressed: i64,
+    /// How many recipients were fully covered by a suppression already.
     pub unchanged: i64,
     /// The hashes of the recipients whose suppression stays lifted, separated by commas.
     pub lifted: String,

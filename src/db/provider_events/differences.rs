@@ -23,8 +23,11 @@ pub struct Gap {
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
 pub struct UnmatchedEvent {
+    /// The provider's id for the mail that the event is about.
     pub message_id: Option<String>,
+    /// Such as `delivered` or `bounced`.
     pub event_type: String,
+    /// The event's time (Unix ms).
     pub at: i64,
 }
 

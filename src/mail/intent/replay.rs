@@ -1,6 +1,6 @@
-//! Parses a *replay*: a named bulk import of intents (requests for one mail each). Intents whose keys are known are
-//! skipped. The others are either sent or, in a *backfill*, only recorded as sent by another system, so that Sealpost
-//! never sends them again.
+//! Parses a *replay*: a named bulk import of intents (requests for one mail each). Intents whose deduplication keys are
+//! already stored are skipped. The others are either sent or, in a *backfill*, only recorded as sent by another system,
+//! so that Sealpost never sends them again.
 
 use serde_json::Value;
 
@@ -76,7 +76,7 @@ impl ReplayMode {
 pub struct Fact {
     /// The name of the mail's family: its configured kind, such as `invitation`.
     pub family: String,
-    /// The prefix of its row's id.
+    /// The prefix that this family gives to the ids of its mails.
     pub prefix: String,
     /// The deduplication key: the fields of `key`, or the string `idempotencyKey`.
     pub identity: Identity,

@@ -8,8 +8,12 @@
 //! - a one-sentence description;
 //! - its arguments, path parameters first.
 //!
-//! `parts.rs` defines the shared arguments in capitals (`MAIL_ID`, or `FAMILY` for a kind of mail), and `choice`, whose
-//! first value is the default. These modifiers can follow an entry:
+//! In the descriptions, a *family* is a kind of mail, and a *requested* family is one that people ask for themselves,
+//! such as a password reset. A *key* is the value by which an app's repeated requests are deduplicated. A *pledge* is a
+//! donation promised through a form. `parking` and `parked` are the API's names for the quarantine of unreadable input.
+//!
+//! `parts.rs` defines the shared arguments in capitals, such as `MAIL_ID`, and `choice`, whose first value is the
+//! default. These modifiers can follow an entry:
 //!
 //! - `by_post`: a read that uses POST, which keeps its arguments out of request logs;
 //! - `reveals`: it shows personal data, so each use is logged;

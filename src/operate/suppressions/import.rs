@@ -76,7 +76,8 @@ pub(crate) async fn import<W: World>(context: Context<'_, W>) -> Result<Imported
         hashes: &valid,
         families: &families,
         reason: arguments.reason.as_str(),
-        // A complaint does not block mail that the person requests, such as a password reset.
+        // A complaint that covers all families still lets through mail that the person requests, such as a password
+        // reset. A complaint for one named family blocks it without exception.
         spares_requested: matches!(arguments.reason, Reason::Complained) && families == [ALL_FAMILIES],
     };
     let counts = suppressions::import(world.database(), list, id, &attribution).await?;

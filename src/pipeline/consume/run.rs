@@ -2,8 +2,11 @@
 //! storing the results.
 //!
 //! A mail whose previous claim expired without a stored result may have crashed the Worker. Such *poison messages* are
-//! claimed and sent one at a time, after all ordinary mails. The work is planned to fit Cloudflare's limit on the
-//! subrequests of one invocation.
+//! claimed and sent one at a time, after all ordinary mails.
+//!
+//! The work is planned to fit Cloudflare's limit on the subrequests of one invocation. Each database transaction costs
+//! one, as does each *call* to the provider, which sends one mail or several in a *batch request*. The constants
+//! imported from `subrequests`, such as `POISON_MESSAGE`, are the costs of those tasks.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +31,8 @@ use crate::provider::{self, Provider};
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most poison messages that one invocation runs. Each costs three round trips and a call.
 const POISON_MESSAGES_MAX: usize = 4;
-/// The cap on `Claim::took`, by which calls are scheduled later to allow for the transaction that precedes them.
+/// The cap on `Claim::took`. A rate-limited call is delayed by up to that estimate, because a database
+/// transaction has to finish before the call can start.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 
 /// How the queue messages of one mail are to be handled.
@@ -113,12 +117,13 @@ impl<'a, W: World> Run<'a, W> {
         };
         let poison_ids = self.decide_unclaimed(ids, &claimed);
         // Reserve the subrequests for one poison message. Ordinary mails could otherwise use them all, since a batch
-        // that the claim counted as one call may be split by time zone.
+        // request that the claim counted as one call may be split into several by the mails' time zones.
         let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE };
         let calls = self
             .send(claimed, &claim, self.calls_max.saturating_sub(reserved).max(1))
             .await;
-        // If no call was made, the subrequests are enough for one poison message, even on the smallest plan.
+        // How many poison messages the remaining subrequests cover. If no call was made, it is at least one, which fits
+        // even the limit of Cloudflare's smallest plan.
         let planned = (self.calls_max.saturating_sub(calls) / POISON_MESSAGE).max(usize::from(calls == 0));
         for id in poison_ids.iter().take(planned.min(POISON_MESSAGES_MAX)) {
             // Extra transactions may have used up the subrequests that were planned for this message.
@@ -156,7 +161,7 @@ impl<'a, W: World> Run<'a, W> {
             // If this Worker crashes, the scheduled job (the relay) queues the mails again from this time on.
             relay_at: lease.expires_at.plus(timing.skew),
             calls_max,
-            // The lower limit that applies if the batch contains a poison message.
+            // The smaller number of calls that applies if one of `ids` is a poison message.
             calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE).clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
             alone: kind == ClaimKind::Isolated,
@@ -188,7 +193,8 @@ impl<'a, W: World> Run<'a, W> {
         let (mut poison_ids, mut requests) = (Vec::new(), BTreeSet::new());
         for mail in &claimed.states {
             let decision = if mail.is_ours {
-                // Unless the settle decides otherwise, the message comes again after the claim's end.
+                // This run holds the mail's claim. Unless settling decides otherwise, the queue redelivers the message
+                // after the claim has expired. `skew` allows for clocks that differ.
                 ack_or_retry::retry_after(self.claim_time.saturating_add(timing.skew))
             } else {
                 ack_or_retry::for_unclaimed_mail(mail, now, timing)

@@ -52,7 +52,7 @@ pub(super) struct Frozen {
     pub(super) environment: String,
     /// The value of `From`, in ASCII and on one line.
     pub(super) sender: String,
-    /// The added headers as they were given, for the summary.
+    /// The custom headers before encoding, so that `summarize` can read them without parsing MIME.
     #[serde(default)]
     headers: Map<String, Json>,
     parts: Vec<Part>,
@@ -124,6 +124,7 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
     };
     // Larger attachments are kept in R2, so they add nothing to the body.
     let files = Some(total_bytes(mail.attachments)).filter(|bytes| *bytes <= DATABASE_BYTES_MAX);
+    // `mail.parts` is the HTML and the plain text, or `None` if the template is not rendered yet.
     let bytes: usize = mail
         .parts
         .into_iter()
@@ -199,7 +200,7 @@ fn names_sender(response: &CallResult, body: &str) -> bool {
             .any(|word| word.eq_ignore_ascii_case(&from))
 }
 
-/// Reads a frozen body back, which may be cut off.
+/// Extracts the sender, recipients, subject and headers from a frozen body. The body may be truncated.
 pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
     let members = leading_members(body);
     let mut summary = summarize_members(&members);
@@ -227,6 +228,7 @@ fn written_headers(members: &Map<String, Json>) -> Option<Vec<(String, String)>>
 impl<'a> Mime<'a> {
     /// Parses a frozen body and inserts its files. Returns `None` unless [`encode`] wrote the body.
     pub(super) fn of(body: Assembled<'a>) -> Option<Self> {
+        // The frozen JSON, and the bytes of the R2 files that it refers to, in order.
         let (text, files) = body.apart();
         let mut frozen: Frozen = serde_json::from_str(text).ok()?;
         let (mut files, mut labels, mut segments) = (files.iter(), frozen.labels.iter(), Vec::new());

@@ -55,6 +55,8 @@ struct Envelope<'a> {
 
 impl<'a> Envelope<'a> {
     /// Parses a message, and checks that it names our topic and that its URLs point to SNS (or to `SES_URL`, if set).
+    ///
+    /// `access` is the SES configuration, if there is one. Its method `other` reads a setting by name.
     fn of(access: Option<&Access>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
         let (access, topic) = access
             .and_then(|access| Some((access, access.other(TOPIC)?)))

@@ -15,6 +15,7 @@ use super::{Referent, Scope, Usage};
 use crate::shape::{ITEM, Kind};
 
 impl<'a> Usage<'a, '_> {
+    /// Adds every `{% block %}` in these statements, however deeply nested, to the versions of the block of that name.
     pub(super) fn collect_blocks(&mut self, statements: &'a [Stmt<'a>]) {
         for statement in statements {
             if let Stmt::Block(block) = statement {
@@ -30,7 +31,8 @@ impl<'a> Usage<'a, '_> {
         self.printed_blocks.insert(name);
         let found = self.blocks.get(name).and_then(|versions| versions.get(version));
         if let Some(&(file, block, _)) = found {
-            // Clear `layouts` meanwhile, so that the block's body counts as printed.
+            // `layouts` has the files named by `{% extends %}`, and output counts as lost while it has any. Clear it
+            // meanwhile, so that the block's body counts as printed.
             let outer = (self.block.replace((name, version)), take(&mut self.layouts));
             self.enter(file, name, |usage| {
                 usage.with_scope(Scope::new(), |usage| usage.statements(&block.body))
@@ -62,7 +64,8 @@ impl<'a> Usage<'a, '_> {
             Stmt::IfCond(choice) => {
                 self.expression(&choice.expr, Use::Tested, Kind::Tested);
                 let then = self.visit_branch(|usage| {
-                    // Inside `{% if a == "x" %}`, `a` is known to be present.
+                    // Inside `{% if a == "x" %}` or `{% if a in list %}`, `a` is known to be present. The `true` below
+                    // records it as required by this branch.
                     if let Expr::BinOp(test) = &choice.expr
                         && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
                     {
@@ -72,6 +75,7 @@ impl<'a> Usage<'a, '_> {
                     usage.statements(&choice.true_body);
                 });
                 let otherwise = self.visit_branch(|usage| usage.statements(&choice.false_body));
+                // A value is required if both branches need it or, when one rejects the mail, if either does.
                 self.add_needs(then.either(otherwise));
             }
             Stmt::ForLoop(each) => {
@@ -126,10 +130,12 @@ impl<'a> Usage<'a, '_> {
                 self.visit_branch(|usage| usage.with_scope(scope, |usage| usage.statements(&call.macro_decl.body)));
             }
             Stmt::Extends(extends) => {
+                // `false`: the layout must exist.
                 let layouts = self.files_named(&extends.name, false);
                 self.layouts.extend(layouts);
             }
             Stmt::Include(include) => match self.files_named(&include.name, include.ignore_missing).as_slice() {
+                // A fixed name is always included. Otherwise each possible file counts as conditional code.
                 [one] if matches!(include.name, Expr::Const(_)) => self.include(one),
                 several => several
                     .iter()
@@ -165,6 +171,7 @@ impl<'a> Usage<'a, '_> {
                 .in_language(name, &self.language, self.is_default_language)
                 .unwrap_or(name);
             // Record a translated file that the subject or body (the bottom of the stack) imports directly.
+            // `languages.rs` uses these to check whether the template is translated.
             if self.files.is_translation(file) && self.visit_stack.first().is_some_and(|(part, _)| *part == self.file) {
                 self.features.imports.push(file.to_owned());
             }

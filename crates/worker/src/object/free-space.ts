@@ -11,7 +11,7 @@ const ROW_BYTES = [250_000, 64_000, 8_000];
  */
 const WRITE = "INSERT INTO object_mark (mark) SELECT zeroblob(?) FROM json_each('[0]')";
 
-/** How many of the newest events one deletion examines. */
+/** How many of the newest rows of `events`, the log of the mails' status changes, one deletion examines. */
 const EVENTS_MAX = 10_000;
 
 const ROLL_BACK = new Error('only tried');

@@ -5,7 +5,8 @@
 -- is certain again.
 --
 -- Each item `c` of :changes has a mail's `id` and the `attempt` that was refused in this way. The Worker must still
--- have the mail locked with :token.
+-- have the mail locked with :token. `request_id` identifies the stored bytes of a provider request, which may carry
+-- several mails.
 UPDATE attempts
 SET ruled_out_at = :now
 WHERE

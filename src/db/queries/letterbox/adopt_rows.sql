@@ -1,13 +1,14 @@
 -- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
 -- closes the rows whose mails have just been stored: it links each row to its mail, and erases the request (`intent`).
 --
--- Each item `j` of :intents is a parsed request. Each item of :letters has a row's id (`letter`) and the `position` of
--- its request in :intents.
+-- Each item `j` of :intents is a parsed request. Each item of :letters has a letterbox row's id (`letter`) and the
+-- `position` of its request in :intents. That parameter is unrelated to the table `letters`, which holds mails'
+-- content.
 UPDATE letterbox
 SET
   closed_at = :now, refused = NULL, intent = '', outbox_id = found.id,
-  -- Whether the mail's content (in the table `letters`) has this row's one-time code or link, or repeats an earlier
-  -- one.
+  -- If the mail has one-time codes or links (`secret`), record whose they are: 'stored' if they are this row's, and
+  -- 'reused' if they come from an earlier request for the same mail.
   secret = (
     SELECT CASE WHEN l.body -> '$.secret' = json(found.own_secret) THEN 'stored' ELSE 'reused' END
     FROM letters l
@@ -16,7 +17,8 @@ SET
 FROM (
   SELECT
     l.value ->> 'letter' AS letter, j.value ->> 'secret' AS own_secret,
-    -- Find the mail by its key, or else by `send_id`, an optional label that merges a request into a waiting mail.
+    -- Find the mail by its deduplication key, or else by `send_id`, an optional label that merges a request into a
+    -- waiting mail with the same label.
     coalesce(
       -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
       {known_mail},
@@ -29,7 +31,8 @@ FROM (
         LIMIT 1
       ),
       (
-        -- Or a mail from :intents that has already ended, preferably one that was sendable when it was stored.
+        -- Or a mail with that label that was stored for another item `s` of :intents and has already ended. Prefer one
+        -- that was stored as waiting (with a `relay_at`), and then the first in the list.
         SELECT own.id
         FROM json_each(:intents) s
         JOIN outbox own ON own.id = s.value ->> 'id'

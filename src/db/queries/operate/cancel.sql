@@ -1,4 +1,5 @@
--- Cancels the mail :id at the request of an app or an operator.
+-- Cancels the mail :id at the request of an app or an operator. The status `unknown` below means that a mail may or may
+-- not have been sent, which an operator must resolve.
 --
 -- - {mail_and_resends} defines the table `mail`: the mail :id, and the mails that operators sent in its place.
 -- - {cancel} is the UPDATE that cancels the unsent mails in `mail`. One that the provider may have accepted becomes

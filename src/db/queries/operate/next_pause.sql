@@ -1,5 +1,5 @@
--- Replaces the pause that an operator has just lifted (it ends at :now) with the longest other pause of that scope, if
--- there is one.
+-- Replaces the pause that an operator has just lifted with the longest other pause of the same :scope, if there is one.
+-- A pause suspends sending for its scope: a kind of mail, a provider, or '*' for all mail.
 --
 -- `pauses_behind` holds operators' pauses that take over when the pause in force is lifted.
 UPDATE pauses
@@ -12,5 +12,5 @@ FROM (
   ORDER BY until DESC
   LIMIT 1
 ) AS behind
--- This matches the row as end_pause.sql has just left it.
+-- This matches the row as end_pause.sql has just left it: ending at :now, and with no test call (probe) running.
 WHERE pauses.scope = :scope AND pauses.until = :now AND pauses.probe_token IS NULL

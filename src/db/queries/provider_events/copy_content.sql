@@ -1,4 +1,5 @@
--- Copies the content of the `unknown` mail :id to the mail :new_id, with which an operator sends it again.
+-- Copies the content of the mail :id, which may or may not have been sent, to the new mail :new_id, with which an
+-- operator sends it again.
 --
 -- `letters` holds each mail's content.
 INSERT INTO letters (outbox_id, body)

@@ -25,22 +25,22 @@ use crate::mail::proof::canonical::canonical;
 /// The maximum number of attachments in one mail.
 pub const ATTACHMENTS_MAX: usize = 20;
 
-/// The maximum total size of files in a mail or a request (20 MiB). In base64 this stays below Resend's 40 MB, and fits
-/// a Worker's 128 MB.
+/// The maximum total size of files in a mail, or in one request from an app (20 MiB). In base64 this stays below
+/// Resend's 40 MB, and fits a Worker's 128 MB.
 pub const ATTACHMENT_BYTES_MAX: usize = 20 * 1024 * 1024;
 
 /// The maximum total size of a mail's files without a file store (2 MiB). Their base64 must fit in the frozen request,
 /// and the database allows 5 MB for a value.
 pub const DATABASE_BYTES_MAX: usize = 2 * 1024 * 1024;
 
-/// The maximum size of the files that one request writes to the database (3 MiB, or 4 MiB in base64).
+/// The maximum size of the files that one request from an app writes to the database (3 MiB, or 4 MiB in base64).
 pub const REQUEST_DATABASE_BYTES_MAX: usize = 3 * 1024 * 1024;
 
 /// The largest file that stays in the database although there is a store (64 KiB): a logo is not worth two more
 /// subrequests.
 pub const SMALL_FILE_BYTES_MAX: usize = 64 * 1024;
 
-/// The prefix of a reference to a stored file. No other string in a request begins with NUL.
+/// The prefix of a reference to a stored file. No other string in a frozen request begins with NUL.
 const REFERENCE: &str = "\0file ";
 
 /// One file of a mail. Its `Debug` shows nothing of it.
@@ -128,7 +128,7 @@ impl FileContent {
         }
     }
 
-    /// The address from which the provider fetches it.
+    /// The URL from which the provider fetches the file.
     pub fn url(&self) -> Option<&str> {
         match self {
             Self::Url(url) => Some(url),
