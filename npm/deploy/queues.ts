@@ -9,8 +9,8 @@ import { addTo, replaceIn } from './toml.ts';
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 
 /**
- * The free plan's limits for a batch, an invocation's requests and a Durable Object's size. The batch is small because
- * a consumer gets 10 ms of CPU time, and 5 mails already take 14 to 23.
+ * The values for the free plan: mails in a queue batch, requests in an invocation, and a Durable Object's size. That
+ * plan allows 10 ms of CPU time. Even a batch of 5 takes 14 to 23 ms, so the plan is only for trying Sealpost.
  */
 const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 1_000 };
 
@@ -26,7 +26,8 @@ export async function createQueues(account: Account, environment: Environment, e
     const justDetectedFreePlan: boolean =
       !isFreePlan && !(await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true }));
     isFreePlan ||= justDetectedFreePlan;
-    // The limits are lowered first, because after a crash the next run would find the queue and not detect the plan.
+    // Lower the limits before creating the queue: after a crash, the next run would skip an existing queue and not
+    // detect the plan. With a jurisdiction this has to wait, because Cloudflare may have refused that instead.
     if (justDetectedFreePlan && !jurisdiction) fitFreePlan(environment);
     if (isFreePlan) await account.createQueue(queue, RETENTION_S.free, jurisdiction);
     // Only now is it certain that Cloudflare refused the retention, and not the jurisdiction.

@@ -2,8 +2,11 @@
 // be run again, so the comment on a step describes the state that it leaves.
 //
 // `running` is the version that was deployed before, and `kept` is this machine's `.sealpost/deployed.json`. `terms` is
-// the plan for the database: whether the old one is closed for good because the mails move to another (`retire`), and
-// which backup the new version waits for (`awaited`). A closed database accepts and sends no mail.
+// the plan for the database:
+//
+// - `retire`: the old database is closed for good, because the mails move to another. It then accepts and sends none.
+// - `awaited`: the backup that must be restored before the new version accepts mail, or `none_…` to start empty.
+// - `epoch`: a number that grows with each change of database, so that a rollback is recognised.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BOT_CHALLENGE } from '../lib/network.mjs';
@@ -59,6 +62,7 @@ If it is the same database, run the command again while no backup is running.
 ${copyAdvice(environment.command('deploy'))}`);
   },
 
+  // Writes PUBLIC_URL into wrangler.toml.
   address: ({ environment }) => writeAddress(environment),
 
   // If the new schema is incompatible with the running version, that version responds with 503 until the upload.
@@ -74,7 +78,8 @@ ${copyAdvice(environment.command('deploy'))}`);
     writeDeployedFile(environment, secrets.kept);
   },
 
-  // After a crash, the empty Worker shows any machine that the queues belong to an unfinished first deployment.
+  // Uploads an empty, marked Worker under the project's name. After a crash, the mark shows any machine that the queues
+  // of the next step belong to an unfinished first deployment.
   async reserve(deploying) {
     await requireUnchanged(deploying);
     await deploying.account.uploadReservation();
@@ -83,7 +88,8 @@ ${copyAdvice(environment.command('deploy'))}`);
 
   queues: ({ account, environment, queues }) => createQueues(account, environment, queues),
 
-  // Closes the old database of a move, so none is open. It records the new one, so any machine can finish the move.
+  // Closes the old database of a move, so no mail is accepted until the new one opens. The destination is recorded too,
+  // so that any machine can finish the move.
   async retire({ environment, running, terms: { epoch, awaited = null, retire }, kept }) {
     const request = {
       deployment: running?.state?.deployment,
@@ -129,8 +135,8 @@ ${copyAdvice(environment.command('deploy'))}`);
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     // Wait for the new version to respond, whatever problems it reports.
     await pollHealth(deploying, () => undefined);
-    // If this upload starts without the earlier mails, its database may still be closed from an earlier use. The Worker
-    // reopens it only if it is empty.
+    // A new `none_…` in `awaited` means that this version starts without the earlier mails. Its database may still be
+    // closed from an earlier use. The Worker reopens it only if it is empty.
     if (terms.awaited && !awaitsBackup(terms.awaited) && terms.awaited !== running?.vars.AWAITED_BACKUP)
       await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.kept), { deployment: id });
   },
@@ -141,7 +147,8 @@ ${copyAdvice(environment.command('deploy'))}`);
       deploying.manualSteps.push(...[(await afterUpload?.(deploying)) ?? []].flat());
   },
 
-  // Deploys the user's app (`due`), which can then send mail while its events wait. The next run leaves it alone.
+  // Deploys the user's app, if one needs it (`due`). The app can then send mail, but gets its delivery events only
+  // after the step `bind`. The next run does not deploy it again.
   async app(deploying) {
     await untilItWorks(deploying);
     const { due, app, account } = deploying;

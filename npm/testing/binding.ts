@@ -25,6 +25,7 @@ export function serveClients(create: () => Promise<TestClient>) {
     if (call.name === 'reset') return void clients.delete(miniflare);
     const { mails, advance, report, secret } = await clientOf(miniflare);
     if (call.name === 'advance') return advance(call.ms);
+    // `report` simulates a provider event and returns the webhook's signed request, from which the event is read.
     if (call.name === 'report') return verifyEvent(await report(call, call.type, call.details), secret);
     return mails;
   }

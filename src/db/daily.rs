@@ -29,7 +29,7 @@ pub struct Allowance {
     pub app: usize,
     /// The day of the claim.
     pub day: i64,
-    /// This mail is held once the app's count has reached this number.
+    /// The count at which this mail is held: the quota minus a reserve for more urgent mail.
     pub ceiling: i64,
     /// The app's count for that day.
     pub counted: i64,
@@ -108,9 +108,10 @@ pub(super) fn count<'a>(
 pub struct Release<'a> {
     /// The apps that have `per_day`.
     pub limits: &'a [DailyLimit],
-    /// The names and ids of all apps' tokens.
+    /// The names and ids of all apps' API tokens. If an app's quota was removed, its mails are released only if their
+    /// token is among these, because a removed token may have leaked.
     pub tokens: Vec<String>,
-    /// A JSON object with the names of the families (kinds of mail) as keys. The value is 1 if a family is not live.
+    /// A JSON object that maps each family (kind of mail) to 0 if it is configured to send, and otherwise to 1.
     pub held_families: &'a str,
 }
 

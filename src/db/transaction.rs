@@ -61,7 +61,8 @@ impl TransactionBuilder {
         }
     }
 
-    /// Marks the transaction as a step of sending. The default is [`Kind::Other`].
+    /// Marks a transaction that leads to provider calls. The Durable Object rolls it back if too little space would
+    /// remain to store their outcomes. The default, [`Kind::Other`], may use all space.
     pub(in crate::db) const fn set_kind(&mut self, kind: Kind) {
         self.transaction.kind = kind;
     }

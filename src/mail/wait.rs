@@ -83,7 +83,7 @@ waits! {
         cause: Cause::ProviderRefuses, why: Why::Paused, ends: Ends::Provider, is_late: true, backs_off: false,
         label: "The provider refuses mails", history: "It waited, because the provider had refused several mails.",
     }
-    /// The mail's family is not live in the deployed version, or does not exist there.
+    /// The mail's family is configured not to send, or does not exist in the deployed version.
     OnHold {
         cause: Cause::Held, why: Why::OnHold, ends: Ends::Relay, is_late: false, backs_off: true,
         label: "Its family is on hold", history: "It waited, because its family was on hold.",

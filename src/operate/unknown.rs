@@ -31,6 +31,7 @@ const LOOK_UP_TIME_MAX: Duration = Duration::from_secs(90);
 /// Records an operator's verdict on one mail.
 pub(crate) async fn resolve_one<W: World>(context: Context<'_, W>) -> Result<Done<Resolved>, Failure> {
     let Context { world, config, .. } = context;
+    // `context.value` is the mail's id from the URL path.
     let id = intent_id(context.value)?;
     let verdict = Verdict::of(context.request)?;
     let attribution = context.operator.attribution(None, world.clock().now());
@@ -203,7 +204,8 @@ enum Applied {
     Before,
 }
 
-/// The response to a verdict.
+/// Builds the response to a verdict. In it, `duplicate` means that this verdict was already recorded, whereas
+/// `may_duplicate` warns that the recipient may get the mail twice.
 fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -> Done<Resolved> {
     let duplicate = applied == Applied::Before;
     let Some(resend) = resend.filter(|_| verdict.verdict == VerdictWord::SendAgain) else {
@@ -226,9 +228,8 @@ fn verdict_response(id: &str, verdict: &Verdict, resend: Option<Resend>, applied
         may_duplicate: true,
         resend_of: id.to_owned(),
     };
-    // A `Reservation` has the new mail queued after the response, here for the first time and without delay. Recording
-    // it has already counted that in `publish_count`. The count is 0 only for a bulk mail, which is queued later as the
-    // rate limit allows.
+    // A `Reservation` in `to_publish` makes the caller queue the new mail after responding. `publish_count` already
+    // includes that first queueing. It is 0 only for a bulk mail, which is queued later as the rate limit allows.
     let reservation = (!duplicate && resend.publish_count != 0).then_some(Reservation {
         id: resend.id,
         publish_count: 1,

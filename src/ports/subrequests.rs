@@ -33,12 +33,12 @@ pub(crate) const TICK_END: usize = REQUEST + REQUEST_WITH_RETRY + ALARMS + RECON
 pub(crate) const HEALTH_CHECKS: usize = 8;
 /// Cleaning up the file store: read the saved position, and query which objects are unreferenced.
 pub(crate) const FILE_SWEEP: usize = 2;
-/// The overhead of looking up an unknown mail at the provider: three transactions and one retry.
+/// The overhead of asking the provider about a mail whose outcome is unknown: three transactions and one retry.
 pub(crate) const LOOK_UP: usize = 4;
 /// Handling a provider event: find its mail, record it, and quarantine it if that fails.
 pub(crate) const EVENT: usize = 3;
-/// The end of a webhook run: store the results, start the next run, and store the results of the posts that were still
-/// open.
+/// The end of a run that posts events to apps' webhooks: store the results, start the next run, and store the results
+/// of the posts that were still in progress.
 pub(crate) const WEBHOOK_END: usize = REQUEST_WITH_RETRY + REQUEST + REQUEST_WITH_RETRY;
 
 /// The counter of one invocation.

@@ -15,25 +15,31 @@ use sealpost_provider_model::{sleep, wall_ms};
 
 #[wasm_bindgen]
 extern "C" {
-    /// The JavaScript object that does the IO. Its methods are documented in `npm/lib/machine.mjs`.
+    /// The JavaScript object that does the IO, implemented in `npm/lib/machine.mjs`.
     #[derive(Clone)]
     #[allow(unreachable_pub, reason = "JavaScript hands it over")]
     pub type Machine;
 
+    // Reads an environment variable.
     #[wasm_bindgen(method)]
     fn variable(this: &Machine, name: &str) -> Option<String>;
     #[wasm_bindgen(method, catch)]
     fn read(this: &Machine, path: &str) -> Result<Option<String>, Error>;
     #[wasm_bindgen(method, catch)]
     fn save(this: &Machine, path: &str, bytes: &[u8]) -> Result<(), Error>;
+    // Writes to standard error if `errors` is set, otherwise to standard output. Returns whether it is still open.
     #[wasm_bindgen(method)]
     fn write(this: &Machine, errors: bool, text: &str) -> bool;
+    // The width of the terminal that shows that stream, if there is one.
     #[wasm_bindgen(method)]
     fn columns(this: &Machine, errors: bool) -> Option<u16>;
+    // Prompts the user, and resolves to the typed line, or to nothing without a terminal.
     #[wasm_bindgen(method)]
     async fn ask(this: &Machine, question: &str) -> JsValue;
+    // Makes one HTTP request, which is described in JSON.
     #[wasm_bindgen(method, catch)]
     async fn exchange(this: &Machine, request: &str) -> Result<JsValue, JsValue>;
+    // Runs a subcommand that is written in JavaScript, and resolves to its exit code. `options` is JSON.
     #[wasm_bindgen(method)]
     async fn run(this: &Machine, verb: &str, options: &str) -> JsValue;
 }

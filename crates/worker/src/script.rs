@@ -1,5 +1,5 @@
-//! Calls the JavaScript functions that `entry.ts` puts on the global object. They are looked up by name, because
-//! `wasm_bindgen` imports would switch off the lints against panics.
+//! Calls the JavaScript functions that `entry.ts` puts on the global object. They are looked up by name, because the
+//! code that `wasm_bindgen` generates for an import switches off lints against panics, which this crate forbids.
 
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast as _, JsValue};

@@ -66,7 +66,7 @@ export function tokenFindings({ config, title }: Pick<Environment, 'config' | 't
   warnings.push(...droppedAppRules(before, after, facts), ...newBoundAppWarnings(before, after, facts));
   // All tokens are known if the Worker has listed them, or if there is no Worker yet.
   const knowsAllTokens = Boolean(listing) || !runningVars;
-  // A list of hashes may also be a variable.
+  // Tokens are usually in secrets, but a variable in wrangler.toml may also list their hashes (`after.tokens`).
   const knownTokens = [...(listing?.items ?? []), ...((after.tokens as Listing | null)?.items ?? [])];
   for (const { setting, kind, namesIn, meanwhile } of SETTINGS_WITH_NAMES) {
     const oldNames = namesIn(before);
@@ -148,6 +148,7 @@ function droppedAppRules(before: Parsed, after: Parsed, { secretNames, listing }
     const areRulesUnknown = tokenRules.length === 0 && hasOwnSecret(secretNames, 'app', name);
     // `droppedRules(a, b)` returns the restrictions of `a` that `b` lacks or loosens.
     const lostTokenRules = entry ? [...new Set(tokenRules.flatMap((rules) => droppedRules(rules, entry)))] : [];
+    // Compare the old entry with the rules that apply next: the new entry, or else the token's own.
     const lostEntryRules = droppedRules(oldEntry ?? '', entry ?? tokenRules.find(Boolean) ?? '').filter(
       (rule) => !lostTokenRules.includes(rule),
     );
@@ -166,8 +167,9 @@ function raisedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts,
   const { refusals, warnings }: Findings = { refusals: [], warnings: [] };
   const entryOf = (name: string) => after.operators.find((other) => other.name === name);
   const operators = listing?.items.filter(({ kind }) => kind === 'operator') ?? [];
-  // Tokens without a role are admins, but the Worker locks them out while a rule names a missing token. Only the
-  // unnamed token of the first deployment is exempt.
+  // Tokens without a role are admins, but the Worker locks them out while a rule names a missing token, so removing
+  // that rule would let them in. The first token in OPERATOR_TOKENS, which the first deployment creates, is never
+  // locked out if it is unnamed, that is, listed under its id.
   const first = operators.find(({ secret }) => secret === 'OPERATOR_TOKENS');
   const tokensWithoutRole = operators
     .filter((token) => token !== first || token.name !== idOf(token.hash))

@@ -76,7 +76,7 @@ export const isUsable = ({ hash }: Token): boolean => !hash.includes(PLACEHOLDER
 
 /**
  * A placeholder keeps the name, id and rules of a removed token, under a hash that no token has. The end of that hash
- * is random, because the dashboard signs sessions with it.
+ * is random: the dashboard signs sessions with tokens' hashes, so they must not be guessable.
  */
 export const placeholderOf = (token: Token): Token => ({
   ...token,

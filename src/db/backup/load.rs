@@ -1,5 +1,6 @@
-//! The transactions of a restore: `begin`, `clear` and `insert` for each table, `complete`, and finally `open`. After
-//! an outdated backup, mails are also marked as `unknown` and sending is paused.
+//! The transactions of a restore: `begin`, then `clear` and `insert` for each table, `complete`, and finally `open`. If
+//! the backup is outdated, its waiting mails may have been sent since, so they get the status `unknown` and sending is
+//! paused.
 //!
 //! The database is closed to other writes from the first step to the last, so a restore that crashes is simply run
 //! again. Closing raises `serves_from`, the lowest Worker version that may write, above every release.
@@ -132,7 +133,8 @@ pub async fn insert(
     );
     let mut transaction = while_running(backup, true);
     transaction.add_all(Vec::from_iter(create_deletion_index(table.name).filter(|_| deletes)));
-    // The table `letterbox` refuses inserts while the database is closed, so it is opened within this transaction.
+    // The table `letterbox`, into which apps write mail requests, refuses inserts while the database is closed. So the
+    // database is opened and closed again within this transaction.
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
     for list in lists(items) {
         transaction.add(list.bind(Statement::new(sql.clone(), Vec::new()), parameters));
@@ -207,8 +209,9 @@ pub async fn pause(
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let mut transaction = while_running(backup, true);
-    // Drop the backup's automatic pause, whose cause is probably over. Copy its operators' pauses so that they resume
-    // after the new ones, and finally drop the copies of pauses that were not overwritten.
+    // Drop the backup's automatic pause, whose cause is probably over. The restore's pauses overwrite those that
+    // operators set, so first save copies, which apply again once the restore's are lifted. Finally drop the copies of
+    // pauses that were not overwritten.
     transaction.add(query!("backup/forget_fault"));
     transaction.add(query!("backup/keep_pauses", now = now));
     transaction.add(query!(
@@ -231,7 +234,8 @@ pub(in crate::db) fn merge_restore_pauses(now: Millis) -> Vec<Statement> {
     ]
 }
 
-/// Opens the database, and logs that with this backup and result. `restored` takes the place of [`State::restored`].
+/// Opens the database, and writes `backup` and `result` to the operator log. `restored` is the new list of backups that
+/// are outdated because the database has been open since ([`State::restored`]).
 pub async fn open(
     database: &impl Database,
     state: &State,

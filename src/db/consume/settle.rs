@@ -102,7 +102,8 @@ impl SettleStatements {
         let ended = (!ended.is_empty())
             .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token = token)));
         // Each renewal doubles a pause's length (`waits`). `passing` lists the reasons that are transient faults. A
-        // pause that is not full stops only bulk mails and retries.
+        // pause that is not full stops only bulk mails and retries. From `mail_probes_at` on, the probe is a real mail
+        // instead of a health check.
         let add_pause = |pause: &NewPause| {
             transaction.add(query!(
                 "consume/pause",

@@ -1,7 +1,10 @@
 //! Records new mails with their keys, contents and attachments, all in one transaction.
 //!
 //! An intent is an app's request for one mail. Its key identifies the fact that the mail is about, such as an order,
-//! and a known key makes the intent a duplicate. Keys are stored as hashes, one for each of `KEY_SECRETS`.
+//! and a known key makes the intent a duplicate. Keys are stored as hashes, one for each hashing secret in the setting
+//! `KEY_SECRETS`. They are hashed within a namespace, which is shared by apps or private to one.
+//!
+//! The fields named `secret` have nothing to do with hashing: they concern a mail's one-time codes and links.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -65,7 +68,7 @@ pub struct NewIntent {
     /// For a named app: prefixes of its tokens' hashes, which identify it after a rename.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub app_tokens: Vec<String>,
-    /// Whether it came through Resend's API, whose keys last a day.
+    /// Whether it came through Sealpost's Resend-compatible API (`/emails`), whose keys last a day.
     pub via_emails: bool,
     /// The id of the first mail of its batch, if the batch can go out in one provider call.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -79,8 +82,8 @@ pub struct NewIntent {
     pub bulk: bool,
     /// The idempotency key that is sent to the provider.
     pub idempotency_key: String,
-    /// `pending`, `shadowed` if its family only records mails without sending them, or `expired` if it can never go out
-    /// within its window.
+    /// `pending`, `shadowed` if its family only records mails without sending them, or `expired` if it cannot go out
+    /// before `not_after`.
     pub status: Status,
     /// Why it is in that state.
     pub cause: &'static str,
@@ -128,7 +131,7 @@ pub struct NewIntent {
 pub struct NewAttachment {
     /// Its row as JSON.
     pub body: String,
-    /// Its key and its bytes, where they go into the file store. They must be there before the row is written.
+    /// Its name in the file store and its bytes, if it is kept there. It must be uploaded before the row is written.
     pub object: Option<(String, Bytes)>,
 }
 
@@ -163,7 +166,7 @@ pub struct RecordedIntent {
     pub position: usize,
     /// The mail's id.
     pub id: String,
-    /// Its place in the order of publication.
+    /// The mail's sequence number in the outbox.
     pub seq: i64,
     /// Its state now.
     pub status: Status,

@@ -79,7 +79,8 @@ pub async fn metrics(
     ))
 }
 
-/// Counts a large request that was refused, under the error code of the refusal.
+/// Counts, by error code, a large request that was refused because the Worker's memory was occupied or its body arrived
+/// too slowly.
 ///
 /// # Errors
 /// [`DatabaseError`]; the request may have been counted.

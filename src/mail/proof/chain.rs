@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 /// The chain's value before the first line.
 pub const BEGINNING: &str = "";
 
-/// A line of the log, as it is hashed.
+/// A line of the log, as it is hashed: `operator` applied `action` to `subject`, such as a mail, at the time `at`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(
     missing_docs,
@@ -18,8 +18,10 @@ pub struct Line {
     pub operator: String,
     pub action: String,
     pub subject: String,
+    /// The subject's state before the action.
     pub was: Option<String>,
     pub result: String,
+    /// The filter as JSON, if the operator chose the subjects by one.
     pub selection: Option<String>,
     pub note: Option<String>,
 }

@@ -18,13 +18,13 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The most provider calls of a tick's look-up: enough for five list pages and one mail.
 ///
-/// They share the rate limit with sending, and use a tenth of it at one call a second. An operator's look-up may make
-/// more.
+/// These calls share the provider's rate limit with sending. A tick runs once a minute, so even with a limit of one
+/// call a second they use only a tenth. An operator's look-up may make more.
 const LOOK_UP_CALLS_MAX: usize = 6;
 /// A look-up needs at least one call to list mails and one to fetch a match.
 const LOOK_UP_CALLS_MIN: usize = 2;
-/// How many mails a tick should be able to prune. They are divided by the subrequest budget, to keep each transaction
-/// short.
+/// How many mails a tick should be able to prune. Each transaction costs a subrequest, so this number divided by the
+/// subrequest budget is the smallest transaction size that achieves it.
 const TICK_MAILS: i64 = 25_000;
 /// After each transaction the clean-up sleeps this many times as long as the transaction took. Otherwise every write
 /// for an urgent mail would wait behind a clean-up transaction.
@@ -74,8 +74,8 @@ pub(super) async fn look_up_unknown_mail<W: World>(
 
 /// Alternates between deleting and pruning until nothing is due. If one of the two fails, the other continues.
 ///
-/// Then, while the Durable Object is short of space, it prunes content before its retention ends. That also happens if
-/// the object was too full to record the tick.
+/// Then, if the database is a Durable Object that is short of space, it prunes content before its retention ends. That
+/// part does not depend on `pending_work`, so it runs even if the database was too full to record the tick.
 pub(super) async fn clean_up<W: World>(
     world: &W,
     config: &Config,

@@ -43,8 +43,8 @@ impl FileMetadata {
     /// Parses an attachment's content type. Malformed and repeated parameters are dropped, as is `name`, which would
     /// compete with the file name.
     pub(super) fn of(file: &Attachment, is_inline: bool) -> Self {
-        // `.eml` is not handled in `type_of`, because a provider that builds the MIME itself might encode this type,
-        // which is not allowed.
+        // `.eml` is recognised here and not in `type_of`, which also serves providers that build the MIME themselves.
+        // They might base64-encode a `message/rfc822` part, which MIME forbids.
         let is_mail = file.content_type.is_none() && file.file_name.to_ascii_lowercase().ends_with(".eml");
         let given = if is_mail { "message/rfc822" } else { type_of(file) };
         let (media_type, mut rest) = given.split_once(';').unwrap_or((given, ""));

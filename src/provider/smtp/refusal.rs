@@ -30,6 +30,7 @@ pub(super) const BUSY: ProviderResponse = ProviderResponse::Throttled {
 /// SMTP-specific keywords which suggest that our side or the server is at fault.
 const US_OR_THE_SERVER: &str =
     "you|from |relay|helo|ptr |reverse|spf |dkim|dmarc|rbl |login|logged|activity|suspicion|temporar|later|internal";
+/// Punctuation in a reply becomes a space before the search, hence "doesn t".
 const NO_SUCH_USER: &str = "user unknown|unknown user|recipient unknown|unknown recipient|no such|not exist|doesn t exist|\
     not found|invalid recipient|invalid mailbox|no mailbox|mailbox unavailable";
 const GREYLISTING: &str = "greylist|graylist";
@@ -140,7 +141,7 @@ fn is_about_the_recipient(reply: &Reply) -> bool {
     };
     // Match the enhanced status code without its first digit: 1.x is a bad address, and 2.2 is a full mailbox.
     match reply.status().and_then(|status| status.get(2..)) {
-        // Exchange replies "authentication required" for a group that accepts no outside mail.
+        // Exchange replies `RESOLVER.RST.AuthRequired` for a group that accepts no outside mail.
         _ if words.contains_any("resolver rst") => true,
         // RFC 7504: the recipient's domain accepts no mail.
         _ if reply.code == 556 => true,

@@ -4,8 +4,11 @@
 //! because a real one takes time and other requests can arrive meanwhile. [`Model::arrive`] validates the request and
 //! locks its idempotency key, and [`Model::finish`] accepts the mail. The caller waits between them.
 //!
-//! A *replay* repeats an earlier idempotency key and body. It gets the first response, and sends nothing. A *release*
-//! is the test's signal that a request suspended by the fault `hold` or `hold_accepted` may continue.
+//! A *replay* repeats an earlier idempotency key and body. It gets the first response, and sends nothing.
+//!
+//! A *fault* is a failure that a test injects. `Wire` describes how a response reaches the client: whole, stalled, or
+//! not at all. A *release* is the test's signal that a request suspended by the fault `hold` or `hold_accepted` may
+//! continue.
 
 use std::collections::BTreeMap;
 
@@ -30,6 +33,7 @@ use sealpost::mail::time::Millis;
 struct Running {
     /// The request's number in the ledger.
     n: u64,
+    /// Its idempotency key.
     key: Option<String>,
     body: BodyHash,
     fault: Option<Fault>,
@@ -55,6 +59,7 @@ enum Work {
 /// A response that waits for a release.
 #[derive(Debug)]
 struct Waiting {
+    /// The mail's id, or the whole response body of a batch.
     id: String,
     status: u16,
     /// When the mail went out; `None` for a replay, which sends nothing and leaves its key alone.
@@ -66,11 +71,14 @@ struct Waiting {
 pub struct Model {
     pub(super) settings: Settings,
     pub(super) rate: Rate,
+    /// The record of requests and accepted mails.
     pub(super) ledger: Ledger,
+    /// Schedules the events, such as "delivered", that follow an accepted mail.
     pub(super) courier: Courier,
     keys: Keys,
     faults: Faults,
     running: BTreeMap<Ticket, Running>,
+    /// How many tickets were issued. A ticket identifies a send between its two steps.
     tickets: u64,
 }
 
@@ -117,6 +125,7 @@ impl Model {
     /// The first step of a send: applies faults, validates and records the request, and locks its idempotency key.
     pub fn arrive(&mut self, now: Millis, call: &Call<'_>) -> Arrival {
         let parsed = serde_json::from_slice::<Value>(call.body).ok();
+        // `call.list` is set if the request is a batch.
         let to = match call.list {
             None => mail::recipients(parsed.as_ref()),
             Some(_) => list::recipients(parsed.as_ref()),
@@ -127,7 +136,8 @@ impl Model {
         if let Some(fault) = fault.as_ref().filter(|fault| !fault.lets_through()) {
             let key = call.idempotency_key.map(|key| self.keys.look_up(now, key, &body));
             let (reply, wire) = match (fault.kind, key) {
-                // The same body passed validation before, so a real provider would not call its recipient invalid.
+                // `Refuse` normally reports an invalid recipient. A request with this key has already passed
+                // validation, so a real provider would not do that. Blame the content instead.
                 (FaultKind::Refuse, Some(KeyState::Running | KeyState::Same(_))) => {
                     (Refusal::field("The content cannot be processed.").reply(), Wire::Whole)
                 }
@@ -214,6 +224,7 @@ impl Model {
         fault: Option<FaultKind>,
     ) -> u64 {
         self.ledger.log_request(RecordedRequest {
+            // The ledger assigns the real number.
             n: 0,
             at: now,
             method: "POST".to_owned(),

@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 
 /// The longest `expires_after`, in days.
 const LIFETIME_DAYS_MAX: u32 = 366;
-/// The largest count in `max_per_recipient`. Enforcing the limit reads up to twice as many rows for each recipient.
+/// The largest count in `max_per_recipient`. It bounds the cost of the check, which reads a recipient's mails in the
+/// periods before and after the new mail's sending time.
 const RECIPIENT_MAILS_MAX: u32 = 1_000;
 
 /// Quiet hours as minutes since midnight: from (included) until (excluded).

@@ -35,8 +35,8 @@ export function objectOf({ DATABASE, DATABASE_JURISDICTION }: Env): Database {
 const stamps = new WeakMap<object, string>();
 
 /**
- * Hashes the code, the project and the settings. The object compares its hash with the Worker's, because it can run the
- * previous deployment for some minutes.
+ * Returns the deployment's stamp: a hash of its code, project and settings. The object can run the previous deployment
+ * for some minutes, so it sends a mail for the Worker only if their stamps are equal.
  */
 export async function stampOf(env: object): Promise<string> {
   const cachedStamp = stamps.get(env);

@@ -13,7 +13,7 @@ SELECT
     -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
     FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT :rows_max)
   ) AS unknown,
-  -- Entries from the outbox are dead letters, which are counted separately.
+  -- Entries from the outbox are dead letters (unsent mails that wait for an operator), which are counted below.
   (
     SELECT count(*)
     FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT :rows_max)
