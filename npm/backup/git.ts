@@ -13,7 +13,7 @@ export function ignore(path: string, pattern = escapePattern(basename(path))): v
   const folder = realpathSync(dirname(path));
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });
   const revParse = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
-  /** `check-ignore` exits with 0 for yes and 1 for no. Undefined without Git or a readable repository. */
+  /** Maps the exit code of `check-ignore`: 0 to true, 1 to false, and all else (no Git or repository) to undefined. */
   const isIgnored = (): boolean | undefined =>
     [true, false][git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`).status ?? -1];
 

@@ -4,8 +4,8 @@
 //! `submitted` or `problem` in the query. Without `redirectTo`, the response is a plain page.
 //!
 //! An app's server may also send a form, with its token. The app checks its users itself, so the checks of origin, rate
-//! limit and Turnstile are skipped. The limit on mails to one address still applies, because the app's users can enter
-//! any address.
+//! limit and Turnstile (Cloudflare's CAPTCHA) are skipped. The limit on mails to one email address still applies,
+//! because the app's users can enter any address.
 
 use serde_json::{Map, Value, json};
 
@@ -142,6 +142,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         )),
         None if is_app => None,
         None => {
+            // The page gives each form an `id`, by which a repeat is recognised. `visitor` is the sender's IP address.
             let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
             check_sender(
                 world,
@@ -242,6 +243,7 @@ impl Form {
             Reply::Page => Response::page(200, RECEIVED),
         };
         Response {
+            // The new mails, which are queued after the response.
             to_publish: done.to_publish,
             ..response
         }
@@ -250,7 +252,8 @@ impl Form {
     /// Returns the refusal as it is, or a redirect to the page with the code and the refused fields.
     fn refuse(&self, fields: &[&str], response: Response) -> Response {
         match &self.reply {
-            // A server error is not redirected: the reloaded page would have a new id, and the same form would be recorded twice.
+            // After a server error the form may have been recorded, so there is no redirect. The reloaded page would
+            // give the form a new `id`, and submitting it again would record it twice.
             Reply::Redirect(url) if response.status < 500 => {
                 let code = response.code().map_or("", RefusalCode::as_str);
                 let fields: Vec<&str> = fields.iter().map(|path| path.trim_start_matches('/')).collect();

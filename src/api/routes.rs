@@ -79,7 +79,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         }
     }
     match access {
-        // `Producer` means an app. The handlers of the last two kinds check the caller themselves.
+        // `Producer` means an app. For `Form` and `ByHandler`, the endpoint's handler checks the caller.
         Access::Producer => require_app()?,
         Access::Operator => drop(operator()?),
         Access::Form | Access::ByHandler => {}
@@ -105,6 +105,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
                 to_response(operate(world, config, request, &operator, operation, id).await, None)
             }
         },
+        // The other operations are for operators only. `value` is the path's parameter, such as a mail's id.
         Endpoint::Operation(operation, value) => to_response(
             operate(world, config, request, &operator()?, operation, value).await,
             request.header("accept"),
@@ -162,6 +163,7 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
 /// the operators notice.
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let response = record(world, config, request).await;
+    // Tells the counter where the body lists its mails, and how to read the family (kind of mail) of each.
     let layout = BodyLayout {
         body_bytes_max: BODY_BYTES_MAX,
         list: "/intents",
@@ -173,6 +175,7 @@ async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) ->
                 .to_owned()
         },
     };
+    // The empty list means that no mail was refused singly: this endpoint records all or none.
     count_refused_mails(world, config, request, layout, &response, &[]).await;
     response
 }

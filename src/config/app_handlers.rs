@@ -1,11 +1,16 @@
-//! Decides whose events each handler gets. A handler is an app's method `onEvent`, called over a service binding.
+//! Reads from the settings which handlers receive the events about mails, such as a bounce. A handler is an app's
+//! method `onEvent`, called over a service binding, and is the alternative to a webhook URL.
 //!
-//! Each event goes to one endpoint: that of the app that submitted the mail, or else the shared one. The binding
-//! `APP_EVENTS_SHOP` is the handler of the app `shop`, which must be bound (listed in `BINDING_APPS`).
+//! Each event goes to one *endpoint*, which is a handler or a webhook. An app may have its own endpoint for the mails
+//! that it submitted. All other events go to the *shared* endpoint. An app is *bound* if `BINDING_APPS` lists it.
 //!
-//! `APP_EVENTS` is the default handler. It serves the shared endpoint, and also the bound app if there is only one,
-//! unless they have a webhook URL or handler of their own. An isolated app, which may see only its own mails
-//! (`mails=own`), never shares its handler.
+//! The binding `APP_EVENTS_SHOP` is the handler of the bound app `shop`.
+//!
+//! The binding `APP_EVENTS` is the default handler. It serves the shared endpoint. If exactly one app is bound and has
+//! no handler of its own, it serves that app too. If that app is *isolated* (`mails=own`: it may see only its own
+//! mails), the default handler serves that app alone.
+//!
+//! An endpoint that has a webhook URL never uses a handler.
 
 use super::app_endpoints::{WebhookSetting, binding_of};
 use super::apps::App;
@@ -22,7 +27,8 @@ pub(super) struct Handler {
     pub(super) binding: String,
 }
 
-/// Reads the handlers of the `bound` apps and the shared endpoint. `webhooks` are the endpoints that have an address.
+/// Reads the handlers of the `bound` apps and the shared endpoint. `apps` has the apps' rules, and `webhooks` are the
+/// endpoints that have a URL.
 pub(super) fn read(
     lookup: &dyn Lookup,
     bound: &[String],

@@ -183,6 +183,7 @@ impl Visit<'_> {
                         }
                     }
                 }))
+                // This setting shows personal data all the time, so there is no button to hide it.
                 @if self.config.operators.see_personal_data {
                     small { "Each view of personal data is logged." }
                 } @else if self.reveals.is_some() {

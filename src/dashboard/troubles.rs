@@ -113,7 +113,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
     // A stopped relay gets a warning of its own below.
     codes.retain(|code| !code.starts_with(RELAY));
     let (typos, causes): (Vec<_>, Vec<_>) = causes.into_iter().partition(|cause| is_typo(cause, visit.now));
-    // The response lists causes with the same title next to each other.
+    // The causes arrive sorted so that equal titles are adjacent. Each such run is shown as one problem.
     let groups = causes.chunk_by(|entry, next| entry.title == next.title);
     let has_class = |group: &[Holdup], class| group.iter().any(|cause| cause.class == class);
     let (on_purpose, mut faults): (Vec<_>, Vec<_>) = groups.partition(|group| has_class(group, Class::OnPurpose));
@@ -245,8 +245,8 @@ fn cause_line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
         @if !is_rate_reason(why) && cause.until.is_some_and(|Time(until)| until > visit.now) {
             " · ends " (when(cause.until, visit.now))
         }
-        // Use only the mail's id from the link. The link's host is that of `PUBLIC_URL`, where the operator may not be
-        // signed in.
+        // `cause.link` leads to the page of a mail that shows the provider's response. Use only the mail's id from it,
+        // because its host is that of `PUBLIC_URL`, where the operator may not be signed in.
         @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') {
             " · " (link(&mail_url(id), "See the response"))
         }
@@ -276,8 +276,8 @@ fn mail_list_url(cause: &Holdup) -> String {
 fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
     let is_single_mail = group.len() == 1 && first.mails == 1;
-    // A retry cannot help these mails. Those with a missing family or a broken template resume by themselves once a
-    // deployed version can render them.
+    // A retry cannot help if the cause allows no action, the family is missing (`outbox_id_unclaimed`), or the template
+    // is missing or broken. In the last two cases, the mails resume once a deployed version can render them.
     let cannot_be_retried = |cause: &Holdup| {
         let code = cause.cause.as_str();
         cause.may.is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
@@ -318,6 +318,7 @@ fn relay_warning(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
 fn render_alarm(visit: &Visit<'_>, code: &str, raised: &[RaisedAlarm]) -> Markup {
     let alarm = Alarm::of(code);
     let (title, page) = alarm.map_or(("", ""), title_and_page);
+    // In these codes, a "door" is an endpoint, a "producer" is an app, and a "receipt" is a provider's delivery event.
     let (title, advice) = match code {
         "producer_door_closed" => (
             "No app can send mails",

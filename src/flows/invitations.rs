@@ -109,7 +109,8 @@ flow_request! {
     }
 }
 
-// The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`.
+// The rules that only this flow uses, as `Name(JSON type) -> validated type = validator`. With `BLANK_IS_ABSENT =
+// false`, an empty string is validated instead of counting as an omitted field.
 kinds! {
     AcceptUrl(String) -> String = |member, problems| member.required(problems, accept_url);
     #[schemars(range(max = REVISION_MAX))]
@@ -204,13 +205,14 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
     // `recorded` is `None` until the write has succeeded. Without any valid address, there is nothing to write.
     let mut recorded = rows.new.is_empty().then(Vec::new);
-    // The usual case: the settings reject no mail, so write with the current ids. `invite` returns `None` if a
-    // colleague was invited under a former id.
+    // First try the usual case: write with the current ids. This is skipped if the deployment's settings reject one of
+    // the mails (`refusal`). `invite` returns `None` if a colleague was invited under a former id.
     if recorded.is_none() && rows.intents.iter().all(|intent| intent.refusal.is_none()) {
         recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
     }
     if recorded.is_none() {
-        // A colleague keeps the id of an earlier invitation, which is in their link and in the key of their mail.
+        // The first try was skipped or met a former id, so look up the ids and build the rows again. A colleague keeps
+        // the id of an earlier invitation, because it is in their link and in the deduplication key of their mail.
         let ids = ids_in_use(database, programme, &rows.invited, &rows.new).await?;
         colleagues
             .iter_mut()
@@ -264,6 +266,7 @@ fn former_invitations(
         let identity = Identity::Tuple(vec![(KEY_FIELD.to_owned(), KeyValue::Text(id.clone()))]);
         let mut keys = Vec::new();
         for revision in request.revision.filter(|number| *number > 0).into_iter().chain([0]) {
+            // A deduplication key is hashed with a secret that can be rotated, so compute it with each configured one.
             let secrets = config.keys.accepted();
             keys.extend(secrets.flat_map(|secret| business_keys(secret, family, &identity, revision)));
         }

@@ -1,9 +1,14 @@
 //! Alarms: the conditions that need an operator, each with its code and its advice. They are logged, and posted to
 //! `ALARM_URL`. A fault that recovers by itself raises no alarm.
 //!
-//! In the texts, a *family* is a kind of mail, the *relay* is the job that queues due mails every minute, and the
-//! *letterbox* is a table into which apps insert mails by SQL. Each alarm is reported with a count, which "these mails"
-//! and "this many" refer to.
+//! Each alarm is reported with a count, which "these mails" and "this many" refer to. The texts also use these terms:
+//!
+//! - A *family* is a kind of mail. Its `max_per_recipient` limits the mails to one person.
+//! - `per_day` is an app's daily quota of mails.
+//! - The *relay* is the job that queues due mails every minute, and a *consumer* takes them off the queue to send them.
+//! - The *letterbox* is a table into which apps insert mails by SQL.
+//! - The *fallback* is a second provider, and Turso is the hosted alternative to the Durable Object's database.
+//! - `try-now` and `retry-events` are subcommands of `sealpost`.
 
 use crate::mail::codes::Trouble;
 use core::time::Duration;
@@ -186,9 +191,12 @@ impl Alarm {
             Self::AppLimitNear => {
                 "An app has used at least 80% of its per_day. Its bulk mails wait from now on, and at the limit urgent ones do too. Raise the limit if they are wanted; otherwise look for a loop or a leaked token."
             }
+            // Removing an app's last token sets its quota to 0, because the token may have leaked.
             Self::AppLimit => {
                 "An app's mails wait because of its per_day, and will use up the quota of the next days. If they are wanted, raise the limit; mails of a removed token need a new token and a limit. Otherwise run sealpost purge --app NAME."
             }
+            // In a replay, an app submits past requests again. Deleted mails would not be recognised as duplicates, and
+            // would go out twice. The operator ends the alarm by accepting the loss with a command.
             Self::RowsMissing => {
                 "Something other than Sealpost deleted mails from the outbox. Compare with a backup before any replay, then accept the loss."
             }

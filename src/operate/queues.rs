@@ -70,6 +70,7 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
     Ok(Items { items })
 }
 
+/// Returns the statistics of the queue that the URL's path names (`context.value`).
 pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStats, Failure> {
     require_main_queue(context.config, context.value)?;
     count(context.world, Counted::Everything).await
@@ -79,7 +80,9 @@ pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStat
 pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<QueueStats, Failure> {
     let now = world.clock().now();
     let (stats, families) = figures::stats(world.database(), counted, now).await?;
-    // To stay cheap, the query stops counting just past `COUNT_MAX`. If any of these totals got there, `more` is set.
+    // To stay cheap, the query stops reading each kind of row just past `COUNT_MAX`. These are the numbers of rows
+    // read: `open` for unfinished mails, `suppressions` for the count `suppressed`, and so on. If any hit the cap,
+    // `more` is set.
     let capped_totals = [
         stats.open,
         stats.dead,
@@ -120,6 +123,7 @@ pub(crate) async fn count<W: World>(world: &W, counted: Counted) -> Result<Queue
     })
 }
 
+/// Lists a page of dead letters, optionally filtered by class and family.
 pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Paged<DeadMail>, Failure> {
     let Context { config, request, .. } = context;
     require_main_queue(config, context.value)?;
@@ -175,7 +179,9 @@ responses! {
     /// The settings of a family.
     struct FamilySettings {
         name: &'static str,
+        // `live` sends the mails, `hold` keeps them for later, and `shadow` only records them.
         mode: &'static str,
+        // From 0 (sent first) to 9.
         priority: u8,
         bulk: bool,
         retry_limit: u32,
@@ -188,8 +194,11 @@ responses! {
         name: String,
         role: &'static str,
         dead_letter_queue: String,
+        // How long a crashed Worker's attempt is assumed to have lasted.
         lease_ms: u64,
+        // The most mails that one Worker invocation takes.
         rows_per_invocation: usize,
+        // The limits on calls to the provider: concurrent ones, and per second.
         calls_at_once: usize,
         #[serde(rename = "pacePerSecond")]
         calls_per_second: u32,
@@ -218,16 +227,21 @@ responses! {
 
     /// The statistics of the main queue.
     struct QueueStats {
+        // Unfinished mails are due (`ready`), being sent (`in_flight`), or not due yet (`delayed`).
         ready: i64,
         in_flight: i64,
         delayed: i64,
         dead: DeadCounts,
+        // Mails that may or may not have gone out, and wait for an operator's decision.
         unknown: i64,
+        // Unreadable inputs that wait for an operator.
         #[serde(rename = "parked")]
         quarantined: i64,
         unreached: i64,
+        // Provider events, such as bounces, that have not been matched to a mail.
         #[serde(rename = "receiptsWaiting")]
         provider_events_waiting: i64,
+        // Recipients to whom sending is blocked.
         suppressed: i64,
         pending_age_ms: Option<u64>,
         families: Vec<FamilyStats>,

@@ -1,11 +1,14 @@
 //! Converts a mail's JSON data into values for the template engine, and builds the errors that reject a value.
 //!
 //! The engine's errors do not identify the faulty value. After a failure, the template is therefore rendered again with
-//! a tracer that records every value read, from which `blame.rs` finds the value's path.
+//! a tracer that records every value read, from which `blame.rs` finds the value's path (its *place*).
+//!
+//! A *check* is a filter that the template compiler inserts to validate a value where the template uses it. The check's
+//! argument, its *site*, describes that spot in the template.
 
 #![allow(
     clippy::disallowed_types,
-    reason = "the engine wants values that are Sync; a trail lives for one rendering"
+    reason = "the engine wants values that are Sync; a trace lives for one rendering"
 )]
 
 use std::collections::BTreeMap;
@@ -36,8 +39,8 @@ pub(super) fn value_of(json: &Json, tracer: Option<&Tracer>, path: &[String]) ->
             let whole = number.as_i64().map(Value::from).or(number.as_u64().map(Value::from));
             return whole.unwrap_or_else(|| Value::from(number.as_f64()));
         }
-        // `blame.rs` identifies a string by its address. Without the `Arc`, the engine would store a short string
-        // inline and copy it.
+        // `blame.rs` tells equal strings apart by their memory address. Without the `Arc`, the engine would store a
+        // short string inline, and every copy would have another address.
         Json::String(text) if tracer.is_some() => return Value::from(Arc::<str>::from(without_marks(text))),
         Json::String(text) => return Value::from(&*without_marks(text)),
         Json::Array(items) => items
@@ -82,7 +85,8 @@ pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
     })
 }
 
-/// Builds the error of the `refuse` filter. Here null counts as invalid rather than missing.
+/// Builds the error of the filter `refuse`, with which a template itself rejects a value. Unlike in the function above,
+/// null counts as invalid rather than missing.
 pub(super) fn refuse_any(value: &Value) -> Error {
     if !value.is_none() {
         return refuse(RenderError::DataInvalid, value, "");
@@ -124,12 +128,12 @@ impl LookUp {
     }
 }
 
-/// A value that has passed a check, which is a filter inserted by the template compiler.
+/// A value that has passed a check.
 #[derive(Debug)]
 pub(super) struct Operand {
     pub(super) value: Value,
-    /// The check's argument, such as `price #120 cents`: the value's name in the template, its expected type (`#`), the
-    /// check's offset in the file, and the value's other names in the data.
+    /// The check's argument. In `price #120 cents`, the template calls the value `price`, `#` means that a number is
+    /// expected, 120 is the check's offset in the file, and `cents` is another name of the value in the data.
     pub(super) site: String,
 }
 

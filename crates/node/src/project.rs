@@ -45,7 +45,8 @@ pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, Js
         Callable::Function => callables::has_function(name),
         Callable::Method => callables::has_method(name),
     })?;
-    // Warn about missing plural forms, and about languages that the Worker formats by another language's rules.
+    // Warn about missing plural forms, and about languages that the Worker formats by the rules of another language,
+    // which `substitute` names.
     compiled.warn_of_languages(&substitute, &plural_forms);
     let templates = Templates::parse(&compiled.templates, Some(&RuntimeIntl))?;
     let (mut previews, mut mistakes) = (Vec::new(), Vec::new());

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FaultKind {
-    /// Nothing goes wrong; the response comes `ms` later.
+    /// Nothing goes wrong, but the response is delayed by the `ms` field of the test's fault rule.
     Slow,
     /// The mail is accepted, the connection closes without a response.
     AcceptThenDrop,
@@ -55,16 +55,16 @@ pub enum FaultKind {
     Conflict,
     /// 403 `validation_error`: the domain of the sender is not verified.
     UnverifiedDomain,
-    /// 401 `validation_error`: the key is wrong.
+    /// 401 `validation_error`: the API key is wrong.
     InvalidKey,
-    /// 403 `invalid_api_key`: the key is wrong, in the older wording.
+    /// 403 `invalid_api_key`: the API key is wrong, in the provider's older wording.
     InvalidKeyOld,
     /// 403 `validation_error`: this recipient is not allowed in testing.
     TestingAddress,
     /// 451 `security_error`: this mail looks wrong.
     SecurityError,
-    /// 422 `validation_error` that quotes the recipient as invalid. A request that was accepted before gets another
-    /// message.
+    /// 422 `validation_error` that quotes the recipient as invalid. If the same request passed validation before, the
+    /// error blames the content instead.
     Refuse,
 }
 

@@ -1,5 +1,5 @@
-// Runs `npm run deploy` in the app around the project, when `sealpost deploy` finds that the app does not exist at
-// Cloudflare yet or lacks its bindings.
+// Deploys the user's own app, which sends mail through Sealpost, by running its `npm run deploy`. `sealpost deploy`
+// does this after uploading Sealpost's Worker, if the app does not exist at Cloudflare yet or lacks its bindings.
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { settingName } from '../../lib/parser.mjs';
@@ -12,8 +12,9 @@ import type { DueApp } from './plan.ts';
 const COMMAND = 'npm run deploy';
 
 /**
- * Returns whether the script was run. `how` is the plan's choice: `run` it, `ask` first, or leave it to the user
- * (`say`).
+ * Returns whether the script was run. `worker` is the app's name at Cloudflare, `env` its Wrangler environment, and
+ * `why` a reason such as "does not exist yet". `how` is the plan's choice: `run` the script, `ask` first, or leave it
+ * to the user (`say`).
  */
 export async function deployApp(
   { environment, account, app, shell }: Deploying,
@@ -22,6 +23,7 @@ export async function deployApp(
   const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
   if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;
   const again = `\`${environment.command('deploy')}\` goes on from here`;
+  // The plan skips the question only for an app that does not exist. Check that again, so as not to overwrite one.
   if (how === 'run' && (await (await account.api()).deployed(worker)))
     throw new Failure(
       `The Worker was uploaded, but somebody has deployed ${worker} since the plan was made, so the app was left alone. ${again}.`,

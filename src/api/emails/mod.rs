@@ -1,4 +1,4 @@
-//! Resend's API at `/emails`, so that an app with Resend's SDK changes only its base URL and its key.
+//! Resend's API at `/emails`, so that an app with Resend's SDK changes only its base URL and its API key.
 //!
 //! Requests are translated into intents, Sealpost's own requests for mail, and recorded by [`crate::pipeline::intake`].
 //! Where the two APIs differ, these endpoints behave like Resend: an idempotency key lasts a day, a call without a key
@@ -41,7 +41,7 @@ pub(super) async fn respond<W: World>(
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
-    // These are all the names under which the app's mails may be stored. `as_stored` puts a UUID in lower case.
+    // The app's mails may be stored under its own name or those of its tokens. `as_stored` puts a UUID in lower case.
     let names = &config.caller.as_ref().map(App::names).unwrap_or_default();
     let response = match endpoint {
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,

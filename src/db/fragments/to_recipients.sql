@@ -3,6 +3,7 @@
 (
   SELECT json_group_array(hash)
   FROM (
+    -- The first recipient is stored on the mail itself. Only a mail with several has rows in `outbox_recipients`.
     SELECT o.recipient_hash AS hash
     UNION
     SELECT r.recipient_hash

@@ -1,8 +1,14 @@
 -- Reads the columns from which Rust decides whether to send, postpone or end a mail. It covers the mails :ids, and
 -- those that the calling Worker has claimed (locked for sending) with :token, the most urgent first.
 --
--- - `first_copy_provider` is set if the mail is deliberately sent twice, because its first outcome was unknown.
--- - `window_anchor_at` is when the provider may first have seen the request.
+-- A *copy* is a separate mail that an operator sends in place of an original. Its `copy_of` is the original's id.
+--
+-- - `first_copy_provider` is not about those: it is set if this same mail is deliberately sent a second time.
+-- - `resolved_at` is when an operator dealt with a mail whose outcome is unknown, by sending it again.
+-- - The `request_` columns identify the stored provider request, which every retry repeats.
+-- - `window_anchor_at` is when the provider may first have seen that request.
+-- - `provider_scope` is the provider account, and `refusals` lists how often each provider has refused the mail.
+-- - `batch_of` is the id of the first mail of the batch in which the app submitted this one.
 -- - `left_out` lists the positions of the recipients who are excluded from the mail.
 -- - A unary plus keeps SQLite from using an index on that column.
 SELECT

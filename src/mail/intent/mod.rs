@@ -75,8 +75,8 @@ pub struct Intent {
     pub revision: u32,
     /// The recipients and the content.
     pub content: MailContent,
-    /// A substitute for the body in the fingerprint. It is set if the real body has values that depend on the
-    /// recipient, such as a date in their time zone.
+    /// A substitute for the body in the fingerprint. It is set if Sealpost has added a value to the real body that
+    /// should not be compared, such as a date in the recipient's time zone.
     pub fingerprint_body: Option<Body>,
     /// The content's optional members, such as `cc`, as canonical JSON for the fingerprint; `None` if there are none.
     /// It is captured as the app sent it, so a reply address that Sealpost adds later is not included.

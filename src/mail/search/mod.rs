@@ -17,8 +17,10 @@ const STORED_BYTES_MAX: usize = 2_048;
 const SENSITIVE_MARK: char = '\u{1e}';
 const ORDINARY_MARK: char = '\u{1f}';
 
-/// Release 0.4.0 folded fewer characters. These GLOB patterns find its stored texts that [`fold`] would change. There
-/// are two, because a Durable Object limits a pattern to 50 bytes.
+/// Release 0.4.0 folded fewer characters. These GLOB patterns find its stored texts that [`fold`] would change.
+///
+/// The first matches letters and invisible characters, and the second a dash or quote that follows a non-space. They
+/// are separate because a Durable Object limits a pattern to 50 bytes.
 pub(crate) const UNFOLDED_LETTERS: &str =
     "*[\u{ad}\u{e6}-\u{2bc}\u{61c}\u{180e}\u{200b}-\u{200f}\u{2060}-\u{206f}\u{feff}]*";
 pub(crate) const UNFOLDED_MARKS: &str = "*[^ ][\u{2010}-\u{2018}\u{2212}]*";

@@ -4,6 +4,9 @@
 //! The database groups those mails by a broad *category*, such as `failing` or `paused`, and a specific *cause* code. A
 //! paused group also has the pause's *reason*, and its *scope*: `*`, a family (kind of mail), or `provider:NAME`.
 //! `REFUSES_ALL` and `REFUSES_ONE` are shared advice for a provider that refuses many mails or a single one.
+//!
+//! In the texts, a provider has *taken* a mail if it accepted it. A mail becomes *unknown* if that cannot be
+//! established, and an operator must then decide. The *relay* is the job that queues due mails every minute.
 
 use super::Class;
 use crate::db::monitoring::causes::HeldGroup;
@@ -21,6 +24,7 @@ const FIX_THE_SET_UP: &str = "Fix that at the provider, and then lift the pause.
 
 /// The description of one cause for an operator.
 pub(super) struct Explanation {
+    /// Where the fault lies. `Ours` is for the operators to fix.
     pub(super) class: Class,
     pub(super) title: &'static str,
     /// What it means, and what to do next.
@@ -68,8 +72,8 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             "It gives errors, or no response. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[May::TryNow],
         ),
-        // A fault with a `remedy` needs an operator, so it falls through to the next arm, which shows that advice. Such
-        // a pause expires before every health check, so its expiry means nothing.
+        // `has_run_out` means that the pause's end time has passed. If there is a `remedy`, the fault needs an operator
+        // however much time passes, so the next arm shows that advice instead.
         "paused" if paused_provider.is_some() && group.has_run_out && remedy.is_none() => explained_as(
             Class::Provider,
             "A paused provider has yet to show that it works",
@@ -83,6 +87,7 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             &[May::LiftPause],
         ),
         "paused" => explain_pause(group, remedy),
+        // A family's mode is `live` (send), `hold` (keep for later) or `shadow` (only record).
         "held" => explained_as(
             Class::OnPurpose,
             "A family is on hold",
@@ -117,6 +122,7 @@ pub(super) fn explanation(group: &HeldGroup, providers: &Providers) -> Explanati
             "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's response. Then retry or cancel them.",
             &[May::RetryDead],
         ),
+        // The provider account is in test mode, and may send only to some addresses.
         _ if cause == "testing_recipient" => explained_as(
             Class::Ours,
             "The provider does not let us write to these recipients",
@@ -219,6 +225,8 @@ fn explain_lateness(cause: &str) -> Explanation {
             "A worker holds them. If it died, the relay takes them up when its claim has ended: look for its last lines in the log.",
             &[],
         ),
+        // In order: our rate limit, the provider's, the cooldown after the provider asked us to stop, and a Worker that
+        // ran out of subrequests or of time.
         "paced" | "provider_rate_limited" | "provider_braked" | "invocation_full" | "lease_too_short" => explained_as(
             Class::Queue,
             "More mails are due than the rate limit lets out",
@@ -294,6 +302,7 @@ fn explain_lateness(cause: &str) -> Explanation {
 fn explain_dead_letters(cause: &str) -> Explanation {
     const TITLE: &str = "Mails cannot be sent as they are";
     let (text, may): (_, &[May]) = match cause {
+        // `outbox_id_unclaimed` means that this version does not define the mail's family.
         "template_missing" | "template_failed" | "outbox_id_unclaimed" => (
             "This version lacks their family or template, or the template is broken. Deploy one that can write them: it sends them by itself.",
             &[May::RetryDead],

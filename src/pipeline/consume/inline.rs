@@ -1,5 +1,8 @@
-//! The inline send: runs the queue consumer's code in the invocation that recorded the mails, right after its HTTP
-//! response, to avoid the queue's latency.
+//! Sends new mails *inline*: in the invocation that recorded them, right after its HTTP response, to avoid the queue's
+//! latency. It runs the same code as the queue's consumer.
+//!
+//! Each mail is also queued, in case this invocation crashes. A sender first *claims* a mail (locks it for a limited
+//! time), so only one of the two sends it.
 
 use core::time::Duration;
 
@@ -17,14 +20,14 @@ const SLOT_FREE_WITHIN: Duration = Duration::from_millis(250);
 /// Sends the mails that are marked for an inline send. Returns the id and delay in seconds of each that needs a retry
 /// soon.
 ///
-/// The caller must queue those again: their first message may have arrived while we held the claim (the lease on the
-/// mail), and is then delayed until the claim would have expired.
+/// The caller must queue those mails again. Their original queue message may have arrived while we held the claim. It
+/// is then postponed until the claim would have expired, which may be later than the retry is due.
 pub(in crate::pipeline) async fn send_inline<W: World>(
     world: &W,
     config: &Config,
     mails: &[Reservation],
 ) -> Vec<(String, u32)> {
-    // The comparison matches `IfSlotFree` and `Urgent`, the two highest variants.
+    // This selects two variants: `Urgent` (always inline) and `IfSlotFree` (inline if the rate limit allows a call).
     let inline_mails = mails.iter().filter(|mail| mail.inline_send >= InlineSend::IfSlotFree);
     let ids: Vec<&str> = inline_mails.map(|mail| mail.id.as_str()).collect();
     // If any mail is urgent, the claim does not depend on the rate limit being free right now.
@@ -34,7 +37,7 @@ pub(in crate::pipeline) async fn send_inline<W: World>(
         _ => return Vec::new(),
     };
     let mut subrequests = config.timing.subrequests();
-    // Recording the mails has already used part of this invocation's subrequests.
+    // Cloudflare limits an invocation's outgoing requests. Deduct those that recording the mails has used (`INTAKE`).
     subrequests.take(INTAKE);
     let mut run = Run::new(world, config, subrequests);
     // The platform ends the invocation soon, so the claim is short and has no extra time for an SMTP server's reply.

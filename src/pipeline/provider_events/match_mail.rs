@@ -29,7 +29,7 @@ pub(super) enum MailMatch {
 /// between clocks.
 ///
 /// A mail that an operator has declared not sent has lost its subject. The event could concern that mail too, so it
-/// prevents a match.
+/// prevents a match until `LATE_MAX` after its first call.
 pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
     // A mail that was sent twice on purpose may already have the event's message id stored for one copy.
     if let Some(known) = candidates.iter().find(|candidate| candidate.has_the_id) {

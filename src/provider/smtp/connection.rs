@@ -73,7 +73,7 @@ impl<S: Socket> Connection<S> {
         };
         // Here and in `command`, the number is the expected first digit of the reply code.
         expect_class(connection.reply().await?, 2)?;
-        // A Worker has no host name, so it greets with the sender's domain.
+        // A Worker has no host name, so it greets with the sender's domain. `frozen` is the mail as stored for sending.
         let hello = format!("EHLO {}", mail.frozen.from.rsplit('@').next().unwrap_or_default());
         let mut ehlo_reply = connection.command(&hello, 2).await?;
         if server.security == Security::StartTls {

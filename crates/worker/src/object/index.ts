@@ -10,7 +10,7 @@ import { Capacity } from './capacity.ts';
 import { Engine } from './engine.ts';
 import type { Database, ObjectResponse, Offer } from './protocol.ts';
 
-/** How many mails the object sends at a time. It has six connections, and a mail may need two. */
+/** How many mails the object sends at a time. Cloudflare allows it six open connections, and a mail may need two. */
 const SENDING_MAX = 3;
 /**
  * After this time a send stops counting towards `SENDING_MAX`, because work on a broken Wasm instance never ends. The
@@ -24,8 +24,12 @@ export class SealpostDatabase extends DurableObject implements Database {
   readonly #activeSends = new Set<{ since: number }>();
 
   /**
-   * Runs one request that needs the schema `version`. `wasRefused` means that Cloudflare rejected the caller's last
-   * commit because of the database's size, and `freeBytesMin` is the space that the transaction must leave free.
+   * Runs the SQL request in `body`, which needs the schema `version`. `hasTaken` in the result tells the Worker whether
+   * the object sends the offered mail.
+   *
+   * - `limitBytes` is the configured size limit of the database (`DATABASE_LIMIT_MB`).
+   * - `wasRefused` means that Cloudflare rejected the caller's last commit because of the database's size.
+   * - `freeBytesMin` is the space that the transaction must leave free.
    */
   async run(
     body: string | Uint8Array,
@@ -63,8 +67,8 @@ export class SealpostDatabase extends DurableObject implements Database {
    * back the provider call until the preceding writes are durable.
    */
   #startSending({ id, isUrgent }: Offer): boolean {
-    // A duplicate or a failed transaction leaves no row, and a mail that a limit has stopped is not pending. A flood
-    // of such mails must not use up `SENDING_MAX`.
+    // The offer was made before the transaction ran, so there may be nothing to send: the request was a duplicate, the
+    // transaction failed, or a limit stopped the mail. A flood of such offers must not use up `SENDING_MAX`.
     const pending = this.ctx.storage.sql.exec("SELECT 1 FROM outbox WHERE id = ? AND status = 'pending'", id);
     if (pending.toArray().length === 0) return false;
     const mail = { since: Date.now() };
@@ -72,6 +76,7 @@ export class SealpostDatabase extends DurableObject implements Database {
       if (mail.since - other.since > SENDING_MS_MAX) this.#activeSends.delete(other);
     if (this.#activeSends.size >= SENDING_MAX) return false;
     this.#activeSends.add(mail);
+    // The sending code is Rust. `wholeInstance` returns a Wasm instance of it that has not crashed.
     const sending = wholeInstance().then((instance) => instance.sendOffered(this, id, isUrgent, this.env, this.ctx));
     this.ctx.waitUntil(sending.finally(() => this.#activeSends.delete(mail)));
     return true;

@@ -102,15 +102,21 @@ fn parts(text: &str) -> Option<(&str, &str)> {
     }
 }
 
-/// Whether a supposed display name may contain another recipient, who would be lost if it were quoted. A bare address
-/// is allowed as a name, as in `ada@example.org <ada@example.org>`.
+/// Whether a supposed display name may contain another recipient, who would be lost if it were treated as a name.
+///
+/// `error` is why the whole mailbox failed to parse. It is `NameNeedsQuotes` if the text before the first `<` has a
+/// special character, but does not look like a list.
 fn may_hide_recipient(name: &str, error: AddressError) -> bool {
-    // `NameNeedsQuotes` means that the parser objected to a special character in the name, and did not see a list.
+    // An at sign in the name is harmless only in a case like `ada@example.org <ada@example.org>`: the name merely needs
+    // quotes, and has no `<` that could open another address.
     contains_list_entry(name, error)
         || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
 }
 
-/// Whether a supposed display name contains a complete list entry, perhaps a mistyped one, as in `Ada <ada>, Bob`.
+/// Whether a supposed display name contains a complete list entry, perhaps a mistyped one: `<…>` and then a separator,
+/// as in `Ada <ada>, Bob`.
+///
+/// After the error `NameNeedsQuotes`, the brackets count as more special characters of the name, and not as an entry.
 fn contains_list_entry(name: &str, error: AddressError) -> bool {
     let after = name.split_once('<').and_then(|(_, rest)| rest.split_once('>'));
     error != AddressError::NameNeedsQuotes && after.is_some_and(|(_, after)| after.contains(SEPARATORS))

@@ -1,7 +1,7 @@
 -- Reads a quarantine entry with its body. The body of a refused mail request that an app inserted into `letterbox`
 -- stays in that table's column `intent`, and is read as a BLOB because an app may have written invalid text.
 --
--- `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
+-- `parking` is the quarantine for unreadable input. For an entry from `letterbox`, `origin` is the id of its row there.
 SELECT
   -- `body_gone` tells a removed body from one that was always empty. `times` counts how often the input arrived.
   hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,

@@ -35,6 +35,7 @@ FROM (
       FROM outbox o
       JOIN attempts a ON a.outbox_id = o.id AND a.claim_token = o.claim_token
       WHERE o.id = r.outbox_id
+        -- The attempt is still running, and is not marked as certainly not accepted (`ruled_out_at`).
         AND a.outcome IS NULL
         AND a.ruled_out_at IS NULL
         AND o.claim_expires_at > :now
@@ -47,7 +48,8 @@ FROM (
 WHERE outbox.id = proof.id
   AND (
     outbox.provider_message_id IS NULL
-    -- The event's id also replaces an unconfirmed id that an operator entered.
+    -- An operator may have declared the mail sent ('verdict_sent') and entered a message id by hand. The event's id
+    -- replaces that one, unless an earlier event has confirmed it by setting `delivery`.
     OR (
       outbox.cause = 'verdict_sent' AND outbox.delivery IS NULL AND outbox.provider_message_id <> proof.message_id
     )

@@ -9,7 +9,7 @@ WHERE event_id IN (
     -- An unmatched complaint or permanent bounce is kept longer (:grave_until), because an operator may identify its
     -- mail weeks later.
     AND (outbox_id IS NOT NULL OR received_at <= :grave_until OR NOT (news = 'complained' OR detail IS 'permanent'))
-    -- The events of an `unknown` mail are evidence, and stay until it is resolved.
+    -- An 'unknown' mail may or may not have gone out. Its events stay as evidence until an operator has dealt with it.
     AND NOT EXISTS (
       SELECT 1
       FROM outbox o
