@@ -12,14 +12,17 @@ import type { World } from './world.js';
  *   is about to end unsent.
  * - `will_not_send`: Sealpost has not sent it, and will not unless an operator brings it back.
  * - `sent`: the request is a repeat, and the provider has accepted the mail in between.
- * - `merged`: a waiting mail has the same `id`, and stands for this one.
- * - `unknown`: it may have gone out. Sending it under another key could make a second mail.
+ * - `merged`: the app gave a waiting mail the same `id` option, so only that mail is kept.
+ * - `unknown`: it may have gone out. Sending it under another deduplication key could make a second mail.
  */
 export type Outcome = 'on_its_way' | 'waiting' | 'will_not_send' | 'sent' | 'merged' | 'unknown';
 
 export interface SendResult extends Receipt {
   outcome: Outcome;
-  /** Why it waits or will not be sent: a cause from docs/states.md, or its status if the Worker names no cause. */
+  /**
+   * Why it waits or will not be sent: a cause from docs/states.md, `scheduled` if its time has not come, or its status
+   * if the Worker names no cause.
+   */
   reason?: Cause | Status | 'scheduled';
 }
 
@@ -31,6 +34,7 @@ const OUTCOMES: Record<Status, Outcome> = {
   // Nothing went out, and the mail can continue once an operator has fixed the cause.
   dead_letter: 'waiting',
   sent: 'sent',
+  // `external` means that another system has sent the mail.
   external: 'sent',
   failed: 'will_not_send',
   suppressed: 'will_not_send',
@@ -74,7 +78,8 @@ export function outcomeOf(receipt: Receipt): Pick<SendResult, 'outcome' | 'reaso
   // `stoppedBy` is why a mail has ended unsent, and `waitsFor` is what holds it back. `cause` is set only if
   // a limit for the recipient or the app applies.
   const { status, cause, stoppedBy, waitsFor } = receipt;
-  // Nothing was recorded for this request, and the receipt describes the other mail that has its `id`.
+  // An app may name a send with the option `id`. A mail with that name is already waiting, so nothing was recorded, and
+  // the receipt describes the waiting mail.
   if (receipt.duplicateOf === 'id') return { outcome: 'merged' };
   // A later Worker may have a status that this client does not know.
   const outcome = Object.hasOwn(OUTCOMES, status) ? OUTCOMES[status] : 'unknown';

@@ -45,13 +45,16 @@ export interface State extends Proofs {
    * of the Worker version that uses it. Null without a move, and undefined before release 0.5.0.
    */
   move?: { to: string; epoch: number; awaited: string | null } | null;
-  /** The id of the backup that must be restored to finish a move. */
+  /** The id of the backup that must be restored into this database to finish a move to it. */
   awaits: string | null;
-  /** The id of the only backup whose restore loses nothing, or `any_…` after a loss. */
+  /**
+   * The id of the only backup whose restore loses nothing: the one in `awaits`, or else the one that was taken when
+   * this database was closed. It is `any_…` if the database was lost.
+   */
   expects: string | null;
   /** The `DEPLOYMENT_ID` of the version that responded. */
   deployment?: string | null;
-  /** The time of the database's first migration, which only a copy shares. */
+  /** The time of the database's first migration. It identifies the database: only a copy has the same time. */
   createdAt?: string;
   /** When the last backup was saved, in Unix ms. */
   lastBackupAt?: number | null;
@@ -59,6 +62,7 @@ export interface State extends Proofs {
   keepsSuppressions?: true;
   /** The hash of the Worker's `APP_WEBHOOK_SECRETS`. */
   appWebhookSha256?: string | null;
+  /** Whether the Worker has an R2 bucket for attachments. */
   hasFileStore: boolean;
   /** Each table's name and comma-separated key columns. A table comes after the tables that it refers to. */
   tables: [string, string][];
@@ -75,5 +79,6 @@ export function phaseOf(state: Partial<State> = {}): Phase {
   if (state.isLoading) return 'restoring';
   if (state.mayReopen) return 'closed';
   if (state.awaits) return 'awaits_move';
+  // Release 0.5.0 sends `move: null`. If `move` is absent, the Worker is older or did not respond.
   return state.move === null ? 'needs_backup' : 'unknown';
 }

@@ -83,7 +83,7 @@ export class Worker {
     return response.status === 200 ? response.bytes : undefined;
   }
 
-  /** Prints a line of progress, unless one was printed recently. */
+  /** Prints a line of progress, labelled with the stage of the work (`part`), unless one was printed recently. */
   progress(part: string, text: string): void {
     if (Date.now() - this.#reportedAt < PROGRESS_MS) return;
     this.#reportedAt = Date.now();
@@ -123,7 +123,9 @@ export class Worker {
       const { code = String(response.status), detail = '' } = parseBody(response.text);
       const isTransient = response.status === 0 || response.status === 429 || response.status >= 500;
       const reason = permanentFailure(code, detail, this.commands);
-      // Before the first response, a network error more likely means a wrong address than a busy Worker.
+      // Give up if a retry cannot help or no attempt is left. A network error before the first success is not retried,
+      // because it more likely means a wrong URL than a busy Worker. The error's class sets the exit code: a `Refusal`
+      // means that the Worker rejected the request and changed nothing.
       if (reason || !isTransient || attempts === ATTEMPTS_MAX || (response.status === 0 && !this.#hasResponded))
         throw new (isTransient || response.status < 400 ? Failure : Refusal)(
           reason ?? `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd(),

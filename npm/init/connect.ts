@@ -81,9 +81,11 @@ export function connect(app: WorkerApp, folder: string, project: RawConfig, chan
     changes.add(app.viteConfig, `the plugin ${call}`, lines, (text) => withPlugin(text, call));
   for (const [env, table] of environmentsOf(app.config))
     bind(app, env, bindingIn(table, 'SEALPOST'), project, relative('', join(folder, 'wrangler.toml')), changes);
+  // APP_EVENTS is the binding in the other direction, through which Sealpost calls the app's event handler.
   if (app.main && bindingIn(project, 'APP_EVENTS')?.entrypoint === HANDLER_CLASS)
     addHandler(app.folder, app.main, changes);
   includeTypes(app, dir, changes);
+  // BINDING_APPS lists the apps that may send through a binding. Their tests need an in-memory Sealpost behind it.
   if (project.vars?.BINDING_APPS) bindInTests(app.folder, dir, changes);
   excludeProject(app.folder, folder, changes);
   excludeFromAssets(app, folder, changes);
@@ -126,6 +128,8 @@ function bind(
   const [path, keys] = [app.wranglerConfig, [...prefix, 'services']];
   const [file, lines] = [path ? relative('', path) : "the app's wrangler file", listLines(path ?? '', keys, binding)];
 
+  // The project may lack this environment. For production, its top level usually serves, so a later branch suggests
+  // binding to that. Any other environment should get a separate Sealpost.
   if (!projectEnv && !existingBinding && env !== 'production') {
     changes.addManualStep(
       `The app's env.${env} has no binding SEALPOST. If it sends mail, give it a Sealpost of its own:`,

@@ -14,7 +14,7 @@ const plain = (output) => stripVTControlCharacters(output).replaceAll('\r', '');
 const oneLine = (text) => text.replace(/\s+/g, ' ').trim().slice(0, CAUSE_CHARS_MAX);
 
 /**
- * The errors that wrangler has marked, each as one line.
+ * Returns the errors that wrangler or esbuild printed with the prefix `[ERROR]`, each as one line.
  * @param {string} output
  * @returns {string[]}
  */

@@ -1,6 +1,6 @@
 // @ts-check
 // Calls the Worker's Rust parser of settings, compiled to Wasm, so that the `sealpost` command interprets settings
-// exactly as the Worker does. `src/config/inspect.rs` documents each function.
+// exactly as the Worker does. The Rust side is `src/config/inspect.rs`.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { programDir } from './paths.mjs';
@@ -9,16 +9,19 @@ import { programDir } from './paths.mjs';
  * @typedef {Record<string, unknown>} Settings Values by name; null means that only Cloudflare has the value.
  * @typedef {{ setting: string, code: string, rule: string | null, message: string }} Fault
  * @typedef {object} Parsed
- * @property {{ name: string, rules: string, families: string[] | null, resend: string[] }[]} apps From `PRODUCER_RULES`.
- * @property {{ name: string, role: string, rank: number, isToken: boolean }[]} operators From `OPERATOR_RULES`.
- * @property {{ name: string, url?: string, types: string[] }[]} endpoints
+ * @property {{ name: string, rules: string, families: string[] | null, resend: string[] }[]} apps
+ *   From `PRODUCER_RULES`: the kinds of mail that each app may send, and the areas of Resend's API that it may use.
+ * @property {{ name: string, role: string, rank: number, isToken: boolean }[]} operators
+ *   From `OPERATOR_RULES`. A higher `rank` has more rights. `isToken` is false if the name contains an `@`.
+ * @property {{ name: string, url?: string, types: string[] }[]} endpoints Where apps receive events, and which types.
  * @property {{ name: string, binding: string }[]} handlers The endpoints that `APP_EVENTS` and similar bindings serve.
- * @property {string[]} boundApps From `BINDING_APPS`.
- * @property {string[]} signed The names of the endpoints that have a secret.
+ * @property {string[]} boundApps From `BINDING_APPS`: the apps that send through a service binding, without a token.
+ * @property {string[]} signed The names of the endpoints that have a signing secret.
  * @property {unknown} tokens The response of `GET /v1/tokens`, if there are no `faults`.
  * @property {{ addresses: string[], domains: string[], redirectTo: string | null } | null} allowed
+ *   The only recipients that may be mailed (`ALLOWED_RECIPIENTS`), and the mailbox that gets all other mail.
  * @property {string[]} providers The providers in use.
- * @property {Fault[]} faults
+ * @property {Fault[]} faults The invalid settings.
  */
 
 const program = () => createRequire(import.meta.url)(join(programDir, 'index.js'));

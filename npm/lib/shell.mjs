@@ -20,6 +20,7 @@ export function withVariables(variables, command, isPowerShell = IS_POWERSHELL) 
 
 /** @param {string} text */
 function posixWord(text) {
+  // `…` needs no quotes: it is the placeholder for a value that the user fills in.
   return /^[\w…./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 

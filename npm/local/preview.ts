@@ -20,7 +20,10 @@ import {
 /** A sandbox that lets the page measure a frame's height. The HTML is the project's own, and still runs no script. */
 const MEASURABLE_SANDBOX = `${SANDBOX} allow-same-origin`;
 
-/** All templates share one value of `?pictures=`, so allowing remote pictures once allows them for all. */
+/**
+ * Remote pictures are blocked unless the URL's `?pictures=` has this value. It is the same for all templates, so
+ * allowing pictures once allows them for all.
+ */
 const PICTURES = 'all';
 
 /** One rendering of a template: for one family (kind of mail), with one set of sample data, in one language. */
@@ -28,8 +31,10 @@ interface Rendered {
   family: string;
   template: string;
   sample: string;
+  /** True if the template has no sample.json, and was rendered with generated data. */
   isPlaceholder: boolean;
   lang: string;
+  /** The writing direction: `ltr` or `rtl`. */
   dir: string;
   subject: string;
   html: string;

@@ -44,6 +44,7 @@ impl Body {
         let sizes = self.uploads.iter().filter_map(Upload::bytes).map(Bytes::len);
         // Small files stay in the database even if there is a file store.
         let sizes = sizes.filter(|size| store.is_none() || *size <= SMALL_FILE_BYTES_MAX);
+        // A request never writes more file bytes than this limit to the database.
         let files = sizes.sum::<usize>().min(REQUEST_DATABASE_BYTES_MAX);
         self.text.as_ref().map_or(0, Vec::len).saturating_add(files)
     }
@@ -134,7 +135,8 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
             BODY_BYTES_MAX
         }
         Endpoint::Emails(_) | Endpoint::ResendProxy(_) if is_app => emails::BODY_BYTES_MAX,
-        // These callers have no token: forms are checked by origin, events by signature, and the dashboard by its cookie.
+        // These callers need no token: a public form (`Flow`, when no app calls it) is checked by its origin, a
+        // provider event or an unsubscribe link by its signature, and the dashboard by its cookie.
         Endpoint::Flow(_) | Endpoint::ProviderEvents(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
             SMALL_BYTES_MAX
         }

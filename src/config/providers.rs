@@ -15,7 +15,8 @@ const FALLBACK: &str = "FALLBACK_PROVIDER";
 /// The provider where `PROVIDER` is not set.
 const DEFAULT: &str = "resend";
 
-/// Reads which provider sends which family. The first entry is the default provider. `read` fills in `accounts`.
+/// Reads which provider sends which family (kind of mail). The first entry is the default provider (`usual`). The
+/// result's `accounts` is left empty for the function `read` to fill.
 pub(super) fn read_assignment(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
     let invalid_list = || {
         let rule = "must name a provider (resend, cloudflare, ses or smtp), and may go on with family:provider for families that go out through another, comma separated";
@@ -86,10 +87,13 @@ pub(super) fn read(
             read::optional(lookup, rate_limit).map(|_| read::number(lookup, rate_limit, 0, (0, CALLS_PER_SECOND_MAX)));
         providers.accounts.push(Account {
             provider: name,
+            // Whether the provider is configured, so that mails can go out through it.
             is_open: access.is_some(),
+            // How long the provider recognises a retry by its idempotency key.
             window: timing.window_of(provider.idempotency_key_lifetime()),
             takes_batches: provider.takes_batches(),
             reports_delivery: provider.reports_delivery(),
+            // True for SMTP, where an outage shows before the mail is transmitted.
             has_dialogue: provider.has_dialogue(),
             calls_per_second: rate_limit.transpose()?.map(az::saturating_cast),
         });

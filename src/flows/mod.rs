@@ -7,7 +7,8 @@
 //!    which changes nothing and gets the same response. The cron job finds the mails and queues them.
 //! 2. *Respond*, then *publish* the mails to the queue (see [`crate::pipeline::publish`]).
 //!
-//! Deciding an application has an additional read before these steps, to find the mail's recipient.
+//! One endpoint, which approves or rejects a person's application, first reads that application to find the mail's
+//! recipient.
 //!
 //! Anybody can enter any address into a public form. Text that is mailed to such an address must therefore be short, on
 //! one line and without links, so that the form cannot be used for spam.
@@ -97,8 +98,10 @@ fn build_mail_results(
     Ok((mails, accepted.to_publish))
 }
 
-/// Returns the deduplication keys that this mail would have if any app or public page had submitted it. Apps can have
-/// separate namespaces for keys, and each active secret gives another hash.
+/// Returns every deduplication key under which this mail may already be stored, so that a form that another app or page
+/// submits again makes no second mail.
+///
+/// A key is a hash that depends on the submitter's namespace and on a hashing secret, of which several can be valid.
 fn other_submitters_keys(config: &Config, intent: &Intent) -> Vec<String> {
     let mut keys = Vec::new();
     for space in Owners::all_key_spaces(config, &intent.family) {

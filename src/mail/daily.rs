@@ -14,7 +14,8 @@ pub const NEVER: Millis = Millis::new(253_370_764_800_000);
 /// The limit of one app.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DailyLimit {
-    /// All names under which the app's mails may be recorded: its own, and then the ids of its tokens.
+    /// Identifies the app's mails, each of which is stored under one of these: the app's name (first), or the id of one
+    /// of its API tokens.
     pub names: Vec<String>,
     /// The quota. A mail is sent only while the day's count of recipients is below it.
     pub per_day: u32,

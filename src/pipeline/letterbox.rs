@@ -64,7 +64,8 @@ pub struct Adopted {
 /// Validates the selected rows and records their mails.
 ///
 /// # Errors
-/// [`DatabaseError`]. The rows keep waiting, except that after `Ambiguous` they may have been adopted.
+/// [`DatabaseError`]. The rows keep waiting, unless the database's response was lost (`Ambiguous`): then they may have
+/// been adopted.
 pub async fn adopt_letterbox_rows<W: World>(
     world: &W,
     config: &Config,
@@ -102,10 +103,11 @@ pub async fn adopt_letterbox_rows<W: World>(
             }),
         }
     }
-    // Merge rows that are exact copies. Each valid row is paired with the position of its mail in `unique`.
+    // The loop below merges exact copies, and pairs each valid row with the position of its mail in `unique`.
     let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
     let mut valid_rows = Vec::with_capacity(intents.len());
     let new = new_intents_without_store(world, config, &intents, &asked_at, now);
+    // For each intent, why the current settings refuse it, if they do. A repeat of a recorded mail is not refused.
     let refusals = refusals(world, &intents, &new).await?;
     for ((intent, letterbox_row), refusal) in new.into_iter().zip(parsed_row_ids).zip(refusals) {
         if let Some(code) = refusal.map(first_code) {
@@ -117,8 +119,8 @@ pub async fn adopt_letterbox_rows<W: World>(
             .position(|other| other.idempotency_key == intent.idempotency_key);
         let position = match same_key_position {
             Some(position) => {
-                // A row with the same key but other content or another secret is left for the next page, which can
-                // compare it with the recorded mail.
+                // This row has an earlier row's idempotency key. If its content or its one-time codes differ, it is
+                // left for the next page, which can compare it with the recorded mail.
                 let same = unique.get(position).is_some_and(|other| is_exact_copy(other, &intent));
                 if !same {
                     continue;

@@ -36,7 +36,7 @@ pub enum Budget {
     Text,
     /// Files on their way into the file store or to the provider.
     Files,
-    /// The copies of a complete request on its way into the database.
+    /// The temporary copies of a request's data that exist while it is written to the database.
     Copies,
 }
 
@@ -94,7 +94,9 @@ struct Ledger {
     last_holder: u64,
     /// The latest round in which a share was granted.
     round: u64,
+    /// The number of uploads that lost their share for being too slow.
     stalled: usize,
+    /// When a request last gave up waiting.
     refused_at: Option<Millis>,
 }
 
@@ -283,6 +285,7 @@ impl Holder {
         let Some(our_share) = granted().find(|entry| entry.holder == self.id) else {
             return Waiter::Nobody;
         };
+        // The memory that would still be in use if all shares larger than ours were released.
         let held: usize = granted()
             .map(|entry| entry.bytes)
             .filter(|bytes| *bytes <= our_share.bytes)

@@ -37,7 +37,7 @@ pub enum BadSetting {
 pub struct Access {
     /// The provider's URL, without a trailing slash.
     pub url: String,
-    /// The key used for sending.
+    /// The credential for sending: Resend's API key, the AWS secret key for SES, or the whole server URL for SMTP.
     pub key: String,
     /// The API key for looking up sent mails. Without it, look-ups run only at an operator's request, with the sending
     /// key.

@@ -21,7 +21,8 @@ pub(super) const JSON: &str = "json";
 pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
 const WATCH: &str = "watch";
-/// The names in `sealpost audit verify --since LINK`.
+/// The names in `sealpost audit verify --since LINK`. That command checks the operator log, whose entries form a hash
+/// chain; a link is one of the hashes.
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";
@@ -126,7 +127,7 @@ fn verb(operation: &'static Operation) -> Command {
                     .long(SINCE)
                     .value_name("LINK")
                     .requires(VERIFY)
-                    .help("The last link of an earlier time: the log must still have it"),
+                    .help("The last link (hash) that an earlier run printed; the log must still contain it"),
             );
     }
     let yes = Arg::new(YES).long(YES).short('y').action(ArgAction::SetTrue);
@@ -180,7 +181,8 @@ fn arg(operation: &'static Operation, argument: &'static Argument) -> Arg {
         Need::Optional => arg,
         Need::Default(text) => arg.default_value(text),
     };
-    // The text of a search and a required argument of the path are positional; all others are options.
+    // The text of a search is positional, and so is a required argument that is part of the operation's URL path, such
+    // as a mail's id. All others are options.
     let arg = if argument.name == SEARCH_TEXT {
         arg.value_name("TEXT")
     } else if argument.is_in(operation.path) && argument.need == Need::Required {
@@ -231,7 +233,8 @@ pub(super) fn arguments(
     Ok(arguments)
 }
 
-/// Whether `--file` was given with a list of suppressions. The Node.js host handles that case.
+/// Whether `--file` was given with a list of suppressions. That case is left to the Node.js program that runs this
+/// crate as Wasm.
 pub(super) fn has_suppression_file(operation: &Operation, matches: &ArgMatches) -> bool {
     matches!(kebab_case(operation.name).as_str(), SUPPRESS | LIFT) && matches.contains_id(LIST_FILE)
 }

@@ -31,7 +31,7 @@ const SAMPLE_FILE: &str = "sample.json";
 pub struct Folder<'a> {
     /// Returns a file's bytes, given its path relative to the folder, or an error message.
     pub read: &'a dyn Fn(&str) -> Result<Vec<u8>, String>,
-    /// The paths of all files below `templates/`, relative to that folder.
+    /// The paths of all files below `templates/`, without that prefix.
     pub templates: &'a [String],
 }
 
@@ -117,6 +117,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
         };
         findings.mistakes.extend(file_errors.into_iter().map(with_location));
     }
+    // The texts of the unsubscribe page, by language.
     let page = page::read(&files, &mut mistakes);
     let samples = templates.iter().map(|(name, template)| {
         let samples = samples(name, template, &files).map_err(|mistake| mistakes.push(mistake));
@@ -240,6 +241,7 @@ fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples
         languages: template
             .languages
             .keys()
+            // The empty key stands for the untranslated files.
             .filter(|language| !language.is_empty())
             .cloned()
             .collect(),
@@ -249,6 +251,7 @@ fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples
 /// Generates a family's member of the TypeScript interface `Families`: the request fields that are specific to the
 /// family.
 fn types(name: &str, family: &FileFamily, templates: &BTreeMap<&str, Template<'_>>) -> String {
+    // `family.key` names the fields, such as an order's id, by which a repeated request is recognised.
     let key: Vec<String> = family.key.iter().map(|field| format!("{field}: KeyPart")).collect();
     let mut lines = vec![format!("key: {{ {} }}", key.join("; "))];
     let template = family.template.as_deref().and_then(|name| templates.get(name));

@@ -49,6 +49,7 @@ impl Gate for EdgeGate {
             "secret": proof.secret,
             "response": proof.token,
             "remoteip": proof.visitor,
+            // A UUID of the submitted form, which lets the same token be checked again for that form.
             "idempotency_key": proof.key,
         });
         let signal = time_limit(CHECK_TIME_MAX);

@@ -1,6 +1,6 @@
-// Imitates an SMTP server and Amazon SES for local development. Both are adapters in front of the provider model, which
-// speaks Resend's API: a MIME message is converted to a Resend request, and the response is converted back. So all
-// providers share one inbox and one set of injected faults. This module is loaded only if SMTP or SES is in use.
+// Imitates an SMTP server and Amazon SES for local development. Both are adapters in front of the provider model, a
+// local imitation of Resend's API: a MIME message is converted to a Resend request, and the response is converted back.
+// So all providers share one inbox and one set of injected faults. This module is loaded only if SMTP or SES is in use.
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Change } from '../inbox/store.ts';
@@ -26,8 +26,8 @@ interface Rule {
   skipped: number;
   /** Whether the model accepts the mail in spite of responding with an error. */
   accepts?: boolean | null;
-  match?: { key?: string | null; to?: string | null };
   /** Restricts the rule to matching idempotency keys or recipients. */
+  match?: { key?: string | null; to?: string | null };
 }
 
 export class MimeProviders {

@@ -1,8 +1,10 @@
 //! Gets, lists, reschedules and cancels the mails that an app sent through the Resend-compatible API at `/emails`.
 //!
 //! These responses contain a mail's addresses and content. So an app sees only its own mails, and none that came
-//! through `/v1/intents`, whose one-time codes and links no response may show. The parameter `names` lists the names
-//! under which the calling app's mails may be stored.
+//! through Sealpost's own API (`/v1/intents`), whose one-time codes and links no response may show.
+//!
+//! The parameter `names` identifies the calling app's mails, which are stored under the app's name or under the id of
+//! one of its tokens.
 
 use super::errors::agent;
 use super::translate::new_time_of;
@@ -180,6 +182,7 @@ fn to_resend_email<'a>(
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
     let listed = ListedEmail {
         id: &email.mail.id,
+        // `told_id` is the mail's own id, or that of a copy that an operator sent in its place.
         message_id: view.message_id(&email.told_id),
         from,
         to: Some(to),

@@ -26,9 +26,10 @@ pub struct FeedRequest<'a> {
     pub owner: Option<&'a [String]>,
     /// Set if the calling app is restricted to some families (kinds of mail).
     pub families: Option<&'a [String]>,
-    /// The isolated apps, whose events are hidden from all other callers.
+    /// The names and token ids of the isolated apps, whose events are hidden from all other callers.
     pub kept_apart: &'a [String],
-    /// The current names of all apps.
+    /// The current names of all apps. A mail stored under any other name may belong to an isolated app that was
+    /// renamed, so its token ids are checked against `kept_apart`.
     pub apps: &'a [&'a str],
     /// Events before this time are past their retention period.
     pub kept_since: Millis,

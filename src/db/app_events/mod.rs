@@ -24,18 +24,25 @@ const WINDOW_ROWS: i64 = 2_000;
 #[allow(missing_docs, reason = "the fields are the columns of the fragment app_event")]
 #[derive_with(row)]
 pub struct EventRow {
+    /// The event's sequence number.
     pub seq: i64,
+    /// The mail's id.
     pub outbox_id: String,
     /// The type of the provider event if `is_provider_event` is set, and otherwise the mail's new state.
     pub word: String,
     pub is_provider_event: bool,
     pub cause: String,
+    /// When the event happened (Unix ms).
     pub at: i64,
+    /// The hash of the address that a provider event names.
     pub recipient_hash: Option<String>,
     /// True if the mail has several recipients, and the provider did not specify which one the event is about.
     pub recipient_unclear: bool,
+    /// The details of a provider event, such as a bounce message, as JSON.
     pub details: Option<String>,
+    /// When the mail was recorded (Unix ms).
     pub created_at: i64,
+    /// The id that the app sees: `outbox_id`, or the original's id if an operator sent this mail in place of another.
     pub email_id: String,
     pub mail: StoredMail,
 }

@@ -20,7 +20,10 @@ const LATE: Duration = Duration::from_secs(120);
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct HeldGroup {
-    /// `failing`, `late`, `paused`, `held`, `unknown`, `webhook`, or the class of a dead letter.
+    /// The kind of holdup: `failing`, `late`, `paused`, `held` (the family is switched off), `unknown` (perhaps sent),
+    /// `limited` (the app's daily quota), or `webhook` (the app refuses events).
+    ///
+    /// For a dead letter, it is where the fault lay: `pipeline` or `recipient`.
     pub category: String,
     /// The mails' column `cause`, or their `last_error` if the provider returned an error.
     pub cause: String,

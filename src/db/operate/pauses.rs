@@ -6,9 +6,9 @@
 //! stored *behind* it, and take over when it is lifted.
 //!
 //! Mails held back by a pause, including those whose failure caused it, get the cause `paused` and are rescheduled for
-//! its planned end. A pause can end earlier, so each transaction that can end one, and each tick of the job that runs
-//! every minute, *wakes* the mails that are no longer paused by making them due. Waking depends neither on a mail's
-//! scheduled time nor on other mails that must still wait.
+//! its planned end. A pause can end earlier, and its mails must then be *woken*: made due at once, whatever time they
+//! were rescheduled for. Each transaction that can end a pause does this, and so does each tick (the job that runs
+//! every minute).
 
 use core::time::Duration;
 
@@ -102,7 +102,7 @@ pub async fn set(
         selection = by.selection
     ));
     // First remove a partial pause (one that stops only bulk mails and retries), because it would let other mails pass.
-    // With an empty token, this statement removes no other kind of pause.
+    // The statement also removes a full pause whose probe has the id `token`, but no probe has an empty id.
     transaction.add(query!("consume/lift_pauses", scopes = json(&[scope]), token = ""));
     transaction.add(query!(
         "operate/keep_shorter_pause",

@@ -92,18 +92,27 @@ words!(State);
 )]
 #[derive_with(row)]
 pub struct Entry {
+    /// The entry's id: the SHA-256 of its source, reason and whole body, in hex.
     pub hash: String,
+    /// The kind of input, such as `queue`.
     pub source: String,
+    /// The code of the reason why it could not be read.
     pub reason: String,
+    /// The id of the row or event that it came from, if known.
     pub origin: Option<String>,
+    /// The length of the whole body in bytes.
     pub body_bytes: usize,
     /// True if there was a body that is no longer kept.
     pub body_gone: bool,
     /// How often this input has arrived.
     pub times: i64,
+    /// When it first arrived (Unix ms).
     pub first_seen_at: i64,
+    /// When it last arrived (Unix ms).
     pub last_seen_at: i64,
+    /// Whether it is open, replayed or discarded.
     pub state: State,
+    /// When it was replayed or discarded (Unix ms).
     pub closed_at: Option<i64>,
 }
 

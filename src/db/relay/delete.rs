@@ -19,7 +19,8 @@ const PASS_INTERVAL: Duration = Duration::from_secs(3_600);
 /// blocking all mail on each attempt.
 const RETRY_AFTER: Duration = Duration::from_secs(86_400);
 
-/// The tables that need an index on `outbox_id` only for deletion.
+/// The tables that need an index on `outbox_id` only for deletion. Rows of the first two are deleted with their mail.
+/// The last three are only searched, because a mail that they refer to is kept.
 ///
 /// The indexes are created here and not by a migration, because they add a write to every mail. Without the one on
 /// `intent_keys`, the foreign key check would scan all keys for each deleted mail.

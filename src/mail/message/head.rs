@@ -129,6 +129,7 @@ fn check_headers(headers: &Member<'_>, allowance: Allowance, problems: &mut Prob
     let mut checked_headers = BTreeMap::new();
     for (name, value) in members {
         let place = headers.place.field(name);
+        // `keep` adds a result's error to `problems`, or else returns its value.
         problems.keep(&place, headers::check_name(name, allowance.exempt));
         if !seen_names.insert(name.to_ascii_lowercase()) {
             problems.refuse(&place, HEADER_TWICE);

@@ -21,7 +21,8 @@ pub const HIDDEN_CODE: &str = "******";
 const IN_WORD_BYTES_MIN: usize = 4;
 /// The minimum length for a match that both spans separators and begins or ends inside a word.
 const ACROSS_WORDS_BYTES_MIN: usize = 8;
-/// The minimum length of a token in a link. A part without a digit needs twice this length.
+/// The minimum length of a *token*, the random part of a link that grants access. A part without a digit needs twice
+/// this length.
 const TOKEN_BYTES_MIN: usize = 6;
 /// Up to this length, a part of a link may be a harmless id, such as an order number, that should stay readable in
 /// subjects and tags.
@@ -77,6 +78,7 @@ impl Secrets {
     /// Adds the forms into which a template transformed the secrets. `real` is the mail rendered with the secrets, and
     /// `harmless` with placeholders, so words and tokens that only `real` has derive from a secret.
     pub fn add_difference(&mut self, real: &str, harmless: &str) {
+        // `gather` is this project's `collect` for sets and maps.
         let harmless_words: BTreeSet<&str> = words(harmless).gather();
         let derived_words: BTreeSet<&str> = words(real).filter(|word| !harmless_words.contains(word)).gather();
         for word in derived_words

@@ -22,8 +22,8 @@ use crate::provider::webhook::UnlabelledMail;
 /// For how long after its first call a mail with an unclear result may still be retried.
 const REPEATED_FOR: Duration = Duration::from_secs(24 * 3_600);
 
-/// Forwards an event that belongs to no recorded mail, if one of the app's endpoints subscribes to it. Returns false if
-/// the provider has to send it again.
+/// Forwards an event that belongs to no recorded mail. Returns true if the app accepted it or has not subscribed to it,
+/// and false if the provider has to send it again.
 pub async fn forward<W: World>(
     world: &W,
     config: &Config,
@@ -40,6 +40,7 @@ pub async fn forward<W: World>(
     else {
         return Ok(true);
     };
+    // `mail` is set if the event describes a sent mail that could be ours, although it has no Sealpost id.
     if let Some(mail) = &event.mail {
         // The event may concern one of our *ambiguous* mails, whose call had no clear result, so that its message id is
         // not recorded. Forwarding it would notify the app twice and could expose the mail's secrets, so the provider

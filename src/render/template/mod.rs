@@ -4,9 +4,10 @@
 //! Values in HTML are escaped, and printing a missing value is an error, so a mail never goes out with a gap or with
 //! injected markup.
 //!
-//! Each family (kind of mail) has a default language, in which its untranslated files are written. `keys` lists the
-//! translations to try for a language, best first, such as `de-at`, `de` and "" (untranslated).
-//! `IsDefaultLanguage(true)` marks the default language, whose untranslated files are better than a related language.
+//! Each family (kind of mail) has a default language, in which its untranslated files are written. A translation's
+//! *key* is its language tag in lower case. The function `keys` lists the keys to try for a language, best first, such
+//! as `de-at`, `de` and "" (untranslated). With `IsDefaultLanguage(true)`, the untranslated files are already in the
+//! wanted language, so they are preferred to a translation into a related language.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -55,11 +56,13 @@ pub type Texts = BTreeMap<String, String>;
 /// files.
 #[derive(Default, Deserialize)]
 struct Compiled {
+    /// The source text of each template file, by path.
     files: Texts,
     /// For each language, maps a file to its translation. A key such as `nb own` is for templates whose untranslated
     /// files are already in `nb`.
     translations: BTreeMap<String, Texts>,
     templates: Vec<Template>,
+    /// The texts of the unsubscribe page, by language.
     unsubscribe_page: BTreeMap<String, Texts>,
     /// Whether the project has its own default texts for the unsubscribe page, instead of the built-in English.
     #[serde(default)]
@@ -88,6 +91,7 @@ pub struct Templates {
     compiled: Compiled,
     /// The engines of [`PARTS`] for each language.
     engines: BTreeMap<String, [Environment<'static>; 3]>,
+    /// Formats numbers and times for a locale.
     intl: Option<&'static dyn Intl>,
 }
 
@@ -102,6 +106,7 @@ impl Templates {
     }
 
     fn of(mut compiled: Compiled, intl: Option<&'static dyn Intl>) -> Self {
+        // `engine::language` is the template language: a base engine with the syntax and filters, but no files.
         let (files, language) = (Arc::new(core::mem::take(&mut compiled.files)), engine::language());
         let engines = compiled.translations.iter().map(|(name, translations)| {
             (
@@ -129,6 +134,7 @@ impl Templates {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let family_locale = context.family.and_then(|family| family.locale);
         let (key, lang) = template.language(context.locale, family_locale);
+        // If the untranslated files are already in this language, the engines are under a key such as `nb own`.
         let engine_suffix = if template.own_languages.contains(&key) {
             " own"
         } else {

@@ -11,7 +11,8 @@ FROM (
   FROM letterbox INDEXED BY letterbox_waiting
   WHERE closed_at IS NULL
     AND seq > 0
-    -- Skips an id that contains a NUL, at which length() stops counting.
+    -- Skips an id that contains a NUL, which is invalid. The length of a text stops at a NUL, and that of a blob does
+    -- not.
     AND length(CAST(id AS BLOB)) = length(id)
   ORDER BY seq
   LIMIT :rows_max

@@ -5,7 +5,8 @@ SELECT
   -- The original, if an operator created this mail by sending another one again.
   coalesce(resend_of, copy_of) AS resend_of,
   replay_batch, resolved_at, attempt_count, publish_count,
-  -- The two columns differ only if the mail shares one provider request with other mails.
+  -- The provider request, if the mail shares it with others. A request for one mail has that mail's idempotency key as
+  -- its id.
   iif(request_id <> idempotency_key, request_id, NULL) AS batch_id,
   claim_count,
   -- A mail that waits for its app's daily quota has only a placeholder here.
@@ -27,7 +28,8 @@ SELECT
   -- a second time on purpose after such an attempt (`at_least_once`).
   -- {state} is the state that operators see, such as 'waiting' or 'delivered'.
   {state} AS state, doubts, first_copy_provider,
-  -- The provider that has, or may have, accepted the second copy.
+  -- The provider that has, or may have, accepted the second copy. The view `possible_attempts` lists the attempts that
+  -- were, or may have been, accepted.
   iif(
     first_copy_provider IS NULL, NULL,
     coalesce(

@@ -1,6 +1,7 @@
--- Logs that an operator accounts for the mails that the daily consistency check (reconciliation) found missing. It runs
--- before accept_missing.sql. `recorded` counts the mails ever recorded, and `counted` those that exist or were deleted
--- on purpose.
+-- Logs that an operator acknowledges the mails that the daily consistency check (reconciliation) found missing, so that
+-- they raise no alarm. `recorded` counts the mails ever recorded, `counted` those that exist or were deleted on
+-- purpose, and `accepted` the missing ones that are already acknowledged. This runs before accept_missing.sql updates
+-- `accepted`, and logs nothing unless more mails are missing.
 --
 -- `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)

@@ -1,5 +1,5 @@
--- Copies the recipients of the `unknown` mail :id to the mail :new_id, with which an operator sends it again. Only a
--- mail with several recipients has such rows.
+-- Runs when an operator resends the mail :id, of which it is unknown whether it went out. It copies the recipients to
+-- the new mail :new_id. Only a mail with several recipients has rows in this table.
 INSERT INTO outbox_recipients (outbox_id, position, is_to, recipient_hash, domain_hash)
 SELECT :new_id, position, is_to, recipient_hash, domain_hash
 FROM outbox_recipients

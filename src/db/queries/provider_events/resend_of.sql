@@ -1,2 +1,2 @@
--- Reads the mail with which an operator has sent the `unknown` mail :id again.
+-- If it is unknown whether the mail :id went out, an operator can resend it as a new mail. This reads that new mail.
 SELECT id, seq, status, publish_count FROM outbox WHERE resend_of = :id

@@ -15,7 +15,8 @@ SELECT
   -- The idempotency key ends in the number of resends. Raising it gives a key that the provider has never seen.
   substr(idempotency_key, 1, length(idempotency_key) - length(resend)) || (resend + 1),
   'pending', 'sent_again',
-  -- `publish_count` is 1 if the caller queues the mail itself. A bulk mail is left to the relay.
+  -- The next two values are `publish_count` (how often the mail was queued) and `relay_at`. The caller queues an
+  -- ordinary mail at once, so its count is 1. A bulk mail starts at 0, and the periodic check queues it when it is due.
   bulk = 0,
   iif(bulk = 0, :relay_at, max(:now, coalesce(not_before, 0))),
   not_before, not_after, letter_bytes, :now, :now, priority, bulk, domain_hash, app, app_tokens

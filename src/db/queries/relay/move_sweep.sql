@@ -1,5 +1,5 @@
--- Stores the key after which the next sweep continues. The sweep walks through the file store and deletes objects that
--- no attachment refers to.
+-- Saves the position of the sweep, which walks through the file store and deletes objects that no attachment refers to.
+-- The next run continues after the object named :after_key.
 INSERT INTO outbox_file_sweep (id, after_key)
 VALUES (1, :after_key)
 ON CONFLICT (id) DO UPDATE

@@ -1,8 +1,8 @@
 -- Deletes the `letter_secrets` rows of old mails. This is a step of pruning, which removes the personal data of mails
 -- that ended by :settled_until.
 --
--- `letter_secrets` records which mails carry the one-time codes or links for an app's key (`fact`), so that a corrected
--- version of the mail can repeat them.
+-- `letter_secrets` records which mail holds the one-time codes or links of a request, so that a corrected version of
+-- that mail can repeat them.
 DELETE FROM letter_secrets
 WHERE outbox_id IN (
   SELECT id

@@ -17,13 +17,13 @@ use crate::provider::webhook_secrets::{SigningKeys, WebhookSecrets};
 
 /// How far an event's timestamp may lie from now, either way, in seconds (the tolerance of Svix's own libraries).
 pub const TOLERANCE_S: u64 = 300;
-/// The maximum length of an event's id, which is stored as a key.
+/// The maximum length of an event's id, under which the event is stored.
 pub const EVENT_ID_BYTES_MAX: usize = 256;
 /// Digits of a timestamp at most: as many as the largest 64-bit number has.
 const TIMESTAMP_DIGITS_MAX: usize = 19;
 /// Bytes of the signature header at most; one signature has 47.
 pub const SIGNATURE_HEADER_BYTES_MAX: usize = 4_096;
-/// Signatures of one header that are looked at; a sender has one for each of its secrets.
+/// The most signatures that are checked in one header. A sender includes one for each of its signing secrets.
 pub const SIGNATURES_MAX: usize = 32;
 
 /// The one version of the scheme that is made with a shared secret.
