@@ -23,7 +23,7 @@ export interface EventData {
     family: FamilyName;
     /** The cause of the mail's new state, or the type of the provider event. */
     cause: string;
-    /** The event may concern any recipient of the mail, regardless of `to`. If set, do not mark an address as bad. */
+    /** True if it is unclear which of the mail's recipients the event is about. Do not mark an address as bad then. */
     recipientUnclear?: boolean;
   };
 }
@@ -39,7 +39,9 @@ export interface EventDetails {
   'email.suppressed': { suppressed: { type: string; message: string } };
   'email.opened': { open?: { timestamp: string; ipAddress: string; userAgent: string } };
   'email.clicked': { click: { link: string; timestamp: string; ipAddress: string; userAgent: string } };
+  /** It is unknown whether the provider accepted the mail. */
   'sealpost.unknown': unknown;
+  /** The mail was not sent, and waits for an operator. */
   'sealpost.dead_letter': unknown;
   'sealpost.expired': unknown;
   'sealpost.canceled': unknown;
@@ -53,7 +55,10 @@ export type MailEvent<Type extends EventType = EventType> = {
   [Each in Type]: { id: string; type: Each; created_at: string; data: EventData & EventDetails[Each] };
 }[Type];
 
-/** An event of Resend about other mail or a contact, which `APP_WEBHOOK_FORWARD` passes on unchanged. */
+/**
+ * An event of Resend about a contact, or about mail that did not go through Sealpost. The app gets it unchanged if the
+ * setting `APP_WEBHOOK_FORWARD` is on.
+ */
 export interface ForwardedEvent {
   id: string;
   type: string;
@@ -75,6 +80,7 @@ export interface Feed extends AsyncIterable<MailEvent> {
   readonly cursor: string | undefined;
 }
 
+/** Creates a feed that begins after the cursor `start`. `page` fetches the events after a cursor. */
 export function feed(start: string | undefined, page: (after: string | undefined) => Promise<FeedPage>): Feed {
   let cursor = start;
   return {

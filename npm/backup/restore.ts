@@ -31,18 +31,23 @@ const undoInstead = ({
   ${command('retry-dead --scope purged --family FAMILY --dry-run')} for a purge; see "Undo a purge" in node_modules/sealpost/docs/runbook.md.
   ${command('lift-suppression --file FILE --dry-run')} for an import of suppressions.`;
 
+/** Restores the backup in `--file`. With `--reopen`, it instead opens a closed database as it is. */
 export async function restore(options: Record<string, string>): Promise<void> {
   const { file: path = '', reopen, 'dry-run': dryRun } = options;
   const worker = new Worker(options);
   const { url, commands } = worker;
   // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
   const state = await worker.step<State>('state');
-  // `move` names the database that has replaced this one, or is null. A Worker of 0.4.0 omits it, so its closed
-  // database may have been replaced, unless it is itself waiting for a backup (`awaits`).
+  // A database that the deployment has left for another must not be restored. `move` names that other database, or is
+  // null. A Worker of 0.4.0 does not report `move`, so it must be upgraded first if its database looks left behind:
+  // closed, with data, and not waiting for a backup (`awaits`).
   if (state.move === undefined && state.isClosed && state.holdsData && !state.awaits)
     throw new Refusal(upgradeFirst(commands));
   const unchangedNotice = `Nothing was changed.${state.isClosed ? ` ${closedAdvice(state, commands)}` : ''}`;
-  // Refuse if the database was replaced, has live mails of its own, or is to be reopened although it lacks mails.
+  // Refuse in three cases:
+  // - The deployment has moved to another database.
+  // - The Worker waits for a backup, but its database is open and has data that would be overwritten (`isInUse`).
+  // - `--reopen` was given, but the database lacks mails that only a backup can supply.
   if (state.isClosed && (state.move || state.isInUse || (reopen === 'true' && state.mayReopen === false)))
     throw new Refusal(unchangedNotice);
   if (reopen === 'true') {
@@ -58,20 +63,24 @@ export async function restore(options: Record<string, string>): Promise<void> {
   }
   const info = file.info();
   const summary = `${counted(file.count('outbox'), 'mail')}${info ? ` of ${info.takenAt}` : ''}`;
-  // Closing stops all mail, so it is advised only once nothing else would refuse the file.
+  // An open database with data must be closed before a restore. That stops all mail, so the user is asked to do it only
+  // here, after the file has passed every check.
   const mustClose = phaseOf(state) === 'in_use';
   if (dryRun === 'true' || mustClose) {
     sayPart('restore', `${path} has ${summary}, and fits ${url}`);
     say(await losses(worker, state, file));
-    // If an intact database would be replaced by an older backup, the user probably only wants to undo a mistake.
+    // If an intact database would be replaced by an older backup, the user probably only wants to undo a mistake. A
+    // closed database is intact if it `mayReopen`, and `expects` is the id of its up-to-date backup.
     if (mustClose || (state.holdsData && state.mayReopen && state.expects !== info?.id)) say(undoInstead(commands));
     const closeAdvice = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${commands.command('backup --close --file present.db')}, and then restore.`;
     if (dryRun !== 'true') throw new Refusal(`${closeAdvice} ${unchangedNotice}`);
     return say(mustClose ? `${closeAdvice} ${unchangedNotice}` : unchangedNotice);
   }
 
-  // These lists are printed again: they may have grown since the dry run, and the restore deletes their source.
+  // Print the cancellations and erasures that the restore undoes. A dry run shows them too, but there may be more by
+  // now, and the restore deletes the record of them.
   for (const line of await undoneOperations(worker, state, file)) say(line);
+  // Every later request carries this id. A file that `sealpost backup` did not write has none, so it gets a new one.
   worker.backup = info?.id ?? newId();
   await worker.step('begin-restore');
   sayPart('restore', `loading ${summary} into ${url}`);
@@ -178,11 +187,13 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
     worker.progress('restore', `file ${index + 1} of ${keys.length}`);
   }
   const finishArguments = {
+    // True if the database was closed for this backup, so that the backup lacks no later change.
     isFinal: file.info()?.isFinal ?? false,
     counts,
     sequences: Object.fromEntries(file.all('SELECT name, seq FROM sqlite_sequence')),
   };
-  // After an outdated backup, each call marks a batch of possibly sent mails as `unknown`. The last opens the database.
+  // If the backup is outdated, its waiting mails may have been sent since. Each call sets a batch of them aside in the
+  // state `unknown`, for an operator to decide. The last call opens the database.
   for (;;) {
     const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>(
       'finish',

@@ -52,6 +52,8 @@ export class Stack {
 
   constructor(config: Config) {
     this.#logger = config.logger;
+    // Make the app use a temporary registry in place of the machine's shared one. Without Cloudflare's Vite plugin that
+    // returns undefined, and all registries in which the app may look are synchronised instead.
     const registry = mkdtempSync(join(tmpdir(), 'sealpost-registry-'));
     const machineRegistry = redirectRegistry(config, registry);
     this.#registries = machineRegistry ? [new Registries(machineRegistry, registry)] : registriesOf(config.root);
@@ -167,6 +169,7 @@ export class Stack {
     if (input) for await (const line of createInterface({ input })) if (line) this.#logger[level](line);
   }
 
+  /** Connects the app to a stack that is ready, prints the stack's URLs, and lets the held requests continue. */
   async #announce(home: string): Promise<void> {
     for (const warning of this.#syncRegistries()) this.#logger.warn(warning);
     // Give the app's Miniflare time to read its registry. Sealpost's client would retry, but a plain `fetch` does not.
@@ -181,6 +184,10 @@ export class Stack {
     this.#isStarting = false;
   }
 
+  /**
+   * Copies the stack's registry entries to the app's registries (`join`), or removes them if no stack is wanted
+   * (`part`). Returns a warning for each service binding that does not reach its target.
+   */
   #syncRegistries(): string[] {
     const home = this.#target?.home;
     if (home) return this.#registries.flatMap((each) => each.join(registryOf(home), configIn(home)));

@@ -13,8 +13,10 @@ use crate::mail::intent;
 use crate::operate::catalogue::{Operation, response_schema};
 use crate::operate::health;
 
-/// Returns the body types for a method and path, such as `GET /health`. `json::<T>()` gives the type of the response.
-/// An operation's types come from its entry in the catalogue.
+/// Returns the body types for a method and path, such as `GET /health`.
+///
+/// `json::<T>()` gives the type of the response. The routes of operators' actions (*operations*) are not listed here:
+/// their types come from `operate::catalogue`.
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {

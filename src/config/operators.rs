@@ -41,7 +41,7 @@ impl Role {
 /// The Cloudflare Access application that protects the dashboard.
 #[derive(Clone, Debug)]
 pub struct AccessApplication {
-    /// The team's domain as an address. It issues the tokens, and publishes their keys.
+    /// The URL of the Access team's domain, which issues the sign-in JWTs and publishes the keys that verify them.
     pub issuer: String,
     /// The application's audience tag.
     pub audience: String,
@@ -52,7 +52,7 @@ pub struct AccessApplication {
 pub struct Operators {
     /// Their tokens.
     pub tokens: TokenList,
-    /// `OPERATOR_RULES`: the name of a token, an address or `@domain`, each with its role.
+    /// `OPERATOR_RULES`: the name of a token, an email address or `@domain`, each with its role.
     rules: Vec<(String, Role)>,
     /// Set if people sign in by Cloudflare Access.
     pub access: Option<AccessApplication>,
@@ -110,8 +110,8 @@ impl Operators {
             .map(|(_, role)| *role)
     }
 
-    /// Returns the lower of the roles that the token's secret and `OPERATOR_RULES` give it, or admin if neither gives
-    /// one.
+    /// Returns the lower of two roles: the one stored with the token, and the one in `OPERATOR_RULES`. A token with
+    /// neither is an admin.
     pub fn role_of(&self, token: &Token) -> Role {
         let given = [Role::of_rule(&token.rules), self.rule_of(&token.name)];
         given.into_iter().flatten().min().unwrap_or(Role::Admin)
@@ -129,6 +129,7 @@ impl Operators {
         let mailbox = |email: &str| Some(address::from_parts(email, None).ok()?.counted_as());
         let base_address = mailbox(&email);
         let rules_of_variants = self.rules.iter().filter(|(name, _)| mailbox(name) == base_address);
+        // Without a rule of its own, the address gets the lowest of its domain's role and its variants' roles.
         self.rule_of(&email).or_else(|| {
             Some(
                 rules_of_variants

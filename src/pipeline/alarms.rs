@@ -27,7 +27,8 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[ActiveAlarm]) {
             ("alarm", Field::Code(alarm.code.as_str())),
             ("figure", Field::Number(alarm.figure)),
         ];
-        // The circuit breaker has already logged its own pause as an alarm.
+        // A pause after provider failures was logged as an alarm when it began, so a warning is enough here. That does
+        // not hold for kinds of mail that were paused for their bounces (`paused_families`).
         let level = if alarm.code == Alarm::SendingPaused && alarm.paused_families.is_none() {
             Level::Warn
         } else {
@@ -126,7 +127,7 @@ fn message(
         }
     };
     let mut message = format!("Sealpost ({environment}) needs a person.");
-    // Reserve space for each name and its newline. Counting bytes is safe, since a text has no more characters.
+    // Reserve space for each name and its newline. The limit is in characters, so counting bytes errs on the safe side.
     let names: usize = alarms.iter().map(|alarm| name(alarm).len().saturating_add(1)).sum();
     let mut space = MESSAGE_CHARS_MAX.saturating_sub(message.len().saturating_add(names));
     for alarm in alarms {

@@ -2,8 +2,10 @@
 //!
 //! There are two publishers: the *intake* (the API request that records a mail), and the *relay* (the job that runs
 //! every minute and publishes due mails page by page). Both first *reserve* a mail: they raise its `publish_count`, and
-//! set a time until which the relay skips it. Only bulk mails are not reserved, so until step 2 the next page finds
-//! them again. The IO steps, and what a crash leaves behind:
+//! set a time until which the relay skips it. Bulk mails are the exception: the relay keeps finding them until step 2
+//! below has marked them.
+//!
+//! The IO steps, and what a crash leaves behind:
 //!
 //! 1. *Send* the messages to the queue, a hundred at a time. After a crash the mails are still `pending` or `retry`,
 //!    but the queue's consumer sends mails in those states too.
@@ -51,8 +53,10 @@ pub(super) async fn publish_new<W: World>(world: &W, broker: &impl Broker, confi
     publish(world, broker, &config.timing, mails, Publisher::Intake).await;
 }
 
-/// Queues another message for each `(mail id, delay in seconds)`. A failure is only logged, since the mail's first
-/// message or the relay retries it a little later.
+/// Queues another message for each `(mail id, delay in seconds)`, after an attempt to send those mails without the
+/// queue has ended in a retry.
+///
+/// A failure is only logged, since the mail's first message or the relay retries it a little later.
 pub(super) async fn publish_again<W: World>(world: &W, broker: &impl Broker, mails: &[(String, u32)]) {
     let again = mails.iter().take(BATCH_MAX).map(|(id, delay)| message(id, *delay));
     #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
@@ -97,6 +101,7 @@ async fn publish<W: World>(
         published.taken = published.taken.saturating_add(chunk.len());
     }
     let (taken, _) = reservations.split_at(published.taken);
+    // `enqueued_patience` is the time after which a queue message counts as lost.
     if !taken.is_empty()
         && let Err(error) = mark_published(world, taken, timing.enqueued_patience, may_share).await
     {

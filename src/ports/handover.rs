@@ -22,9 +22,9 @@ pub enum Waited {
     Briefly,
     /// For at least three attempts.
     Tries,
-    /// For longer than most greylisting lasts.
+    /// For longer than most greylisting lasts, or up to the last attempt that the retry limit allows.
     Minutes,
-    /// For longer than an hourly limit lasts, or as long as its deadline allows.
+    /// For longer than a server's hourly sending limit lasts, or as long as the mail's deadline allows.
     ToTheEnd,
 }
 

@@ -21,7 +21,8 @@ use sealpost::operate::catalogue::{DRY_RUN, Operation};
 /// Progress is printed each time this many mails are done.
 const PROGRESS_MAILS: usize = 1_000;
 
-/// Whether this module handles the command. With `--limit` the user wants only one page, which needs no loop.
+/// Whether this module handles the command: `retry-dead` with the scope `purged` or `failed`, not `dead`. With
+/// `--limit` the user wants only one page, which needs no loop.
 pub(super) fn is_requested(operation: &Operation, arguments: &Map<String, Value>) -> bool {
     operation.name == "retry_dead"
         && arguments.get("scope").is_some_and(|scope| scope != "dead")
@@ -48,6 +49,7 @@ pub(super) async fn run(
     let is_zero = |name| total.body.get(name) == Some(&json!(0));
     Ok(
         match print_response(client.host, operation, &total, matches.get_flag(JSON)) {
+            // Some mails matched, but none of them could be retried.
             DONE if is_zero("retried") && !is_zero("stayed") => NO_EFFECT,
             code => code,
         },

@@ -8,7 +8,8 @@ use wasm_bindgen::{JsError, JsValue};
 use sealpost::config::inspect;
 use sealpost::mail::family;
 
-/// Validates settings with [`inspect::check`]. `families` comes from `compileProject`.
+/// Validates the settings `given`, an object of names and values, with [`inspect::check`]. `families` lists the
+/// project's kinds of mail, as `compileProject` returns them.
 #[wasm_bindgen(js_name = checkSettings)]
 pub fn check_settings(given: &str, families: &str) -> Result<String, JsError> {
     // One process serves one project, so on a second call its families are installed already.
@@ -16,7 +17,7 @@ pub fn check_settings(given: &str, families: &str) -> Result<String, JsError> {
     Ok(inspect::check(&serde_json::from_str(given)?).to_string())
 }
 
-/// Parses settings into structured values. See [`inspect::parse`].
+/// Parses settings into structured values. The called function wraps [`inspect::parse`], and formats the tokens.
 #[wasm_bindgen(js_name = parseSettings)]
 pub fn parse_settings(given: &str) -> Result<String, JsError> {
     Ok(sealpost::operate::parse_settings(&serde_json::from_str(given)?).to_string())

@@ -10,7 +10,7 @@ use super::response::Reply;
 /// The settings of the model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// Requests a second; 0 for no limit. Resend's default is 5.
+    /// Requests a second; 0 for no limit. The model's default is 10, whereas Resend's own is 5.
     pub per_second: u32,
     /// Whether `@example.com` and `@test.com` may receive; Resend refuses them.
     pub example_domains_allowed: bool,

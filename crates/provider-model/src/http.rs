@@ -28,7 +28,7 @@ use super::{control, event_loop, platform};
 
 /// Resend's limit on a mail with its attachments in base64, in bytes.
 const BODY_BYTES_MAX: usize = 40 * 1024 * 1024;
-/// The `Content-Length` that a response declares if it stalls after its headers.
+/// The `Content-Length` that a stalling response declares if its body is empty, so that the client waits for more.
 const PROMISED_BYTES: usize = 64;
 
 /// Runs the provider model on a listener until the future is dropped.
@@ -80,7 +80,9 @@ struct RequestHead {
     authorization: Option<String>,
     user_agent: Option<String>,
     idempotency_key: Option<String>,
+    /// The header that selects how a batch's invalid mails are handled.
     validation: Option<String>,
+    /// Whether the request is for `/emails/batch`, whose body is a list of mails.
     is_list: bool,
     is_binding: bool,
 }
@@ -173,6 +175,7 @@ async fn handle_send(shared: Arc<Shared>, cut: Cut, head: RequestHead, request: 
     // A separate task, because a real provider finishes the send even if the client disconnects.
     match platform::run_detached(run_send(Arc::clone(&shared), head, body)).await {
         Some(outcome) => deliver(&shared, &cut, outcome).await,
+        // The task ended without a result, so there is no response to send.
         None => close_connection(&cut),
     }
 }
@@ -251,6 +254,7 @@ struct ListQuery {
     before: Option<String>,
 }
 
+/// `GET /emails`: a page of the accepted mails.
 async fn list(State(shared): State<Arc<Shared>>, Query(query): Query<ListQuery>, headers: HeaderMap) -> Response {
     shared.simulate_latency(0).await;
     let query = PageQuery {

@@ -59,7 +59,8 @@ pub(super) async fn handle(
     };
     // A second handle to the context, which the background tasks below can own.
     let context_handle: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
-    // The Worker calls itself at an internal URL to deliver events to the app's webhook in a separate invocation.
+    // The Worker calls itself at an internal URL to deliver events to the app's webhook in a separate invocation. An
+    // app's request through a service binding never counts as such a call.
     if let Some(run_state) = webhook::run_state(&url).filter(|_| bound_app.is_none()) {
         context.wait_until(async move { webhook::run(&config, &env, &context_handle, run_state).await });
         return Ok(HttpResponse::empty()?.with_status(202));

@@ -1,12 +1,16 @@
-// `sealpost token add`, `list` and `remove`. Each added token has a secret of its own, so adding one cannot lose
-// another. Standard output has only the token or the list; everything else goes to standard error.
+// `sealpost token add`, `list` and `remove`, which manage the API tokens of apps and operators. Standard output has
+// only the token or the list; everything else goes to standard error.
 //
-// Removing a token leaves a placeholder if its name or rules still matter: an entry that nobody can log in with. For
-// example, the rule `mails=own` must go on hiding the app's stored mails from other apps. `isUsable` is false for a
-// placeholder.
+// A "secret" here is an encrypted variable of the Worker, which holds a token's name, hash and rules. Each added token
+// gets its own, so adding one cannot overwrite another. A "list", such as PRODUCER_TOKENS, is a secret with several.
 //
-// A token's `namedIn` lists the settings that refer to it. An entry in PRODUCER_RULES (for apps) or OPERATOR_RULES
-// replaces the token's own rules. `isBound` means that its app can also send over a service binding, without a token.
+// Removing a token leaves a placeholder if its name or rules still matter: an entry that authenticates nobody, for
+// which `isUsable` is false. For example, the rule `mails=own` must go on hiding the app's stored mails from other
+// apps.
+//
+// A token's `namedIn` lists the settings that refer to it. An entry in PRODUCER_RULES replaces an app token's own
+// rules, and one in OPERATOR_RULES can lower an operator's role. `isBound` means that the token's app can also send
+// over a service binding, without a token.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { droppedRules, parseSettings } from '../../lib/parser.mjs';
@@ -37,6 +41,7 @@ import {
 } from './token.ts';
 import { aboutWaitingMails } from './waiting.ts';
 
+/** The command's arguments. `env` names a deployment, or is absent for the local one. `wait` is in seconds. */
 type Options = Record<string, string>;
 
 const TOKEN_BYTES = 32;
@@ -47,6 +52,7 @@ const REMOVED = '.removed';
 /** Time between two requests to a Worker that has not applied a change yet. */
 const POLL_MS = 250;
 
+/** Creates and prints a token: an operator's if `role` is given, and otherwise an app's. */
 export async function addToken({ name = '', role, rules: requestedRules, env, wait = '0' }: Options): Promise<void> {
   if (!/^[\w-]{1,32}$/.test(name)) throw new Failure("A token's name is 1 to 32 letters, digits, - and _.");
   const fault = requestedRules?.trim() && rulesFault(requestedRules);
@@ -111,7 +117,7 @@ function supportRoleNotice(): string {
   return `By this folder's families.toml, support can read and redirect: ${readableFamilies.join(', ') || 'none'}. Closed to it: ${sensitiveFamilies.join(', ') || 'none'}.\n${advice}`;
 }
 
-/** The rules for a new token of an app. They belong to the name, so a further token gets those of the others. */
+/** Returns the rules for a new token of an app. All tokens with one name must have the same rules. */
 async function appRules(
   store: TokenStore,
   secrets: string[],
@@ -120,7 +126,8 @@ async function appRules(
 ): Promise<string> {
   // A string is the reason why the tokens could not be listed.
   const listing = await store.list();
-  // The first token, `app`, has no secret of its own: `deploy` puts it into the list PRODUCER_TOKENS.
+  // Without a listing, only the secrets' names show whether the app has a token. They do not show the token `app`,
+  // which `deploy` puts into PRODUCER_TOKENS, so that one is assumed to exist if rules are requested for it.
   const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && requestedRules !== undefined);
   if (typeof listing === 'string' && isTaken)
     throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
@@ -133,6 +140,7 @@ async function appRules(
       ? undefined
       : listing.items.find((token) => token.kind === 'app' && token.name === name);
   const { apps, boundApps } = parseSettings(store.vars);
+  // The rules in force: '' for a known app without rules, and undefined for a new app.
   const currentRules =
     existingToken?.rules ?? apps.find((app) => app.name === name)?.rules ?? (boundApps.includes(name) ? '' : undefined);
   if (
@@ -176,8 +184,8 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   }
   const token = findToken(store, items, name);
   const remainingTokens = items.filter(({ hash }) => hash !== token.hash);
-  // The same token may be stored in several secrets. The local stack ignores settings that name a missing token, so
-  // `namedIn` is cleared there, and causes no placeholder.
+  // The same token may be stored in several secrets. Locally (no `env`), settings that name a missing token are
+  // ignored, so `namedIn` is cleared and causes no placeholder. It is kept for an app with a service binding.
   const removedEntries = items
     .filter(({ hash }) => hash === token.hash)
     .map((each) => (env || isBound(each) ? each : { ...each, namedIn: [] }));
@@ -256,8 +264,8 @@ const tokensOfSameName = ({ kind, name }: Token, tokens: Token[]): Token[] =>
 
 /**
  * Whether removing a token needs a placeholder. If other tokens share its name, it does when they lack one of its
- * restrictions. If it is the last, it does when a setting names it (a rule for a missing token locks some others out),
- * or when its rules affect stored mails.
+ * restrictions. The last token of a name needs one if its rules affect stored mails, or if a setting names it: the
+ * Worker takes a rule for a missing token as a typo, and refuses the tokens for which it may have been meant.
  */
 function needsPlaceholder(token: Token, remainingTokens: Token[]): boolean {
   const sameName = tokensOfSameName(token, remainingTokens);

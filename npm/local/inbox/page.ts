@@ -29,8 +29,8 @@ const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' });
 
 /**
- * Shows the mail with this `id`, or else the newest in the list. `notes` are notices about the provider model, and
- * `stopped` are notices about mails that `max_per_recipient` has stopped.
+ * Shows the mail with this `id`, or else the newest in the list. `notes` are notices about the provider model, the fake
+ * mail provider that fills this inbox. `stopped` are notices about mails over the limit `max_per_recipient`.
  */
 export function inboxPage(store: Store, url: URL, notes: string[], stopped: string[], id?: string): Page {
   const search = url.searchParams.get('search') ?? '';

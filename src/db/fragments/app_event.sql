@@ -13,8 +13,8 @@ coalesce(r.at, e.at) AS at,
 r.recipient_hash, r.details, {stored_mail}, o.created_at,
 -- A mail that an operator sent in place of another is reported under the original's id (`first_id`).
 coalesce(o.first_id, o.id) AS email_id,
--- HTML and text are read only if the provider may quote them, and only up to 40000 bytes, so that a hundred events stay
--- below 4 MB.
+-- The provider's error message may quote a one-time code from the mail, which has to be masked. So HTML and text are
+-- read only for events with such a message, and only up to 40000 bytes, which keeps a hundred events below 4 MB.
 iif(
   json_valid(l.body),
   iif(
@@ -25,7 +25,8 @@ iif(
   ),
   NULL
 ) AS content,
--- Whether the event may be about any of several recipients. The ELSE applies once `r` has been deleted for its age.
+-- Whether the event may be about any of several recipients. Once `r` has been deleted for its age (the ELSE), that is
+-- assumed for every mail with several recipients, since only those have rows in `outbox_recipients`.
 CASE
   WHEN e.receipt_id IS NULL THEN 0
   -- {event_is_about_one} is true if `r` is certainly about the recipient that it names.

@@ -13,7 +13,7 @@ CASE
   -- The provider may have accepted it after all: it failed only by an operator's judgement, or it is part of a batch
   -- request that may have been accepted (NOT {may_end_alone}).
   WHEN o.cause = 'verdict_not_sent' OR NOT {may_end_alone} THEN 'was_unknown'
-  -- Another mail has taken its place: an operator's copy,
+  -- Another mail has taken its place: an operator's copy (unless an operator has canceled that copy),
   WHEN EXISTS (SELECT 1 FROM outbox WHERE copy_of = o.id AND +cause <> 'canceled_by_operator')
     -- or an unfinished mail (`relay_at` is set) to which the app gave the same `id` (hashed in `send_id`),
     OR EXISTS (SELECT 1 FROM outbox WHERE send_id = o.send_id AND relay_at IS NOT NULL)

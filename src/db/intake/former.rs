@@ -16,8 +16,9 @@ use crate::config::Owners;
 use crate::db::query::json;
 use crate::ports::database::Statement;
 
-/// The hashes that an intent would have had under its app's earlier settings. Keys from spaces that only this app used
-/// are in [`NewIntent::keys`] instead.
+/// The hashes that an intent would have had under its app's earlier settings.
+///
+/// The key's hashes in the app's earlier private spaces are not here, because [`NewIntent::keys`] already lists them.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Former {
     /// Identifies the mails that belong to the calling app.
@@ -32,18 +33,24 @@ pub struct Former {
     pub former_send_ids: Vec<String>,
 }
 
-/// The members of `NewIntent` by which its earlier mails are found. They are documented there.
+/// The members of `NewIntent` by which its earlier mails are found.
 #[derive(Serialize)]
 struct LookupFields<'a> {
+    /// The hashes of the intent's idempotency key.
     keys: &'a [NewKey],
+    /// A hash of recipient and content, which reveals a key that is reused for a different mail.
     fingerprint: &'a str,
     fingerprint_version: u32,
     recipient_hash: &'a str,
+    /// The hashes by which a corrected mail finds the one-time codes to repeat.
     facts: &'a [String],
+    /// The hash of the `id` that the app gave the intent.
     send_id: Option<&'a str>,
+    /// Whether an earlier intent of the request has the same key, but another fingerprint.
     contradicts: bool,
     to_hashes: &'a [String],
     family: &'a str,
+    /// Whether recipients request this kind of mail (`family`) themselves, as with a password reset.
     requested: bool,
     #[serde(flatten)]
     former: &'a Former,

@@ -12,6 +12,7 @@ use crate::mail::status::Status;
 #[derive(Serialize)]
 struct Identity<'a> {
     id: &'a str,
+    /// The hashes of the app's idempotency key. If one is already stored, the mail exists.
     keys: &'a [NewKey],
     family: &'a str,
     app: Option<&'a str>,
@@ -41,8 +42,9 @@ struct Shadowed<'a> {
 /// Present if the app gave the intent an `id`, which merges it with a waiting mail that has the same one.
 #[derive(Serialize)]
 struct WithSendId<'a> {
+    /// The hash of that `id`.
     send_id: &'a str,
-    /// When the mail is queued if it is still waiting (Unix ms).
+    /// When the job that runs every minute will queue the mail, should it still be waiting then (Unix ms).
     relay_at: Option<i64>,
 }
 
@@ -52,6 +54,7 @@ struct WithSecret<'a> {
     /// The hashes by which a corrected version of the mail finds this code or link, in order to repeat it.
     facts: &'a [String],
     recipient_hash: &'a str,
+    /// The mail's one-time codes and links, as JSON.
     secret: Option<&'a str>,
 }
 

@@ -17,7 +17,8 @@ pub enum Closed {
     Earlier,
 }
 
-/// Discards an entry: deletes its body and keeps its metadata. Returns `None` if there is no such entry.
+/// Discards the entry with this `hash`: deletes its body and keeps its metadata. Returns `None` if there is no such
+/// entry. `by` records who does it, when and why.
 pub async fn discard(
     database: &impl Database,
     hash: &str,
@@ -45,7 +46,7 @@ pub async fn discard(
     }))
 }
 
-/// Cancels the mails of discarded entries, so that neither a later version nor a retry sends them.
+/// Cancels the mails of discarded entries, so that neither a retry nor a later release that can read them sends them.
 fn cancel_discarded_mails(by: &Attribution<'_>) -> Statement {
     query!("operate/cancel_discarded", now = by.now)
 }

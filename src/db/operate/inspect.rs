@@ -19,7 +19,7 @@ const URGENT_HELD_MS_MAX: i64 = 30_000;
 /// A history includes at most this many of the newest attempts, and as many events.
 pub(super) const HISTORY_ROWS_MAX: i64 = 200;
 
-/// A mail's row, without personal data.
+/// A mail's row, without personal data. "Intent" is the API's word for a requested mail. Times are in Unix ms.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -28,22 +28,34 @@ pub(super) const HISTORY_ROWS_MAX: i64 = 200;
 #[derive_with(row)]
 pub struct IntentRow {
     pub id: String,
+    /// Its position in the order in which mails were recorded.
     pub seq: i64,
+    /// Its kind of mail, such as a password reset.
     pub family: String,
+    /// The number that an app raises to send another mail with the same idempotency key.
     pub revision: u32,
     pub status: Status,
+    /// The code of the reason for its status.
     pub cause: String,
+    /// For a dead letter (an unsent mail that needs an operator), where the fault lies: `pipeline` or `recipient`.
     pub dead_class: Option<String>,
+    /// The result that the provider reported after accepting the mail, such as `delivered` or `bounced`.
     pub delivery: Option<String>,
     pub delivery_at: Option<i64>,
     pub delivery_detail: Option<String>,
+    /// Its number in a chain of operators' resends; 0 for the original.
     pub resend: u32,
+    /// The original's id, if an operator created this mail by sending another one again.
     pub resend_of: Option<String>,
     pub replay_batch: Option<String>,
+    /// The id of the provider request, if the mail shares it with other mails.
     pub batch_id: Option<String>,
+    /// When an operator resolved its unknown outcome.
     pub resolved_at: Option<i64>,
     pub attempt_count: u32,
+    /// How often it was queued.
     pub publish_count: u32,
+    /// How often a Worker picked it up for sending.
     pub claim_count: u32,
     pub next_attempt_at: Option<i64>,
     pub not_before: Option<i64>,
@@ -53,13 +65,16 @@ pub struct IntentRow {
     pub last_error: Option<String>,
     pub created_at: i64,
     pub updated_at: i64,
+    /// When it reached a final state.
     pub settled_at: Option<i64>,
     pub app: Option<String>,
+    /// Prefixes of the hashes of its app's tokens, which identify the app after a rename.
     pub app_tokens: Vec<String>,
     pub recipients: usize,
     pub recipients_left_out: usize,
     /// How many of the left-out recipients were over `max_per_recipient`.
     pub recipients_limited: usize,
+    /// When its content and history were deleted.
     pub pruned_at: Option<i64>,
     /// The number of attempts in doubt: the provider may have accepted them.
     pub doubts: u32,
@@ -126,6 +141,7 @@ pub struct ProviderEventRow {
     pub is_refusal: bool,
     /// The index of the recipient whom the event is about.
     pub position: Option<usize>,
+    /// Whether the event may be about any of several recipients.
     pub recipient_unclear: bool,
 }
 

@@ -16,6 +16,7 @@ use crate::ports::database::{Database, DatabaseError};
 #[derive_with(row)]
 pub struct Original {
     pub id: String,
+    /// Its kind of mail, such as a password reset.
     pub family: String,
     pub template: Option<String>,
     pub template_version: Option<String>,
@@ -23,6 +24,7 @@ pub struct Original {
     /// The positions of the recipients who were left out when it was sent.
     pub left_out: Vec<usize>,
     pub status: Status,
+    /// The code of the reason for its status.
     pub cause: String,
     pub app: Option<String>,
     pub recipient_hash: String,
@@ -71,7 +73,8 @@ pub struct FileRow {
     pub name: String,
     pub content_type: Option<String>,
     bytes: Option<i64>,
-    /// The file as a quoted base64 string, if SQL could not measure it.
+    /// The file as a quoted base64 string, if it is so long that it is kept outside its row, where SQL cannot measure
+    /// it.
     long_content: Option<String>,
     pub inline: bool,
 }
@@ -93,9 +96,12 @@ impl FileRow {
 #[derive_with(row)]
 pub struct ReportRow {
     pub at: i64,
+    /// `attempt` for the response to a send, and otherwise the type of the provider event.
     pub kind: String,
     pub provider: Option<String>,
+    /// The response's text, for an attempt.
     pub reply: Option<String>,
+    /// The details as JSON, for a provider event.
     pub details: Option<String>,
 }
 
@@ -111,8 +117,11 @@ pub struct AppEventRow {
     pub word: String,
     pub is_provider_event: bool,
     pub at: i64,
+    /// Whether a webhook is configured, and already was when the event happened.
     pub is_for_webhook: bool,
+    /// Whether nothing is left to post to the webhook for this event.
     pub is_done: bool,
+    /// Whether posting failed, and will not be retried.
     pub is_given_up: bool,
     pub last_error: Option<String>,
 }

@@ -21,11 +21,13 @@ pub const FEW_MAILS: i64 = 100;
 /// How many mails one transaction may prune if their content and attachments are within [`BYTES_MAX`].
 const MAILS_MAX: i64 = 500;
 const BYTES_MAX: i64 = 16_000_000;
-/// How many provider events one transaction deletes at most. A mail has several.
+/// How many provider events one transaction deletes at most. A mail has several. Webhook deliveries have the same
+/// limit.
 const PROVIDER_EVENTS_MAX: i64 = 1_500;
 /// How many rows of `events` one transaction drops from the apps' event feed at most. `MAILS_MAX` mails have fewer.
 const FEED_ROWS_MAX: i64 = 5_000;
 /// How many closed quarantine entries one transaction deletes at most: as many as ten operator requests can discard.
+/// Ids of operator requests and records of refused mails have the same limit.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
 /// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
 const QUARANTINED_BODIES_MAX: i64 = 200;
@@ -36,7 +38,8 @@ const OPERATION_ID_KEPT_MS: i64 = 2 * 86_400_000;
 /// weeks later.
 const UNMATCHED_BOUNCE_KEPT_MS: i64 = 90 * 86_400_000;
 
-/// Prunes up to `mails_max` mails. If more is due, returns the `mails_max` for the next call.
+/// Prunes up to `mails_max` mails that were finished by `settled_until`. If more is due, returns the `mails_max` for
+/// the next call.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
@@ -113,13 +116,15 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         rows_max = PROVIDER_EVENTS_MAX
     ));
     add_mails(transaction, now, settled_until, mails_max);
+    // `grave_until` is the earlier cut-off for serious events: complaints and permanent bounces that match no mail.
     let provider_events = transaction.fetch(query!(
         "relay/prune_provider_events",
         received_until = settled_until,
         rows_max = PROVIDER_EVENTS_MAX,
         grave_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
     ));
-    // The next four statements prune mails that stay `unknown` although an operator has resolved them.
+    // The next four statements prune mails whose outcome was unknown, and that an operator has resolved. They keep the
+    // state `unknown` and are never settled, so `add_mails` misses them.
     transaction.add(query!(
         "relay/prune_resolved_contents",
         settled_until = settled_until,
@@ -175,6 +180,7 @@ fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: M
         settled_until = settled_until,
         rows_max = mails_max
     ));
+    // "Secret links" are the rows through which a corrected mail finds the one-time codes of an earlier version.
     transaction.add(query!(
         "relay/prune_secret_links",
         settled_until = settled_until,
@@ -185,6 +191,7 @@ fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: M
         settled_until = settled_until,
         rows_max = mails_max
     ));
+    // The stored body of a batch request to the provider contains the mail too.
     transaction.add(query!(
         "relay/prune_in_requests",
         settled_until = settled_until,

@@ -41,6 +41,7 @@ struct CallRound<'a, 'claim, W> {
     world: &'a W,
     config: &'a Config,
     claim: &'a Claim,
+    /// Everything besides a mail's own row that affects whether it is sent.
     conditions: &'a Conditions<'a>,
     breaker: RefCell<&'a mut Breaker<'claim>>,
     handovers: Handovers,
@@ -125,7 +126,8 @@ impl<W: World> CallRound<'_, '_, W> {
             world, config, claim, ..
         } = *self;
         let timing = &config.timing_of(request.provider);
-        // For a first call, the lifetime of the idempotency key starts now.
+        // `history` has the current time and the request's earlier attempts. The provider remembers an idempotency key
+        // only for a limited time, which for a first call starts now.
         let history = request.history(world);
         // The call must time out before the claim ends, allowing for the difference between clocks (`skew`).
         let is_late = history.now.plus(timing.provider_timeout).plus(timing.skew) > claim.ends;
@@ -133,7 +135,7 @@ impl<W: World> CallRound<'_, '_, W> {
         if let Some(reason) = blocked_by.or(is_late.then_some(NotCalled::LeaseTooShort)) {
             return release(request, reason, &history, config);
         }
-        // While it waited for its slot, a mail or the key may have expired, or quiet hours may have begun.
+        // During the wait for the slot, a mail or the idempotency key may have expired, or quiet hours may have begun.
         if let Some(changes) = changes_if_withheld(request, self.conditions, world, config) {
             return changes;
         }
@@ -175,9 +177,11 @@ impl<W: World> CallRound<'_, '_, W> {
         if let Signal::SlowDown(limit) | Signal::Fails(limit) = signal
             && Cause::ProviderRateLimited == limit.reason
         {
+            // `first` is the initial length of the wait.
             let wait = [("waitMs", Field::Number(whole_ms(limit.first)))];
             world.log().write(Level::Info, LogCode::ProviderRateLimited, &wait);
         }
+        // The provider has already seen this idempotency key with a different body.
         if changes.iter().any(|change| Cause::PayloadConflict == change.cause) {
             let id = [("outboxId", Field::Id(&claimed.mail.id))];
             world.log().write(Level::Alarm, LogCode::PayloadConflict, &id);

@@ -2,8 +2,9 @@
 //! and initial states. It writes nothing, and the database later skips the duplicates.
 //!
 //! A mail's *family* is its kind, which supplies its settings. Its *window* is the period in which the app allows it to
-//! be sent. A *revision* is a later version of a mail under the same key. The *relay* is the job that runs every
-//! minute, and queues a mail that is still waiting at its `relay_at`.
+//! be sent. An intent's *key* is the app's name for the mail, by which duplicates are recognised, and a *revision* is a
+//! later version under the same key. The *relay* is the job that runs every minute, and queues a mail that is still
+//! waiting at its `relay_at`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -42,8 +43,8 @@ pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Inten
     rows_of(world, config, intents, &[], now, LargeFiles::ToStore)
 }
 
-/// Like `new_intents`, but all files stay in the database, and each intent's default deadline counts from its time in
-/// `asked_at`.
+/// Like `new_intents`, for intents that apps wrote into the database earlier, at the times in `asked_at`. Default
+/// deadlines count from those times, and all files stay in the database.
 pub(crate) fn new_intents_without_store<W: World>(
     world: &W,
     config: &Config,
@@ -108,7 +109,7 @@ fn rows_of<W: World>(
     new
 }
 
-/// The row of an attachment. With a `key`, its bytes go to the file store.
+/// The row of an attachment. If `key` is given, the bytes go to the file store under that name.
 fn new_attachment(attachment: &Attachment, key: Option<String>) -> NewAttachment {
     let (Some(key), FileContent::Bytes(bytes)) = (key, &attachment.content) else {
         return NewAttachment {
@@ -159,14 +160,14 @@ struct SendTimes {
     due: Millis,
     /// The start of its window or the end of its delay, or the end of the quiet hours that this time falls into.
     not_before: Option<Millis>,
-    /// Whether its window closes before that time, so that it will never be sent.
+    /// Whether the mail expires before it may be sent.
     never: bool,
     /// The end of its window, or else its family's default deadline.
     not_after: Option<Millis>,
 }
 
-/// The first time from `at` on that is outside the family's quiet hours. If the time zone cannot be read, they are left to the
-/// consumer, which makes the mail a dead letter.
+/// The first time from `at` on that is outside the family's quiet hours. If the time zone is invalid, it returns `at`;
+/// the queue consumer later sets such a mail aside for an operator.
 fn outside_quiet_hours(zones: &impl Zones, family: &Family, zone: Option<&str>, at: Millis) -> Millis {
     QuietHours::of(family, zone)
         .and_then(|hours| hours.earliest_call_at(zones, at))
@@ -199,6 +200,7 @@ fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, asked_at: Mi
     let not_before = if permitted > at { Some(permitted) } else { opens };
     SendTimes {
         due,
+        // The database requires `not_before < not_after`, so a mail that is never sent keeps its window's start.
         not_before: if never { intent.window.opens } else { not_before },
         never,
         not_after,
@@ -310,8 +312,9 @@ fn new_intent(
         former: hashes.former,
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
         bulk,
-        // The provider's key is derived from the intent's key, so the provider recognises even a mail that was lost and
-        // recorded again. Keys of `/emails` may be reused after a day, so there it is derived from the mail's id.
+        // The idempotency key for the provider is derived from the intent's key, so the provider recognises even a mail
+        // that was lost and recorded again. In the Resend-compatible API (`/emails`), an app may reuse a key after a
+        // day, so there the mail's id is used. The final 0 counts operators' resends.
         idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &current_key.key }),
         id,
         status,
@@ -330,7 +333,9 @@ fn new_intent(
         send_id: hashes.send_id,
         facts: hashes.facts,
         secret: intent.content.secret_json(),
-        // `duplicates.rs` completes these three. `again` means that the intent is only looked up, never inserted.
+        // `duplicates.rs` completes these three by comparing the intents of one request. `copies` counts exact repeats,
+        // `again` means that the intent is only looked up and never inserted, and `contradicts` that an earlier one has
+        // the same key but another recipient or content.
         copies: 0,
         again: intent.refusal.is_some(),
         contradicts: false,

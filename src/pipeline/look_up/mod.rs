@@ -28,8 +28,10 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 /// The most look-ups of one mail by the relay: a mail that ten look-ups over days did not find will hardly appear. A
 /// look-up counts only if it asked the provider about this mail, and an operator's never does.
 pub const LOOK_UPS_MAX: u32 = 10;
-/// The most calls of one look-up: three known ids, five pages and ten candidates. An operator's look-up may need them
-/// all.
+/// The most calls of one look-up. An operator's look-up may need them all.
+///
+/// Three check message ids that are already stored for the mail, five read pages of the provider's list of sent mails,
+/// and ten fetch *candidates*: listed mails whose time, recipient and subject match.
 pub const CALLS_MAX: u32 = 18;
 /// The first wait before a row is looked up again; it doubles.
 const RETRY_WAIT_BASE: Duration = Duration::from_secs(600);
@@ -120,7 +122,7 @@ pub struct LookUpReport {
 /// Looks up those of these mails that are still `unknown` and unresolved. For the relay, they must also still be due.
 ///
 /// # Errors
-/// [`DatabaseError`]. After `Ambiguous`, mails may have been marked `sent` all the same.
+/// [`DatabaseError`]. If only the database's response was lost (`Ambiguous`), mails may have been marked `sent`.
 pub async fn look_up<W: World>(
     world: &W,
     config: &Config,
@@ -225,6 +227,7 @@ impl SearchResult {
             // This is only used if the mail did not become `sent`, which means that another mail has the id.
             SearchEnd::Found(_) => LookUpResult::MessageIdConflict,
             SearchEnd::NotFound => LookUpResult::NotFound,
+            // `UsedUp` means that the look-up ran out of calls or time.
             SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::UsedUp) => LookUpResult::NotConclusive,
             SearchEnd::Stopped(SearchStop::Restricted) => LookUpResult::RestrictedKey,
             SearchEnd::Stopped(SearchStop::NotOffered) => LookUpResult::NotOffered,

@@ -124,8 +124,8 @@ impl Provider for Smtp {
         _batch_size: Option<usize>,
         _now: Millis,
     ) -> Vec<ProviderResponse> {
-        // SES's SMTP server uses one error for an unverified sender and recipient, so compare it with the mail's
-        // sender.
+        // Amazon SES gives the same error for an unverified sender as for an unverified recipient. To tell them apart,
+        // check whether the error names the sender in `body`.
         vec![mime::detect_unverified_sender(
             responses::classify(response),
             response,

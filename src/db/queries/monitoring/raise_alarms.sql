@@ -102,8 +102,9 @@ WITH found (code, figure) AS MATERIALIZED (
           ) < :now - 60000
       )
     UNION ALL
-    -- The system's pauses. A provider's pause counts if it began by :down_since. Any other counts at once, unless its
-    -- fault is transient (:passing) and has not lasted long.
+    -- Pauses of sending that Sealpost set itself after failures. A provider's pause counts if it began by :down_since,
+    -- 30 seconds ago. Any other counts unless it expired by :late_since. If its reason is one of the transient faults
+    -- in :passing, it must also have begun by then.
     SELECT iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused'), count(*)
     FROM pauses
     WHERE set_by = 'system'
@@ -116,6 +117,7 @@ WITH found (code, figure) AS MATERIALIZED (
     UNION ALL
     SELECT *
     FROM (
+      -- Mails that may or may not have been sent, and that no operator has resolved.
       SELECT
         'outcomes_unknown',
         (
@@ -137,6 +139,7 @@ WITH found (code, figure) AS MATERIALIZED (
           )
         )
       UNION ALL
+      -- Unsent mails that cannot go on without an operator.
       SELECT
         'dead_letters',
         (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND seq > 0 LIMIT 1000))
@@ -151,10 +154,12 @@ WITH found (code, figure) AS MATERIALIZED (
       UNION ALL
       SELECT *
       FROM (
+        -- :is_full is 1 if the database is so full that it refuses new mails.
         SELECT 'database_full', :is_full
         UNION ALL
-        -- The families in which `max_per_recipient` has recently stopped a mail. Counting families keeps a looping app
-        -- from reporting this repeatedly. It steps through an index that is normally empty.
+        -- The families in which `max_per_recipient` has stopped a mail since :limited_since, an hour ago. Counting
+        -- families, not mails, keeps a looping app from triggering report after report. The recursion lists the
+        -- distinct families by jumping from one to the next in an index.
         SELECT
           'recipient_limit',
           (

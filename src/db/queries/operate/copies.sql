@@ -1,5 +1,5 @@
--- Lists the copies and resends that operators made of the mail :id, the oldest first. `further_recipients` counts the
--- recipients after the first, and is NULL if the original has only one.
+-- Lists the mails that operators created by sending the mail :id again, the oldest first. They refer to it by `copy_of`
+-- or `resend_of`. `further_recipients` counts the recipients after the first, and is NULL if the original has only one.
 SELECT
   id, seq, status, recipient_hash, idempotency_key, created_at,
   CASE

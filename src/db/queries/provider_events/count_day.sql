@@ -1,5 +1,5 @@
--- Computes the reconciliation of the day from :day to :end. The daily reconciliation checks that no recorded mail is
--- missing, and that sent mails have provider events. It is the only regular statement that reads every mail, through
+-- Computes the daily consistency check (reconciliation) for the day from :day to :end: no recorded mail may be missing,
+-- and sent mails should have provider events. No other regular statement reads every mail, and this one does so through
 -- the narrowest index.
 --
 -- `recorded` counts the mails ever recorded, and `counted` those that exist or were deleted on purpose. `heard` counts
@@ -8,6 +8,7 @@
 --
 -- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce.
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
+-- - `pruned_at` is set once a mail's content and history have been deleted.
 SELECT
   :day AS day, :now AS at,
   coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,

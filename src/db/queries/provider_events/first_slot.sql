@@ -1,7 +1,8 @@
 -- Returns the earliest time at which the provider's rate limit allows a look-up of the mails :ids. A look-up queries
 -- the provider about a mail whose outcome is `unknown`.
 --
--- `pace` holds each rate limit bucket with the time of its next free slot.
+-- `pace` holds each rate limit with the time of its next free slot. The provider of the first matching mail stands for
+-- all the mails.
 SELECT max(
   :now,
   coalesce(

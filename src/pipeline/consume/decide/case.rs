@@ -19,7 +19,7 @@ pub(crate) struct History {
     pub(crate) shows_acceptance: bool,
     /// When the provider may first have seen the idempotency key, this attempt included.
     pub(crate) key_first_seen_at: Millis,
-    /// When the first mail of the request expires.
+    /// The earliest deadline among the request's mails.
     pub(crate) not_after: Option<Millis>,
     pub(crate) is_a_batch: bool,
     pub(crate) now: Millis,
@@ -36,6 +36,7 @@ pub(crate) struct Case {
     pub(crate) recipients: Recipients,
     /// Whether the call tested if a pause of sending can end.
     pub(crate) is_probe: bool,
+    /// Whether this is the last attempt that the family's retry limit allows.
     pub(crate) is_last_try: bool,
     /// Whether this provider has refused the mail before.
     pub(crate) was_refused: bool,
