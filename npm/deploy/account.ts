@@ -106,6 +106,7 @@ export class Account {
     this.#requireSuccess('Cloudflare does not say who is logged in.', result);
   }
 
+  /** Returns a client for direct calls to Cloudflare's API, with the login and account that wrangler uses. */
   async api(): Promise<Api> {
     if (this.#api) return this.#api;
     const { CLOUDFLARE_API_TOKEN: token, CLOUDFLARE_ACCOUNT_ID: accountId } = process.env;
@@ -131,7 +132,8 @@ export class Account {
   async secretNames(): Promise<string[]> {
     const result = await this.#wrangler(['secret', 'list']);
     if (result.code !== 0 && /Worker ".*" .*not found/.test(result.output)) return [];
-    // Assuming that there are no secrets could replace KEY_SECRETS, and repeated requests would then be sent again.
+    // Any other failure must not count as "no secrets". `deploy` could then replace KEY_SECRETS, which hashes the
+    // idempotency keys, and an app's repeated request would no longer be recognised and would send a second mail.
     const { stdout } = this.#requireSuccess('Cloudflare does not say which secrets the Worker has.', result);
     return (JSON.parse(stdout.slice(stdout.indexOf('['))) as { name: string }[]).map(({ name }) => name);
   }
@@ -196,8 +198,8 @@ export class Account {
   }
 
   /**
-   * Uploads an empty Worker under the project's name. Its variable `RESERVATION` marks a first deployment as
-   * unfinished.
+   * Uploads an empty Worker, marked by the variable `RESERVATION`, before a first deployment creates its queues. If the
+   * deployment is interrupted, those queues are then not mistaken for the remains of a deleted Worker.
    */
   async uploadReservation(): Promise<void> {
     const { name, config } = this.#environment;
@@ -224,7 +226,10 @@ export class Account {
     }
   }
 
-  /** Uploads the Worker together with its secrets, so that it never runs without them. Returns its host names. */
+  /**
+   * Uploads the Worker together with its secrets, so that it never runs without them. Returns its host names. The
+   * binding of `omittedBucket` is left out of this upload.
+   */
   async upload({ secrets = {}, vars = {}, deferred = [] }: Upload, omittedBucket?: Bucket): Promise<string[]> {
     const folder = mkdtempSync(join(stackHome, 'upload-'));
     const secretsPath = join(folder, 'secrets.json');

@@ -25,13 +25,16 @@ export interface Running {
   filesAt: string | undefined;
   /** The names of the apps' webhooks. */
   endpoints: string[];
-  /** Set if this version has the mails, but a rollback has put one with an earlier database in its place. */
+  /** Set if the mails are in this version's database, but a rollback has deployed a version with an earlier one. */
   isRolledBack?: true;
   /** Whether no version has been uploaded after this one. */
   isNewest?: boolean;
   /** The last of wrangler.toml's `[[migrations]]` that Cloudflare has applied. */
   migrationTag?: string | undefined;
-  /** These three are set only if this exact version has responded to an admin's token. `listing` has its tokens. */
+  /**
+   * The Worker's URL, the `state` of its database and the `listing` of its tokens. They are set only if this exact
+   * version has responded to an admin's token.
+   */
   url?: string;
   state?: State;
   listing?: Listing | undefined;
@@ -41,17 +44,21 @@ export interface Facts {
   /** Its PUBLIC_URL is already filled in if wrangler.toml has a placeholder there; `isAddressNew` is then true. */
   environment: Environment;
   isAddressNew: boolean;
-  /** The user's choice to give up the earlier mails, or to refuse mail until a backup is restored. */
+  /** The user's choice to abandon the mails in the earlier database, or to refuse mail until a backup is restored. */
   flag: 'leave-mails' | 'await-backup' | undefined;
   /** The command's environment variables, and the secrets that the user has typed at a prompt. */
   shell: Record<string, string | undefined>;
   /** This machine's `.sealpost/deployed.json`, which may be outdated or empty. */
   kept: DeployedFile;
   now: number;
+  /** The account's workers.dev subdomain. */
   subdomain: string | undefined;
   /** The project's queues that exist already. */
   queues: string[];
-  /** Whether the environment's own bucket exists. Undefined if that could not be read; `bucketFault` has the reason. */
+  /**
+   * Whether the environment's R2 bucket exists; always false if another environment shares it. Undefined if that could
+   * not be read; `bucketFault` has the reason.
+   */
   hasBucket: boolean | undefined;
   bucketFault: string | undefined;
   /** The response of `/health` at the address of `running`, or else at the project's. */
@@ -63,6 +70,7 @@ export interface Facts {
   running: Running | undefined;
   /** That Worker's last upload. It is not the deployed version after a rollback or `wrangler versions upload`. */
   newest: Running | undefined;
+  /** The facts about the user's app that contains this Sealpost project. */
   app: AppFacts;
   /** The project's database at Turso, or a message if it could not be read. */
   turso?: Turso | string | undefined;
@@ -85,8 +93,8 @@ export async function readFacts(environment: Environment, account: Account, flag
   const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),
   );
-  // The Worker may have been renamed in wrangler.toml, so its last name on this machine is tried too. Older files have
-  // that name only within the database's.
+  // The Worker may have been renamed in wrangler.toml, so its last name on this machine is tried too. An older
+  // deployed.json lacks `worker`, so the name is extracted from its description of the database.
   const lastDeployedName = kept.worker ?? /^the Durable Object of (\S+)/.exec(kept.database ?? '')?.[1];
   let running: Running | undefined;
   for (const name of new Set([...consumerWorkers, config.name, lastDeployedName].flatMap((each) => each ?? []))) {

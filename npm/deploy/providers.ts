@@ -1,7 +1,8 @@
 // Connects the delivery events of Resend and Cloudflare Email Service to the Worker during `deploy`. Where the login or
 // API key does not allow that, the user gets instructions instead.
 //
-// `secrets.upload` goes to the Worker, and `secrets.kept` is saved on this machine for later deployments.
+// `secrets.upload` goes to the Worker, and `secrets.kept` is saved on this machine for later deployments. `secrets.has`
+// is true if the Worker has a secret already, or gets it with this upload.
 import { createInterface } from 'node:readline/promises';
 import { sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
@@ -45,9 +46,13 @@ const webhooksApiUrl = (environment: Environment): string =>
 
 const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
 
-/** Finds or creates Resend's webhook, and adds its signing secret to the upload. This needs a key with full access. */
+/**
+ * Finds or creates Resend's webhook, and adds its signing secret (WEBHOOK_SECRETS) to the upload. This needs a Resend
+ * API key with full access, so the key for sending is tried first, and then the optional RESEND_ACCOUNT_KEY.
+ */
 export async function connectResend({ environment, secrets, running, url: workerUrl }: Deploying): Promise<void> {
-  // A webhook that was added by hand points at the running version. Recording that lets `moveResend` notice a change.
+  // With a signing secret, a webhook exists already. If its URL was not saved, as when the user added it by hand,
+  // assume the running Worker's URL. `moveResend` compares the saved URL with the new one.
   const previousUrl = running?.vars.PUBLIC_URL?.replace(/\/+$/, '');
   if (previousUrl && secrets.has('WEBHOOK_SECRETS')) secrets.kept.webhookEndpoint ??= resendEndpoint(previousUrl);
   if (secrets.has('WEBHOOK_SECRETS')) return;
@@ -144,6 +149,7 @@ export async function connectCloudflare({
   const api = await account.api();
   const zoneId = await api.zoneOf(domain);
   const canSend = await offerToEnableSending(account, zoneId, domain);
+  // This environment gets no events if it has no queue for them, or if production needs those of the same domain.
   if (!queue || leavesEventsToProduction(environment, domain)) return cloudflareSteps(environment, from, zoneId);
   const { jurisdiction } = environment;
   const jurisdictionWarning = `the queue ${queue} holds addresses and subjects, and is not in the jurisdiction ${jurisdiction}. Only a new queue can be: name one in EVENTS_QUEUE_NAME and its consumer, deploy, and move the domain's event subscription to it`;

@@ -131,8 +131,8 @@ function outermostItem(node: Node, parents: Map<Node, Node>): Node | undefined {
 }
 
 /**
- * Adds `call` to each list that contains Cloudflare's plugin. The call is unconditional even if Cloudflare's is not,
- * because Vite would serve the project's secrets in either case.
+ * Adds `call`, the code that calls Sealpost's Vite plugin, to each list that contains Cloudflare's plugin. The call is
+ * unconditional even if Cloudflare's is not, because Sealpost's plugin keeps Vite from serving the project's secrets.
  */
 export function withPlugin(text: string, call: string): string | undefined {
   const program = programOf(text);
@@ -191,7 +191,10 @@ function propertyAt(object: Node, [key = '', ...rest]: string[], value: string, 
   return first ? itemBefore(first, code, text) : [(object.start ?? 0) + 1, ` ${code} `];
 }
 
-/** Binds SEALPOST to `call` wherever a Vitest configuration names a wrangler file. */
+/**
+ * Adds the service binding SEALPOST wherever a Vitest configuration names a wrangler file. Its value is `call`, the
+ * code that calls `testBinding`.
+ */
 export function withTestBinding(text: string, call: string): string | undefined {
   const program = programOf(text);
   const last = program && importsOf(program).at(-1);

@@ -6,7 +6,7 @@ import type { ReportType, TestMail } from './index.js';
 export interface TestInbox {
   /** The mails that have gone out, the oldest first. */
   mails(): Promise<TestMail[]>;
-  /** Starts over with an empty Sealpost, which knows no keys and no suppressions. */
+  /** Starts over with an empty Sealpost, which has no idempotency keys and no suppressed addresses. */
   reset(): Promise<void>;
   /** Advances Sealpost's clock, and sends the mails that become due. */
   advance(ms: number): Promise<void>;

@@ -47,6 +47,7 @@ pub(crate) async fn wake<W: World>(
     if !are_ids(&ids) {
         return Ok(ids_invalid());
     }
+    // The new mails, which are put into the queue after the response.
     let mut to_publish = Vec::new();
     let mut remaining_ids: Vec<&str> = ids.clone();
     for _ in 0..ROUNDS_MAX {
@@ -93,6 +94,11 @@ fn ids_invalid() -> Response {
     )
 }
 
+/// Builds the response of both endpoints.
+///
+/// `asked` is the requested id, and `id` that of its mail, if there is one. `cause` is the reason for the status, and
+/// `delivery` the provider's report. `secret` is not itself secret: it says whether a letterbox row's mail has the
+/// row's own one-time code (`stored`) or an earlier one (`reused`).
 fn states_response(rows: &[KnownStatus]) -> Response {
     let intents = rows
         .iter()
@@ -110,6 +116,7 @@ fn states_response(rows: &[KnownStatus]) -> Response {
     Response::json(200, IntentStates { intents })
 }
 
+// `Recorded` is the response of a third endpoint, `POST /v1/intents`.
 responses! {
     /// The result for each intent, in the order of the request.
     struct Recorded<'a> {

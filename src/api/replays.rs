@@ -19,6 +19,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
     if !is_json(request.content_type) {
         return Response::problem(RefusalCode::JsonExpected, "Send the replay as application/json.");
     }
+    // The body is `None` if it exceeded the size limit.
     let Some(body) = request.body else {
         return Response::problem(
             RefusalCode::BodyTooLarge,
@@ -41,7 +42,7 @@ pub(crate) async fn respond<W: World>(world: &W, config: &Config, request: &Requ
             }),
         ),
         Responded::Done(done) => {
-            // A backfill only records what another system sent, so no work is pending.
+            // In the mode `Backfill`, a replay only records mails that another system sent, so no work is pending.
             let status = match mode {
                 ReplayMode::Send => 202,
                 ReplayMode::Backfill => 200,

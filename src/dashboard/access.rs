@@ -33,7 +33,7 @@ const SKEW: Duration = Duration::from_secs(60);
 pub(super) enum NotSignedIn {
     /// It is forged, has expired, is for another application, or names no person.
     Invalid,
-    /// The team's keys could not be fetched.
+    /// The public keys of Cloudflare Access could not be fetched.
     NoKeys,
 }
 
@@ -62,6 +62,7 @@ pub(super) async fn person<W: World>(
     Ok(email.to_ascii_lowercase())
 }
 
+/// Fetches the public keys. The mailer serves only as an HTTP client here.
 async fn fetch_keys<W: World>(world: &W, url: &str) -> Option<Vec<Value>> {
     let CallResult::Response {
         status: 200,

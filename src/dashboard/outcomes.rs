@@ -67,12 +67,14 @@ fn erased(removed: &Removed) -> Vec<String> {
         (removed.contents, "mail text"),
         (removed.attachments, "attachment"),
         (removed.quarantined, "unreadable input"),
+        // A request for a mail that an app has inserted directly into the database.
         (removed.letterbox, "letterbox row"),
         (removed.leads, "lead"),
         (removed.applications, "application"),
         (removed.invitations, "invitation"),
         (removed.pledges, "pledge"),
         (removed.form_submissions, "submitted form"),
+        // A stored batch request to the provider that contained one of the person's mails.
         (removed.shared_calls.unwrap_or_default(), "shared call's text"),
         (removed.refused_mails.unwrap_or_default(), "refused mail"),
     ];
@@ -97,7 +99,7 @@ fn retried(response: &RetriedMails) -> [i64; 3] {
     counts
 }
 
-/// Describes the response of an operation, or of its dry run.
+/// Describes the response of an operation, or of its dry run. `given` has the form fields that the operator submitted.
 pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tense) -> Markup {
     let be = |count: i64| match (tense, count) {
         (Tense::Future, _) => "will be",
@@ -134,6 +136,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                     all => b { (reached) " of its " (all) " recipients" },
                 }
                 "."
+                // The setting `ALLOWED_RECIPIENTS` restricts the addresses that may get mail.
                 @if reached == 0 && !copy_recipients.is_empty() { " ALLOWED_RECIPIENTS keeps it from them." }
                 @if copy.replaces_dead_letter {
                     " It takes the place of the dead letter, which goes to nobody any more."
@@ -192,6 +195,7 @@ pub(super) fn describe(given: &Fields, response: &OperationResponse, tense: Tens
                 // A complaint does not block the mail that a person asks for, such as a sign-in code.
                 @if given.get("reason") == "complained" && done.families == ["*"] { " Requested families are exempt." }
                 @for index in &done.invalid { " Entry " (index.saturating_add(1)) " is not an address." }
+                // An import skips an address whose suppression was lifted (ended) in Sealpost before.
                 @for index in &done.lifted { " The suppression of entry " (index.saturating_add(1)) " stays lifted." }
             }
             OperationResponse::LiftSuppression(entry) => {

@@ -1,4 +1,4 @@
-//! Authenticates a request to the dashboard: through Cloudflare Access if that is configured, and otherwise through the
+//! Authenticates a request to the dashboard. Cloudflare Access is tried first, if it is configured. The fallback is the
 //! session cookie that an operator gets for entering a token.
 
 use maud::html;

@@ -53,7 +53,9 @@ const CANCELLATIONS: &[Cause] = &[Cause::CanceledByProducer, Cause::CanceledByOp
 const STOPPED: &[Cause] = &[
     // The provider may have forgotten the idempotency key, so a retry could be a duplicate.
     Cause::ProviderWindowClosed,
+    // The mail was to replace an `Unknown` one, which turned out to have been sent.
     Cause::FirstWasSent,
+    // The producer is the app that submitted the mail.
     Cause::CanceledByProducer,
     Cause::RecipientSuppressed,
     Cause::RecipientNotAllowed,
@@ -63,6 +65,7 @@ const STOPPED: &[Cause] = &[
     Cause::ClaimsExhausted,
     // The deployed version cannot render the mail.
     Cause::OutboxIdUnclaimed,
+    // Another mail has stopped the batch request that both are part of.
     Cause::BatchStopped,
 ];
 
@@ -72,6 +75,7 @@ pub const ALL: &[StateChange] = &[
         "A mail is recorded",
         &[],
         Pending,
+        // `Held`: sending is not enabled for this kind of mail.
         Causes::Of(&[Cause::Recorded, Cause::Held]),
     ),
     // In shadow mode, mails are recorded but never sent.
@@ -119,9 +123,11 @@ pub const ALL: &[StateChange] = &[
         Retry,
         // The causes of waiting, which `wait.rs` lists, are allowed too.
         Causes::Attempt(&[
+            // The stored provider request is outdated, and is built again.
             Cause::FrozenAnew,
             Cause::SenderChanged,
             Cause::BatchStopped,
+            // The Worker ran out of time or, in the next cause, of subrequests.
             Cause::LeaseTooShort,
             Cause::InvocationFull,
             Cause::ProviderCooldown,

@@ -61,6 +61,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
         let rows = candidates(
             world.database(),
             &words,
+            // The kinds of mail that are not marked as sensitive.
             &config.policy.readable_families(),
             filter,
             lowest_seq,

@@ -33,6 +33,7 @@ const NO_SUCH_APP: &str = "No mail matches, and no app has this name now. If you
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct PurgeArguments {
+    /// Whether to cancel waiting mails (the default), dead letters, or both.
     #[serde(default)]
     scope: Scope,
     family: Option<String>,
@@ -47,6 +48,7 @@ struct PurgeArguments {
 /// Cancels the mails that the request selects.
 pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged, Failure> {
     let Context { world, config, .. } = context;
+    // `context.value` is the `{name}` in the path.
     require_main_queue(config, context.value)?;
     let arguments: PurgeArguments = context.request.json_body()?;
     let (scope, family, class) = (arguments.scope, arguments.family, arguments.class);
@@ -112,6 +114,7 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<Purged,
         scheduled: purged.scheduled,
         undo: (!world.is_dry_run() && !purged.ids.is_empty()).then_some(undo),
         purged: purged.ids.len(),
+        // The matching mails beyond the limit, which are left for another request.
         remaining: purged.remaining,
         passed_over: purged.passed_over,
         warning: (purged.passed_over > 0)

@@ -44,8 +44,10 @@ pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
     }
 }
 
-/// Runs the chosen subcommand (`verb`). This crate implements `migrate`, `completions` and the *operations*, which call
-/// the Worker's operator API. The Node.js host runs all others.
+/// Runs the chosen subcommand (`verb`).
+///
+/// This crate implements `migrate`, `completions` and the *operations*, which call the Worker's operator API. The
+/// Node.js host runs all others, and also an operation that is given a `--file` of addresses to suppress or unblock.
 async fn dispatch(host: &impl Host, matches: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
     let Some((verb, matches)) = matches.subcommand() else {
         return Ok(DONE);

@@ -1,4 +1,5 @@
-// Detects that the Wasm instance was interrupted in the middle of its work, by the platform or by a trap.
+// Detects that the Wasm instance was interrupted in the middle of its work, by the platform or by a trap (a Wasm
+// runtime error, such as a Rust panic).
 //
 // When an invocation exceeds its CPU time, the platform stops it at any point, runs no `finally` and drops the queued
 // microtasks, but keeps sending events to the same isolate. Rust's executor then never runs again, and its allocator

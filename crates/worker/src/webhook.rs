@@ -56,7 +56,8 @@ impl WebhookSender for EdgeWebhookSender {
 }
 
 impl EdgeWebhookSender {
-    /// Calls the app's `onEvent`. An error that it throws is discarded, because it may contain personal data.
+    /// Calls the app's `onEvent`, and reports success as status 200. An error that the handler throws is discarded,
+    /// because it may contain personal data.
     async fn call_handler(&self, event: Post<'_>) -> Result<u16, PostError> {
         let arguments = [
             JsValue::clone(&self.0),
@@ -139,7 +140,7 @@ pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
     drop(context.wait_until(&running));
 }
 
-/// Calls this Worker, which responds at once and then runs the webhook. Returns whether the call succeeded.
+/// Calls this Worker, which responds at once and then delivers the events. Returns whether the call succeeded.
 async fn start_invocation(context: &Context, run_state: &RunState) -> bool {
     let called = async {
         let worker = Reflect::get(&Reflect::get(context, &"exports".into())?, &"default".into())?;

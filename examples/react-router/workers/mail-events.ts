@@ -7,8 +7,10 @@ import { news } from './news';
 export class MailEvents extends WorkerEntrypoint {
   /** If this throws, the outbox sends the event again. */
   async onEvent(event: MailEvent): Promise<void> {
-    // An app with users would also mark the address as bad here, after a permanent bounce without
-    // `data.sealpost.recipientUnclear`.
+    // Notify the app's open browser pages, over their WebSockets, that this mail has a new event.
+    //
+    // An app with users would also mark the address as bad after a permanent bounce, unless
+    // `data.sealpost.recipientUnclear` is set: the bounce may then concern any of the mail's recipients.
     await news().tell(event.data.email_id);
   }
 }

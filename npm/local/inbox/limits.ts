@@ -40,6 +40,7 @@ export class Limits {
   readonly #startedAt = Date.now();
   readonly #printed = new Set<string>();
 
+  /** `home` is the folder with the stack's local state, and `project` the folder with families.toml. */
   constructor(home: string, project: string) {
     this.#home = home;
     this.#project = project;
@@ -47,7 +48,10 @@ export class Limits {
     setInterval(() => this.#refresh().catch(() => {}), readSettings().tickMs).unref();
   }
 
-  /** Resets the counts of one address, or of all. */
+  /**
+   * Resets the counts of one address, or of all. The inbox calls this before it deletes their mails, and deletes none
+   * if this throws.
+   */
   async reset(address?: string): Promise<void> {
     try {
       const stack = this.#stack();
@@ -91,13 +95,17 @@ export class Limits {
   /** Returns the running stack that started this process, unless its project does not use `max_per_recipient`. */
   #stack(): Stack | undefined {
     const record = readRecord(this.#home);
+    // The inbox runs in the process of the stack's fake mail provider.
     if (record?.pids?.provider !== process.pid) return undefined;
     return /^[^#\n]*max_per_recipient/m.test(readFileSync(join(this.#project, 'families.toml'), 'utf8'))
       ? record
       : undefined;
   }
 
-  /** Runs one statement. The Durable Object accepts only a transaction of this shape, which Turso accepts too. */
+  /**
+   * Runs one statement. The Durable Object requires the steps BEGIN, statement, COMMIT, and a ROLLBACK for failures.
+   * Turso accepts them too.
+   */
   async #run({ databaseUrl, workerUrl }: Stack, sql: string, ...texts: string[]): Promise<unknown[][]> {
     const statements = [
       { sql: 'BEGIN IMMEDIATE' },

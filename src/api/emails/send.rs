@@ -50,6 +50,7 @@ pub(super) async fn send<W: World>(
     if let Ok(response) | Err(Failure::Refused(response)) = &response {
         let layout = BodyLayout {
             body_bytes_max: BODY_BYTES_MAX,
+            // The JSON pointer of the mails. It is empty, because they are the whole body.
             list: "",
             family_of,
         };
@@ -81,7 +82,7 @@ async fn record_request<W: World>(
         return Err(refusal(KEY_INVALID));
     }
     let document = read_document(request.body.ok_or_else(too_large)?, BODY_BYTES_MAX).map_err(refused)?;
-    // Without a key, no other request is ever compared with this one.
+    // The hashes reveal an idempotency key that is reused for a different request, so they are empty without a key.
     let [hash, former_hash] = key.map(|_| hashes_of(&document, request.uploads)).unwrap_or_default();
     // A request without a key gets a random one. The prefix keeps the callers' keys apart from those.
     let key = key.map_or_else(|| request_id(world.random()), |key| format!("key {key}"));
@@ -140,6 +141,7 @@ async fn record_request<W: World>(
         Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
         _ => record(world, config, &keyed_request, accepted).await,
     };
+    // `mails` pairs each recorded mail's position with its id. `to_publish` has the new mails to put into the queue.
     let (mails, to_publish) = match recorded {
         Ok(Accepted { mails, to_publish }) if !mails.is_empty() => {
             // `recipients` begins with the accepted mails, in the order in which they were recorded.
@@ -210,8 +212,8 @@ fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
     }
 }
 
-/// Computes [`KeyedRequest::hash`] and [`KeyedRequest::former_hash`]. A time such as `in 5 minutes` is hashed as written, so a later
-/// repetition has the same hash.
+/// Hashes a request and its files twice: in the current way, and as earlier releases did. A time such as `in 5 minutes`
+/// is hashed as written, so a later repetition has the same hash.
 fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     let mut hash = Sha256::new_with_prefix(canonical(document));
     let mut former = hash.clone();

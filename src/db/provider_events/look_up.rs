@@ -1,4 +1,5 @@
-//! Queries for mails that are in doubt: the provider may have accepted them, but no clear response arrived.
+//! Queries for *ambiguous* mails: the provider may have accepted them, but no clear response arrived. Such a mail gets
+//! the state `unknown` once it cannot be retried.
 //!
 //! Two things can prove that such a mail was sent. A provider event may match it by recipient and subject
 //! (`ambiguous_mails`). Or a *look-up* finds it in the provider's list of sent mails; `begin` and `finish` are the
@@ -36,7 +37,7 @@ pub struct AmbiguousMail {
     pub has_the_id: bool,
 }
 
-/// Returns this recipient's mails in doubt, or nothing if a mail to them already has the event's message id.
+/// Returns this recipient's ambiguous mails, or nothing if a mail to them already has the event's message id.
 ///
 /// `subject_of` supplies the subject of a mail that has no stored request for this provider.
 pub async fn ambiguous_mails(

@@ -58,8 +58,9 @@ const SENDER_NOT_ALLOWED: Fault = Fault::new(
     "Send from a domain that PRODUCER_RULES gives this token.",
 );
 
-// Declares structs of `Member`s; the types only go into the OpenAPI schema. `..name` flattens another struct, and
-// `=> T` is the type of `ready`. The first struct groups the fields that identify a mail.
+// Declares structs of `Member`s; the types only go into the OpenAPI schema. `..name` flattens another struct, and `=>
+// T` is the type of `ready`. `FactRequest` groups the fields that identify a mail: its deduplication key, family and
+// revision.
 request! {
     struct FactRequest<'a> {
         ..identity: IdentityRequest,
@@ -209,6 +210,7 @@ impl<'a> Checks<'a> {
             Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
             _ => ready_content::subject(value),
         });
+        // Whether the tags go to the provider unchanged or escaped.
         let spelling = if is_resend_api {
             Spelling::Plain
         } else {

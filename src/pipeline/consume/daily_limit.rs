@@ -34,8 +34,8 @@ impl DailyQuota {
     /// Assigns places to a request's mails. Returns `None` if all may go out, and otherwise the reason why each has to
     /// wait.
     ///
-    /// A request that the provider may have accepted is exempt: it was counted before, and delaying its retry would
-    /// make its mails `unknown`.
+    /// A request that the provider may have accepted is exempt. It was counted before, and is safe to retry only for a
+    /// limited time, after which its mails' outcome would stay unknown.
     pub(super) fn place(&self, request: &mut ProviderRequest, now: Millis) -> Option<Vec<NotCalled>> {
         if self.allowances.is_empty() || request.is_in_doubt() {
             return None;
@@ -47,6 +47,7 @@ impl DailyQuota {
             let allowance = self
                 .allowance_of(&claimed.mail.id)
                 .filter(|_| claimed.mail.first_copy_provider.is_none());
+            // Give the mail its place, and keep the allowance only if that place is at or above the limit (`ceiling`).
             let exceeded_allowance = allowance.filter(|allowance| {
                 let next_place = || {
                     allowance

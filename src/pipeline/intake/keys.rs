@@ -1,9 +1,10 @@
 //! Computes the hashes by which a repeated request for a mail (an intent) is recognised.
 //!
-//! An intent's key (its `Identity`) is stored only as a keyed hash, within a namespace (a *key space*). The space is
-//! the family (the kind of mail), such as `receipt`, or `shop/receipt` if it is private to the app. Between a request
-//! and its repeat, the secret may be rotated, or the app's name or rules may change its key space (`config/owners.rs`).
-//! The key is therefore hashed with every accepted secret, in every space that the app may have used.
+//! An intent's idempotency key (its `Identity`) is stored only as a hash, made with a hashing secret and within a
+//! namespace (a *key space*). The space is the family (the kind of mail), such as `receipt`, or `shop/receipt` if it is
+//! private to the app. Between a request and its repeat, the hashing secret may be rotated, or the app's name or rules
+//! may change its key space (`config/owners.rs`). The key is therefore hashed with every accepted secret, in every
+//! space that the app may have used.
 //!
 //! A *revision* is a number that the app raises to send another mail with the same key. A *fingerprint* is a hash of
 //! the content, which reveals a key that is reused for a different mail.
@@ -23,7 +24,7 @@ pub(crate) struct Hashes {
     pub(crate) keys: Vec<NewKey>,
     /// Hashes of the key without its revision, by which revisions of a mail share their one-time codes and links.
     pub(crate) facts: Vec<String>,
-    /// The hash of the intent's `id`, by which waiting mails are collapsed into one.
+    /// The hash of the app's optional label for the mail. While it waits, intents with that label create no other mail.
     pub(crate) send_id: Option<String>,
     /// The corresponding hashes in the app's earlier key spaces.
     pub(crate) former: Former,
@@ -37,7 +38,8 @@ impl Hashes {
             Some(_) => owners.emails_key_spaces(),
             None => owners.key_spaces(&intent.family),
         };
-        // A request to `/emails` without an idempotency key can never be matched, so it needs no further hashes.
+        // `emails_request` is empty if that request had no idempotency key. No repeat can then match it, so it needs no
+        // hashes in the additional spaces (`stored`).
         if intent.emails_request.as_ref().is_some_and(String::is_empty) {
             spaces.stored.clear();
         }
@@ -71,7 +73,7 @@ impl Hashes {
                 .chain(&spaces.stored)
                 .flat_map(|space| facts(space.as_str()))
                 .collect();
-            // Earlier spaces matter only if this mail may inherit codes, or has some of its own.
+            // Earlier spaces matter only if this mail may inherit one-time codes, or has its own (`content.secret`).
             if revision > 0 || !intent.content.secret.is_empty() {
                 hashes.former.former_facts = spaces.former().flat_map(facts).collect();
             }

@@ -18,8 +18,8 @@ WHERE (kind, day, name) IN (
       LIMIT :rows_max
     )
     UNION ALL
-    -- Reservations, except those whose mail is unfinished, not yet charged, and not held back for a cause in
-    -- :kept_back.
+    -- Obsolete reservations. The subquery finds the mail that still needs one: it is unfinished, not yet charged, and
+    -- not waiting on purpose. :kept_back lists the reason codes (`cause`) of such intentional waits.
     SELECT kind, day, name
     FROM outbox_daily_counts noted
     WHERE kind = 'released'
@@ -31,8 +31,8 @@ WHERE (kind, day, name) IN (
           AND o.cause NOT IN (SELECT value FROM json_each(:kept_back))
           -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
           AND {daily_used_before} IS NULL
-          -- A bulk mail gets no such cause before it is queued, so check that its family (kind of mail) is not paused,
-          -- and is enabled for sending: :held_families maps such families to 0.
+          -- A bulk mail's `cause` shows no such wait before it is queued, so check its family (kind of mail) instead.
+          -- The family must be enabled for sending (0 in the JSON object :held_families), and must not be paused.
           AND (
             o.bulk = 0
             OR (

@@ -5,7 +5,8 @@
 -- `used` includes the mails that other Workers have claimed and may be about to send. Of two Workers, the later always
 -- sees the earlier one's mails, so together they cannot exceed the quota.
 --
--- - `doubts` counts the attempts that the provider may have accepted.
+-- - `place` is how much of the quota was used before this mail, if the mail has been charged already.
+-- - `doubts` counts the attempts that the provider may have accepted. A mail with any was charged before.
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH own_mails AS MATERIALIZED (
   -- {limit_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
