@@ -2,6 +2,7 @@
 // tests/e2e/init.test.mjs compares the result with the repository's own wrangler.toml.
 import { crc32 } from 'node:zlib';
 
+/** `from` is the mails' sender, `jurisdiction` restricts where Cloudflare stores the data, and `region` is for SES. */
 export type Choices = Partial<Record<'database' | 'provider' | 'from' | 'jurisdiction' | 'region', string>>;
 
 /** The names in one environment. */
@@ -67,6 +68,7 @@ logs = { enabled = true, head_sampling_rate = 1, invocation_logs = false }
 traces = { enabled = false }
 `;
 
+/** The extra variables of every environment other than production. */
 const STAGING = `# It mails only these addresses and @domains, such as "qa@example.com, @example.org". This one matches nobody.
 ALLOWED_RECIPIENTS = "@nobody.invalid"
 # Leaves most of the provider's rate limit to production.
@@ -183,6 +185,7 @@ export function environmentToml(
           max_concurrency: 1,
         }),
       ),
+    // A Durable Object's data is tied to its Worker and class, so renaming either would leave the mails behind.
     usesDurableObject &&
       table(
         'durable_objects.bindings',

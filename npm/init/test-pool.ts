@@ -19,9 +19,13 @@ export function poolConfigsIn(app: string): string[] {
   return paths.filter((path) => TEST_POOLS.some((name) => textOf(path).includes(name)));
 }
 
-/** `dir` is the Sealpost project's folder, relative to the app's. */
+/**
+ * Plans the edit of each test configuration that mentions `wrangler`, and so loads the app's bindings, unless it has
+ * SEALPOST already. `app` is the app's folder, and `dir` the Sealpost project's, relative to it.
+ */
 export function bindInTests(app: string, dir: string, changes: Changes): void {
   const call = `testBinding(${dir === MAIL_FOLDER ? '' : `{ project: '${dir}' }`})`;
+  // The user is asked to add these lines by hand if a file cannot be edited safely.
   const lines = `${TEST_IMPORT}\nminiflare: { serviceBindings: { SEALPOST: ${call} } }, // Beside \`wrangler\`.`;
   for (const path of poolConfigsIn(app).filter((each) => /\bwrangler\b/.test(textOf(each)))) {
     if (textOf(path).includes('SEALPOST')) continue;

@@ -35,10 +35,12 @@ pub(super) enum Endpoint<'a> {
     /// Signed events of this provider.
     ProviderEvents(&'static dyn Provider),
     RecordIntents,
+    /// An app submits a backlog of mails, or only asks how many of them would be new.
     RecordReplay,
     Resubscribe,
     Statuses,
     Unsubscribe(&'a str),
+    /// An app asks for its letterbox rows to be recorded at once.
     Wake,
 }
 
@@ -168,6 +170,7 @@ pub const ROUTES: &[Route] = &[
     route(Post, "/v1/backup/{step}", Operator, 200, |step| Some(Endpoint::Backup(step)), ""),
     route(Get, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())),
         "Shows the overview, or asks for a token."),
+    // No form posts to this path, so its usual response is the sign-in page, with status 401.
     route(Post, "/dashboard", ByHandler, 401, |_| Some(Endpoint::Dashboard(Vec::new())),
         "Takes no form: responds with the sign-in page, or with an error page."),
     route(Get, "/dashboard/{page}", ByHandler, 200, |page| Some(Endpoint::Dashboard(page.split('/').collect())),

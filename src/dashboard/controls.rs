@@ -1,7 +1,8 @@
 //! Renders the dashboard's "Controls" pages: suppressions (recipients who must get no mail), pauses of sending, the
 //! settings of the families (kinds of mail), and the tokens.
 //!
-//! A suppression or a pause applies to one family, or to all (`*`). A pause can also apply to a provider.
+//! A suppression or a pause applies to one family, or to all (`*`). A pause can also apply to a provider. To *lift*
+//! either is to end it by hand. A `Visit` is the operator's current request for a page.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -29,6 +30,7 @@ use crate::operate::tokens::{ListedToken, Tokens};
 /// Returns the address with this hash, if it is a recipient of one of the `revealed` mails, whose personal data the
 /// operator has chosen to see. A suppression itself stores only the hash.
 pub(super) fn address_of(visit: &Visit<'_>, revealed: &[RevealedMail], hash: &str) -> Option<Markup> {
+    // `left_out` has the recipients to whom the mail was not sent.
     let mailboxes = revealed.iter().flat_map(|mail| mail.to.iter().chain(&mail.left_out));
     let mut addresses = mailboxes.map(|mailbox| split_mailbox(mailbox).1);
     let is_match = |text: &&str| {
@@ -152,9 +154,10 @@ pub(super) fn pauses(listed: &ListContext<'_>, items: &[ShownPause]) -> Markup {
             "in_force" => ("Paused", Tone::Warn, true),
             // A trial call is testing whether sending works again.
             "probing" => ("Being tested", Tone::Info, true),
+            // An operator's shorter pause, which takes over if the longer pause of the same mails is lifted.
             "behind" => ("Follows the longer pause", Tone::Plain, false),
-            // The pause of a whole provider has run out, but no success has reset its count of failures (`strikes`)
-            // yet.
+            // The pause of a whole provider has run out, but no successful call has yet proved that the provider works,
+            // which would reset its count of failures (`strikes`).
             _ if pause.strikes > 0 && pause.scope.starts_with(PAUSE_PREFIX) => ("Waits for proof", Tone::Warn, true),
             _ => ("Ended", Tone::Plain, false),
         };

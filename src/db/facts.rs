@@ -10,7 +10,7 @@ use crate::mail::facts::{Conditions, Mail, Pause, Program, Recipient, Suppressio
 use crate::ports::database::{Database, DatabaseError};
 
 // `row!` generates the code that reads a struct from a database row. Each field comes from the column of the same name,
-// or from the one after `=`. The fields are documented in `mail/facts.rs`.
+// or from the one after `=`. This file only copies the values, and interprets none of them.
 row!(Mail {
     id,
     seq,
@@ -91,7 +91,8 @@ impl Holds {
     }
 }
 
-/// The handles of the statements that read [`Holds`].
+/// The handles of the statements that read [`Holds`]. A handle retrieves a statement's rows once its transaction has
+/// run.
 pub(in crate::db) struct HoldsHandle(Handle<Pause>, Handle<Suppression>);
 
 impl HoldsHandle {

@@ -45,9 +45,9 @@ pub(crate) async fn cancel<W: World>(
             world.log().write(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
-    // If the provider may have accepted an earlier attempt, canceling leaves the mail `unknown`. It is not retried
-    // either, so the request succeeds. But `canceled` is true only for a final (`Settled`) state in which neither
-    // Sealpost nor another system (`External`) has sent the mail.
+    // If the provider may have accepted an earlier attempt, canceling puts the mail into the state `unknown` (possibly
+    // sent). That also stops all further attempts, so the request succeeds. But the response's `canceled` is true only
+    // for a final (`Settled`) state in which neither Sealpost nor another system (`External`) has sent the mail.
     if deciding_row.status == Status::Canceled
         || (deciding_row.status == Status::Unknown && is_canceled_on_request(&deciding_row.cause))
     {

@@ -74,9 +74,10 @@ fn decide(mail: &Mail, expected: Status, unsendable: &[i64], mut conditions: Con
             ..mail.clone()
         };
         match next_step(&reset_mail, &conditions, now) {
-            // A purged or failed mail that must not be sent already has a final state.
+            // A purged or failed mail that must not be sent already has a final state, and `stays` in it.
             NextStep::Stop(_, cause) if expected != Status::DeadLetter => ("stays", cause.as_str(), None),
-            // The mail would become a dead letter again at once.
+            // The mail would become a dead letter again at once. The result is called `still_unreadable` whatever the
+            // cause.
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
             NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing

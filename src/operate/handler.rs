@@ -43,6 +43,7 @@ pub(crate) struct Done<T> {
     pub(crate) to_publish: Vec<Reservation>,
     /// Whether to queue all due mails after the response, instead of waiting for the job that runs every minute.
     pub(crate) sweeps: bool,
+    /// Whether the operation was only a trial that changed nothing. The response is then marked as such.
     pub(crate) is_dry_run: bool,
 }
 

@@ -38,8 +38,10 @@ pub(crate) fn object_key(config: &Config, mail_id: &str, position: usize) -> Str
     format!("{}/{mail_id}/{position}", config.sender.environment)
 }
 
-/// The keys and bytes of the large files of an intent (a requested mail). An intent marked `again` is only compared
-/// with existing mails and never inserted, so its files are skipped.
+/// The object keys and bytes of the large files of an intent (a requested mail).
+///
+/// An intent is marked `again` if it repeats an earlier one of its request, or if the settings refuse it. It is then
+/// never inserted, so its files are skipped.
 fn objects(intent: &NewIntent) -> impl Iterator<Item = &(String, Bytes)> {
     intent
         .attachments
@@ -84,7 +86,8 @@ pub(crate) async fn delete_unreferenced<W: World>(world: &W, keys: &[String]) ->
     keys.is_empty() || delete_if_unreferenced(world, keys, None).await
 }
 
-/// Deletes the unreferenced objects in the next page of the store.
+/// Deletes the unreferenced objects in the next page of the store. `subrequests` is the invocation's remaining budget
+/// of outgoing requests. The sweep is skipped unless `FILE_SWEEP` of them are left.
 pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests) {
     let Some(store) = world.file_store().filter(|_| subrequests.has(FILE_SWEEP)) else {
         return;
@@ -101,7 +104,7 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     }
     let Ok(page) = listed else {
         log_failure(world, "list");
-        // Only reading the position has cost a subrequest. Requests to the store do not count towards that limit.
+        // Charge one subrequest if the position was read from the database. Requests to the store are not charged.
         return subrequests.take(usize::from(has_several_pages));
     };
     let next_position = page

@@ -12,7 +12,8 @@ use crate::render::data::refuse;
 use crate::render::engine::FilterContext;
 use crate::render::error::RenderError;
 
-/// One call of `Intl` takes about as long as this many steps of the engine.
+/// The engine limits a template's work by charging *fuel* for each step. One call of `Intl` takes about as long as this
+/// many steps.
 const FUEL_PER_CALL: u64 = 20;
 
 /// Currencies that have a minor unit, but that `Intl` would round to whole units. Their decimals are printed unless
@@ -128,6 +129,7 @@ pub(super) fn call_intl(
 ) -> Result<String, Error> {
     state.consume_fuel(FUEL_PER_CALL)?;
     let filter_context = FilterContext::of(state)?;
+    // Without `Intl`, rendering fails through no fault of the data, so the error has no value and no location.
     let intl = filter_context
         .intl
         .ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))?;
@@ -135,6 +137,8 @@ pub(super) fn call_intl(
         .ok_or_else(|| ErrorKind::InvalidOperation.into())
 }
 
+/// The error for a value that a filter cannot format. Its location is empty, because a filter does not know where in
+/// the template it is used.
 pub(super) fn invalid(value: &Value) -> Error {
     refuse(RenderError::DataInvalid, value, "")
 }

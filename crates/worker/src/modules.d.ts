@@ -56,9 +56,11 @@ declare const sealpost: { stamp: string };
 /** The exports that wasm-bindgen generates for this crate. */
 declare module 'wasm-bindings' {
   export function fetch(request: Request, env: unknown, context: unknown): Promise<Response>;
+  /** Handles a request that arrives through the service binding of the app named `app`. */
   export function fetchBound(request: Request, app: string, env: unknown, context: unknown): Promise<Response>;
   export function queue(batch: unknown, env: unknown, context: unknown): Promise<void>;
   export function scheduled(event: unknown, env: unknown, context: unknown): Promise<void>;
+  /** Sends the mail `id` from within the database's Durable Object (`object`), which has just recorded it. */
   export function sendOffered(
     object: unknown,
     id: string,

@@ -4,8 +4,12 @@
 // Cloudflare refuses a binding to a Worker that does not exist. So the first time, Sealpost is uploaded without its
 // binding, then the app is deployed, and then Sealpost again. A missing entrypoint fails only when it is called.
 //
-// Here, a sender is a binding from the app to Sealpost, and a handler is one from Sealpost to the app. `app.local` is
-// the app's source on this machine, or an error message. `app.workers` has its deployed Worker, or null if none exists.
+// Here, a sender is a binding from the app to Sealpost, and a handler is one from Sealpost to the app. In `Facts`:
+//
+// - `environment` is the part of Sealpost's wrangler.toml to deploy. Its `title` is its name, such as "production".
+// - `running` is the Sealpost that is deployed already, and `bindings` are the deployed bindings.
+// - `app.local` is the app's source on this machine, or an error message.
+// - `app.workers` has the deployed Workers by name: null if Cloudflare has none, undefined if it was not looked up.
 import { parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';
@@ -131,12 +135,14 @@ function checkRemovedBindings({ environment: { config }, bindings = [], running 
   const lostHandler = removedHandlers.find(({ name, binding }) => name && isOnlyShared(binding));
   if (lostHandler) {
     const ownBindingName = `APP_EVENTS_${lostHandler.name.toUpperCase().replaceAll('-', '_')}`;
+    // `mails=own` is the token rule that limits an app to the mails that it submitted itself.
     const remedy = after.boundApps.includes(lostHandler.name)
       ? `rename that binding to ${ownBindingName} if ${lostHandler.name} has mails=own in \`token list\`, or if APP_WEBHOOK_URL has a shared address. Otherwise keep it, and add a copy of it named ${ownBindingName}`
       : `remove that binding too, with every other APP_EVENTS binding that leads to its Worker, or put ${lostHandler.name} back into BINDING_APPS`;
     throw new Failure(`${lostHandler.binding} would no longer be the handler of ${lostHandler.name}, whose events could be lost or mixed with other apps'. Nothing was uploaded.
 In wrangler.toml, ${remedy}.`);
   }
+  // "The feed" is the list of events that apps can poll at /v1/events.
   return [
     ...removedHandlers.map(
       ({ name, binding }) =>
@@ -163,7 +169,8 @@ export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
   if (!why) return undefined;
   // Without Cloudflare's Vite plugin, an older wrangler ignores CLOUDFLARE_ENV, and would replace production.
   const isScriptSafe = PLAIN_SCRIPT.test(commandsOf(scripts, 'deploy').join(' && ')) && (!env || hasCloudflarePlugin);
-  // In Workers Builds, wrangler would upload the app in Sealpost's place.
+  // The app's environment must have the same name as Sealpost's. And the script must not run in Workers Builds
+  // (Cloudflare's CI), where wrangler would upload the app in Sealpost's place.
   const mayRun = isScriptSafe && (env || 'production') === environment.title && !isWorkersBuilds(shell);
   // Even a new Worker can replace a live site, because it takes its routes from the Worker that has them.
   const mayBeLive = deployed || config.route || config.routes?.length;

@@ -1,5 +1,8 @@
 // The store behind `sealpost token` without `--env`. It edits the files of the local development stack (in
-// `stackHome`), so the stack need not be running. Each added token is a file, named like the secret that would hold it.
+// `stackHome`), so the stack need not be running.
+//
+// A deployment keeps each added token in a Worker secret. Below, `secret` is the name of that secret, and locally the
+// name of the token's file.
 import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { stackHome } from '../../lib/paths.mjs';
@@ -21,7 +24,9 @@ export function localStore(): TokenStore {
   return {
     title: 'the local stack',
     url: readRecord(stackHome)?.workerUrl,
+    // While the stack is up, a Worker that refuses connections is only restarting.
     willListen: () => isUp(stackHome),
+    // The tokens to try for requests that need the admin role.
     admins: [operatorToken],
     vars,
     command: (words) => `npx sealpost ${words}`,
@@ -34,6 +39,7 @@ export function localStore(): TokenStore {
     },
     async remove(secret) {
       const path = relative(process.cwd(), join(stackHome, 'secrets.json'));
+      // `isList` matches PRODUCER_TOKENS and OPERATOR_TOKENS, which hold the two built-in tokens.
       if (isList(secret))
         throw new Failure(
           `The local stack needs the two tokens that it has made itself. For a new one, delete its line in ${path} and restart the stack.`,

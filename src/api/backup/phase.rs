@@ -5,7 +5,7 @@
 //!
 //! | After | Old database | New database |
 //! |---|---|---|
-//! | | `InUse` | |
+//! | (the start) | `InUse` | |
 //! | `backup --close` | `Closed` | |
 //! | `deploy` | `Moved` | `AwaitsMove` |
 //! | `restore` | `Moved` | `Restoring`, then `InUse` |
@@ -13,9 +13,14 @@
 //! The phase follows from the stored [`State`] and from two variables that `deploy` sets on each version:
 //! `DATABASE_EPOCH` grows with every change of database, and `AWAITED_BACKUP` names the backup to restore first.
 //!
-//! In the state, `closed_by` is the backup that closed the database, and `loading` the one that is being restored.
-//! `restored` lists the ids that are obsolete because the database has been open since. `moves` lists the moves away
-//! from this database since it was last open.
+//! The state has these fields:
+//!
+//! - `closed_by` is the id of the backup that closed the database.
+//! - `loading` is the id of the backup that is being restored.
+//! - `restored` lists backup ids and values of `AWAITED_BACKUP` after which the database has been open again.
+//! - `moves` lists the moves away from this database since it was last open.
+//!
+//! An open database changes, so a backup in `restored` is outdated, and is not awaited any more.
 
 use serde::Serialize;
 
@@ -107,8 +112,8 @@ impl<W> Step<'_, W> {
         !state.holds_data && state.loading.is_none() && self.awaited(state).is_none()
     }
 
-    /// The marker (`none_…`) that `deploy --leave-mails` sets when it changes the database without moving the mails.
-    /// `None` once this database has recorded that it was open under that marker.
+    /// The marker (`none_…`) that `deploy --leave-mails` puts into `AWAITED_BACKUP` when it changes the database
+    /// without moving the mails. `None` once this database has added it to `restored`.
     ///
     /// A database that was closed before that deployment must not reopen: another may have sent its mails meanwhile.
     pub(super) fn left_behind(&self, state: &State) -> Option<&String> {

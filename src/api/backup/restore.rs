@@ -1,9 +1,11 @@
 //! The Worker's side of `sealpost restore`. The command calls `begin`, which closes the database to new mail, then
 //! `clear` and `insert` for each table, and `finish`, which opens it again.
 //!
-//! In the database's `State`, `loading` is the id of the backup that is being restored, and `restored` lists the
-//! backups that are outdated because the database has been open since. `Step::unmoved_state` reads the state, but fails
-//! if the mails have moved to another database.
+//! A `Step` is one such request, and `step.by` has its operator and time. `Step::unmoved_state` reads the database's
+//! `State`, but fails if the mails have moved to another database.
+//!
+//! In the state, `loading` is the id of the backup that is being restored. `restored` lists the backups after which the
+//! database has been open again, and which may therefore lack its latest changes.
 
 use serde_json::{Value as Json, json};
 
@@ -70,8 +72,10 @@ pub(super) async fn insert<W: World>(step: &mut Step<'_, W>) -> Result<Json, Fai
     Ok(json!({}))
 }
 
-/// Opens the database. If the backup may be outdated, its waiting mails may have been sent since, so they first become
-/// `unknown` and sending is paused. The command repeats this step until the response has `isOpen`.
+/// Completes the restore and opens the database. The command repeats this step until the response has `isOpen`.
+///
+/// If the backup may be outdated, the mails that were waiting in it may have been sent since. To avoid sending them
+/// twice, they first get the state `unknown` (possibly sent, so not retried), and sending is paused.
 pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let (state, arguments, database) = (step.unmoved_state().await?, &step.arguments, step.world.database());
     let id = &arguments.backup;
@@ -124,8 +128,11 @@ pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure
     }
 }
 
-/// Opens the database. The ids that closed it or that it was waiting for are added to `restored`, so that they do not
-/// count as current again. `id` goes last, which is how `finish` recognises a repeated request.
+/// Opens the database, and writes `result` to the operator log.
+///
+/// The backup that closed the database, the awaited one, and any marker of `deploy --leave-mails` (`left_behind`) are
+/// added to `restored`, so that they do not count as current again. `id` goes last, which is how `finish` recognises a
+/// repeated request.
 async fn open<W: World>(step: &Step<'_, W>, state: &State, id: &String, result: &str) -> Result<Json, Failure> {
     let obsolete_ids = [step.awaited(state), step.left_behind(state), state.closed_by.as_ref()];
     let obsolete_ids = obsolete_ids.into_iter().flatten();

@@ -1,7 +1,8 @@
 //! The Worker's side of `sealpost backup`. The command calls `begin`, reads each table with `page`, catches up with
 //! `changes`, and calls `end`. With `close`, the database stops accepting mail, so that the backup lacks nothing.
 //!
-//! `mails`, `canceled` and `erasures` are the reads with which `sealpost restore` reports what it would lose.
+//! Each function handles one request of the command, a `Step`, whose `by` has the operator and the time. `mails`,
+//! `canceled` and `erasures` are the reads with which `sealpost restore` reports what it would lose.
 
 use libsql::Value;
 use serde_json::{Map, Value as Json, json};
@@ -32,7 +33,8 @@ pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure>
         step.world.database(),
         &state,
         &step.arguments.backup,
-        // Set if this version was deployed with `--leave-mails`, and the database has not recorded that yet.
+        // A Worker that was deployed with `--leave-mails` has a marker, and may reopen only a database that stored this
+        // marker while it was open. So store it before this backup can close the database.
         step.left_behind(&state),
         &step.by,
     )
@@ -66,6 +68,8 @@ pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> 
 
 /// Lists the mails, newest first, so that the command can count those that its backup lacks.
 pub(super) async fn mails<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    // The cursor `after` is the `seq` of the last mail listed. The order is descending, so the next ones have a lower
+    // `seq`.
     let before = step.arguments.after.as_i64().unwrap_or(SEQ_MAX);
     Ok(rows_to_json(
         read::newest_mails(step.world.database(), before, read_options(step).rows_max).await?,
@@ -88,6 +92,9 @@ pub(super) async fn erasures<W: World>(step: &Step<'_, W>) -> Result<Json, Failu
 }
 
 /// Returns the next rows that have changed since the backup began.
+///
+/// In the response, `keys` has the table and primary key of each changed row, `tables` the rows themselves, and
+/// `sequences` each table's `AUTOINCREMENT` counter. `next` is the cursor for the next request.
 ///
 /// `remaining` counts the changes still to be read, and `claimed` the mails that are being sent right now. If both are
 /// zero and the database is closed, nothing can change any more, and the backup is final.

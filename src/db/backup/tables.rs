@@ -39,7 +39,8 @@ pub const TABLES: &[Table] = &[
     table("receipts", "event_id").with_bytes("length(t.details)"),
     // The hashed recipients of a mail that has several.
     table("outbox_recipients", "outbox_id,position"),
-    // Links to the mails whose one-time codes a corrected version must repeat.
+    // Finds mails with one-time codes by their hashed deduplication key (`fact`), so that a corrected version of a mail
+    // can repeat the codes.
     table("letter_secrets", "fact,outbox_id"),
     // Recipients who must not get one family, or any (`*`). A lifted suppression keeps its row.
     table("suppressions", "recipient_hash,family"),
@@ -98,11 +99,12 @@ pub const TABLES: &[Table] = &[
     table("outbox_streaks", "provider"),
     // The progress of `DELETE_AFTER_DAYS`.
     table("outbox_deletion", "id"),
-    // Recipient and family of a deleted mail whose unsubscribe link may contain only its id.
+    // The recipient and family of deleted mails, so that unsubscribe links that contain only a mail's id keep working.
     table("outbox_links", "outbox_id"),
-    // For `max_per_recipient`: when a mail counts for a recipient, or that it was withheld.
+    // For the limit `max_per_recipient`: when each mail was counted for a recipient, or that the limit stopped it.
     table("outbox_recipient_counts", "outbox_id,recipient_hash"),
-    // For `per_day`: an app's count, a mail's place in it, or a released mail that is not counted yet.
+    // For the apps' daily quota `per_day`. Depending on `kind`, a row is an app's usage on one day, a mail that has
+    // been charged, or a reservation for a mail that had waited for quota.
     table("outbox_daily_counts", "kind,day,name"),
 ];
 

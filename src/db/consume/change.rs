@@ -56,10 +56,10 @@ pub struct Change {
     /// If set, the mail's stored provider request is discarded for this reason, and a later attempt builds a new one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<DiscardReason>,
-    /// The mail's updated list of refusals, if this attempt added one.
+    /// For each provider, how often it has refused this mail. Set only if this attempt added a refusal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<Vec<Refusals>>,
-    /// The positions of the recipients who do not get the mail.
+    /// The recipients who do not get the mail, as indexes into `to`, `cc` and `bcc` concatenated.
     ///
     /// If `gives_up` is set, the rebuilt request omits them. Otherwise the list is filled only if the provider refused
     /// some recipients, and then names everyone who was left out.
@@ -112,7 +112,8 @@ impl core::fmt::Debug for Reply {
 /// Adds the statements that write these changes, which must come first in their transaction. Returns a handle for
 /// reading the mails' new states, or `None` if `changes` is empty.
 ///
-/// Each statement gets only the changes that concern it, and is left out if there are none.
+/// `token` identifies the consumer's claim on the mails. Each statement gets only the changes that concern it, and is
+/// left out if there are none.
 ///
 /// The SQL is safe to repeat: an attempt is closed only once, a message id is written only if there is none, every
 /// other change requires the claim's token, and the states are read afresh.
@@ -164,7 +165,9 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/discard_requests", changes = given_up, now = now));
     }
     if let Some(ended) = matching(|change| matches!(change.status, Status::Unknown | Status::Failed)) {
-        // A stored batch request stays while one of its mails is unresolved, so erase its finished mails' text from it.
+        // A stored batch request has the text of several mails. It is kept while one of them is `unknown` (possibly
+        // sent), so erase the finished mails' text from it. `Failed` is included because the database stores it as
+        // `unknown` if an earlier attempt may have been accepted.
         transaction.add(query!("consume/erase_finished", changes = ended));
     }
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();

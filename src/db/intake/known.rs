@@ -1,6 +1,8 @@
 //! Looks up whether the mails that a request asks for (its *intents*) are already recorded under their deduplication
-//! keys. This is done when the request is about to be refused, because a repeated request must get its original
-//! response even if the settings have changed since.
+//! keys.
+//!
+//! This is done when the request is about to be refused, because a repeated request must get its original response even
+//! if the settings have changed since. By the argument `owners`, the SQL recognises the calling app's mails.
 
 use serde::Serialize;
 
@@ -12,8 +14,8 @@ use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Returns the positions of the intents that reuse a key for a different mail. It is called only after
-/// [`FingerprintConflict`](super::request::Recorded::FingerprintConflict).
+/// Returns the positions of the intents that reuse a key for a different mail. It is called after recording has failed
+/// for that reason, since the failed transaction does not name them.
 pub async fn conflicting_positions(
     database: &impl Database,
     intents: &[NewIntent],
@@ -52,7 +54,7 @@ pub struct KeyedEmail {
     pub fingerprint: String,
     /// The hash of its first recipient.
     pub recipient_hash: String,
-    /// The cause, if `max_per_recipient` has stopped the mail or `per_day` holds it.
+    /// The cause, if the limit on mails to one person has stopped the mail, or if it waits for its app's daily quota.
     pub cause: Option<String>,
 }
 
@@ -67,7 +69,7 @@ pub async fn keyed_emails(
         keys: &'a [NewKey],
     }
     let list: Vec<_> = keys.iter().map(|keys| Keys { keys }).collect();
-    // Keys of Resend's API expire after a day, so mails recorded up to this time are ignored.
+    // Idempotency keys of Resend's API expire after a day, so mails recorded at or before `recorded_until` are ignored.
     let recorded_until = now.minus(EMAILS_KEY_LIFETIME);
     let statement = query!(
         "intake/keyed_emails",

@@ -1,5 +1,5 @@
 //! Chooses the provider for a mail that is due, or returns why the mail has to wait. The queue consumer, the queueing
-//! of bulk mail and `explain` all use this module, so they cannot disagree. It does no IO.
+//! of bulk mail and the command `explain` share this IO-free module, so they agree.
 //!
 //! A mail can use the provider of its *family* (kind of mail) and, if configured, a fallback. Three *pauses* (circuit
 //! breakers) can block a call, each with its *scope*: all mail (`*`), the family, or the provider. An expired pause is
@@ -151,10 +151,14 @@ impl<'a> Route<'_, 'a> {
         if let Some(longest) = waits.into_iter().flatten().rev().max_by_key(|waiting| waiting.until) {
             return Some(longest);
         }
+        // A mail's provider request is stored before its first attempt. `keeps_its_request` means that it will be
+        // reused.
         let (mode, keeps_its_request) = (program.mode_of(&mail.family), program.keeps_request_of(mail));
-        // A family that is not `Live` holds its mails. If this version lacks the family (`mode` is `None`), its quiet
-        // hours and rate limit are unknown, so a mail with a stored request is held too. A mail in doubt is retried
-        // anyway: that cannot create a duplicate, and must happen before the provider forgets the idempotency key.
+        // A family whose sending is switched off (its mode is not `Live`) holds all its mails.
+        //
+        // If this version lacks the family (`mode` is `None`), its quiet hours and rate limit are unknown, so a mail
+        // that keeps its request is held too, unless it is in doubt. Retrying such a mail cannot create a duplicate,
+        // and must happen before the provider forgets the idempotency key.
         if mode.map_or(keeps_its_request && !mail.may_have_been_accepted(), |mode| {
             mode != Mode::Live
         }) {
@@ -178,9 +182,10 @@ impl<'a> Route<'_, 'a> {
             };
             return Some(Waiting::for_pause(wait, pause, until));
         }
-        // The pause has expired. A mail that was refused before may itself be at fault, for example by a bad address,
-        // and as a probe would renew the pause wrongly. So it waits `PAUSE_MS` (`program.pause`) longer for each
-        // refusal, which lets other mails probe first. It does not wait if an operator has lifted the pause.
+        // The pause has expired. If it is partial, or the mail's last error is of the kind that starts a partial pause,
+        // the mail itself may be at fault, for example by a bad address. As a probe it would renew the pause wrongly.
+        // So it waits `PAUSE_MS` (`program.pause`) longer for each of its refusals, which lets other mails probe first.
+        // It does not wait if an operator has lifted the pause.
         let is_suspect = pause.is_partial() || mail.last_error.as_deref().is_some_and(ProviderCode::is_partial_pause);
         let extra_wait = program
             .pause

@@ -48,12 +48,14 @@ pub(crate) async fn list<W: World>(
         [hash, family, at] => (Some(at.parse().map_err(|_| query_invalid())?), hash, family),
         _ => return Err(query_invalid().into()),
     };
+    // A `Subject` identifies one suppression.
     let after = (at, Subject { recipient_hash, family });
     let now = world.clock().now();
     let entries = suppressions::list(world.database(), now, listed, after, page.rows_max()).await?;
     Ok(page.respond(
         &entries,
         |entry| {
+            // The next cursor has the time, unless the request's cursor lacked it.
             let at = at.map(|_| format!(".{}", entry.created_at)).unwrap_or_default();
             format!("{}.{}{at}", entry.recipient_hash, entry.family)
         },
@@ -263,6 +265,7 @@ fn change(change: &Change) -> SuppressionChange {
 
 /// Describes a mail with its result for the recipient `hash`, which can differ from that of its other recipients.
 fn mail(mail: &RecentMail, hash: &str) -> RecipientMail {
+    // `reach` works out what became of the mail for one recipient.
     let outcome = mail.reach.of(Some(hash));
     RecipientMail {
         id: mail.id.clone(),

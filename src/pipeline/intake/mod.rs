@@ -120,6 +120,7 @@ pub(crate) async fn record_parsed<W: World>(
     revisions: &[RevisionKey],
 ) -> Result<Accepted, IntakeError> {
     let now = world.clock().now();
+    // `new` has the database row to insert for each intent. `unique` is the same without the request's exact repeats.
     let new = new_intents(world, config, intents, now);
     refuse_unless_duplicate(world, intents, &new).await?;
     refuse_two_fingerprints(&new)?;
@@ -161,6 +162,7 @@ pub(crate) async fn record_parsed<W: World>(
     let fields = [
         ("intents", Field::count(accepted.mails.len())),
         ("duplicates", Field::count(duplicates)),
+        // The intents whose sending window had closed before they arrived.
         ("closedBefore", Field::count(expired)),
     ];
     world.log().write(Level::Info, LogCode::IntentsRecorded, &fields);
@@ -251,8 +253,10 @@ fn other_fingerprint(position: usize) -> FieldError {
     }
 }
 
-/// Builds the response for each intent of `new` from the rows that were recorded for `unique`. `first_of` is from
-/// [`first_positions`]. `None` if a row is missing.
+/// Builds the response for each intent of `new` from the rows that were recorded for `unique`, which is `new` without
+/// exact repeats. Returns `None` if a row is missing.
+///
+/// `first_of` has, for each intent, the position of its first occurrence in the request.
 pub(crate) fn build_response(
     new: &[NewIntent],
     unique: &[NewIntent],
@@ -283,12 +287,14 @@ pub(crate) fn build_response(
         // A `publish_count` of 1 means that this request, not the relay, is to queue the mail. A cause means that a
         // limit per recipient or per day holds it back.
         let is_reserved = !duplicate && intent.publish_count == 1 && row.cause.is_none();
+        // A mail that is due in a `tick` (a minute) or later is left to the relay.
         if is_reserved && Millis::new(due_at) < now.plus(config.timing.tick) {
             to_publish.push(Reservation {
                 id: row.id.clone(),
                 publish_count: 1,
                 claim_count: 0,
                 due_at,
+                // This is true only for bulk mail that the relay lets into the queue.
                 admitted: false,
                 inline_send: inline_send(intent, new.len(), config, now),
             });

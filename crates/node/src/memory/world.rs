@@ -20,7 +20,10 @@ use sealpost_in_memory::queue::Queue;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The JavaScript side. Its methods are documented in `npm/testing/memory.ts`.
+    /// The JavaScript side, which `npm/testing/memory.ts` implements.
+    ///
+    /// `pass` advances the clock. `pipeline` handles a request to the database, and `accept` one to the mail provider;
+    /// both take and return JSON. `zone_offset` returns how many seconds a time zone is ahead of UTC.
     #[derive(Clone)]
     #[allow(unreachable_pub, reason = "JavaScript hands it over")]
     pub type Host;

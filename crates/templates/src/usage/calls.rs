@@ -1,9 +1,14 @@
 //! The part of the build-time template analysis that handles calls of macros, methods and functions, and resolves the
 //! file names in `extends`, `include` and `import`.
 //!
-//! The analysis infers which data a template expects. Each expression is visited with a `Use` (`Required`, or
-//! `Forwarded` if later uses decide) and a `Kind`, the type that it implies (`Tested` and `Forwarded` imply none).
-//! The visit returns a `Referent`: a path in the mail's data, a macro, or a value that the template computed.
+//! The analysis infers which data a template expects. A visit of an expression involves three types:
+//!
+//! - `Use` says whether the value must be present: `Use::Required`, or `Use::Forwarded` if its later uses decide.
+//! - `Kind` is the type that the value must have. `Kind::Tested` and `Kind::Forwarded` allow any type.
+//! - `Referent`, the result, is what the expression stands for.
+//!
+//! A referent can be a path in the mail's data (`Data`), data whose path cannot be determined (`Unknown`), a value that
+//! the template made itself (`Computed`), a macro, or an imported file (`Module`).
 
 use std::mem::replace;
 
@@ -38,6 +43,7 @@ impl<'a> Usage<'a, '_> {
         } else if let Some(name) = name_of(&call.expr).filter(|name| self.look_up(name).is_none()) {
             match (name, self.block) {
                 ("super", Some((block, version))) => self.print_block(block, version + 1),
+                // Jinja itself provides `caller()`, which prints the body of a `{% call %}` block.
                 ("caller", _) => {}
                 // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would
                 // find the function when the data has no `range`.
@@ -64,6 +70,7 @@ impl<'a> Usage<'a, '_> {
         Referent::Computed
     }
 
+    /// Analyses `receiver.name(...)`. Reports a method that would change its receiver, or that JSON data does not have.
     fn method(&mut self, receiver: &Referent<'a>, name: &str, call: &'a Call<'a>, span: Span) -> Referent<'a> {
         let is_mutating = ["append", "extend", "insert", "pop", "update"].contains(&name);
         let is_data = matches!(receiver, Referent::Data(_) | Referent::Unknown);
@@ -132,6 +139,8 @@ impl<'a> Usage<'a, '_> {
                 .defaults
                 .iter()
                 .for_each(|default| walk.visit_optional(default, Use::Forwarded, Kind::Tested));
+            // `visit_captured` turns off the warning about text outside a block, since a macro's text may be printed
+            // later.
             walk.visit_captured(|walk| walk.with_scope(scope, |walk| walk.statements(&definition.body)));
         });
         self.scopes = outer;

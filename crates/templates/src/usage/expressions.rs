@@ -3,8 +3,12 @@
 //!
 //! For example, `{{ price * 2 }}` makes `price` a required number, while `{{ name or "you" }}` leaves `name` optional.
 //!
-//! A `Kind` is the type that a use implies. Kinds range from `Tested` and `Forwarded` (any type) through `Printable`
-//! to specific types, and the greatest wins. A `Referent` is what an expression stands for, such as a path in the data.
+//! A `Kind` is the type that a use implies. Kinds range from `Kind::Tested` and `Kind::Forwarded` (any type) through
+//! `Printable` to specific types, such as `Summand` (probably a number). Of a value's uses, the most specific wins.
+//!
+//! A `Referent` is what an expression stands for, such as a path in the mail's data (`Data`), data whose path cannot be
+//! determined (`Unknown`), or a value that the template made itself (`Computed`).
+//!
 //! `Edit::insert(offset, rank, text)` adds to the source, lower ranks first where offsets are equal.
 
 use minijinja::machinery::Span;
@@ -62,12 +66,14 @@ impl<'a> Usage<'a, '_> {
                 (Use::MoneyOperand, _) | (_, Kind::Number) => "_number",
                 _ => "_needed",
             };
+            // Append the filter to the expression. The last argument is text to insert after the filter.
             self.check(check, expression, &referent, kind, "");
         }
         referent
     }
 
-    /// Records a data value's type and, if `is_needed`, that the current branch requires it.
+    /// Records a data value's type. With `is_needed`, the current branch also requires the value, unless a `break` or
+    /// `continue` may skip this statement.
     pub(super) fn record_use(&mut self, referent: &Referent<'a>, is_needed: bool, kind: Kind) {
         if let Referent::Data(path) = referent {
             let shape = self.shape.at(path);
@@ -89,6 +95,7 @@ impl<'a> Usage<'a, '_> {
             Expr::Var(name) => {
                 self.features.reads_language |= matches!(name.id, "lang" | "locale");
                 return match self.look_up(name.id) {
+                    // Importing a name that its file does not define is an error only here, where the name is used.
                     Some(Referent::MissingImport(module, member)) => self.look_up_export(module, member, name.span()),
                     referent => referent.unwrap_or(Referent::Data(vec![name.id.to_owned()])),
                 };
@@ -100,6 +107,7 @@ impl<'a> Usage<'a, '_> {
             Expr::GetItem(item) => {
                 let parent = self.referent(&item.expr, usage, Kind::Tested);
                 match item.subscript_expr.as_const() {
+                    // `a["b"]` is the member `b`. An index, as in `a[0]`, becomes `ITEM`, which stands for any item.
                     Some(key) => return self.member(parent, key.as_str().unwrap_or(ITEM), item.span()),
                     // A computed key implies a map, but does not make the map required (`false`).
                     None => self.record_use(&parent, false, Kind::Map),
@@ -148,6 +156,7 @@ impl<'a> Usage<'a, '_> {
                 let rest = choice.false_expr.iter();
                 let otherwise =
                     self.visit_branch(|walk| rest.for_each(|rest| walk.visit_alternative(rest, usage, kind)));
+                // A value is required if both branches need it, or if either does and one always rejects the mail.
                 self.add_needs(then.either(otherwise));
                 // Without `else`, the result is meant to be empty, so it needs no check.
                 if choice.false_expr.is_some() {

@@ -64,7 +64,7 @@ pub(in crate::api::emails) fn remove_reserved_headers(
     people: [Option<&Value>; 4],
     reply_to: &mut Vec<Value>,
 ) {
-    // `hash_input` is the canonical form of an address, which is suitable for comparing.
+    // `hash_input` is the canonical form of an address, which is suitable for comparing. `gather` works like `collect`.
     let email_of = |mailbox: &Value| parsed(mailbox).map(|address| address.hash_input());
     let field_addresses = people.into_iter().flatten().cloned().flat_map(list);
     let field_addresses: BTreeSet<_> = field_addresses.filter_map(|mailbox| email_of(&mailbox)).gather();
@@ -74,7 +74,8 @@ pub(in crate::api::emails) fn remove_reserved_headers(
             let is_in_fields =
                 |mailbox: &Value| email_of(mailbox).is_some_and(|email| field_addresses.contains(&email));
             // If the header has an address that the fields lack, it is unclear who should get the mail. The header is
-            // then kept, so that validation refuses it. `undisclosed-recipients:;` has no address.
+            // then kept, so that validation refuses it. One without an at sign (`AT`), such as
+            // `undisclosed-recipients:;`, has no address and is removed.
             return value.to_string().contains(AT) && !addresses().iter().all(is_in_fields);
         }
         if name == "reply-to" {
@@ -98,7 +99,7 @@ pub(in crate::api::emails) fn remove_reserved_headers(
                 }
             }
         }
-        // `free` lists the reserved headers that `/emails` allows anyway, such as `Message-ID`.
+        // `exempt` lists the reserved headers that `/emails` allows anyway, such as `Message-ID`.
         !is_reserved(&name, FOR_RESEND_API.exempt)
     });
 }

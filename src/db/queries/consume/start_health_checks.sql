@@ -6,8 +6,9 @@ SET probe_token = :token, until = :probe_ends
 WHERE scope IN (SELECT value FROM json_each(:scopes))
   -- `strikes` is 0 if an operator has already lifted the pause.
   AND strikes > 0
-  -- `mail_probes_at` is set if a health check may miss the fault. From that time on, a real mail is the test instead.
-  -- The fallback provider (:standby) gets no mail while the others work, so it is always checked.
+  -- A health check sends no mail, so it can miss some faults. For those, `mail_probes_at` is the time at which checks
+  -- stop and a real mail becomes the test. The fallback provider (:standby) gets no mail while the others work, so its
+  -- checks continue after that time.
   AND (coalesce(mail_probes_at > :now, 1) OR scope = :standby)
   -- Either this statement is being repeated, or the pause has expired and no mail is waiting to be the test.
   AND (
@@ -15,11 +16,13 @@ WHERE scope IN (SELECT value FROM json_each(:scopes))
     OR (
       until <= :now
       AND NOT EXISTS (
+        -- A mail that waits to be the test is due exactly when the pause expires.
         SELECT 1
         FROM outbox INDEXED BY outbox_tries
         WHERE status = 'retry' AND next_attempt_at = pauses.until AND cause = 'provider_down'
       )
     )
   )
--- `is_proof` is whether a passing check is enough to end the pause.
+-- `is_proof` is whether a passing check ends the pause. That is so if a check can detect the fault (`mail_probes_at` is
+-- NULL), or if the fallback provider is past that time, since no mail will come to test it.
 RETURNING scope, coalesce(mail_probes_at <= :now, 1) AS is_proof

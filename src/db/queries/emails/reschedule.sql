@@ -1,6 +1,6 @@
 -- Moves the scheduled mail :id to the time :at, for the Resend-compatible API (`/emails`). The mail must have come
--- through that API (`via_emails`), from the app with these :names. A message that is already in the queue cannot send
--- the mail early, because `not_before` is checked again before sending.
+-- through that API (`via_emails`) from the calling app, whose names are listed in :names. A message that is already in
+-- the queue cannot send the mail early, because `not_before` is checked again before sending.
 --
 -- - `relay_at` is set only while a mail is unfinished (waiting or being sent). It is when to queue the mail again.
 -- - `request_sha256` is NULL until the mail has been rendered into a request to the provider.

@@ -8,7 +8,11 @@
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
 -- - `window_anchor_at` is when the provider may first have seen the request.
--- - `owed_since` is when a mail became due.
+-- - `owed_since` is when a mail became due. The mail is late if that was at or before :late_since.
+-- - `cause` is the code that explains a mail's current state, and `last_error` that of its latest failure.
+--
+-- These are views of `outbox`, the table of mails: `open_mails` has the unfinished mails, `owed_mails` those of them
+-- that are not held back on purpose, and `paused_mails` those that a pause holds.
 WITH kept (category, cause, scope, reason, until, family, id, since, failed_at) AS (
   -- Due mails. A mail that hit a provider error counts under that error, whatever it is waiting for. Any other counts
   -- once it is late, or at once if a provider's sandbox refused it ('testing_recipient').

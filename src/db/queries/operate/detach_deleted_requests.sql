@@ -19,7 +19,7 @@ WHERE id IN (
   SELECT o.id
   FROM json_each(:decisions) d
   CROSS JOIN outbox o ON o.id = d.value ->> 'id'
-  -- A dead letter had only been waiting for an operator, so its request was not deleted.
+  -- A dead letter (an unsent mail that waits for an operator) has not failed or been canceled, so it keeps its request.
   WHERE d.value ->> 'was' <> 'dead_letter'
     AND o.cause = 'retried_by_operator'
     -- The mail had a request, and it is gone. A batch request may still exist for other mails.

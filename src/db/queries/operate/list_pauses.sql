@@ -1,7 +1,9 @@
--- Lists all pauses for an operator. `strikes` counts consecutive failures, `probing` means that a test call is running,
--- and `caused_by` is the mail that hit the fault.
+-- Lists all pauses (temporary stops of sending) for an operator. `scope` is what is paused: all mail, one kind of mail,
+-- or a provider. `strikes` counts consecutive failures, `probing` means that a test call is running, and `caused_by` is
+-- the mail that hit the fault.
 --
--- `pauses_behind` holds operators' pauses that take over when the pause in force is lifted.
+-- A scope has only one pause in force. An operator's shorter pause of the same scope waits in `pauses_behind`, and
+-- takes over if the longer one is lifted.
 SELECT
   scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind,
   iif(set_by = 'system', outbox_id, NULL) AS caused_by

@@ -1,7 +1,8 @@
 -- Cancels a dead letter (an unsent mail that waits for an operator) in the transaction in which an operator sends a
 -- copy of it, so that only the copy can be sent.
 --
--- `suspect` marks a mail that may have crashed a Worker.
+-- `dead_class` says whose fault a dead letter was, `settled_at` is when a mail finished, and `suspect` marks a mail
+-- that may have crashed a Worker.
 UPDATE outbox
 SET
   status = 'canceled', cause = 'replaced_by_copy', last_error = NULL, dead_class = NULL, settled_at = :now,

@@ -1,5 +1,5 @@
 -- Reads the mails :ids with enough content to show their recipients and subjects in an operator's list. `is_cut` means
--- that any template data was left out for its size.
+-- that the content is too large, so it is returned without template data.
 --
 -- - `letters` holds each mail's content.
 -- - {stored_mail} is the columns needed to display the mail `o`, such as its id and template.

@@ -1,9 +1,9 @@
--- Reports which of the incoming provider events :event_ids (in `receipts`) need no further work: their mail is already
--- recorded as accepted under the same message id. It follows the fast path, record_ordinary.sql. The caller passes any
--- event without a row here to record_event.sql.
+-- Runs when a provider reports events such as deliveries, after record_ordinary.sql has stored the routine ones in
+-- `receipts`. Returns those of :event_ids that need no further work, because their mail is already recorded as accepted
+-- under the same message id. The caller passes the other events to the slower record_event.sql.
 SELECT
-  -- `known` means that the event had been received before. The zeros fill the columns in which event_result.sql reports
-  -- special cases.
+  -- `known` means that the event had been received before. The last four columns flag special cases, which a routine
+  -- event never is. They give the rows the same shape as those of event_result.sql.
   j.key AS position, r.outbox_id, o.status, r.received_at <> :now AS known, 0 AS proved, 0 AS conflict,
   0 AS second_mail, 0 AS recipient_unclear
 FROM json_each(:event_ids) j

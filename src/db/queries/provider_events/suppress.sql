@@ -5,8 +5,11 @@
 -- password resets. `spares_from` is when that exemption begins (0 for at once, NULL for never), and `complained_about`
 -- lists the families that stay blocked anyway.
 --
--- `receipts` holds the provider events, with their type in the column `news`. The subquery `news` has those that call
--- for a suppression. `fact_at` is when the cause of the suppression occurred.
+-- `receipts` holds the provider events. The name `news` has two uses: the column is an event's type, and the subquery
+-- lists the events that call for a suppression.
+--
+-- `fact_at` is when the cause of a suppression occurred, and `news_at` is the time of the latest provider event applied
+-- to it. They are equal here, but an operator's suppression sets only `fact_at`.
 --
 -- A family is a kind of mail, such as a password reset.
 INSERT INTO suppressions (
@@ -34,8 +37,9 @@ FROM (
     AND {event_is_about_one}
     AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
   UNION ALL
-  -- New events without a mail. A complaint counts if it has our tag or reliably names its recipient (`is_exact`). A
-  -- bounce needs both: it might be about somebody in `cc`, and would block even sign-in codes.
+  -- Events that have just arrived and match no stored mail. A complaint counts if it carries a Sealpost mail id
+  -- (`tagged_id`) or reliably names its recipient (`is_exact`). A permanent bounce needs both: it might be about
+  -- somebody in `cc`, and would block even sign-in codes.
   SELECT recipient_hash, news = 'complained', at, tagged_id, ''
   FROM receipts
   WHERE outbox_id IS NULL
@@ -45,8 +49,9 @@ FROM (
         news = 'complained', tagged_id NOT NULL OR is_exact,
         tagged_id NOT NULL AND is_exact AND detail = 'permanent'
       ),
-      -- They count only if mails have been deleted, or a restore may have dropped some. The range matches the backup
-      -- ids ('bkp_...') in the operator log, which outlasts later moves and restores.
+      -- Such an event can concern one of our mails only if that mail is gone. So old mails must have been deleted, or a
+      -- possibly outdated backup restored (result 'paused'). The range matches the backup ids ('bkp_...') in the
+      -- operator log, which outlasts later moves and restores.
       (
         (SELECT deleted FROM outbox_deletion WHERE id = 1)
         OR EXISTS (
@@ -60,8 +65,9 @@ FROM (
 ) AS news
 WHERE news.recipient_hash IS NOT NULL
 GROUP BY news.recipient_hash
--- `news_at` is the time of the latest event applied. Only a newer event renews a suppression that was lifted or given
--- an end, so a repeated or older event cannot undo an operator's change.
+-- If the recipient has a suppression already, `excluded.news_at > coalesce(news_at, 0)` means that this event is newer
+-- than all those applied. Only then is a suppression renewed that was lifted or given an end, so a repeated or older
+-- event cannot undo an operator's change.
 ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
   -- A complaint outranks other reasons while the suppression is not lifted. Otherwise the newer event decides.
@@ -78,7 +84,8 @@ SET
   until = iif(excluded.news_at > coalesce(news_at, 0), NULL, until),
   lifted_at = iif(excluded.news_at > coalesce(news_at, 0), NULL, lifted_at),
   fact_at = iif(excluded.news_at > coalesce(news_at, 0), excluded.fact_at, fact_at),
-  -- The exemption begins only when a stricter suppression in force would have ended.
+  -- A complaint must not weaken a suppression in force. If that has no exemption, the new exemption begins only when
+  -- the old suppression would have ended (`until`), which may be never.
   spares_from = iif(
     -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
     {suppression_in_force} AND excluded.spares_from IS NOT NULL, coalesce(spares_from, until), excluded.spares_from

@@ -1,5 +1,10 @@
--- Lists a page of the mails that were accepted up to :taken_until and have no final provider event, the oldest first.
--- :without_reports lists the providers that send no events.
+-- Lists a page of the sent mails for which the provider has not yet reported a result, such as a delivery or a bounce,
+-- the oldest first.
+--
+-- - `settled_at` is when the provider accepted the mail. Mails accepted after :taken_until are left out.
+-- - `delivery` is the progress that the provider has reported.
+-- - `pruned_at` is set once the mail's content has been deleted.
+-- - :without_reports lists the providers that never report results.
 SELECT id, seq, family, settled_at, delivery, provider_message_id
 FROM outbox INDEXED BY outbox_undelivered
 WHERE status = 'sent'

@@ -6,15 +6,18 @@
 UPDATE outbox
 SET
   status = 'enqueued', cause = 'published',
-  -- `admitted` is 1 for a bulk mail whose count was not raised before it was queued, and otherwise 0.
+  -- Most mails have their count raised before they are queued (`admitted` = 0). For newly admitted bulk mail, such as a
+  -- newsletter, nothing is written beforehand, so its count is raised here (`admitted` = 1).
   publish_count = publish_count + (r.value ->> 'admitted'),
   next_attempt_at = NULL,
   -- At `relay_at` the mail is queued again, in case this message is lost. A delayed message gets that much longer.
   relay_at = :relay_at + max(0, (r.value ->> 'due_at') - :now),
   updated_at = :now,
-  -- For a mail without events, changing `published_at` keeps a trigger from logging this step, which saves a write.
+  -- A trigger logs each change of status in `events`, unless `published_at` changes too. If the mail has no stored
+  -- events yet, that write is saved: a view derives this event from `published_at`.
   published_at = iif(EXISTS (SELECT 1 FROM events WHERE outbox_id = outbox.id), published_at, :now),
-  -- Bulk mail waits for the rate limit on purpose, so monitoring measures its delay only from `kept_until`.
+  -- Bulk mail waits for the rate limit on purpose, so monitoring measures its delay only from `kept_until`, the end of
+  -- that wait. A mail that the provider may have accepted is monitored all along.
   kept_until = iif(bulk = 1 AND doubts = 0, max(:now, r.value ->> 'due_at'), kept_until)
 FROM json_each(:reservations) r
 WHERE outbox.id = r.value ->> 'id'

@@ -1,4 +1,5 @@
-//! HMACs for three look-ups: all revisions of one mail, a waiting mail by its collapse key, and an invitation.
+//! Computes the HMACs by which three things are looked up: all revisions of one mail, a waiting mail by the `id` that
+//! its app gave it, and an invitation.
 //!
 //! `Parts` feeds a label and length-prefixed values into an HMAC-SHA256. A *family* is a kind of mail.
 
@@ -20,6 +21,8 @@ const INVITATION_DIGITS: usize = 32;
 /// An app raises the *revision* to send a mail again under the same key. All revisions share these hashes, so a later
 /// one can find and reuse the one-time codes of an earlier one.
 pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
+    // The deduplication key is either the values of the family's key fields (`Tuple`), or the app's own
+    // `idempotencyKey` (`Caller`).
     let label = match identity {
         Identity::Tuple(_) => FACT_TUPLE_LABEL,
         Identity::Caller(_) => FACT_CALLER_LABEL,
@@ -40,8 +43,8 @@ pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<Strin
 
 /// Hashes a request's `id`, which collapses several requests into one waiting mail, to 64 hexadecimal digits.
 ///
-/// While a mail with this hash waits, another request with the same `id` records nothing. `secret` is that of the
-/// recipient hash, which is never rotated, so every deployed version computes the same value.
+/// While a mail with this hash waits, another request with the same `id` records nothing. `secret` is the setting
+/// `RECIPIENT_SECRET`, which is never rotated, so every deployed version computes the same value.
 pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
     let mut parts = Parts::new(secret, SEND_ID_LABEL);
     parts.text(family);

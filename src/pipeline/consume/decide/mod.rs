@@ -6,9 +6,17 @@
 //! discarded (`gives_up`), so that the mail is rendered again, possibly for the fallback provider. A *probe* is a mail
 //! that tests whether a pause can end.
 //!
+//! A mail in doubt that cannot be retried safely ends as `unknown` (possibly sent).
+//!
 //! Among the signals, `Works` means that the provider is healthy although it refused this mail, `Fails` starts a pause,
-//! and `StillFails` only renews one. A back-off grows with `attempt_count` for attempts that count towards the retry
-//! limit, and with `idle_claims` for those that do not.
+//! and `StillFails` only renews one. Their `Failure` describes the pause: its length doubles from `first` up to `max`.
+//! If a health check might miss the fault, `mail_probes_after` is the time after which a real mail must probe.
+//!
+//! `Role` is what the called provider is to the mail's family (kind of mail): its `Only` provider, its `Own` primary
+//! one beside a fallback, the `Fallback`, or a `Former` one that is not configured for it any more.
+//!
+//! A back-off grows with the number of earlier attempts. `attempt_count` has those that counted towards the retry
+//! limit, and `idle_claims` those that did not.
 
 mod case;
 
@@ -162,8 +170,9 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => {
                 (after_permanent_refusal(code, case), Signal::Works)
             }
-            // Only this mail's sender is affected, so nothing is paused. An operator can still verify the sender, so
-            // the mail is not at fault (`false`).
+            // The sender is one that the app chose (`Own`, `Foreign`), or an outdated one. Mails from the usual sender
+            // may still work, so nothing is paused. An operator can still verify the sender, so the mail is not at
+            // fault (`false`).
             (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
                 (after_temporary_refusal(code, false, case, timing), Signal::Nothing)
             }
@@ -229,8 +238,11 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
 
 /// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
 /// the responses to other mails.
+///
+/// A long series of such refusals starts a *partial* pause, which blocks only bulk mail and retries of refused mails.
+/// If the mail may have been delivered despite the error, `outage` is the full pause to start instead.
 fn unexplained_signal(code: Code, outage: Option<Failure>, case: &Case, timing: &Timing) -> Signal {
-    // The pause needs a reason that makes it partial, so that first attempts still pass.
+    // A pause's reason determines whether it is partial, so replace a code that would make it a full pause.
     let reason = if Code::is_partial_pause(code.as_str()) {
         code
     } else {
@@ -262,6 +274,7 @@ fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
         _ if case.role == Role::Fallback => {
             with_new_request(DiscardReason::Outdated, Cause::FallbackRefused).with_refusal(Refusal::ForGood)
         }
+        // The family's current provider may accept the mail. `FrozenAnew` means that a new request is stored for it.
         _ if case.role == Role::Former => with_new_request(DiscardReason::Outdated, Cause::FrozenAnew),
         // The provider does not report which recipient it suppresses. Retry without `cc` and `bcc`; if several `to`
         // recipients remain, an operator has to find out.
@@ -376,6 +389,7 @@ fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timi
     (decision.counting_as_attempt(), signal)
 }
 
+/// Describes the pause for an outage, whose end a health check can detect. `first` is its initial length.
 const fn outage(reason: &'static str, first: Duration) -> Failure {
     Failure {
         reason,
