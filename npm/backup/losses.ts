@@ -9,9 +9,10 @@ import { type Cell, counted, type Rows, type Worker } from './worker.ts';
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))
     return 'The backup lacks nothing: 0 accepted mails would be dropped, and 0 would become unknown.';
-  // Mails that may have been sent since the backup get the status `unknown`: dead letters, and waiting mails
-  // (`relay_at`) that are due or could have been rescheduled (`via_emails`). src/db/queries/backup/doubt_mails.sql has
-  // the same rule.
+  // A restore gives the status `unknown` to mails that may have been sent since the backup, and an operator must then
+  // give a verdict on each (sent or not). These are dead letters, which an operator may have retried, and waiting mails
+  // (those with `relay_at`) that are due, or came through the `/emails` API, which can reschedule them.
+  // src/db/queries/backup/doubt_mails.sql has the same rule.
   const [unknown] = file.column(`SELECT count(*) FROM outbox
     WHERE status = 'dead_letter' OR (relay_at IS NOT NULL AND (coalesce(not_before, 0) <= ${Date.now()} OR via_emails))`);
   const unknownNotice = `${counted(Number(unknown), 'mail')} of the backup would become unknown, and sending would be paused.`;
@@ -48,7 +49,10 @@ export async function undoneOperations(worker: Worker, state: State, file: Backu
   ];
 }
 
-/** Whether this is the backup that closed the database, so that nothing has happened since. */
+/**
+ * Whether nothing has happened since this backup. `backup --close` stops the database and marks the file `isFinal`, and
+ * the database remembers that backup's id in `expects`.
+ */
 function lacksNothing({ expects }: State, file: BackupFile): boolean {
   const info = file.info();
   return info?.isFinal === true && info.id === expects;

@@ -5,8 +5,9 @@
 // backup, and `restore` loads it. The plan keeps two rules: mails are given up only with `--leave-mails`, and two
 // databases are never open at once, because both would send the waiting mails.
 //
-// In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, and `kept` is this machine's record of
-// its last deployment. `running.state` is the Worker's report on its database, and is missing if it did not respond.
+// In `Facts`, `environment` is wrangler.toml, `flag` is `--leave-mails` or `--await-backup` if given, `running` is the
+// deployed version, and `kept` is this machine's record of its last deployment. `running.state` is the Worker's report
+// on its database, and is missing if it did not respond. The database is a Durable Object, or is hosted at Turso.
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
@@ -65,7 +66,8 @@ const ON_CHANGE: Record<Phase, (change: Change) => DatabasePlan> = {
   empty: (change) => ({ ...newEpoch(change, NO_BACKUP), retire: change.canRetire ? {} : undefined }),
   in_use: planAddressChange,
   closed: handOver,
-  // An unfinished move or restore may be redirected: the new database then waits for the same backup.
+  // An unfinished move or restore may be redirected: the new database then waits for the same backup. In `conflict`,
+  // the Worker waits for a backup although its database has mails of its own.
   restoring: handOver,
   awaits_move: handOver,
   needs_backup: handOver,
@@ -105,6 +107,7 @@ export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePl
 function situationOf(facts: Facts, turso: Turso | undefined): Situation {
   const { environment, running, kept, now } = facts;
   const epoch = Number(running?.vars.DATABASE_EPOCH ?? 0);
+  // If the Worker does not report when its Turso database was created, this machine's record of it is used.
   const savedCreatedAt = kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt;
   const isSameOrCopy = Boolean(turso?.createdAt) && turso?.createdAt === (running?.state?.createdAt ?? savedCreatedAt);
   const isOtherDatabase = running?.database !== environment.database && !isSameOrCopy;

@@ -1,6 +1,8 @@
 // Makes the service bindings between an app's dev server and the local Sealpost (the "stack") work, for both `sealpost
 // dev` and the Vite plugin. Local Workers find each other through a dev registry, a folder with one file for each
 // Worker. This file locates the registries that the app may use, and registry.ts keeps them in sync.
+//
+// `project` is the folder with Sealpost's wrangler.toml, and `app` is the app's folder, which may contain it.
 import { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -95,6 +97,7 @@ export function remoteBinding(project: string, app: string): string | undefined 
  */
 export function readiness(project: string, app: string, conflicts: string[] = []): string {
   const isBound = bindingsTo(project, app).length > 0;
+  // The obstacles are tools that need an upgrade, a binding or dev script in remote mode, and the conflicts.
   const obstacles = new Set(
     isBound ? [upgradesFor(app), remoteBinding(project, app) ?? devScriptOf(app).remote ?? [], conflicts].flat() : [],
   );
@@ -110,8 +113,10 @@ export function readiness(project: string, app: string, conflicts: string[] = []
 export function linkStack(project: string, home: string): string {
   const enclosingApp = appAround(dirname(project))?.folder;
   const app = enclosingApp ?? project;
+  // Outside an app's folder, linking is needed only if `BINDING_APPS` lets some app call through a service binding.
   const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
-  // `join` copies the entries between the stack's registry and another, and `part` removes the copies again.
+  // `join` copies the entries between the stack's registry and another, and `part` removes the copies again. `join`
+  // returns a warning (a conflict) for each binding that misses its target, as when it reaches another stack.
   const joinAll = (): string[] => registries.flatMap((each) => each.join(registryOf(home), configIn(home)));
   let conflicts = joinAll();
   // Inside an app, `readiness` reports the conflicts instead.

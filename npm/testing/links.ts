@@ -11,7 +11,7 @@ export function linksOf(html = '', text = ''): string[] {
     .replace(/<!--.*?-->/gs, '')
     .matchAll(/<a\s(?:[^>]*?\s)?href\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))/gi);
   const inHtml = [...anchors].map(([, double, single, bare]) => unescaped(double ?? single ?? bare ?? '').trim());
-  // Punctuation after an address belongs to the sentence, unless the HTML has the same address.
+  // Punctuation at the end of a URL belongs to the sentence, unless the HTML links to that exact URL.
   const inText = (text.match(/https?:\/\/[^\s<>"\p{Cf}]+/giu) ?? []).map((link) =>
     inHtml.includes(link) ? link : link.replace(/[.,;:!?)\]]+$/, ''),
   );

@@ -20,13 +20,17 @@ const BESIDE_DATABASE = /-(wal|shm|journal)$/i;
 const SQLITE_HEADER = Buffer.from('SQLite format 3\0');
 const GZIP_HEADER = Buffer.of(0x1f, 0x8b);
 
-/** A Sealpost database is recognised by this column of its first table, within the following numbers of bytes. */
+/** A Sealpost database is recognised by the name of this column of its first table. */
 const OWN_COLUMN = 'serves_from';
+/** How much of a file is searched for that name. */
 const SCHEMA_BYTES = 2 ** 20;
+/** How much of a gzip file is unpacked for the search. */
 const PACKED_SCHEMA_BYTES = 2 ** 17;
 
 export class Guard {
+  /** The app's folder. */
   readonly #root: string;
+  /** Sealpost's folders: `project` has its wrangler.toml, and `home` its local secrets and data. */
   readonly #folders: Folders;
 
   constructor(root: string, folders: Folders) {

@@ -16,8 +16,8 @@ const TOKEN_BYTES_MAX: usize = 2048;
 /// `Retry-After` for a sender over the rate limit, in seconds: the longest period of the platform's counter.
 const RETRY_AFTER_SECONDS: &str = "60";
 
-/// Returns a refusal, or `None` if the sender may submit the form. `visitor` is the sender's IP address, `form` the id
-/// of this submission, and `token` the Turnstile token.
+/// Returns a refusal, or `None` if the sender may submit the form. `visitor` is the sender's IP address, and `token`
+/// the Turnstile token.
 pub(crate) async fn check_sender<W: World>(
     world: &W,
     config: &Config,
@@ -33,12 +33,13 @@ pub(crate) async fn check_sender<W: World>(
     }
     // Without a secret, Turnstile is switched off, and `?` lets the sender pass.
     let secret = config.forms.turnstile_secret.as_deref()?;
-    // `passed` is `None` if the check itself failed, for example because Turnstile did not respond.
+    // `is_human` is `None` if the check itself failed, for example because Turnstile did not respond.
     let is_human = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
         None => Some(false),
         Some(token) => {
-            // A token is single-use, except under the idempotency key of its first check. Deriving the key from the
-            // form and the token lets the visitor retry this submission, but not use the token for another.
+            // Turnstile accepts a token a second time only with the idempotency key of its first check. Deriving that
+            // key from the submission's id and the token lets the visitor retry this submission, but not use the token
+            // for another.
             let key = uuid_of(&format!("{submission_id} {token}"));
             let proof = Proof {
                 url: &config.forms.turnstile_url,

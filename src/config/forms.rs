@@ -53,8 +53,9 @@ impl Forms {
         let mut origins = Vec::new();
         for origin in text.split(',').map(str::trim).filter(|origin| !origin.is_empty()) {
             let origin = normalise_origin(origin);
-            // The closure passes the entry to the URL validator as a setting's value. The only slashes allowed are the
-            // two in `://`, since an origin has no path.
+            // `read::address` validates a URL setting, and allows `http://` only for a local host. The closure passes
+            // it this entry as the setting's value. The only slashes allowed are the two in `://`, since an origin has
+            // no path.
             let is_origin = read::address(&|_: &str| Some(origin.clone()), NAME).is_ok_and(|read| read == origin)
                 && origin.matches('/').count() == 2;
             if !is_origin || origins.len() >= ORIGINS_MAX {

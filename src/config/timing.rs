@@ -1,8 +1,8 @@
 //! The pipeline's timeouts, rate limits and retention periods: their defaults, bounds and consistency checks.
 //!
-//! A *claim* is a queue consumer's lease on the mails that it is sending. A *slot* is the time at which the rate limit
-//! allows a call, and urgent and ordinary mails have separate *lanes* of slots. The *provider window* is the lifetime
-//! of an idempotency key at the provider. The *relay* is the periodic job that queues due mails.
+//! A *claim* is a queue consumer's temporary lock on the mails that it is sending. A *slot* is the time at which the
+//! rate limit allows a call, and urgent and ordinary mails have separate *lanes* of slots. The *provider window* is the
+//! lifetime of an idempotency key at the provider. The *relay* is the periodic job that queues due mails.
 
 use core::time::Duration;
 
@@ -16,9 +16,11 @@ use crate::ports::subrequests::{CONSUMER, Subrequests};
 
 /// Cloudflare's limit on messages in a queue batch. It also limits how many mails are claimed or queued at once.
 pub const BATCH_MAX: usize = 100;
-/// The platform ends a consumer after 15 minutes, so no attempt goes on longer.
+/// The maximum of `LEASE_MS`, the assumed length of a crashed attempt. Cloudflare ends a consumer after 15 minutes, so
+/// no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
-/// The shortest lease that any other settings allow: one call, two requests to the database and the margin.
+/// The minimum of `LEASE_MS`, which is the shortest possible claim: one call and two database requests of 100 ms each,
+/// and `CLAIM_MARGIN`.
 const LEASE_MS_MIN: u64 = 1_300;
 /// The default of `LEASE_MS`, unless a claim lasts longer.
 const LEASE_MS_DEFAULT: u64 = 300_000;
@@ -76,7 +78,7 @@ pub struct Timing {
     pub skew: Duration,
     /// `BACKOFF_BASE_MS`: the wait after the first failure.
     pub backoff_base: Duration,
-    /// `PROVIDER_WINDOW_MS` and `PROVIDER_WINDOW_MARGIN_MS`: how long the provider honours a key.
+    /// `PROVIDER_WINDOW_MS` and `PROVIDER_WINDOW_MARGIN_MS`: how long the provider honours an idempotency key.
     pub window: ProviderWindow,
     /// `SUBREQUEST_BUDGET`: requests that one invocation may make.
     pub subrequest_budget: u32,
@@ -199,7 +201,7 @@ impl Timing {
     }
 
     /// The timeout for an SMTP server's reply to the end of the data. It is long because servers often scan for viruses
-    /// first, and without the reply the mail becomes `unknown`.
+    /// first, and without the reply nobody knows whether the mail was sent.
     pub const fn last_reply_time(&self) -> Duration {
         self.provider_timeout.saturating_mul(LAST_REPLY_TIMEOUTS)
     }

@@ -106,7 +106,7 @@ pub(super) fn short(hash: &str) -> &str {
     hash.get(..HASH_DIGITS).unwrap_or(hash)
 }
 
-/// Names what a pause or a suppression covers.
+/// Names what a pause or a suppression covers: one family (kind of mail), or all.
 pub(super) fn scope(family: &str) -> &str {
     if family == "*" { "All families" } else { family }
 }
@@ -201,6 +201,7 @@ pub(super) fn refusal(refused: &Response) -> &str {
         Some(RefusalCode::OperationKnown) => {
             "This was done before, and nothing was changed now. The operator log has the details."
         }
+        // `DatabaseAmbiguous` keeps the API's text, because the change may have been written.
         Some(code) if code.as_str().starts_with("database_") && code != RefusalCode::DatabaseAmbiguous => {
             "The database does not respond. What is recorded is safe. Try again in a moment."
         }

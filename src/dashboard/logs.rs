@@ -12,6 +12,7 @@ use super::parts::{Tone, badge, buttons, link, mail_link, plain, recipient_link,
 use crate::operate::monitoring::{Differences, LogEntry, ReconciledDay, StrayEvent};
 use crate::operate::replays::ReplayTotals;
 
+/// Renders the operator log. `listed.visit` is the current page request, and its `given` are the query parameters.
 pub(super) fn audit(listed: &ListContext<'_>, items: &[LogEntry]) -> Markup {
     let visit = listed.visit;
     let cells = |entry: &LogEntry| {

@@ -52,6 +52,7 @@ pub(super) const SET_UP: Pages = &[
 /// Returns the lowest role that may open a page, which is the role required by the operation behind it.
 pub(super) fn role_for(page: &str, given: &Fields) -> Role {
     let operation = match page {
+        // `given` holds the query parameters, and `q` is the text to search for.
         "mails" if given.has("q") => "search",
         // These two pages switch the display of personal data on and off.
         "show" | "hide" => "reveal_mails",

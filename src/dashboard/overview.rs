@@ -125,14 +125,15 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     visit.page(200, "", &plain("Overview"), &body)
 }
 
-/// Returns how many ms it takes to earn the reads of one refresh, at one row per `MS_PER_ROW`. `live.js` spaces its
-/// refreshes by this, so it slows down when there is a large backlog to count.
+/// Converts the rows that one refresh reads into a wait, at `MS_PER_ROW` each. `live.js` spaces its refreshes by this,
+/// so it slows down when there is a large backlog to count.
 fn cost_ms(troubles: &troubles::Troubles, families: usize) -> i64 {
     let mail_rows = troubles.stats.as_ref().map_or(0, |stats| {
         let unfinished = stats.ready + stats.in_flight + stats.delayed;
         // Each item under "Needs attention" costs one row.
         let needing_attention =
             stats.dead.pipeline + stats.dead.recipient + stats.unknown + stats.quarantined + stats.unreached;
+        // `troubles.mails` counts the mails that were read to find the causes for the list of problems.
         unfinished * ROWS_PER_MAIL + needing_attention + (stats.ready + troubles.mails) * ROWS_PER_CAUSE
     });
     (ROWS_PER_REFRESH + families.saturating_as::<i64>() * ROWS_PER_FAMILY + mail_rows) * MS_PER_ROW

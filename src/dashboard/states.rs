@@ -54,6 +54,8 @@ pub(super) fn state_text(explained: &Explained, recipients: &[RecipientState]) -
         // earlier attempt may have been accepted (`doubts` counts such attempts).
         _ if explained.state_of.is_some() => explained.text,
         why if explained.doubts > 0 && why.text_if_maybe_accepted().is_some() => explained.text,
+        // `recipients` is empty for an ordinary mail to one person. `Taken` means accepted by the provider, and
+        // `Unwanted` marked as spam.
         Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered if !recipients.is_empty() => {
             "The provider accepted it. This is what is known of each recipient:"
         }

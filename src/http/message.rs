@@ -109,7 +109,7 @@ pub(crate) fn is_json(content_type: Option<&str>) -> bool {
 pub struct Response {
     /// HTTP status.
     pub status: u16,
-    /// Headers beside the usual ones.
+    /// Headers in addition to the content type and to those that the Worker sets on every response.
     pub headers: Vec<(&'static str, String)>,
     /// `application/json`, `application/problem+json` or `text/html; charset=utf-8`.
     pub content_type: &'static str,
@@ -218,6 +218,8 @@ impl Response {
     /// A refused request, with the fields that are wrong.
     pub(crate) fn refused(problem: &Problem) -> Self {
         let detail = match problem.code.status() {
+            // An intent is a requested mail. Here its idempotency key was used before, for a mail with a different
+            // fingerprint (hash of its content).
             409 => "Nothing was written. The list names the intents whose key is known with another fingerprint.",
             413 => "Send a smaller body.",
             503 => "The files could not be written to R2, and nothing was recorded. Repeat the request.",

@@ -139,17 +139,24 @@ responses! {
         /// The cause for which an expired mail last waited.
         #[serde(skip_serializing_if = "Option::is_none")]
         held_by: Option<String>,
+        // Set if the mail is sent a second time, because its family prefers a duplicate to a loss.
         #[serde(skip_serializing_if = "Option::is_none")]
         second_copy: Option<SecondCopy>,
+        // When the state changes by itself, if that is known.
         until: Option<Time>,
+        // Why the mail will be stopped instead of sent.
         stop: Option<&'static str>,
+        // The scope of the pause that blocks the mail: a family, a provider or all mail.
         paused_for: Option<String>,
         pause_reason: Option<String>,
         doubts: u32,
+        // Until when the provider would recognise a retry as a duplicate.
         #[serde(rename = "repeatedUntil")]
         deduplicated_until: Option<Time>,
         recipient_hash: String,
+        // The family for which the recipient is blocked, or `*` for all.
         suppressed_for: Option<String>,
+        // The actions that an operator can take.
         may: Vec<May>,
         attempts: Vec<ExplainedAttempt>,
         errors: Vec<FieldError>,

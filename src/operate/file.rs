@@ -16,7 +16,9 @@ use crate::ports::{Clock as _, World};
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct FileArguments {
+    // The attachment's position among the mail's files.
     position: u8,
+    // The operator's reason, for the log.
     note: Option<String>,
 }
 

@@ -221,6 +221,7 @@ responses! {
     /// Something that a person must act on.
     struct RaisedAlarm {
         alarm: Alarm,
+        // The measured value: a count, or a delay in ms.
         figure: i64,
         since: Time,
         told_at: Option<Time>,
@@ -235,6 +236,7 @@ responses! {
     struct ReconciledDay {
         day: String,
         at: Time,
+        // The number of mails ever recorded, not only on that day.
         recorded: i64,
         missing: i64,
         sent: i64,
@@ -292,11 +294,15 @@ responses! {
         at: Time,
         operator: String,
         action: String,
+        // The action's target, such as a mail's id.
         subject: String,
+        // The target's state before the action.
         was: Option<String>,
         result: String,
+        // The filter with which the operator chose the targets, as JSON.
         selection: Option<String>,
         note: Option<String>,
+        // The line's hash in the log's hash chain; `None` until a periodic job has computed it.
         chain: Option<String>,
     }
 }

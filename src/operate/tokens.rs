@@ -1,5 +1,9 @@
-//! `GET /v1/tokens`: lists the API tokens that the Worker accepts, by name and hash, with their rules. They are stored
-//! in Worker secrets, which Cloudflare never returns, so `sealpost token` has to get the list from here.
+//! `GET /v1/tokens`: lists the API tokens that the Worker accepts, by name and hash, with their rules (permissions,
+//! such as `role=support`). The hashes are stored in Worker secrets, which Cloudflare never returns, so `sealpost
+//! token` has to get the list from here.
+//!
+//! A token's *own* rules are stored beside its hash. Settings such as `PRODUCER_RULES` (a producer is an app) may
+//! override them.
 
 use super::handler::{Context, Failure};
 use crate::config::{App, Operators, Token, TokenList, inspect};

@@ -55,6 +55,7 @@ impl<H: Host> Client<'_, H> {
         let separator = if call.query.is_empty() { "" } else { "?" };
         let (method, body) = match call.method {
             Method::Get => ("GET", None),
+            // No operator endpoint uses `Patch`, which exists only for the Resend-compatible API.
             Method::Post | Method::Patch => ("POST", Some(call.body.clone().unwrap_or_else(|| "{}".to_owned()))),
         };
         let request = Request {

@@ -54,6 +54,7 @@ fn in_project(host: &impl Host, file: &str) -> String {
     folder.map_or_else(|| file.to_owned(), |folder| format!("{folder}/{file}"))
 }
 
+/// Parses the project's `wrangler.toml`; `None` if it is missing or invalid.
 fn project(host: &impl Host) -> Option<Value> {
     toml::from_str(&host.read(&in_project(host, "wrangler.toml")).ok()??).ok()
 }
@@ -163,8 +164,9 @@ pub(super) fn secrets(host: &impl Host) -> Value {
         files
             .chain([(variables, "the environment".to_owned())])
             .map(|(saved, place)| {
-                // `KEY_SECRETS` is a comma-separated list of named secrets. `RECIPIENT_SECRET` has no name, so it gets
-                // one here to fit the parser. `secret_proof` is the hash.
+                // `KEY_SECRETS` is a comma-separated list of `name:secret` entries, which a `KeyRing` holds and lists
+                // as `accepted`. `RECIPIENT_SECRET` has no name, so it gets one here to fit the parser. `secret_proof`
+                // hashes one secret.
                 let ring = saved
                     .key_secrets
                     .and_then(|text| KeyRing::parse(text.trim().trim_end_matches([',', ' '])).ok());

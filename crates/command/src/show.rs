@@ -74,6 +74,7 @@ impl<'a> Object<'a> {
         for (name, value) in members {
             object.add_field(name.clone(), value);
         }
+        // `place` is a field's rank in the display order, in which identifying fields come first.
         object
             .fields
             .sort_by(|(one, _), (other, _)| place(one).cmp(&place(other)));

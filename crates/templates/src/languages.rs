@@ -56,8 +56,9 @@ pub(crate) fn check(
     warnings: &mut BTreeSet<String>,
 ) -> Vec<LocaleRequirement> {
     let mut requirements = Vec::new();
-    // Find the translation that serves the default language. `keys` lists the candidates, best first, such as `de-at`,
-    // `de` and "". The empty key stands for the untranslated files.
+    // `part_features` has an entry for each translation. Its key is a language tag, or "" for the untranslated files.
+    // Find the entry that serves the default language: `keys` lists the candidates, best first, such as `de-at`, `de`
+    // and "".
     let default = keys(default_language, IsDefaultLanguage(true))
         .into_iter()
         .find(|key| template.part_features.contains_key(key));
@@ -67,8 +68,9 @@ pub(crate) fn check(
             continue;
         }
         let language = if key.is_empty() { default_language } else { key };
-        // Look for a translated file that is in the template's folder, or that the body imports. Layouts and
-        // other shared files do not count, because they may be translated for other templates.
+        // Set `body` to the name of a file which shows that the body is translated: one in the template's folder, or
+        // one that the body imports. Layouts and other shared files do not count, because they may be translated for
+        // other templates.
         let is_of_template = |file: &&String| file.starts_with(&format!("{template_name}/"));
         let body = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);
         let body = body.or(bodies.iter().flat_map(|body| &body.imports).next());

@@ -26,7 +26,8 @@ pub(super) struct KeyedRequest {
     pub(super) key: String,
     /// The hash of the whole request; empty if the key is random.
     pub(super) hash: String,
-    /// The hash as releases up to 1770e08 computed it. They refused files sent as plain text, and did not hash them.
+    /// The hash as old releases (up to commit 1770e08) computed it, which left out files sent as plain text. It is
+    /// needed to recognise the requests that they recorded.
     pub(super) former_hash: String,
     /// The number of mails in the request.
     pub(super) mails: usize,
@@ -67,7 +68,7 @@ impl KeyedRequest {
     /// none.
     ///
     /// `recipients` has the position and hashed recipient of each well-formed mail. The mails that the current settings
-    /// accept come first.
+    /// accept come first, so they are preferred if several have the same recipient.
     pub(super) async fn recorded<W: World>(
         &self,
         world: &W,

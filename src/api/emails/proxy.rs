@@ -94,7 +94,8 @@ fn allowed<'a>(
         let detail = "Set Sealpost's secret RESEND_ACCOUNT_KEY to a key of Resend with full access.";
         return Err(Response::problem(RefusalCode::ResendKeyMissing, detail));
     };
-    // Mail that Resend sends by itself, such as a broadcast, would bypass the recipient allow-list and the daily limit.
+    // Mail that Resend sends by itself, such as a broadcast, would bypass the recipient allow-list (`config.allowed`)
+    // and the app's daily limit (`per_day`).
     if config.allowed.is_some() && api_path.may_send(request.method) {
         let detail = "This Sealpost has ALLOWED_RECIPIENTS, so it passes on nothing that can make Resend send mail.";
         return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
@@ -107,6 +108,7 @@ fn allowed<'a>(
 }
 
 async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, account: &Access, path: &str) -> Response {
+    // The body is `None` if it exceeded the size limit.
     let Some(body) = request.body else {
         return Response::problem(
             RefusalCode::ResendClosed,

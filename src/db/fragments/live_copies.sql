@@ -11,5 +11,6 @@ WITH RECURSIVE later (id, status, recipient_hash) AS (
 )
 SELECT later.id, coalesce(named.recipient_hash, later.recipient_hash) AS recipient_hash
 FROM later
+-- Only a mail with several recipients has rows in `outbox_recipients`.
 LEFT JOIN outbox_recipients named ON named.outbox_id = later.id
 WHERE later.status NOT IN ('failed', 'suppressed', 'expired', 'canceled', 'shadowed')

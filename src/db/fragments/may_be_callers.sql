@@ -1,6 +1,6 @@
 -- Condition: the stored mail `before` may belong to the app that makes the current request, because nothing assigns it
--- to another app. It has no ids of API tokens, and its `app` is not among the other apps' names (`others` in the JSON
--- object :owners).
+-- to another app. A mail records its app in two ways: by the ids of the app's API tokens (`app_tokens`), and by name
+-- (`app`). Here the ids are missing, and the name is not that of another app (`others` in the JSON object :owners).
 --
 -- Such a mail was stored by an earlier release, was requested directly through the database, or came with an unnamed
 -- token that has since been removed.

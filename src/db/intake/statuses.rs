@@ -29,7 +29,8 @@ pub struct KnownStatus {
     pub updated_at: i64,
 }
 
-/// Reads the states in the order of `ids`. Unknown ids are omitted, and so are other apps' mails if `owner` is set.
+/// Reads the states in the order of `ids`, omitting ids that do not exist. If the calling app may see only its own
+/// mails, `owner` lists the names under which those are recorded.
 pub async fn states(
     database: &impl Database,
     ids: &[&str],

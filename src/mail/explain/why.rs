@@ -7,6 +7,7 @@
 //! - A *claim* is a Worker's lease on a mail.
 //! - A *frozen* request is the stored provider request, which retries repeat exactly.
 //! - The *revision* is a number that an app raises to send another mail under the same idempotency key.
+//! - A *dead letter* is an unsent mail that was given up, and waits for an operator.
 
 use serde::Serialize;
 
@@ -166,6 +167,9 @@ impl Why {
     }
 
     /// Returns the text that describes the mail's state and what happens next.
+    ///
+    /// "The field stop" and the like refer to the JSON response that carries the text. `PROVIDER_SCOPE` is the setting
+    /// that names our account at the provider. A family with `at_least_once` prefers a duplicate to a lost mail.
     pub const fn text(self) -> &'static str {
         match self {
             Self::BeingSent => "A Worker is sending it. After a crash, the relay requeues it when its claim expires.",

@@ -1,8 +1,8 @@
 //! Tokens with which an operator confirms a risky operation. The operation's dry run returns a token, and the real run
 //! requires it. The format is `{expiry}.{proof}`, where the proof is a truncated HMAC.
 //!
-//! Nothing is stored. A token is bound to the operator, the endpoint and every argument. It expires soon, because the
-//! figures of a dry run go stale.
+//! Issuing a token stores nothing. A token is bound to the operator, the endpoint and every argument. It expires soon,
+//! because the figures of a dry run go stale.
 
 use core::time::Duration;
 
@@ -31,7 +31,7 @@ pub struct ConfirmedRequest<'a> {
     pub body: &'a str,
 }
 
-/// Returns the token for this request, valid until `ends`.
+/// Returns the token for this request, valid until `expires_at`.
 pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, expires_at: Millis) -> String {
     let expires_at = expires_at.get();
     let digest = parts(secret, request, expires_at).into_mac().finalize().into_bytes();
@@ -39,12 +39,13 @@ pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, expires_at:
     format!("{expires_at}.{}", URL_SAFE_NO_PAD.encode(proof))
 }
 
-/// Whether `given` is an unexpired token for this request. The proof is compared in constant time.
+/// Whether `token` was issued for this request and has not expired. The proof is compared in constant time.
 pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, token: &str, now: Millis) -> bool {
     let read = || {
         let (expires_at, proof) = token.split_once('.')?;
         let at = expires_at.parse::<i64>().ok()?;
-        // A token must have only one spelling, because a used token is recognised by its text.
+        // The caller prevents a second use by storing the token's text as the operation's idempotency key. So another
+        // spelling of the same expiry, such as one with a leading zero, must not be valid.
         (at.to_string() == expires_at).then_some((at, URL_SAFE_NO_PAD.decode(proof).ok()?))
     };
     let Some((expires_at, proof)) = read() else {

@@ -3,7 +3,7 @@
 //!
 //! `after_response` handles mails for which the provider was called, and `not_called` all others. A *frozen* request is
 //! one whose exact bytes are stored for retries. A request is *in doubt* if the provider may have accepted an earlier
-//! call.
+//! call. Its `History` sums up its earlier attempts, and also carries the current time and a random number.
 
 use core::time::Duration;
 use std::collections::BTreeSet;
@@ -203,7 +203,8 @@ fn case(
     let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
     Case {
         history,
-        // The candidates are the family's primary provider (position 0), and then the fallback.
+        // The candidates are the family's primary provider (position 0, `Own`), and then the fallback. Any other
+        // provider is one that the family used earlier.
         role: match (
             providers
                 .candidates_for(&mail.family)
@@ -216,6 +217,7 @@ fn case(
             (Some(_), Some(_)) => Role::Fallback,
         },
         // Matches on whether the request has the configured sender, and whether the mail specifies a sender itself.
+        // `Foreign` is a sender in another domain, and `Former` one that was configured when the request was frozen.
         sender: match (
             sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_usual),
             claimed.own_sender,
@@ -287,6 +289,7 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
                 .filter(|_| decision.gives_up == Some(DiscardReason::Copies)),
         ),
         bounces: Vec::new(),
+        // Whether the response proves that no earlier attempt was accepted.
         rules_out: decision.rules_out,
     }
 }

@@ -24,7 +24,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
     };
     let json: Json = serde_json::from_slice(body).unwrap_or_default();
     let text = |name: &str| json.get(name)?.as_str();
-    // The name may come as `namespace#Name:address`.
+    // The error's name may come as `namespace#Name:url`, of which only `Name` is kept.
     let name = response.header("x-amzn-errortype").or_else(|| text("__type"));
     let name = name.and_then(|name| name.split(':').next()?.rsplit('#').next());
     let message = text("message")
@@ -62,7 +62,7 @@ pub(super) fn classify(response: &CallResult) -> ProviderResponse {
         // `TestingRecipient` means that the account may mail only certain recipients, as in the SES sandbox. The caller
         // changes the code if the error names the sender instead.
         (_, "MessageRejected") if message.contains("not verified") => misconfigured(Code::TestingRecipient),
-        // A policy may allow some senders or recipients only.
+        // An IAM policy may allow only some senders or recipients. The message then names an SES `identity/…`.
         (_, "AccessDeniedException") if message.contains("identity/") => misconfigured(Code::TestingRecipient),
         (401 | 403, _)
         | (_, "AccessDeniedException" | "ExpiredTokenException" | "IncompleteSignatureException" | "RequestExpired") => {

@@ -13,6 +13,8 @@ use crate::provider::Access;
 const ALGORITHM: &str = "AWS4-HMAC-SHA256";
 
 /// Returns the request's headers, including `authorization`. `body_hash` is the body's SHA-256 in hex.
+///
+/// `access.key` is the AWS secret access key, and `access.other` reads the remaining SES settings.
 pub(super) fn headers(access: &Access, url: &str, body_hash: &str, now: Millis) -> Option<Vec<(&'static str, String)>> {
     let url = Url::parse(url).ok()?;
     // Convert `2026-01-02T03:04:05.000Z` into AWS's forms `20260102` and `20260102T030405Z`.

@@ -61,13 +61,14 @@ impl MailList {
     }
 }
 
-/// Extracts the `to` addresses from an unvalidated batch, for the request log and for fault rules.
+/// Extracts the `to` addresses from an unvalidated batch, for the request log and for the rules that inject failures.
 pub fn recipients(body: Option<&Value>) -> Vec<String> {
     let mails = body.and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
     mails.iter().flat_map(|mail| mail::recipients(Some(mail))).collect()
 }
 
-/// Validates the body of a batch.
+/// Validates the body of a batch. Like Resend, it refuses recipients at `example.com` and `test.com`, unless
+/// `example_domains_allowed` is set.
 ///
 /// # Errors
 /// The first validation error. In permissive mode, only an error of the batch as a whole.

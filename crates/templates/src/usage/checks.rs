@@ -17,26 +17,28 @@ impl<'a> Usage<'a, '_> {
     /// - `cents` is the value's name in the data. There can be several, as when a macro is called with different
     ///   arguments.
     pub(super) fn check(&mut self, filter: &str, value: &Expr<'_>, referent: &Referent<'a>, kind: Kind, after: &str) {
-        // `#` is a number, `$` a number or numeric string, and `?` any type.
+        // `#` is a number, `$` a number or numeric string, and `?` any type. `!` leaves the type check to the filter
+        // that formats the value.
         let sign = match kind {
             Kind::Number | Kind::Summand => '#',
             Kind::Amount => '$',
-            // The filter for such a value reports an invalid one itself.
             Kind::Time | Kind::Currency | Kind::Link => '!',
             _ => '?',
         };
         let (at, written) = (value.span().end_offset as usize, written(value));
         let (head, tail) = (format!("|{filter}(\"{written} {sign}{at}"), format!("\"){after}"));
         let edits = self.findings.edits.entry(self.file.to_owned()).or_default();
-        // If an earlier visit already put a check here, remove it and extend its list of names. Edits are sorted by
-        // offset and then by rank, and checks have rank 0, so this range covers the checks at this offset.
+        // An expression can be analysed more than once, as in a macro with several calls. If it already has a check,
+        // remove that and extend its list of names. Edits are sorted by offset and then by rank (the second argument),
+        // and checks have rank 0, so this range covers the checks at this offset.
         let here = Edit::insert(at, 0, "")..Edit::insert(at, 1, "");
         let existing = edits.extract_if(here, |edit| edit.text.starts_with(&head)).next();
         let mut text = existing
             .and_then(|edit| Some(edit.text.strip_suffix(&tail)?.to_owned()))
             .unwrap_or(head);
-        // Append the value's name in the data (`ITEM` for a list item), unless it is already listed or has characters
-        // that would break the argument.
+        // `referent` says where the value comes from. If that is a known path in the mail's data, append the path's
+        // last name (`ITEM` for a list item), unless it is already listed or has characters that would break the
+        // argument.
         if let Referent::Data(path) = referent
             && let Some(name) = path.last()
             && (name == ITEM || name.chars().all(|c| c.is_alphanumeric() || c == '_'))

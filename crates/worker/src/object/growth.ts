@@ -2,7 +2,7 @@
 
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;
-/** Enough for a whole week, with its quiet days. */
+/** The number of daily samples kept. Eight span a whole week, including its quiet days. */
 const SIZES_MAX = 8;
 
 export interface Size {
@@ -21,7 +21,8 @@ export function withSize(sizes: Size[], size: Size): Size[] {
  * that one clean-up does not hide the trend.
  */
 export function daysLeft(sizes: Size[], now: Size, fullBytes: number): number {
-  // Growth over a few hours is extrapolated to a day only while there is no older sample.
+  // Growth since a sample is spread over at least a day, so that a short burst is not taken for the daily rate. With a
+  // single sample there is no full day to go by yet, so an hour is enough.
   const shortestMs = sizes.length > 1 ? DAY_MS : HOUR_MS;
   const bytesPerDay = Math.max(
     0,

@@ -25,6 +25,7 @@ pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value
     let in_url = || url?.as_str()?.split(['?', '#']).next()?.rsplit('/').next();
     let name = name.cloned().unwrap_or_else(|| in_url().unwrap_or_default().into());
     map_text(name, |name| {
+        // `without_needless` removes invisible characters, except where a writing system needs them.
         let name = without_needless(&one_line(name)).replace(['/', '\\'], "_");
         let name = name.trim_end_matches(|last: char| last == '.' || last.is_whitespace());
         match name.chars().count() {

@@ -1,6 +1,6 @@
 -- An app can request a mail by inserting a row into the table `letterbox`, within its own transaction. This statement
--- reads the rows :ids, to turn them into mails. It skips those that have a mail or were emptied, but includes those
--- that were refused before.
+-- reads the rows :ids, to turn them into mails. It skips those that already have a mail (`outbox_id`) or whose request
+-- has been erased, but includes those that were refused before.
 --
 -- `intent` is the request as JSON, and is returned empty if invalid. `seq` and `edits` let a later statement detect
 -- that the row has changed since.

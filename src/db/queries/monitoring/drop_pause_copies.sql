@@ -1,5 +1,7 @@
--- Deletes the copies that copy_pauses.sql made of pauses which pause_bouncing.sql did not overwrite after all.
+-- Deletes unneeded copies of operators' pauses of sending.
 --
--- `pauses_behind` holds operators' pauses that take over when the pause in force is lifted.
+-- An automatic pause for too many bounces (pause_bouncing.sql) may overwrite an operator's pause. So copy_pauses.sql
+-- first saves that in `pauses_behind`, from where it returns when the automatic pause is lifted. If a copy still equals
+-- its row in `pauses`, nothing was overwritten.
 DELETE FROM pauses_behind
 WHERE (scope, reason, until) IN (SELECT scope, reason, until FROM pauses)

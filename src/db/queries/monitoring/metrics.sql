@@ -1,8 +1,8 @@
 -- Reads the gauges for a monitoring system. Each reads at most :rows_max rows.
 --
 -- - A family is a kind of mail, such as a password reset.
--- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
--- - `owed_since` is when a mail became due.
+-- - The view `owed_mails` has the unsent mails that are not held back on purpose, each due since `owed_since`.
+-- - The view `bulk_waiting` has the same mails as {bulk_by_domain} below, each due at `relay_at`.
 WITH RECURSIVE waiting (family) AS (
   -- The families with bulk mails waiting to be queued, found by stepping through the index.
   -- {bulk_by_domain} selects the bulk mails (mass mailings) that wait to be queued.

@@ -1,4 +1,5 @@
--- Counts how many of the recipients :hashes are still suppressed after an import has been undone.
+-- Counts how many of the addresses in :hashes are still suppressed (blocked from getting mail), after an operator has
+-- undone the import of a suppression list.
 --
 -- {suppression_in_force} is true if the suppression has neither expired nor been lifted.
 SELECT count(DISTINCT recipient_hash)

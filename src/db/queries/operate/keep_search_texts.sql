@@ -1,5 +1,6 @@
--- Stores the search texts that an operator's search had to build. :texts lists [seq, text] for each mail. A mail whose
--- content has been deleted meanwhile is skipped, because the text is personal data.
+-- Caches the normalised texts against which an operator's search matches mails, after a search had to build them.
+-- :texts lists [seq, text] for each mail. A mail whose content has been deleted meanwhile is skipped, because the text
+-- is personal data.
 --
 -- `letters` holds each mail's content.
 UPDATE outbox

@@ -9,4 +9,5 @@ FROM suppressions
 WHERE recipient_hash = :recipient_hash
   AND family = :family
   AND {suppression_in_force}
+  -- With :created_at, only the suppression created at that time is lifted, never a newer one.
   AND (:created_at IS NULL OR created_at = :created_at)

@@ -11,6 +11,7 @@ FROM (
   FROM json_each(:ids) j
   CROSS JOIN outbox o ON o.id = j.value
   WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter')
+    -- A mail that may have gone out must not be reported as canceled.
     AND doubts = 0
     -- {may_end_alone} is true unless the mail is in a batch request that the provider may have accepted.
     AND {may_end_alone}

@@ -13,6 +13,7 @@ SELECT event.*, :now, o.id, :now
 FROM event
 CROSS JOIN outbox o
 WHERE o.provider = event.provider
+  -- `provider_scope` identifies our account at the provider.
   AND o.provider_scope = event.provider_scope
   AND o.provider_message_id = event.message_id
   AND o.cause = 'accepted'

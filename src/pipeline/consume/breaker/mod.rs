@@ -155,8 +155,8 @@ impl<'a> Breaker<'a> {
     /// wait.
     pub(super) fn stops(&self, mail: &Mail, provider: &str) -> Option<(Wait, Millis)> {
         let passes = self.conditions.program.passes_partial_pause(mail, provider);
-        // `ProviderRefuses` is the wait of a partial pause.
         let stops = scopes_of(mail, provider).map(|scope| self.stopped.get(&scope).copied());
+        // Skip a partial pause, whose wait is `ProviderRefuses`, if this mail may pass it.
         stops
             .into_iter()
             .flatten()
@@ -190,6 +190,7 @@ impl<'a> Breaker<'a> {
                 // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address
                 // would keep renewing the pause before any other mail could probe.
                 let may_affect_pause = is_new || !self.conditions.program.passes_partial_pause(mail, provider);
+                // A mail is overtaken if the provider has accepted another since it last refused this one.
                 let is_overtaken = may_affect_pause && self.has_accepted_others_since(mail, provider);
                 let streak = self.extend_streak(provider, is_new.then_some(&mail.recipient_hash), is_overtaken, now);
                 match (
