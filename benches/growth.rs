@@ -49,7 +49,7 @@ async fn in_a_backlog() {
     for waiting in BACKLOGS {
         println!("draining {waiting} mails under a rate limit");
         // `release` sends a backlog of this size. It reports the rows read (`visited`) and the mails (`rows`) for each
-        // tenth of the backlog (`parts`).
+        // tenth of the backlog (`parts`), and the fraction of the rate limit that it used (`share`).
         let drained = release(waiting).await;
         assert_eq!((drained.unsent, drained.twice), (0, 0));
         let tenths = drained.parts.iter();
@@ -62,7 +62,7 @@ async fn in_a_backlog() {
     assert!(peak_rows[1] * 10 <= peak_rows[0] * 11, "{peak_rows:?}");
 }
 
-/// Compares the cost of a mail in databases of each size: for mails sent singly, and for mails sent in batches.
+/// Compares the cost of a mail in databases of each size: for mails sent singly, and in batches ("in lists").
 async fn beside_stored_mails() {
     let mut worlds = Vec::new();
     for stored in STORED {

@@ -223,8 +223,8 @@ export class Outbox {
   }
 
   /**
-   * Reads the state of the wrapper (front.ts) without running the Worker. First, `aheadMs` sets the clock's offset,
-   * `visit` fetches a URL, and `breaks` marks the Wasm instance as broken.
+   * Applies `changes` to the wrapper (front.ts) and returns its state, without running the Worker. `aheadMs` sets the
+   * clock's offset, `visit` fetches a URL, and `breaks` marks the Wasm instance as broken.
    */
   async state(
     changes: { aheadMs?: number; visit?: string; breaks?: true } = {},
@@ -237,7 +237,7 @@ export class Outbox {
     await until(`${this.name} finishes its work`, async () => (await this.state()).unfinished === 0);
   }
 
-  /** Also waits until the queue is empty. Partial batches are delivered at once. */
+  /** Waits until the background work is done and the queue is empty. Partial batches are delivered at once. */
   async untilIdle(): Promise<void> {
     await this.untilFinished();
     await until(`${this.name} empties its queue`, async () => {
@@ -255,6 +255,7 @@ export class Outbox {
       : Number.NaN;
   }
 
+  /** Profiles the Worker during `run`, and returns a report of the most expensive functions. */
   profile(name: string, run: () => Promise<unknown>): Promise<string[]> {
     return profile(`http://127.0.0.1:${this.#inspectorPort}`, this.name, name, run);
   }

@@ -1,5 +1,9 @@
 // The latency benchmarks: how long a person waits for a mail, and an app for a response. Sealpost runs with a new
-// project's settings. A "code" is a mail with a sign-in code, and the "peer" is the minimal outbox in peer/.
+// project's settings. A "code" is a mail with a sign-in code.
+//
+// A result (`Line`) has up to four figures: Sealpost on Turso's protocol (`sealpost`), Sealpost on the Durable Object
+// (`object`), the minimal outbox in peer/ (`peer`), and no outbox at all (`direct`). `inTurns(n, contenders, measure)`
+// measures each contender `n` times, and returns a list of figures for each.
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sayPart } from '../npm/lib/say.mjs';
@@ -164,8 +168,8 @@ export async function burst(stack: Stack): Promise<Line[]> {
 }
 
 /**
- * Kills a consumer during a provider call, and measures how soon its mails go out. The clocks of the Worker and the
- * queue are advanced instead of waiting.
+ * Kills a consumer during a provider call, and measures how soon the first of its mails goes out. The clocks of the
+ * Worker and the queue are advanced instead of waiting.
  */
 export async function crashRecovery(stack: Stack): Promise<Line[]> {
   const recoverySeconds = async (kind: 'sealpost' | 'peer'): Promise<number> => {

@@ -21,7 +21,7 @@ test('a real sqld accepts every statement', async (context) => {
     const requests = [{ type: 'execute', stmt: { sql: 'BEGIN' } }, { type: 'execute', stmt }, { type: 'close' }];
     const { error } = (await request(`${server.url}/v2/pipeline`, { method: 'POST', body: { requests } })).body
       .results[1];
-    // Every argument is NULL, so a statement that runs may break a constraint or have no LIMIT.
+    // Every argument is NULL, so even a valid statement may break a constraint, or get a type mismatch for LIMIT NULL.
     if (error && !/CONSTRAINT|MISMATCH/i.test(error.code + error.message)) refused.push(`${file}: ${error.message}`);
   }
   assert.deepEqual(refused, []);

@@ -26,6 +26,9 @@ const STAGING = { env: 'staging', others: [PRODUCTION] };
  * - `local`: undefined if there is no app folder, or the error if it is unreadable.
  * - `events` and `vars`: Sealpost's service bindings and variables.
  * - `deployed` and `former`: the `APP_EVENTS` binding and the variables of a Sealpost that is already running.
+ * - `env` and `shell`: the environment to deploy (empty for production), and the shell's variables.
+ * - `hasCloudflarePlugin`: whether the app builds with Cloudflare's Vite plugin.
+ * - `ofProduction`: the Workers that receive production's events.
  */
 function plan({
   env = '',

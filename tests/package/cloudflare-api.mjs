@@ -185,7 +185,7 @@ async function respond(account, method, path, query, body) {
   }
   const [, kind, name, rest] = /^\/workers\/(scripts|services|workers)\/([^/]+)(.*)$/.exec(path) ?? [];
   if (!name) throw new Refusal(404, 7003, `No route for ${method} ${path}`);
-  // An empty list of buckets means that none of the app's static files need uploading.
+  // These `buckets` are groups of static files to upload, unrelated to R2. An empty list means that none is needed.
   if (rest === '/assets-upload-session') return { buckets: [], jwt: 'e30.e30.' };
   const isUpload = `${method} ${rest}` === 'PUT ' || `${method} ${rest}` === 'POST /versions';
   return isUpload

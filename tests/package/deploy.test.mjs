@@ -22,6 +22,7 @@ import { newProject, printed } from './project.mjs';
 
 const webhookSecret = () => `whsec_${randomBytes(32).toString('base64')}`;
 
+// Commit b0b31cb is release 0.2.0.
 test('a deployment through Resend on the paid plan, of the project that b0b31cb wrote: production, then staging', async (context) => {
   const project = await newProject(context, {});
   const { account, says } = project;

@@ -1,7 +1,7 @@
 //! Tests of consumers that crash while they hold a claim (a lease) on mails.
 //!
 //! One of the mails may have caused the crash, so each is afterwards processed alone. A mail that keeps crashing its
-//! consumer ends as a dead letter or as `unknown`, and raises an alarm.
+//! consumer raises an alarm, and ends as a dead letter (left for an operator) or as `unknown` (possibly sent).
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -131,7 +131,7 @@ async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left
 async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;
     world.notices(12).await;
-    // Crash during the second round of five calls.
+    // Crash during the second round of five calls. `crash_when` returns `None` if the crash happened.
     let should_crash = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
     assert!(should_crash.is_none());
     world.run_for(60 * MINUTE, 10 * MINUTE).await;

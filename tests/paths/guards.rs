@@ -255,6 +255,7 @@ async fn a_code_does_not_wait_for_a_tick_when_another_claim_has_reserved_the_quo
     assert_eq!(world.state(&id).await, state("retry", "paced"));
 }
 
+/// Admission is the step in which a tick queues bulk mails. Here both providers are paused for their daily quota.
 #[tokio::test]
 async fn explain_and_admission_see_the_pauses_of_providers() {
     let world = world(&[&[("PACE_PER_SECOND", "1")], crate::fallback::SETTINGS].concat()).await;
@@ -274,7 +275,8 @@ async fn explain_and_admission_see_the_pauses_of_providers() {
             json!(["paused", "provider:resend", ["lift_pause", "cancel"]])
         );
     }
-    // The fallback has no batches, so only two minutes of single calls (118) are queued, plus the waiting code.
+    // The fallback has no batches and makes one call a second. So only about two minutes of mails (118) are queued,
+    // plus the waiting code.
     world.lift("provider:cloudflare").await;
     world.tick().await;
     assert_eq!(world.count("enqueued").await, 1 + 118);

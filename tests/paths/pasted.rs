@@ -175,7 +175,8 @@ async fn a_right_and_a_wrong_guess_at_hidden_text_get_the_same_response() {
             let mut responses = Vec::new();
             // Compare the response and the number of database requests for the right guess and a wrong one.
             for q in [guess.to_owned(), guess.replace("48", "49")] {
-                // Restore search texts that still contain the code, because a search removes it from them.
+                // Restore search texts that still contain the code, because a search removes it from them. A leading
+                // U+001F marks a text that was built while its mail was not sensitive.
                 store_text(&world, &ids[0], "\u{1f}ada@example.com code 481516").await;
                 store_text(&world, &ids[1], "ada@example.com code 481516").await;
                 store_text(&world, &ids[3], "ada@example.com code 481516").await;

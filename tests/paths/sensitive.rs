@@ -188,6 +188,7 @@ async fn a_secret_inside_the_template_data_is_hidden_too() {
     assert!(all.contains("EUR 19.00") && !all.contains("s3cr3t"), "{all}");
 }
 
+/// The reply is a bounce message, which here quotes an API key from the settings.
 #[tokio::test]
 async fn a_reply_shows_no_secret_of_the_settings() {
     let world = TestWorld::with(config_with(&[("RESEND_READ_KEY", "re_0wn")])).await;

@@ -5,7 +5,8 @@
 //! responses (`answer`). A record lists its mails by *stage*, a name for the mail's situation, such as
 //! `waiting_for_later`. README.md explains how they were recorded.
 //!
-//! The checks return *faults*: messages that name the mail, list or table that differs.
+//! A `Program` is the current Worker on such a database, with a fake queue and provider. The checks return *faults*:
+//! messages that name the mail, list or table that differs.
 #![allow(
     unreachable_pub,
     clippy::unwrap_used,
@@ -418,7 +419,8 @@ async fn every_stored_mail_reaches_its_expected_final_state() {
         let recorded_at = unix_ms(&record["recordedAt"]);
         for pause in list(&record["lists"]["/v1/pauses"]["items"]) {
             let time = recorded_at..unix_ms(&pause["until"]);
-            // The mails in a pause's scope are recognised by the prefix of their id header.
+            // The mails in a pause's scope are recognised by the start of the header that has their id. Only with
+            // Resend is that header a `Message-ID`, which begins with `<`.
             let prefix = match text(&pause["scope"]) {
                 "*" => "",
                 "invitation" => "<inv_",

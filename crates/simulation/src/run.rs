@@ -43,8 +43,8 @@ use super::urgent;
 
 /// The violation message for a run that exceeds `STEPS_MAX`.
 pub const NEVER_ENDS: &str = "the run never ends";
-/// A run with more steps is considered an endless loop. A queue that waits three hours for a free consumer takes up to
-/// 864,000.
+/// A run with more steps is considered an endless loop. A valid run can take 864,000 steps, if its queue waits three
+/// hours for a free consumer.
 const STEPS_MAX: u64 = 2_000_000;
 /// The most rounds of the quiet phase. Each runs one tick and may skip ahead to the next due mail.
 const ROUNDS_MAX: usize = 120;
@@ -60,6 +60,7 @@ pub struct Outcome {
     pub violations: Vec<Violation>,
     pub report: Report,
     pub trace: Vec<String>,
+    /// The number of lines that the run traced.
     pub lines: usize,
     /// The recorded random decisions, from which the run can be replayed.
     pub tapes: Tapes,
@@ -159,7 +160,7 @@ pub fn run_until_finished_except(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) ->
         }
     }
     if sim.setting.quiet_before_the_last {
-        // Keep the old versions for a while: the mails that they hold must not delay any others.
+        // Keep the old versions for a while. Mails that they hold back unsent must not delay any others.
         for _ in 0..2 * LATE_TICKS_MAX {
             schedule::start_tick(sim);
             run_until(sim, sim.now() + schedule::TICK_MS);
@@ -175,6 +176,7 @@ pub fn run_until_finished_except(sim: &Rc<Sim>, is_stuck: impl Fn(&OutboxRow) ->
             .values()
             .filter(|row| row.relay_at.is_some() && !is_stuck(row))
             .collect();
+        // `main` is the queue of mails to send, and `dead` is its dead-letter queue.
         let idle = sim.main.is_idle() && sim.dead.is_idle();
         if unfinished_rows.is_empty() && idle && letterbox::all_rows_processed(sim) {
             break;

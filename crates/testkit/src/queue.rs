@@ -52,6 +52,7 @@ impl TestBroker {
 }
 
 impl Broker for TestBroker {
+    /// Always reports an empty backlog, whatever the queue holds.
     async fn backlog(&self) -> Option<Backlog> {
         Some(Backlog {
             messages: 0,

@@ -220,6 +220,7 @@ fn whatever_an_html_part_includes_is_escaped() {
 
 #[test]
 fn minified_css_opens_no_comment() {
+    // `{#` starts a Jinja comment, but `{#top` here is a CSS block that begins with an id selector.
     let css = "<style>@media print{#top a{color:red}}</style>";
     let source = format!("{css}{{% raw %}}{css}{{% endraw %}}<p>a{{#note {{x}}#}}b{{# {{{{ c }}}} #}}</p>");
     let mail = fill("", &[("tea/body.html", &source)], &json!({}), None).unwrap();

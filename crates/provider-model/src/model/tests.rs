@@ -29,7 +29,8 @@ fn call<'a>(key: &'a str, body: &'a str) -> Call<'a> {
     }
 }
 
-/// Runs both steps of a send. If a mail is accepted, it gets `id`.
+/// Runs both steps of a send: `arrive` responds at once or returns a ticket, with which `finish` completes the send. If
+/// a mail is accepted, it gets `id`.
 fn send_at(model: &mut Model, now_ms: i64, key: &str, body: &str, id: &str) -> Outcome {
     let now = Millis::new(now_ms);
     match model.arrive(now, &call(key, body)).next {
@@ -59,6 +60,7 @@ fn inject(model: &mut Model, kind: FaultKind) {
     model.faults().add(vec![Fault::once(kind)]).unwrap();
 }
 
+/// Counts the accepted mails in the ledger, the model's record of requests and mails.
 fn accepted(model: &Model) -> usize {
     model.ledger().sent().len()
 }
@@ -368,7 +370,7 @@ fn a_refused_request_does_not_use_up_a_fault_that_needs_an_acceptance() {
 #[test]
 fn a_permanent_fault_also_hits_a_request_without_recipients() {
     let nobody = r#"{"from":"a@acme.test","to":[],"subject":"s","text":"x"}"#;
-    // Sealpost's health check is such a request. A `count` of -1 makes the fault permanent.
+    // Sealpost's health check sends a request without recipients. A `count` of -1 makes the fault permanent.
     for (kind, count, wire) in [
         (FaultKind::AcceptThenDrop, -1, Wire::Cut),
         (FaultKind::Hold, -1, Wire::Stall),

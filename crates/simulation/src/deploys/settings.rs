@@ -92,7 +92,8 @@ impl Deployment {
     /// Draws three to five deployments. The last refuses nothing and has every family, so that all mails can finish.
     pub(super) fn draw_all(choices: &Choices) -> Vec<Self> {
         // The sequences through which the shop's token can go; each deployment may advance one step. A token that was
-        // used without a name is never removed, because Sealpost could not link its keys to the app then.
+        // used without a name is never removed, because Sealpost could then not tell that the idempotency keys
+        // submitted with it belong to the shop.
         let token_histories: [&[Token]; 4] = [
             &[Token::Named, Token::Both, Token::New],
             &[Token::Unnamed, Token::Named, Token::Both],
@@ -103,6 +104,7 @@ impl Deployment {
         let last = 2 + choices.below(SUBJECT, 3);
         let draw = |number| {
             let token = token_history[age.min(token_history.len() - 1)];
+            // `SUBJECT` selects this scenario's random sequence. Chances are out of 1,000.
             age += usize::from(choices.chance(SUBJECT, 500));
             let now_and_then = || number < last && choices.chance(SUBJECT, 300);
             let rule = |all: &[&'static str]| if now_and_then() { choices.one(SUBJECT, all) } else { "" };
@@ -146,7 +148,7 @@ impl Deployment {
         self.families == Families::Removed
     }
 
-    /// Whether the shop has `mails=own` or `families=`, either of which denies it access to the applications flow.
+    /// Whether the shop has `mails=own` or `families=`. Either denies it the endpoints for people's applications.
     pub(super) fn hides_applications(&self) -> bool {
         self.rules[..2] != ["", ""]
     }
@@ -182,7 +184,8 @@ impl Deployment {
         config.apps.clone_from(&self.parsed.apps);
         config.allowed.clone_from(&self.parsed.allowed);
         config.forms.clone_from(&self.parsed.forms);
-        // Keep both key secrets in every version, because repeated requests may have been hashed with either.
+        // Keep both `KEY_SECRETS` in every version, because a repeated request's idempotency key may have been hashed
+        // with either.
         if config.keys.accepted().count() == 1 {
             config.keys.clone_from(&self.parsed.keys);
         }

@@ -31,6 +31,7 @@ const ATTEMPTS_MAX: u32 = 5;
 
 /// Schedules the requests for the deployment number `stage`. They arrive almost together, and some are sent twice.
 pub(super) fn start(sim: &Rc<Sim>, stage: u32) {
+    // `SUBJECT` selects this scenario's random sequence. Chances in this file are out of 1,000.
     let choices = &sim.choices;
     let from = stage * STAGE_MS + choices.below(SUBJECT, STAGE_MS);
     let within = choices.one(SUBJECT, &[5, 20, 5_000]);
@@ -100,6 +101,7 @@ fn fact(sim: &Sim, number: u32, is_emails: bool) -> Fact {
         (!is_emails && choices.chance(SUBJECT, 150)).then(|| from + i64::from(choices.below(SUBJECT, 200_000)))
     };
     let window = (some_time(sim.now()), some_time(sim.now() + 600_000));
+    // `true` requests a mail with complete data.
     let mut fact = fact_of(FACTS_FROM + number, "notice", window, true);
     if is_emails {
         fact.intent = json!({ "from": "App <app@example.com>", "subject": fact.intent["content"]["subject"], "text": "Good news." });

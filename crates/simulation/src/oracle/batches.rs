@@ -33,6 +33,7 @@ impl State {
     /// Returns the rows that a call under this key carries: the batch's members, or a single mail.
     pub(super) fn rows_for_key(&self, key: &str) -> Vec<OutboxRow> {
         let of_batch = self.rows.values().filter(|row| row.batch.as_deref() == Some(key));
+        // `key_of` maps a single mail's key to the id of its row.
         let of_key = self.key_of.get(key).and_then(|id| self.rows.get(id));
         of_batch.chain(of_key).cloned().collect()
     }
@@ -70,7 +71,8 @@ impl State {
     /// Checks each fact in a request body. A fact may use a new key only if its earlier keys were discarded and
     /// certainly not accepted.
     ///
-    /// Deliberate duplicates are exempt: an operator's resend or copy, and the second copy that `at_least_once` allows.
+    /// Deliberate duplicates are exempt: an operator's resend or copy, and a mail that `at_least_once` lets go to the
+    /// other provider while its first call (its "first copy") is unresolved.
     pub(super) fn check_single_key(&mut self, key: &str, body: &str) {
         let facts: Vec<String> = self
             .facts
@@ -87,6 +89,7 @@ impl State {
             if is_deliberate_duplicate {
                 continue;
             }
+            // `keys_of` has every key that each fact has been sent under.
             let keys = self.keys_of.entry(fact.clone()).or_default();
             keys.insert(key.to_owned());
             let others: BTreeSet<String> = keys.iter().filter(|other| *other != key).cloned().collect();

@@ -44,8 +44,8 @@ impl Oracle {
 }
 
 impl Oracle {
-    /// Checks the mail `id` that a letterbox row became. It must belong to this fact, or to one with the same send
-    /// name.
+    /// Checks the mail `id` that a letterbox row (a "letter" in the messages below) became. The mail must belong to
+    /// this fact, or to one with the same send name.
     pub fn check_letterbox_mail(&self, fact: &str, id: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I2);
@@ -88,7 +88,7 @@ impl State {
     }
 
     /// Whether a caller got the id of another fact's row. That is a violation unless both facts have the same send
-    /// name, and this fact had no id of its own at `asked_at`.
+    /// name, and no caller had received an id for this fact (`told`) by `asked_at`, the time of the request.
     pub(super) fn check_if_absorbed(&mut self, fact: &str, id: &str, asked_at: i64) -> bool {
         let Some(first) = self.fact_of.get(id).cloned().filter(|first| first != fact) else {
             return false;
@@ -112,8 +112,10 @@ impl State {
     /// Checks and records the secret link in a row's content.
     ///
     /// For example, revision 0 was sent with link A, and the app submits revision 1 with link B. Revision 1 must store
-    /// A. It keeps B if revision 0 went to somebody else, ended unsent, or has had its content deleted. An operator's
-    /// resend or copy always keeps its original's link.
+    /// A. It keeps B if revision 0 went to somebody else, ended unsent, or has had its content deleted.
+    ///
+    /// An operator's resend or copy always keeps its original's link. A resend passes that link on even if it ended
+    /// unsent, because its original may have gone out.
     fn check_link(&mut self, row: &OutboxRow, content: &str, store: &Store) {
         let Some(link) = link_of(content) else { return };
         let recorded_index = self.links.iter().position(|(id, _)| *id == row.id);
@@ -179,7 +181,7 @@ impl State {
         }
     }
 
-    /// Checks that a request to the provider contains the link of the stored content.
+    /// Checks that a request to the provider contains the link of the stored content (the "letter").
     pub(super) fn check_link_in_request(&mut self, key: &str, body: &str) {
         let Some(id) = self.key_of.get(key) else { return };
         let Some((_, link)) = self.links.iter().find(|(of, _)| of == id) else {

@@ -33,7 +33,8 @@ pub(super) struct Tracker {
     /// The addresses that were over their limit. Each fact spells a person's address differently, so an entry applies
     /// to one fact.
     pub(super) stopped: BTreeSet<String>,
-    /// The attempts that `per_day` may have counted: the row, on which days, and the transaction of the claim.
+    /// The attempts that `per_day` may have counted: the row, on which days, and the number of the transaction in which
+    /// a consumer claimed (leased) the row.
     counted_attempts: Vec<(String, RangeInclusive<i64>, u64)>,
     /// The last call for each row that was not in doubt, if it was made under `per_day`.
     charges: BTreeMap<String, Charge>,
@@ -138,8 +139,8 @@ impl Oracle {
 }
 
 impl State {
-    /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth, and the last tenth is
-    /// reserved for urgent mail of the same day.
+    /// Returns how much of `per_day` this kind of mail may fill. Bulk mail must leave a fifth. If any family is urgent,
+    /// the last tenth is reserved for urgent mail that became due on this day.
     fn share_of(&self, row: &OutboxRow, per_day: usize, day: i64) -> usize {
         let is_of_the_day = row.created_at.max(row.not_before.unwrap_or_default()) / DAY_MS >= day;
         let families = self.intervals();
@@ -340,11 +341,13 @@ impl State {
             .charges
             .iter()
             .filter(|(_, charge)| charge.is_accepted && charge.day == day);
+        // This mail's first counted attempt of the day, which shows when the mail was claimed.
         let counted_attempts = self
             .limits
             .counted_attempts
             .iter()
             .find(|(id, days, _)| *id == row.id && days.contains(&day));
+        // Counts a mail's recipients who cannot have been left out. An accepted mail has at least one.
         let certain_recipients = |id: &String| {
             let row = &self.rows[id];
             let all = self

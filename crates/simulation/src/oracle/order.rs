@@ -24,7 +24,7 @@ pub(super) struct Tracker {
     /// limit, there is an entry for each provider.
     last: BTreeMap<(u64, Option<&'static str>), (i64, u8)>,
     /// For each run of the relay, the bulk mails that were admitted and unfinished at each of its transactions so far.
-    /// Others may have changed while it ran, so only these are certain to be in its count.
+    /// The relay counts such mails before it admits more. Other mails changed while it ran, so it may have missed them.
     asked: BTreeMap<u64, BTreeSet<String>>,
 }
 
@@ -161,6 +161,7 @@ impl State {
         let Some(priority) = family(row).map(|family| if is_urgent { 0 } else { family.priority }) else {
             return;
         };
+        // `asked` is when this invocation last requested slots in the rate limit.
         let (id, asked) = (row.id.clone(), self.asked(who));
         // Each provider has its own rate limit, so calls are then ordered only within a provider.
         let is_rate_limited = intervals.provider > 0;

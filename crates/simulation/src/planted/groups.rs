@@ -19,7 +19,7 @@ pub static ALL: [Planted; 6] = [
     Planted {
         name: "groups: two requests with one key share a list",
         breaks: I2,
-        // `touches` lists a call's keys, and keeps calls with a common key out of the same group.
+        // `touches` lists a call's idempotency keys. Two calls that share one must not join the same group ("list").
         call: |call| call.touches.clear(),
         ..BASE
     },

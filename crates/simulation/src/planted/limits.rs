@@ -80,6 +80,7 @@ pub static ALL: [Planted; 15] = [
         L4,
         &[("counted.day = :day", "counted.day <= :day")],
     ),
+    // An app's held mails should be released when its `per_day` is removed, if its token is valid (`has_token`).
     in_sql(
         "limits: mails wait on when the limit is removed",
         L4,

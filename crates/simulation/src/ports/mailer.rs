@@ -106,6 +106,8 @@ impl Drop for PendingSend {
 
 impl SimMailer {
     /// Draws a random fault for a call, with its name in the coverage report.
+    ///
+    /// `mix` has the run's enabled faults until the fault phase ends. The `spared` provider gets none of them.
     fn fault(&self, provider: &str) -> Option<(Fault, &'static str)> {
         let mix = self
             .sim
@@ -151,6 +153,7 @@ impl SimMailer {
     /// Reports such a refusal to the oracle, which then allows the mail to fail or the address to be suppressed.
     pub(super) fn record_refusal(&self, call: CallId, refusal: &Refusal) {
         let sim = &self.sim;
+        // `junk` is the refused address, or `None` if the account's quota is exhausted.
         let whom = refusal.junk.as_deref().unwrap_or("everybody");
         sim.note(|| format!("#{} is refused for {whom}", self.who.invocation));
         if let Some(junk) = &refusal.junk {
@@ -174,8 +177,8 @@ impl SimMailer {
             .provider()
             .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
             .or_else(|| self.fault(request.provider));
-        // An HTTP provider that validates first rejects the missing recipient. Only a wrong key or a refused connection
-        // fails earlier than that.
+        // An HTTP provider that validates first rejects the missing recipient, which hides any fault. Only a wrong API
+        // key or a refused connection fails earlier than that.
         let is_blind = sim.setting.fallback.validates_first && request.provider != "smtp";
         let is_visible =
             |fault: &Fault| !is_blind || [FaultKind::InvalidKey, FaultKind::RefuseConnection].contains(&fault.kind);
