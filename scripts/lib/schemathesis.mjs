@@ -25,5 +25,6 @@ export async function schemathesisStage() {
     );
     writeFileSync(stamp, '');
   }
+  // `piece` runs the script, logs its output, and shows that output if the script fails.
   await piece('schemathesis', pinnedNode, [join('tests', 'contract', 'schemathesis.mjs'), python]);
 }

@@ -153,7 +153,9 @@ fn an_app_without_a_token_is_reported_and_its_mails_stay_apart() {
 #[test]
 fn a_misspelt_rule_blocks_only_tokens_that_default_to_admin() {
     let [a, b, c, d] = ["a", "b", "c", "d"].map(|digit| digit.repeat(64));
-    // Four tokens: the first unnamed one, which is never blocked, another unnamed one, `helpdesk` and `ada`.
+    // A token without a role is an admin, so the typo `helpdsk` would give `helpdesk` full access. Such a rule
+    // therefore blocks all tokens without a role, except the first unnamed one. Here two are unnamed, and two have
+    // names.
     let tokens = format!("{a},{b},helpdesk:{c},ada:{d}");
     let blocked_tokens = |rules| {
         let operators = read(&[("OPERATOR_TOKENS", &tokens), ("OPERATOR_RULES", rules)])

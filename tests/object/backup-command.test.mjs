@@ -45,6 +45,7 @@ const advised = (text, word) =>
   [...text.matchAll(/`npx sealpost ([^`]+)`/g)]
     .map(([, line]) => line.replaceAll("'", ''))
     .find((line) => line.includes(word));
+/** Splits a command line into words, and selects production unless the line names an environment or a URL. */
 const wordsOf = (line) => (/--(env|url) /.test(line) ? line : `${line} --env production`).split(' ');
 // Runs commands in one reused child process, which is faster than starting one for each.
 const command = apart(import.meta.resolve('./command.ts'));
@@ -129,6 +130,7 @@ test('Git ignores a backup of any name, and nothing else', async () => {
 });
 
 test('an outdated deployed.json overrides neither URL nor token, and a missing secret is still reported', async (context) => {
+  // `deploy` saves the Worker's URL, tokens and secrets in this file.
   const kept = join(clone, '.sealpost', 'deployed.json');
   const former = await serve('127.0.0.1:0', async (_call, response) => response.writeHead(404).end());
   context.after(former.close);
@@ -184,6 +186,7 @@ test('a dry run predicts the restore, and the mails that become unknown can be r
   );
   await record(stack, notices('still-open', 1));
 
+  // The recommended command closes the database, and saves its current state as present.db.
   await sealpost(0, advised(plan, '--close'));
   assert.match(
     await sealpost(0, 'restore --file present.db --dry-run'),

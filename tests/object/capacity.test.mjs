@@ -136,6 +136,7 @@ describe('a full object', async () => {
       );
     assert.deepEqual(await pruned(), []);
     const { bytes, limitBytes } = (await operator('/health')).body.database;
+    // Pad the database to 95% of its limit.
     await stack.sql(`CREATE TABLE weight AS SELECT zeroblob(${limitBytes * 0.95 - bytes})`);
     await until(async () => (await pruned()).length > 0);
     assert.deepEqual(await pruned(), [sent, waiting[0]]);
@@ -144,7 +145,7 @@ describe('a full object', async () => {
   test('is backed up, and moves even to an object that has no space for new mails', async () => {
     await sealpost(stack, 'backup --close --file full.db');
     const { id } = new BackupFile(join(stack.home, 'full.db')).info();
-    // Another jurisdiction selects a new, empty object.
+    // Another jurisdiction selects a new, empty object. `AWAITED_BACKUP` names the backup that the Worker waits for.
     const there = { DATABASE_JURISDICTION: 'eu', DATABASE_LIMIT_MB: 2 };
     await stack.configure({ ...there, AWAITED_BACKUP: id });
     assert.match((await sealpost(stack, 'restore --file full.db')).stdout, /waiting mails go on/);
@@ -272,8 +273,9 @@ test("Cloudflare's own limit is recognised by its message, even if only the Work
     throw new Error('Exceeded the maximum database size.');
   };
   assert.equal(freeBytes({ transactionSync: (work) => work(), sql: { exec } }, 1e6), 0);
-  // This fake storage of 1 GB accepts every write. The first call fails, and the next passes `wasRefused`, the fifth
-  // argument, which makes the object treat its current size as the limit.
+  // This fake storage of 1 GB accepts every write, and `run` stands in for the object. The Worker's first call fails
+  // with Cloudflare's error. Its next call reports that in the fifth argument (`wasRefused`), and the object then
+  // treats its current size as the limit.
   const sql = { exec() {}, databaseSize: 1e9 };
   const capacity = new Capacity({ transactionSync: (work) => work(), sql, kv: { get() {}, put() {} } });
   const run = async (...given) => {
@@ -284,6 +286,7 @@ test("Cloudflare's own limit is recognised by its message, even if only the Work
   // The arguments are an empty request, the schema version, the timeout, and a configured limit of 10 GB.
   const call = () => callObject({ DATABASE: { idFromName() {}, get: () => ({ run }) } }, '', 1, 60_000, 1e10);
   await assert.rejects(call, (fault) => fault === 'full');
+  // `isShort` means that space is so scarce that the Worker prunes finished mails early.
   assert.partialDeepStrictEqual(await call(), { limitBytes: 1e9, isFull: true, isShort: true });
   sql.databaseSize = 9e8;
   capacity.hitPlanLimit();

@@ -1,7 +1,10 @@
 // Tests deployments from CI and from a colleague's machine, and after a deletion or rollback. Mails go through SES,
 // which has no idempotency keys, so that a duplicate would show in `sent`. The real wrangler uploads to a mock of
-// Cloudflare (`account`), and `edge` runs the uploaded Worker. `says(line, code, ...patterns)` runs a shell line and
-// asserts its exit code and output.
+// Cloudflare (`account`), and `edge` runs the uploaded Worker.
+//
+// `says(line, code, ...patterns)` runs a shell line and asserts its exit code and output. `printed(output, text)` finds
+// the suggested command that contains `text`. `project.kept()` reads the tokens and secrets that `deploy` has saved in
+// .sealpost/deployed.json.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { cpSync, existsSync, writeFileSync } from 'node:fs';
@@ -16,7 +19,7 @@ import { newProject, printed } from './project.mjs';
 const AWS = 'AWS_ACCESS_KEY_ID=AKIAEXAMPLE AWS_SECRET_ACCESS_KEY=secret';
 const random = () => randomBytes(32).toString('base64');
 
-/** Runs a line as in a fresh clone. */
+/** Wraps a shell line so that it runs as in a fresh clone, without the files that earlier commands have saved. */
 const inClone = (line) => `export SEALPOST_HOME="$PWD/clone"; ${line}; ended=$?; rm -rf clone; exit $ended`;
 
 async function teamProject(context) {
@@ -61,6 +64,7 @@ suite('a team', { concurrency: 2 }, () => {
   test('deploys from CI alone, and gets its mails back after the Worker was deleted', async (context) => {
     const { project, account, says, edge, sent, add, post, sends } = await teamProject(context);
     const [app, admin, key] = [random(), random(), `k1:${random()}`];
+    // The environment variables in which CI supplies all secrets and tokens.
     const brought = `${AWS} KEY_SECRETS=${key} RECIPIENT_SECRET=${random()} SEALPOST_PRODUCER_TOKEN=${app} SEALPOST_OPERATOR_TOKEN=${admin}`;
     /** Runs a line as in Workers Builds, Cloudflare's CI, in a build that belongs to `worker`. */
     const build = (worker, line) => inClone(`CI=true WORKERS_CI=1 WRANGLER_CI_OVERRIDE_NAME=${worker} ${line}`);

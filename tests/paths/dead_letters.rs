@@ -12,6 +12,7 @@ use sealpost_testkit::{
 #[tokio::test]
 async fn an_exhausted_queue_message_only_reschedules_a_waiting_mail() {
     let world = TestWorld::new().await;
+    // A mail is `unknown` if nobody can tell whether the provider accepted it.
     let unknown = unknown_mail(&world).await;
     let sent = world.record(&[notice_with_key("sent")]).await.remove(0);
     world.deliver().await;

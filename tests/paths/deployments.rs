@@ -26,8 +26,8 @@ const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-valid
 pub fn config_with_shop(name: Option<&str>, rules: &str) -> Config {
     let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
     let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
-    // A token without a name is called by the first 8 digits of its hash. Empty rules leave a trailing space, tested
-    // below.
+    // Rules refer to an unnamed token by the first 8 digits of its hash. If there are no rules, this text ends with a
+    // space, and the setting is left empty.
     let rules = format!("{}: {rules}", name.unwrap_or(&hash[..8]));
     config_with(&[
         ("PRODUCER_TOKENS", &format!("{token},{}", tokens_of(&["blog"]))),
@@ -157,7 +157,8 @@ async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner
         };
         submit_notice(&world, 0, 3).await;
         world.run_for(2 * DAY, DAY / 2).await;
-        // The next revision, 40, is too far above this one to find it through the keys of lower revisions.
+        // A correction looks up the keys of revision 0 and of the 16 revisions below its own. Revision 40 must cancel
+        // this waiting revision 1 although it is outside that range.
         let waiting = submit_notice(&world, 1, 20).await;
         world.config = after;
         assert_eq!(submit_notice(&world, 40, 21).await["secret"], "reused", "{case}");

@@ -109,8 +109,8 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
 async fn a_batch_arrives_whole_where_it_cannot_be_one_call() {
     let mut with_file = emails(3);
     with_file[0]["attachments"] = json!([{ "filename": "a.txt", "content": [104, 105] }]);
-    // Cloudflare has no batches (3 calls). A refused batch is sent singly (1 + 3), and a mail with a file goes alone (1
-    // + 1).
+    // Cloudflare has no batches, so it gets 3 calls. If Resend refuses the batch, 3 single calls follow. A mail with a
+    // file goes alone, and the other two share a second call.
     for (provider, fault, batch, calls) in [
         ("cloudflare", None, emails(3), 3),
         ("resend", Some("refuse"), emails(3), 4),

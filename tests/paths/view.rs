@@ -2,7 +2,10 @@
 //! each of several recipients must have their own delivery state.
 //!
 //! Two test mails recur. One has a secret link that contains "s3cr3t". The other has four recipients: `a` and `b` in
-//! `to`, `c` in `cc`, and `d` in `bcc`. A revision is a corrected mail under the same key.
+//! `to`, `c` in `cc`, and `d` in `bcc`.
+//!
+//! A revision is a corrected mail under the same deduplication key. It reuses the secret link of the mail that was sent
+//! before, but the link that the app submitted with the revision must be masked too.
 
 use sealpost::mail::message::unsubscribe;
 use sealpost_testkit::{
@@ -238,6 +241,7 @@ async fn left_out_recipients_are_reported_as_of_the_time_of_sending() {
     for shown in [&message(&world, id).await, &listed["items"][0]] {
         assert_eq!((&shown["to"], &shown["leftOut"]), (&to, &left_out));
     }
+    // `b` was the only address left in `to`, so the delivery event does not single `b` out, and counts for `c` too.
     assert_eq!(
         recipient_states(&world).await,
         "suppressed delivered delivered suppressed"

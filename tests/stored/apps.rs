@@ -189,8 +189,9 @@ async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
     for record in records_with_apps() {
         let program = open_with_other_settings(&record).await;
         let mut faults = repeat_all(&program, &record).await;
-        // The release refused the first mail of this batch for its sender. The new settings allow it, so one new mail
-        // is no fault. Check instead that the batch's other two mails still exist only once.
+        // These two stages are the second and third mail of a batch whose first mail the release refused for its
+        // sender. The new settings allow that sender, so repeating the batch may add one mail. Drop the general check's
+        // faults for the two, and check instead that each still exists only once.
         for stage in ["after_refused", "last_after_refused"] {
             faults.retain(|fault| !fault.starts_with(stage));
             let (mail, address) = (

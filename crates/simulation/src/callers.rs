@@ -87,6 +87,7 @@ pub fn start(sim: &Rc<Sim>) {
                 at = (end - sim.now() - i64::from(sim.choices.below(Subject::Callers, lead_ms))).max(0);
             }
             let caller = Rc::clone(sim);
+            // The 0 means that the task belongs to no Worker instance.
             sim.kernel.spawn(0, async move {
                 caller.kernel.sleep(at).await;
                 call(&caller, Request { facts }).await;
@@ -114,7 +115,7 @@ pub fn submit(sim: &Rc<Sim>, facts: Vec<Fact>) {
     sim.kernel.spawn(0, async move { call(&caller, request).await });
 }
 
-/// Registers facts that were not planned at the start of the run with the oracle, and submits them.
+/// Submits facts that were not planned at the start of the run, after giving the oracle the mail to expect for each.
 pub fn submit_new(sim: &Rc<Sim>, facts: &[Fact]) {
     for fact in facts {
         sim.oracle
@@ -137,7 +138,7 @@ pub fn repeat_everything(sim: &Rc<Sim>) {
 /// Sends a request, retries it with back-off, and passes the result to the oracle.
 async fn call(sim: &Rc<Sim>, request: Request) {
     for attempt in 0..ATTEMPTS_MAX {
-        // While faults are on, one caller in ten times out before a response is likely.
+        // `mix()` is `Some` while faults are injected. Then one caller in ten waits only 40 ms, and probably times out.
         let impatient = sim.mix().is_some() && sim.choices.chance(Subject::Callers, 100);
         let wait = if impatient { 40 } else { WAIT_MAX_MS };
         let asked_at = sim.now();
@@ -206,6 +207,7 @@ async fn attempt_request(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Opti
     let (_, instance) = sim.any_instance();
     let worker = Worker::new(sim, Role::Intake, instance);
     let invocation = worker.who.invocation;
+    // An intent that needs a secret link gets one that is unique to this invocation.
     let intents: Vec<_> = request
         .facts
         .iter()
@@ -284,6 +286,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, response_slot
     // `planted.intake` is a deliberately faulty replacement for the intake, used to test the simulation itself.
     let recorded = match worker.sim.planted.intake {
         None if replayed => {
+            // Submit the intents as a replay, which needs a batch name.
             let batch = format!("b{}", worker.who.invocation);
             ledger::take(worker, &config, intents, &batch)
                 .await

@@ -38,7 +38,7 @@ pub enum Invariant {
     I12,
     /// Repeating a recorded request returns the first response and no refusal, even after a deployment.
     D1,
-    /// A renewal notice is not sent after its correction, even across deployments.
+    /// Once an app has corrected a renewal notice, the outdated notice is not sent, even across deployments.
     D2,
     /// Every call respects the rate limits of its provider, its family and its recipient's domain.
     P1,
@@ -74,7 +74,8 @@ pub enum Invariant {
     F3,
     /// A mail fails only by a refusal that concerns that mail, and not the account.
     A1,
-    /// An SMTP mail is in doubt (possibly accepted) only from the transaction just before its final dot.
+    /// An SMTP mail counts as in doubt (possibly accepted) only from the *handover*: the database write just before the
+    /// dot that ends the message.
     A2,
     /// A mail that was certainly not accepted goes out soon while some provider would accept it.
     A3,
@@ -190,9 +191,17 @@ impl Invariant {
 
 /// Situations that a long simulation must reach at least once, or the invariants about them would hold trivially.
 ///
-/// Each label is counted where its situation occurs. Of the prefixes, `pace` means rate limits, `letter` a request that
-/// an app wrote into the database, `at once` a send without the queue, `shared` a batched provider call, and `group` a
-/// shared transaction.
+/// Each label is counted where its situation occurs. The labels use these terms:
+///
+/// - `pace`: a rate limit, so "a family's kept a call back" means that a family's limit delayed a call.
+/// - `letter`: a request that an app wrote directly into the database's letterbox table.
+/// - `requested`: a family that is sent despite complaints about other mail.
+/// - `emails`: the Resend-compatible API.
+/// - `at once`: a send without the queue, right after the response to the app.
+/// - `shared`: a batched provider call.
+/// - `group`: a transaction that several requests share.
+/// - `frozen`: the mail's provider request is already stored.
+/// - `bystander`: a run that checks that problematic mail does not delay legitimate mail.
 pub const REQUIRED_EVENTS: &[&str] = &[
     "pace: the provider's kept a call back",
     "pace: a family's kept a call back",
@@ -278,12 +287,16 @@ pub const REQUIRED_EVENTS: &[&str] = &[
 /// Counts of one run or of many.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
+    /// The number of runs, each of which has one random seed.
     pub seeds: u64,
+    /// The steps that the simulation's task scheduler has executed.
     pub steps: u64,
     pub violations: u64,
     pub faults: BTreeMap<&'static str, u64>,
+    /// How often each state transition of a mail occurred.
     pub arrows: BTreeMap<String, u64>,
     pub checks: BTreeMap<Invariant, u64>,
+    /// How often each notable situation occurred, such as those in `REQUIRED_EVENTS`.
     pub events: BTreeMap<&'static str, u64>,
 }
 
@@ -336,6 +349,7 @@ impl Report {
                 .filter(|name| !self.arrows.contains_key(name))
                 .map(|name| format!("arrow {name}")),
         );
+        // Also required: a repeated request for each way to submit mail, and each kind of change to a limit.
         let ways = super::deploys::WAYS.iter().map(|(_, event)| event);
         let bound = REQUIRED_EVENTS
             .iter()

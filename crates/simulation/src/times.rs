@@ -70,6 +70,7 @@ pub struct Start {
 }
 
 impl Start {
+    /// Draws a start: a random entry of `STARTS` in half of the runs (chances are out of 1,000), else the default.
     pub fn draw(choices: &Choices) -> Self {
         let (at, zone, family) = if choices.chance(Subject::Times, 500) {
             choices.one(Subject::Times, &STARTS)
@@ -195,7 +196,9 @@ pub fn change(family: &mut Family) {
     }
 }
 
-/// The key and template data for an intent of `SHORT_FAMILY` or `WINDOW_FAMILY`; `None` for other families.
+/// The deduplication key and template data for an intent of `SHORT_FAMILY` or `WINDOW_FAMILY`; `None` for others.
+///
+/// Personal data includes `MARKER`, a text that the simulation searches for to detect leaks.
 pub fn content(family: &str, name: &str) -> Option<Json> {
     let intent = match family {
         SHORT_FAMILY => json!({ "key": { "applicationId": name, "decision": "accepted" },

@@ -17,6 +17,7 @@ use super::setting::{Fact, Setting, fact_of};
 use super::sim::Sim;
 use super::{callers, people};
 
+/// The label under which this module draws its random choices.
 pub const SUBJECT: Subject = Subject::Urgent;
 /// How many of a thousand runs have such families.
 const RUNS_PERMILLE: u32 = 250;
@@ -27,8 +28,10 @@ const SHARED_FACTS: std::ops::Range<u32> = 610..614;
 const AFTER_THE_RESPONSE_MS: i64 = 30_000;
 /// About how long sending one mail takes, including its database writes, in ms.
 const SENDING_MS: u32 = 200;
-/// Urgent whenever any family is. A version that lacks `invitation` then still reserves part of the rate limit for
-/// urgent mails.
+/// A family that is urgent in every run with urgent mail.
+///
+/// A Worker reserves part of its rate limit only if it has an urgent family. This one keeps that reserve in place after
+/// a rollback to the version that lacks `invitation`.
 const ALWAYS_URGENT: &str = "pledge_receipt";
 
 /// Which families are urgent, and which are sent in batched calls without being bulk mail.
@@ -157,6 +160,7 @@ pub async fn after_the_response(worker: &Worker, config: &Config, mails: &[Reser
     // Dropped when this function ends, so that the timer below can detect that.
     let alive = Rc::new(());
     if sends {
+        // `mix()` holds the fault probabilities, and is `None` once faults have stopped.
         let crashes = sim
             .mix()
             .is_some_and(|mix| sim.choices.chance(SUBJECT, mix.crash_permille));

@@ -1,4 +1,7 @@
-//! Makes the calls of ../programs.ts with Resend's SDK for Rust.
+//! A test program that calls a local Sealpost through Resend's SDK for Rust. `../programs.ts` builds and runs it.
+//!
+//! Each line of standard input is a call as JSON, such as `{"call": "get", "id": "…"}`. The program makes that call,
+//! and prints a line with `{"data": …}` or `{"error": …}`.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use resend_rs::types::{CreateAttachment, CreateEmailBaseOptions as Mail, Tag, UpdateEmailOptions};

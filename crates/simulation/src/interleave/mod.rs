@@ -58,7 +58,7 @@ pub struct Pair {
     pub at_least: usize,
 }
 
-/// How finely a run is divided into steps.
+/// How finely a run is divided into steps. The command line and the output call the two `effects` and `answers`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grain {
     /// Each IO operation is one step.
@@ -166,7 +166,9 @@ const FINE_RESPONSE_COUNT: usize = 2;
 /// A run that broke an invariant, with everything needed to repeat it.
 struct FailedRun {
     grain: Grain,
+    /// An index into `RESPONSES`.
     response: usize,
+    /// The scheduling decisions that lead to the violation.
     prefix: Vec<usize>,
     violation: Violation,
 }
@@ -275,6 +277,7 @@ pub fn repeat(name: &str, grain: &str, response: &str, decisions: &str) -> i32 {
 )]
 pub fn main(only: Option<&str>) -> i32 {
     let began = Instant::now();
+    // `faults` counts defects of the search itself: too few orders, or a deliberate bug that it missed.
     let (mut runs, mut violations, mut faults) = (0, 0, 0);
     println!(
         "orders of effects with up to {SWITCHES_MAX} switches; of answers with up to {SWITCHES_FINE_MAX} switches and {STANDSTILLS_MAX} standstill"

@@ -86,6 +86,7 @@ impl Setting {
 }
 
 impl Stage {
+    /// Draws a stage in which each of the two limits is set with a chance of 750 in 1,000.
     fn draw(choices: &Choices, number: u32) -> Self {
         // The last limit must be high enough for all mails to be sent within a few days.
         let lowest = if number + 1 == STAGES { 5 } else { 0 };

@@ -2,9 +2,9 @@
 //! id.
 //!
 //! When an operator sends a mail again, several rows of `outbox` can share the id that the app was given. The oracle
-//! computes their combined state: for example, an `unknown` mail whose resend failed stays `unknown`. Invariant E6
-//! requires that polling and the app's last event both show that state, and that neither reports "not sent" for a mail
-//! that may have gone out.
+//! computes their combined state: for example, a mail that is `unknown` (possibly sent) stays so if its resend fails.
+//! Invariant E6 requires that polling and the app's last event both show that state, and that neither reports "not
+//! sent" for a mail that may have gone out.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -96,8 +96,10 @@ impl State {
         state_changes
     }
 
-    /// Returns the id that a resend or copy inherits from its original. A copy of a mail that has gone out is a
-    /// separate mail, and inherits none.
+    /// Returns the id that a row inherits from its original, if any.
+    ///
+    /// A resend of an `unknown` mail always inherits it, and so does a copy that replaces its original. Any other copy
+    /// inherits it unless the original counts as gone out, which makes the copy a separate mail.
     fn shared_id(&self, row: &str) -> Option<&String> {
         let row = self.rows.get(row)?;
         let first = self.rows.get(row.resend_of.as_ref().or(row.copy_of.as_ref())?)?;
@@ -106,6 +108,8 @@ impl State {
         (row.resend_of.is_some() || first.cause == "replaced_by_copy" || !has_gone).then_some(app_visible_id)
     }
 
+    /// Checks that polling this row's id returns the combined state, agrees with the last event, and does not deny a
+    /// mail that a provider may have accepted.
     fn check_polled_state(&mut self, row: &str, store: &Store) {
         let Some(app_visible_id) = self.ids.app_visible_id.get(row) else {
             return;

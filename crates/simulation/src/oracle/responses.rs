@@ -9,6 +9,8 @@
 //!   dot of the message remains to be written.
 //! - I2: No mail goes out twice, except that a family with `at_least_once` may abandon one request in doubt (the "first
 //!   copy") and use the other provider.
+//! - I3: No mail counts as unsent while it may have been accepted.
+//! - I6: No mail is sent after its consumer's claim (its lease on the mail) has expired.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,8 +24,8 @@ pub(super) struct Tracker {
     pub(super) twice: &'static [&'static str],
     /// The idempotency key of each row's first copy.
     pub(super) first_copies: BTreeMap<String, String>,
-    /// The provider of each row's request when the row was last claimed. The row itself may differ, because proof of a
-    /// first copy overwrites its provider.
+    /// The provider that each row named while it was last claimed. The row may name another by now: if its first copy
+    /// turns out to have been accepted, that copy's provider is written back.
     pub(super) frozen_for: BTreeMap<String, Option<String>>,
     /// The rows that a provider refused because of their own content or recipient.
     refused_rows: BTreeSet<String>,
@@ -114,6 +116,7 @@ impl Oracle {
 /// A call to a provider, as the simulation observed it.
 #[derive(Clone, Debug)]
 pub struct Call {
+    /// The idempotency key.
     pub key: String,
     pub provider: &'static str,
     pub at: i64,

@@ -79,11 +79,12 @@ pub struct Setting {
     pub ledger: Ledger,
     /// Rate limits on top of the profile's.
     pub rate_limit: Buckets,
-    /// The file store, Resend's API and the allow list.
+    /// Options for full-featured messages: the store for attachments, the Resend-compatible API and
+    /// `ALLOWED_RECIPIENTS`.
     pub whole: Whole,
     /// Urgent families, and those that share calls.
     pub urgency: Urgency,
-    /// Other settings, and the requests that are repeated across them.
+    /// Deployments that change the Worker's settings during the run, and the requests that are repeated across them.
     pub deploys: Deploys,
     /// The versions that have a fallback, and the outages of single providers.
     pub fallback: Fallback,

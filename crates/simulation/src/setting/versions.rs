@@ -121,8 +121,8 @@ fn access(provider: &str) -> &'static [(&'static str, &'static str)] {
 pub enum Program {
     /// The baseline version.
     First,
-    /// A changed template and sender, a second key secret, and one family (mail type) in shadow mode, where mails are
-    /// recorded but not sent.
+    /// A changed template and sender, a second entry in `KEY_SECRETS`, and one family (mail type) in shadow mode, where
+    /// mails are recorded but not sent.
     Changed,
     /// An older version that lacks the family `invitation`.
     RolledBack,
@@ -183,12 +183,13 @@ impl Program {
     }
 
     fn settings(self) -> &'static [(&'static str, &'static str)] {
-        /// A new key secret followed by the old one, as during a rotation.
+        /// The secrets from which deduplication keys are derived: a new one and then the old one, as during a rotation.
         const BOTH_SECRETS: (&str, &str) = ("KEY_SECRETS", "k2:bmV3LXNlY3JldC1vZi0xNg==,k1:MDEyMzQ1Njc4OWFiY2RlZg==");
         /// Lets the last version send mails whose stored requests were prepared for Cloudflare.
         const BINDING: (&str, &str) = ("EMAIL", "a binding");
         /// Lets the cron job look up at Resend whether `unknown` mails were sent.
         const READ_KEY: (&str, &str) = ("RESEND_READ_KEY", "re_reads");
+        /// Gives mails that arrive through the Resend-compatible API a UUID as their id.
         const UUIDS: (&str, &str) = ("RESEND_IDS", "uuid");
         match self {
             Self::First | Self::RolledBack | Self::OtherProvider => &[],
@@ -216,6 +217,9 @@ impl Program {
 
 /// Builds a version's configuration. It is leaked to make it `'static`, and cached so that each variant leaks only
 /// once.
+///
+/// `routes.other` is the run's fallback provider, which this version uses only with `has_fallback`. `routes.twice()`
+/// lists the families that prefer a possible duplicate to a possibly lost mail.
 pub fn version(
     profile: Profile,
     rate_limit: Buckets,

@@ -232,6 +232,7 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
         breaker.observe(
             Signal::Unexplained {
                 failure,
+                // `outage` is set if the mail may have been delivered despite the error, and so is "in doubt".
                 is_new: true,
                 outage: Some(FAILURE),
             },
@@ -274,7 +275,8 @@ fn a_probe_ends_or_renews_only_the_pauses_that_apply_to_it() {
         config("smtp"),
         ["notice", "report", "provider:resend", "provider:smtp"].map(|scope| pause(scope, 0)),
     );
-    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change.
+    // The probe is a `notice` mail at Resend, so the pauses of `report` and SMTP never change. `Works` is a refusal of
+    // that one mail, which shows that the account works. `Nothing` is no evidence, and `SlowDown` a short rate limit.
     for (signal, ended, renewed, cools_down) in [
         (Signal::Accepted, "notice provider:resend", "", false),
         (Signal::Works, "notice provider:resend", "", false),
@@ -311,9 +313,10 @@ fn a_failed_probe_renews_the_global_pause_but_not_the_family_pause() {
 
 #[test]
 fn probes_get_rarer_while_an_ambiguous_fault_lasts() {
-    // `first` is the initial wait before a mail may probe, and `expected` the grown wait, in seconds. The wait grows to
-    // the age of the pause (100 s), but at most eightfold. In the last three rows a failed probe is certainly not
-    // delivered, so the wait does not grow.
+    // After an ambiguous fault, nobody can tell whether the probing mail was delivered, so probes should be rare. The
+    // wait before a probe grows from `first` to the age of the pause (100 s), but at most eightfold, which gives
+    // `expected`. Both are in seconds. The faults of the last three rows certainly deliver nothing, so their wait does
+    // not grow.
     for (provider, reason, first, expected) in [
         ("resend", "service_unavailable", 200, 200),
         ("resend", "service_unavailable", 30, 100),

@@ -165,13 +165,14 @@ pub const ALL: &[Path] = &[
         name: "consumer, strange messages among good ones",
         facts: three_families,
         prepare: |stage| stage.enqueued(&[0, 1]),
+        // The second list adds raw message bodies to the mails' own queue messages.
         start: |stage| _ = stage.consumer(&[0, 1], &[UNREADABLE_MESSAGE, ORPHAN_MESSAGE]),
         at_least: &[(Io::Database, 5), (Io::Provider, 2), (Io::Acknowledge, 1)],
         pairs: false,
         ..DEFAULTS
     },
-    // Without keys, a crash makes every started attempt `unknown`, so the consumer starts only a few (a wave) at a
-    // time.
+    // Without idempotency keys, a mail whose attempt was cut short by a crash cannot be retried safely, and becomes
+    // `unknown` (possibly sent). The consumer therefore starts only a few attempts (a wave) at a time.
     Path {
         name: "consumer, waves: a provider without keys",
         profile: Profile::WindowZero,
