@@ -10,7 +10,7 @@ import { NO_RATE_LIMITS, type Stack } from './stack.ts';
 import { type Line, median, quantile, rounded } from './table.ts';
 
 const CALLERS = 20;
-/** Mails of each of the two rounds, and how often the second is played back. */
+/** The mails in each of the two rounds of `load`, and how often the second round's database requests are replayed. */
 const ROUND_MAILS = 400;
 const PLAYBACKS = 3;
 /** The size of the mailing whose provider events arrive, and their rate. */

@@ -235,6 +235,7 @@ fn an_event_of_unknown_type_is_attributed_to_its_provider() {
             "resend",
         ),
         (r#"{"TopicArn":"t","Message":"{\"eventType\":\"Teleported\"}"}"#, "ses"),
+        // Resend is the default if no provider recognises the format.
         ("no JSON", "resend"),
     ] {
         assert_eq!(author_of(event.as_bytes(), "test").name(), author, "{event}");

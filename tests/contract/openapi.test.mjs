@@ -93,6 +93,7 @@ if (!isObject)
         stack.secrets.producerToken,
         'generated@example.org',
       );
+      // `send` submits two valid mails, and a third without a recipient. `refused` is the third one's error code.
       assert.deepEqual([await settled(ids), refused], [['sent', 'sent'], 'required']);
     });
 
@@ -129,6 +130,7 @@ if (!isObject)
           const { status, body: response } = await callAsApp(request, body);
           // Errors in Resend's format have only a message, so look for the field's name there.
           const errors = response.errors ?? [{ path: response.message }];
+          // `inline_content_id` is an alias of `content_id`, so an error may use the shorter name.
           const isNamed = errors.some(
             ({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown',
           );

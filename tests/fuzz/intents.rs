@@ -120,7 +120,7 @@ fn assert_valid(intents: &[Intent]) -> Result<(), TestCaseError> {
         let read = MailContent::from_json(&stored);
         prop_assert!(
             read.as_ref() == Ok(&intent.content),
-            "the letter comes back otherwise: {stored}"
+            "the content changed when it was read back: {stored}"
         );
         prop_assert_eq!(canonical(&json::read(stored.as_bytes()).unwrap()), stored);
         // An app identifies a mail by one `idempotencyKey` (`Caller`), or by the fields of `key` (`Tuple`).

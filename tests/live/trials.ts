@@ -1,6 +1,9 @@
 // The trials of the live test. Each checks on a real Cloudflare account an assumption that the mocks rest on. They run
-// in this order, once for each provider. `live` is a deployed Sealpost with a small app, and `live.askApp(name)` makes
-// that app submit one of its fixed mails.
+// in this order, once for each provider.
+//
+// `live` is a deployed Sealpost with a small app, and `live.kept` holds the values that `deploy` saved locally.
+// `live.askApp(name)` makes that app submit one of its fixed mails, always with the same idempotency key. It returns
+// `receipts`: for each submission, the mail's id and whether it was a duplicate.
 import assert from 'node:assert/strict';
 import { type Deployment, until } from './deployment.ts';
 import { NotTried, print } from './report.ts';
@@ -74,6 +77,7 @@ export const TRIALS: Trial[] = [
     async run({ account, plan }) {
       const hasPreviews = (await account.sendingDomain(plan.domain))?.preview_enabled;
       assert(hasPreviews !== undefined, 'the sending domain has no `preview_enabled`');
+      // This request throws unless the login may list the addresses verified in Cloudflare Email Routing.
       await account.request('GET', 'email/routing/addresses');
       return `it lists the destinations, and previews are ${hasPreviews ? 'on' : 'off'}`;
     },

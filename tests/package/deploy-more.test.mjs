@@ -4,6 +4,7 @@
 // - `says(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
 // - `printed(output, text)` extracts the suggested command that contains `text`.
 // - `project.set` and `project.edit` change wrangler.toml, and `project.kept` reads the secrets that `deploy` saved.
+// - `addReports` adds a kind of mail that allows attachments, which `sendFile` needs.
 // - `BROUGHT` sets the secrets of a first deployment, and `FOLLOWED` matches the output of a successful `check`.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -82,6 +83,7 @@ suite('a deployment', { concurrency: 2 }, () => {
         [bucketOf(account.workers[worker]), readdirSync(project.home).filter((each) => each.startsWith('.wrangler-'))],
         [undefined, []],
       );
+      // Remove any subscription to provider events, and check that the suggested command for creating one works.
       account.subscriptions.length = 0;
       await says(printed(said, 'subscription create').replace('ZONE_ID', '0'.repeat(32)), 0);
 
@@ -139,6 +141,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost deploy stagign', /no environment "stagign".*production, staging/);
     await refuses('npx sealpost check', /npx sealpost deploy` first/);
 
+    // Start a database that accepts only the token "right". `project.ending` stops a server when the test ends.
     const database = await project.ending(
       startGuardedDatabase({
         listen: '127.0.0.1:0',
@@ -187,6 +190,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       'CLOUDFLARE_API_TOKEN=expired npx sealpost deploy',
       /Cloudflare refuses your token.*\nCloudflare said: .*\[code: \d+\]/,
     );
+    // Imitate a Worker that exists but has no uploaded version: listing its secrets fails with code 10222.
     account.withoutVersion = 'sealpost/secrets';
     await refuses('npx sealpost deploy', /delete that empty Worker.*code: 10222/s);
     account.withoutVersion = undefined;
@@ -256,6 +260,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       assert.doesNotMatch(said, /hush/);
       return said;
     };
+    // `isDirect` lets the Worker open sockets, which SMTP needs.
     const edge = await project.edge('sealpost', undefined, { isDirect: true });
     await deploy('', 1, /SES_REGION: the AWS region/);
     project.set({ SES_REGION: 'eu-west-1', PUBLIC_URL: edge.url });
@@ -296,6 +301,7 @@ suite('a deployment', { concurrency: 2 }, () => {
         `subscribe --region eu-west-1 --topic-arn ${topic} --protocol https --notification-endpoint ${edge.url}/v1/receipts/ses`,
       ),
     );
+    // `uploaded` holds the secrets that the last upload set. This one changed none.
     assert.deepEqual(account.workers.sealpost.uploaded, {});
 
     isKeyRefused = true;
@@ -336,6 +342,7 @@ suite('a deployment', { concurrency: 2 }, () => {
   });
 
   test('resumes after a failure, and never cuts stored mails off from their files or secrets', async (context) => {
+    // Start from the project that release 0.3.0 generated.
     const project = await newProject(context, { released: 'released-1770e08', failsUploads: true });
     const { account, says } = project;
     const resend = await project.ending(startProvider({ home: project.home }));

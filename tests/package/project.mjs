@@ -80,7 +80,10 @@ export async function newProject(context, { init, released = 'released', ...acco
     /** Reads a JSON file that the command has saved in .sealpost/. */
     kept: (name = 'deployed') => JSON.parse(readFileSync(join(home, '.sealpost', `${name}.json`), 'utf8')),
 
-    /** Starts a local server that runs the uploaded Worker `name`, and routes its workers.dev host there. */
+    /**
+     * Starts a local server that runs the uploaded Worker `name`, and routes its workers.dev host there. Requests to
+     * Resend are redirected to `resendUrl`. `isDirect` turns all redirection off, so that sockets work.
+     */
     async edge(name, resendUrl, { isDirect = false } = {}) {
       const edge = await ending(startEdge({ account, name, home, resendUrl, hosts: project.hosts, isDirect }));
       project.hosts[`${name}.${account.subdomain}.workers.dev`] = edge.url;

@@ -1,5 +1,6 @@
 // Tests `sealpost token` on a deployment and on the local stack, and that a running stack reloads its settings. The
-// real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker.
+// real wrangler uploads to a mock of Cloudflare (`account`), and `edge` runs the uploaded Worker. The option `released`
+// starts from a project that an earlier release generated: 12fdd94 is 0.4.0, and f319be2 is 0.5.0.
 //
 // - `says(line, code, ...patterns)` runs a shell line, and asserts its exit code and output.
 // - `printed(output, text)` extracts the suggested command that contains `text`.
@@ -54,6 +55,8 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await says('npx sealpost token add ada --role admin --env production', 1, /production is not deployed yet/);
     await says(token(`remove ${idOf(first)}`), 1, /last admin token of staging/);
 
+    // Another machine can add an app's first token. A second must have the same rules, and reading those needs an
+    // operator's token, so the refusal suggests a command that creates one.
     const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
     const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
     // Run this one command outside the process pool, so that wrangler reads the secret from a real pipe.
@@ -70,10 +73,12 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await says(token('remove shop'), 1, /name one by its id/, new RegExp(idOf(shop)), new RegExp(idOf(second)));
     await says(token(`remove ${idOf(shop)}`), 0, /Removed from staging: the app token "shop"/);
 
+    // With a second admin, the first can be removed. Commands that relied on its saved token then ask for another.
     await says(asAdmin(token(`remove ${idOf(first)}`)), 0);
     assert.equal(project.kept('deployed-staging').operatorToken, undefined);
     await says('npx sealpost check staging', 1, /token add check --role admin --env staging/);
     await says('npx sealpost stats --env staging', 1, /set SEALPOST_OPERATOR_TOKEN/);
+    // The name is misspelt on purpose: `deploy` must notice that the rule would miss its operator.
     project.set({ OPERATOR_RULES: 'nigt-shift: role=viewer' }, STAGING);
     await says(
       asAdmin('npx sealpost deploy staging'),
@@ -119,6 +124,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       Promise.all(['vic', 'ada'].map(async (name) => (await get(`${url}/v1/tokens`, name)).status));
     assert.deepEqual(await statuses(), [403, 200]);
 
+    // Dropping Vic's rule would make Vic an admin, so the token must go first, then the rule, then the placeholder.
     project.set({ OPERATOR_RULES: '' }, STAGING);
     await says('npx sealpost deploy staging', 1, /would become admin.*token remove vic --env staging/);
     await says(token('remove vic'), 0);
@@ -135,12 +141,14 @@ suite('sealpost token', { concurrency: 2 }, () => {
       /from other apps.*token add shop --app --rules 'mails=own' --env staging.*Removed from/s,
     );
 
+    // An app with a service binding keeps its access and its rules when its token is removed.
     await add(project, token('add blog --app --rules families=notice'));
     project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nBINDING_APPS = "blog"`);
     await says('npx sealpost deploy staging', 0);
     await says(token('remove blog'), 0, /can still send through its service binding/);
     await says(token('list'), 0, /binding +blog +families=notice$/m);
 
+    // Adding a support token lists the families whose mails it can read, which excludes sensitive ones.
     const families = join(project.home, 'families.toml');
     writeFileSync(families, readFileSync(families, 'utf8').replace('[family.welcome]', '$&\nsensitive = true'));
     await says(
@@ -232,6 +240,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const { home, says } = project;
     const devVariables = () => readFileSync(join(home, '.dev.vars'), 'utf8');
     const before = devVariables();
+    // `lead` and `far` have rules but no local token, which must be tolerated. `OPERATOR_ROLES` is a deliberate typo.
     project.edit(
       '\n[vars]',
       '\n[vars]\nOPERATOR_RULES = "lead: role=viewer"\nPRODUCER_RULES = "far: mails=own"\nOPERATOR_ROLES = ""',

@@ -121,6 +121,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
             "APP_WEBHOOK_URL",
             "shop:https://shop.example/a?b=c, blog: https://blog.example",
         ),
+        // These two stand for service bindings. The common one has no URL, so it gets `https://app.internal/`.
         ("APP_WEBHOOK", "a binding"),
         ("APP_WEBHOOK_BLOG", "a binding"),
         ("APP_WEBHOOK_SECRETS", &format!("{SECRET},shop:{OTHER},blog:{OTHER}")),

@@ -69,8 +69,10 @@ struct TrailingArgs {
 
 #[derive(Debug, Args)]
 struct RangeArgs {
+    /// The first seed.
     #[arg(long, default_value_t = 0)]
     from: u64,
+    /// How many seeds.
     #[arg(long, default_value_t = 50)]
     seeds: u64,
 }
@@ -140,6 +142,7 @@ fn new_seed() -> u64 {
 /// Looks up a planted bug by name. The error lists all names.
 fn planted_bug(name: &str) -> Result<&'static Planted, String> {
     let mut bugs = planted::all();
+    // Add the two bugs that exist for the self-tests.
     bugs.extend([&super::shrink::FORGETS, &super::shrink::PANICS]);
     let names: Vec<&str> = bugs.iter().map(|bug| bug.name).collect();
     let found = bugs.iter().copied().find(|bug| bug.name == name);

@@ -44,6 +44,7 @@ const GRACE_MS: i64 = 3_660_000;
 #[derive(Clone, Debug, Default)]
 pub struct Whole {
     pub is_on: bool,
+    /// Whether the Worker has a file store (R2) for large attachments.
     pub has_store: bool,
     /// How many requests in 1,000 to the file store fail.
     pub store_permille: u32,
@@ -96,6 +97,7 @@ fn address(person: usize, fact: u32) -> String {
 
 /// Draws a fact that may have further recipients and, if it is a `report`, large attachments.
 fn fact(choices: &Choices, number: u32, family: &'static str, not_before: Option<i64>) -> Fact {
+    // The mail has no deadline (`None`), and has all the data that it needs to be rendered (`true`).
     let mut fact = fact_of(FACTS_FROM + number, family, (not_before, None), true);
     // Facts 0 and 1 share their first recipient, so that a complaint about one concerns the other.
     let (first, intent) = (number as usize / 2, &mut fact.intent);
@@ -139,7 +141,8 @@ fn email(choices: &Choices, number: u32) -> Fact {
     fact
 }
 
-/// Starts the app that uses Resend's API, and the operators who suppress and forget people.
+/// Starts the app that uses Resend's API, and the operators who suppress and forget people. If the file store has
+/// faults, also simulates other invocations that use up the memory for files.
 pub fn start(sim: &Rc<Sim>) {
     let whole = &sim.setting.whole;
     if !whole.is_on {
@@ -147,10 +150,12 @@ pub fn start(sim: &Rc<Sim>) {
     }
     super::ports::start_memory_pressure(sim);
     let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    // A random time within either the first 20 s or the whole phase in which faults are injected.
     let some_time = || i64::from(sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[20_000, active])));
     // Send the request once or twice, or not at all if it has no mails.
     for _ in 0..(1 + sim.choices.below(SUBJECT, 2)) * u32::from(!whole.emails.is_empty()) {
         let (world, at) = (Rc::clone(sim), some_time());
+        // Task group 0 belongs to no Worker instance, so the task survives their crashes.
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
             send_emails(&world).await;
@@ -223,6 +228,7 @@ async fn send_emails(sim: &Rc<Sim>) {
 
 /// Erases a person's data, and checks that the content of sent mails does not contain the address afterwards.
 async fn forget(sim: &Rc<Sim>, to: &str) {
+    // The table `letters` holds each mail's content.
     const CONTENT: &str = "SELECT lower(body) FROM letters WHERE outbox_id = ?1";
     let rows = sim.oracle.rows();
     let (path, operation) = ("/v1/recipients/forget".to_owned(), json!({ "address": to }));
@@ -246,8 +252,8 @@ async fn forget(sim: &Rc<Sim>, to: &str) {
     }
 }
 
-/// At the end of a run, may erase a person's data. Then checks that an hour later only files of mails with content are
-/// left.
+/// At the end of a run, may erase a person's data. Then checks that an hour later the file store (`sim.objects`) holds
+/// only files of mails whose content is still stored.
 pub fn end(sim: &Rc<Sim>) {
     const NEEDED: &str = "SELECT count(*) FROM attachments JOIN letters USING (outbox_id) WHERE object = ?1";
     if sim.setting.whole.is_on && sim.choices.chance(SUBJECT, 500) {

@@ -27,7 +27,7 @@ use super::sim::{Instance, Sim};
 use super::{provider_events, recovery, scenes};
 
 const SUBJECT: Subject = Subject::Rush;
-/// How many runs in 1,000 share transactions: in general, and among those with `per_day` or `max_per_recipient`.
+/// How many runs in 1,000 share transactions: in general, and among runs that limit the mails per day or per recipient.
 const RUNS_PERMILLE: u32 = 200;
 const LIMITED_RUNS_PERMILLE: u32 = 500;
 /// The number of facts in a rush, and for each rush the idempotency keys of the two that use Resend's API.
@@ -42,7 +42,8 @@ const AWAITS: u32 = 5;
 /// The time allowed for a response without faults, in ms. It covers two crashes of a group's leader (the request that
 /// runs the shared transaction), and then a separate transaction.
 const RESPONSE_MS: i64 = 3_000;
-/// When the events come, in ms after the requests: while the calls run, or after them.
+/// The possible delays from the requests to the provider events, in ms. Short ones let the events race with the
+/// sending.
 const EVENTS_AFTER_MS: [i64; 3] = [20_000, 1_200, 300];
 
 /// The group commit state of each isolate, by the isolate's id. `None` if the run shares no transactions.
@@ -113,7 +114,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// Runs the rush that follows the fault phase.
+/// Runs the rush that follows the fault phase, unless something else, such as a pause, would distort its timing.
 pub fn play(sim: &Rc<Sim>) {
     if has_rushes(sim) && !recovery::has_other_delays(sim) {
         // Disable slow round trips, because response times are checked.
@@ -134,6 +135,7 @@ struct Caller {
     contradicts: bool,
     /// Whether no other request has its fact.
     is_sole_request: bool,
+    /// The await, counted from 1, at which the request's invocation crashes. `None` for no crash.
     crashes_in: Option<u32>,
     /// Whether random faults are off, so that the request must succeed promptly.
     is_quiet: bool,
@@ -174,6 +176,7 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
         facts.push(fact);
     }
     sim.kernel.sleep(choices.one(SUBJECT, &EVENTS_AFTER_MS)).await;
+    // Each mail gets two events: `delivered`, and a random other one.
     let event_type = || {
         [
             "delivered",
@@ -244,6 +247,7 @@ impl Caller {
         self.check_response(&sim, responded, asked_at);
     }
 
+    /// Checks G1, and that the response reports no false conflict (I2) and no false failure (I3).
     fn check_response(&self, sim: &Sim, responded: Responded, asked_at: i64) {
         let (oracle, name) = (&sim.oracle, &self.fact.name);
         // Status 0 stands for no response.

@@ -31,7 +31,7 @@ pub const SECRET_FAMILY: &str = "renewal_notice";
 /// The prefix of that link.
 pub const LINK: &str = "https://example.org/cancel?t=";
 
-/// How much one run uses each of these features.
+/// How much one run uses each of the four features that test the ledger, Sealpost's record of the mails it already has.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Ledger {
     /// The number of distinct `id`s that the intents share; 0 for no `id`.
@@ -77,7 +77,7 @@ impl Ledger {
     }
 }
 
-/// One revision of the fact that has a link.
+/// Builds one revision of the mail with the secret link. All its revisions share the fact number `number`.
 fn revision_fact(number: usize, revision: u32, start: i64) -> Fact {
     let name = format!("fact {} revision {revision}", number);
     // The first two revisions go to the same person. The spelling differs so that the oracle can distinguish the mails.
@@ -130,7 +130,7 @@ pub fn is_replayed(sim: &Sim) -> bool {
     permille > 0 && sim.choices.chance(Subject::Ledger, permille)
 }
 
-/// Submits the intents as a replay. Returns their results in request order, and the mails to publish.
+/// Submits the intents as a replay named `batch`. Returns their results in request order, and the mails to queue.
 pub async fn take(
     worker: &Worker,
     config: &Config,

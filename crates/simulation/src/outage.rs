@@ -38,8 +38,8 @@ const FACTS_FROM: u32 = 950;
 const APART_TICKS: i64 = 3;
 /// The time allowed until the fallback has accepted a mail, in ms, not counting a first call that hangs.
 ///
-/// It adds 2 s for a wait of 1 s that the queue rounds up, 2 s of clock skew, and 2 s for the strictest rate limit and
-/// the round trips.
+/// It is the sum of 2 s for a wait of 1 s that the queue rounds up, 2 s of clock skew, and 2 s for the strictest rate
+/// limit and the round trips.
 const FAILOVER_MS: i64 = 6_000;
 /// Extra time in ms if the provider throttles: a mail switches provider after three waits of up to 5 s, plus clock
 /// skew.
@@ -50,7 +50,7 @@ const RECOVERED_TICKS: i64 = 17;
 const GREYLISTED_TICKS: i64 = 62;
 /// After an ambiguous response, no mail is used to probe the paused provider for this many ticks.
 const NO_PROBE_TICKS: i64 = 30;
-/// The interval without probing mails grows with the age of the pause, up to this many ticks.
+/// That wait grows with the age of the pause, up to this many ticks.
 const NO_PROBE_TICKS_MAX: i64 = 240;
 /// The faults used for Resend and Cloudflare. SMTP and SES get every fault except the refusal of a single mail.
 const API_FAULTS: [Kind; 8] = [
@@ -72,6 +72,7 @@ struct Scene<'a> {
     /// Whether a working fallback exists.
     has_working_fallback: bool,
     family: &'static str,
+    /// The names of the facts that `new_mail` has submitted.
     facts: Vec<String>,
 }
 
@@ -82,6 +83,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     let (primary, fallback) = (providers.usual, providers.fallback);
     let is_smtp_or_ses = |provider| ["smtp", "ses"].contains(&provider);
     let is_wanted = fallback.is_some() || (is_smtp_or_ses(primary) && sim.choices.chance(SUBJECT, 500));
+    // Deadlines cannot be checked under a rate limit per domain or family, or with other delays such as a pause.
     let is_slow = [Buckets::Domain, Buckets::Family, Buckets::Each].contains(&sim.setting.rate_limit);
     let is_untimed = is_slow || recovery::has_other_delays(sim);
     if !is_wanted {
@@ -104,6 +106,7 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     };
     // A provider in this map fails every call with the given fault.
     let failing_providers = &sim.setting.fallback.scenario_faults;
+    // Turn off the randomly slow round trips for the whole scenario, whether or not it checks deadlines.
     sim.recovery.is_timed.set(true);
     if is_untimed {
         // Rate limits or pauses may rightly delay the mail, so check only that it is sent eventually.
@@ -213,6 +216,7 @@ impl Scene<'_> {
                 .report_violation(A3, format!("nobody has waited for the last reply to {fact}"));
         }
         if self.has_working_fallback {
+            // `twice()` lists the families (mail types) with `at_least_once`, whose mails are sent again even in doubt.
             if !is_in_doubt || sim.setting.fallback.routes.twice().contains(&self.family) {
                 sim.oracle.check_sent(&fact, A3, "although the fallback works");
             }

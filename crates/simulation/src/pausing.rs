@@ -47,6 +47,7 @@ const MOMENTS: [Moment; 5] = [
 
 /// Starts the operators.
 pub fn start(sim: &Rc<Sim>) {
+    // Pauses share this sequence of random decisions with rate limits.
     let subject = Subject::RateLimits;
     if !sim.choices.chance(subject, PAUSING_PERMILLE) {
         return;

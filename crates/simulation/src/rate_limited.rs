@@ -30,7 +30,7 @@ pub enum Buckets {
     Provider,
     /// A mail to a domain every ten seconds.
     Domain,
-    /// A mail of a family every half minute, so that the relay (the cron job) queues four bulk mails at a time.
+    /// A mail of a family every half minute. The relay (the cron job) queues two minutes' worth, so four bulk mails.
     Family,
     /// Limits for the provider, domains and families together.
     Each,
@@ -184,7 +184,7 @@ impl Intervals {
         let timing = &version.config.timing;
         let families = version.config.policy.families();
         let urgent_families = setting.urgency.urgent();
-        // Half of the rate is reserved for urgent mails, as docs/families.md says.
+        // If some family is urgent, half of any rate above one call a second is reserved for urgent mails.
         let urgent_rate = match timing.calls_per_second {
             rate_limit if rate_limit > 1 && !urgent_families.is_empty() => rate_limit / 2,
             _ => 0,

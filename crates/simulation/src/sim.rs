@@ -80,7 +80,8 @@ pub struct Sim {
     pub instances: RefCell<Vec<Instance>>,
     /// By mail id, the last time at which the mail had a valid reason to wait, such as a pause.
     pub last_excused_at: RefCell<std::collections::BTreeMap<String, i64>>,
-    /// Maps each letterbox row's id to the name of its fact, the business event that the mail is for.
+    /// The letterbox is a table into which apps write mail requests. This maps each row's id to the name of its fact,
+    /// the business event that the mail is for.
     pub letterbox_rows: RefCell<std::collections::BTreeMap<String, String>>,
     /// Whether the fault phase is over.
     pub quiet: Cell<bool>,
@@ -90,6 +91,7 @@ pub struct Sim {
     pub scenes: Scenes,
     /// Earlier responses, for comparison when a request is repeated after a deployment.
     pub seen: Seen,
+    // The counters behind `fresh_invocation` and `fresh_randomness`.
     invocations: Cell<u64>,
     invocations_for_apps: Cell<u64>,
     randomness: Cell<u64>,
@@ -103,7 +105,8 @@ impl Sim {
         planted: &'static Planted,
         keep_trace: bool,
     ) -> Rc<Self> {
-        // Randomly add further features, except to a bystander run, which follows its own script.
+        // Randomly add events for apps, deployments and sending limits. A bystander run, which checks that protective
+        // limits spare legitimate mails, follows its own script instead.
         let (setting, apps) = if setting.bystander.is_some() {
             (setting, Apps::default())
         } else {
@@ -122,9 +125,11 @@ impl Sim {
                 .iter()
                 .map(|one| (one.provider, ms(one.window.usable())))
                 .collect(),
+            // The families (mail types) that prefer a duplicate to a lost mail.
             twice: setting.fallback.routes.twice(),
             skew_ms: ms(timing.skew),
             call_ms: ms(timing.provider_timeout),
+            // Whether any version has an allow list of recipients, and which families a deployment removes.
             is_restricted: setting.whole.is_restricted.contains(&true) || setting.deploys.any(|one| one.is_restricted),
             removed: if setting.deploys.any(Deployment::removes_families) {
                 &CHANGED_FAMILIES
@@ -151,6 +156,7 @@ impl Sim {
             // 100 is the queue's retry limit.
             dead: Queue::new("dead letters", Role::DeadLetters, 100),
             kernel,
+            // A run has `stages` if it limits the mails per day or per recipient.
             sharing: Sharing::draw(&choices, !setting.stages.is_empty()),
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
@@ -212,7 +218,7 @@ impl Sim {
         count.get()
     }
 
-    /// A number that seeds an invocation's randomness.
+    /// Returns a seed for an invocation's randomness. The free function `mix` is a hash, unrelated to the fault `Mix`.
     pub fn fresh_randomness(&self, who: Who) -> u64 {
         if who.role.is_for_apps() {
             return mix(who.invocation);
@@ -223,6 +229,7 @@ impl Sim {
 
     /// Crashes the running task because it handles a poison mail, one that crashes every invocation that sends it.
     pub async fn crash_on_poison(&self, who: Who) {
+        // Entry 12 is this fault's name in the coverage report.
         self.count_fault(super::faults::OTHER_FAULTS[12]);
         self.note(|| format!("#{} touches the row that kills", who.invocation));
         self.kernel.kill(self.kernel.current());
@@ -254,7 +261,8 @@ impl Sim {
         }
     }
 
-    /// Waits while a response travels back. This await lets the receiver crash before it reads the response.
+    /// Waits while a response travels back. This await lets the receiver crash before it reads the response. A `coarse`
+    /// search skips it, because only the order of effects matters there.
     pub async fn response_delay(&self, ms: i64) {
         if !self.script.coarse.get() {
             self.kernel.sleep(ms).await;

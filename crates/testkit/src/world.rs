@@ -37,6 +37,7 @@ use super::random::Seeded;
 use super::settings::config;
 use super::transport::EngineTransport;
 
+/// One test's environment. `D` is the database client, by default the one for Turso's protocol, Hrana.
 pub struct TestWorld<D = Hrana<EngineTransport, TestClock>> {
     database: D,
     /// The connection to the database, which counts requests and injects faults.

@@ -137,6 +137,7 @@ pub(crate) fn frozen(mail: Mail) -> Mail {
 pub(crate) fn maybe_accepted(mail: Mail) -> Mail {
     Mail {
         ambiguous_attempts: 1,
+        // The lifetime of the provider's idempotency key (`WINDOW`) is counted from this time.
         window_anchor_at: PAST,
         ..frozen(mail)
     }
@@ -266,6 +267,7 @@ fn each_reason_to_stop_a_mail_gives_its_final_state() {
         ..mail
     };
     let stopped = |state, cause| NextStep::Stop(state, cause);
+    // An operator's resend is needless once the original ("first") mail proves to have been sent.
     let repeats_a_sent_one = Mail {
         earlier_was_sent: true,
         ..mail()
@@ -290,6 +292,8 @@ fn each_reason_to_stop_a_mail_gives_its_final_state() {
     };
     let maybe_sent_to_eve = to("eve", maybe_accepted(mail()));
     let sent = NextStep::Send(Payload::New);
+    // `OutboxIdUnclaimed` means that the mail's family is not configured. `Status::Unknown` means that the mail was
+    // stopped although the provider may have accepted it.
     check(
         &conditions,
         vec![

@@ -141,6 +141,7 @@ async fn read_page(sim: &Rc<Sim>, reader: &Reader) -> bool {
         }
     }
     if cursor.is_empty() {
+        // A reader without a cursor need not get the events that retention may already have deleted.
         reader
             .since
             .set(sim.oracle.feed_begins(sim.setting.start_ms, sim.now()));

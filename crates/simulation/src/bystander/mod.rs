@@ -27,8 +27,8 @@ use super::setting::{Profile, Program, START_MS, Setting};
 use super::urgent::Urgency;
 
 const SUBJECT: Subject = Subject::Bystander;
-/// Salts the hash that selects one run in ten. Any value would do, but this one selects none of the seeds that
-/// `planted/seen.txt` relies on to expose other deliberately planted bugs.
+/// Salts the hash that makes one run in ten a bystander run. `planted/seen.txt` lists seeds that expose bugs inserted
+/// on purpose. This value keeps the ordinary runs among them from becoming bystander runs.
 const SALT: u64 = 3_366;
 /// The family (mail type) of the codes, which is urgent here, and that of the mailings.
 const CODES: &str = "notice";
@@ -38,7 +38,7 @@ const EXPIRES_AFTER_S: u32 = 600;
 const CODES_PER_PERSON: u32 = 10;
 /// The app's `per_day`, if it has one. The tenth that is reserved for urgent mail is exactly one code.
 const PER_DAY: u32 = 10;
-/// A run begins so many ticks before midnight.
+/// A run begins this many ticks before midnight, so that it can cover the reset of the daily limit `per_day`.
 const EVENING_TICKS: i64 = 5;
 
 /// The problem that occurs alongside the legitimate codes.
@@ -61,6 +61,7 @@ enum Trouble {
 pub struct Bystander {
     trouble: Trouble,
     has_faults: bool,
+    /// The rules by which the run's providers refuse mails.
     pub refusals: Refusals,
 }
 

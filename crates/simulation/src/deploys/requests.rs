@@ -1,9 +1,9 @@
 //! Builds the requests that simulated apps repeat across deployments, for each way of submitting mail.
 //!
-//! There are two apps, the shop and the blog. The blog is isolated, and may send the same keys to the same people as
-//! the shop. Each expected mail is a *fact*, and its *intent* is the JSON that requests it. Each app and revision
-//! (corrected version of a mail) capitalises the address differently, so that the oracle (the invariant checker) can
-//! match a sent mail to its fact.
+//! There are two apps, the shop and the blog. The blog's mails are kept apart from the shop's, so it may use the same
+//! idempotency keys and recipients without causing duplicates. Each expected mail is a *fact*, and its *intent* is the
+//! JSON that requests it. Each app and revision (corrected version of a mail) capitalises the address differently, so
+//! that the oracle (the invariant checker) can match a sent mail to its fact.
 
 use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
 use sealpost::mail::time::Millis;
@@ -85,6 +85,7 @@ struct RequestBuilder {
     charge_at: Millis,
 }
 
+/// Randomly selects the ways of a run that begins at `start` (in ms), and builds their requests.
 pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
     let mut requests = Vec::new();
     for (way, _) in WAYS {
@@ -129,6 +130,7 @@ impl RequestBuilder {
                 vec![list(&all[..2]), list(&[all[2].clone(), all[0].clone()])]
             }
             Way::Letterbox => {
+                // A mail that was drawn to have two reply addresses (`.2`) is a notice.
                 let mail = self.intent(0, if self.mails[0].2 { "notice" } else { "invitation" });
                 vec![self.request(json!({ "intents": [mail.intent] }), vec![mail])]
             }
@@ -144,8 +146,9 @@ impl RequestBuilder {
                 vec![self.request(form, vec![mail])]
             }
             Way::Demo => {
-                // The two constants name the demo flow's mail types. The team's mail also contains the visitor's
-                // address. The oracle uses the first fact that matches, so the team's gets index 0.
+                // A demo request causes one mail to the visitor (`SHADOW_FAMILY`) and one to the team (`HELD_FAMILY`).
+                // The team's mail also contains the visitor's address, so it matches both facts. The oracle uses the
+                // first match, so the team's fact gets index 0.
                 let (visitor, mut to_team) = (self.mail(1, 0, SHADOW_FAMILY), self.mail(0, 0, HELD_FAMILY));
                 to_team.to = team();
                 let form = json!({ "id": "1b4e28ba-2fa1-41d2-883f-0016d3cca427", "name": "Ada", "email": visitor.to });
@@ -212,6 +215,7 @@ impl RequestBuilder {
 
     /// Builds a fact whose request has Resend's format.
     fn email(self, at: usize) -> Fact {
+        // Only the notice's name and recipient matter here. Its family (mail type) and intent are replaced.
         let (mut fact, (from, _, is_special)) = (self.mail(at, 0, "notice"), self.mails[at]);
         fact.family = "emails";
         fact.intent = json!({ "from": from, "to": [fact.to], "subject": "News", "text": "Good news." });

@@ -146,8 +146,8 @@ struct State {
     keys_given_up: BTreeSet<String>,
     /// Keys whose request body the provider always refuses.
     malformed: BTreeSet<String>,
-    /// The obligation (see `accepted`) of each operator's copy. A dead letter's copy inherits it, and other copies get
-    /// a new one.
+    /// For each row that an operator created as a copy, the mail that it counts as in `accepted`. A dead letter never
+    /// went out, so its copy counts as the original. Any other copy counts as a new mail.
     copies: BTreeMap<String, String>,
     /// The accepted message ids for each obligation to send one mail: a fact, or an operator's request to send it
     /// again.
@@ -179,7 +179,7 @@ struct State {
     acknowledged_events: BTreeMap<String, Vec<ReportedEvent>>,
     /// The transaction in which each row became `sent`.
     sent_at: BTreeMap<String, u64>,
-    /// For each `unknown` row that was sent again, the new row's id as returned to the operator.
+    /// For each row whose outcome stayed unknown and which an operator sent again, the new row's id as it was returned.
     resend_ids: BTreeMap<String, String>,
     /// All events that occurred at the provider, whether or not they reached the Worker.
     occurred_events: Vec<ReportedEvent>,
@@ -190,6 +190,8 @@ struct State {
     /// For each queue invocation, the rows without a live claim after one of its writes. It may acknowledge their
     /// messages.
     seen_unclaimed: BTreeMap<u64, BTreeSet<String>>,
+    /// The Worker's own record of each attempt to send a row, by attempt id. An attempt is open until it has an
+    /// outcome.
     attempts: Rc<BTreeMap<String, AttemptRow>>,
     /// When each row was last changed, by the true time.
     changed_at: BTreeMap<String, i64>,
@@ -199,6 +201,7 @@ struct State {
     delivery_of: BTreeMap<String, String>,
     /// When each dead letter was last retried because a version could read it again.
     retried_at: BTreeMap<String, i64>,
+    /// The sequence number of the last entry of the event log that has been checked.
     last_event: i64,
     violations: Vec<Violation>,
     /// Counts how often each invariant was checked and each rare situation occurred.
@@ -338,6 +341,7 @@ impl Oracle {
                 format!("{fact} was accepted as {id}, and there is no such row"),
             );
         }
+        // Facts with the same `ExpectedMail::name` may share one mail, so another fact's id is checked separately.
         if state.check_if_absorbed(fact, id, asked_at) {
             return;
         }
@@ -353,7 +357,7 @@ impl Oracle {
         }
     }
 
-    /// Records that a caller submits a fact. `other` marks the variant that has conflicting content.
+    /// Records that a caller submits a fact. `is_conflicting` marks the variant that has conflicting content.
     pub fn record_submission(&self, fact: &str, is_conflicting: bool) {
         self.inner.borrow_mut().stated.insert((fact.to_owned(), is_conflicting));
     }

@@ -155,7 +155,7 @@ impl State {
         }
     }
 
-    /// Adds a call to a bucket and checks that it fits. `every` is the interval in ms, or 0 for no limit.
+    /// Adds a call that needs `mails` slots to a bucket, and checks that it fits. An `interval_ms` of 0 means no limit.
     fn check_bucket(&mut self, who: Who, now: i64, bucket: &str, interval_ms: i64, mails: i64) {
         if interval_ms == 0 {
             return;
@@ -176,6 +176,7 @@ impl State {
         slots.push(slot_use);
         let overfull_period = find_overfull_period(slots, slot_use, |within| within / interval_ms);
         if was_delayed {
+            // Count which kind of rate limit ("pace" in the coverage report) delayed the call.
             self.report.event(match bucket.split(' ').next() {
                 Some("family") => "pace: a family's kept a call back",
                 Some("domain") => "pace: a domain's kept a call back",
@@ -191,6 +192,7 @@ impl State {
         }
     }
 
+    /// Checks that ordinary and urgent calls together fit into the provider's two lanes, if it has an urgent one.
     fn check_both_lanes(&mut self, who: Who, now: i64, provider: &str) {
         let (ordinary, urgent) = (self.rate_limit.intervals.provider, self.rate_limit.intervals.urgent);
         if urgent == 0 {

@@ -1,8 +1,8 @@
 //! The part of the simulation's oracle (its checker of invariants) that compares the rows of `outbox` before and after
 //! each transaction, and starts the other per-transaction checks.
 //!
-//! A fact is a business event that should cause one mail, and a claim is a consumer's lease on a row. The main
-//! invariants are:
+//! A fact is a business event that should cause one mail, and a claim is a consumer's lease on a row. An attempt is the
+//! stored record of one provider call for a row. The main invariants are:
 //!
 //! - I1, I2: No row disappears, and a fact has only one, apart from an operator's resends and copies.
 //! - I3: No state means "not sent" for a mail that may have gone out.
@@ -90,6 +90,7 @@ impl Oracle {
         let mut last = BTreeMap::new();
         let mails = store.outbox();
         let first = mails.keys().flat_map(|id| store.first_events(id));
+        // `duplicate_seen` only notes that the provider reported a second message id, and is no change of state.
         for event in first
             .chain(store.events(0))
             .filter(|event| event.cause != "duplicate_seen")
@@ -199,6 +200,7 @@ impl State {
             self.check_key_change(who, old, row);
         }
         self.check_batch_change(old, row);
+        // A frozen request may change only by being discarded, which shows as a new key or as leaving a batch.
         let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
         if old.sha256.is_some() && old.sha256 != row.sha256 && !given_up {
             self.add_violation(Invariant::I5, format!("{} was frozen again", row.id));
@@ -215,6 +217,8 @@ impl State {
         {
             self.add_violation(Invariant::I5, format!("{} has another key now", row.id));
         }
+        // The families in `twice` have `at_least_once`. If an attempt may have been accepted, the next may be a
+        // duplicate.
         if self.doubts(row) > 0 && self.responses.twice.contains(&row.family.as_str()) {
             self.pauses.fallback.second_copies.insert(row.id.clone());
         }
@@ -246,6 +250,7 @@ impl State {
         };
         self.report.checked(Invariant::I12);
         if !is_justified {
+            // "For others": the row waits because of a pause or hold that does not cover its family.
             self.add_violation(Invariant::I12, format!("{} is {} for others", row.id, row.cause));
         }
     }
@@ -257,6 +262,9 @@ impl State {
         }
         if let Some(token) = row.token.clone().filter(|token| Some(token) != old.token.as_ref()) {
             let claimant = (who.invocation, self.transactions);
+            // For later checks, remember whether the claim found attempts that the provider may have accepted, and
+            // which requests they used. `is_ruled_out` marks an attempt that is known not to have been accepted after
+            // all.
             if self.doubts(row) > 0 {
                 self.claimed_in_doubt.insert((token.clone(), row.id.clone()));
             }
@@ -369,6 +377,7 @@ impl State {
     fn check_event_log(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
         for event in events {
             self.last_event = self.last_event.max(event.seq);
+            // Some entries, such as delivery reports, are no transitions and have their own checks.
             if self.check_if_state_is_kept(&event) {
                 continue;
             }

@@ -51,6 +51,7 @@ pub static ALL: [Planted; 7] = [
         &[("max(iif(urgent_lane, ms, 0))", "max(ms)")],
     ),
     // A batch in doubt must be retried unchanged. This bug and the next end one of its mails, which blocks that retry.
+    // In the SQL, `mate` is any mail of the same batch.
     in_sql(
         "shared: a mail of a call in doubt is canceled",
         P6,

@@ -20,6 +20,7 @@ use crate::sim::Sim;
 pub struct SimDatabase {
     pub(super) sim: Rc<Sim>,
     pub(super) who: Who,
+    /// How long the client waits for a response, in ms.
     pub(super) timeout: i64,
 }
 
@@ -224,6 +225,7 @@ impl SimDatabase {
                 return Err(AMBIGUOUS);
             }
             Some(DatabaseFault::Late) => {
+                // The client times out, and the transaction still runs afterwards.
                 let (late, who, transaction) = (Rc::clone(sim), self.who, transaction.clone());
                 let drawn = || {
                     let longest = sim.choices.one(self.subject(), &[20_000, 200_000, 600_000]);

@@ -26,7 +26,9 @@ pub type Rewrites = &'static [(&'static str, &'static str)];
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutboxRow {
     pub id: String,
+    /// The idempotency key for the provider.
     pub key: String,
+    /// The kind of mail, such as `invitation`.
     pub family: String,
     pub status: String,
     pub cause: String,
@@ -51,12 +53,18 @@ pub struct OutboxRow {
     pub message_id: Option<String>,
     pub recipient_hash: String,
     pub updated_at: i64,
+    /// The delivery status that the provider reported, such as `bounced`.
     pub delivery: Option<String>,
+    /// The id of the original, if an operator sent it again because its outcome was unknown.
     pub resend_of: Option<String>,
+    /// The id of the original, if this mail is an operator's copy.
     pub copy_of: Option<String>,
+    /// When an operator resolved its unknown outcome.
     pub resolved_at: Option<i64>,
     pub seq: i64,
+    /// How often the mail was put into the queue.
     pub publish_count: i64,
+    /// The number of attempts that the provider may have accepted.
     pub doubts: i64,
     pub revision: i64,
     /// Whether this is bulk mail, which only the relay publishes.
@@ -72,6 +80,7 @@ pub struct PauseRow {
     pub until: i64,
     /// The token of the invocation that is testing whether the pause can end.
     pub probe: Option<String>,
+    /// How often in a row the pause was renewed. Each renewal makes the next one longer.
     pub strikes: i64,
     /// From when a real mail may be used for that test.
     pub mail_probes_at: Option<i64>,
@@ -92,12 +101,14 @@ impl PauseRow {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AttemptRow {
     pub outbox_id: String,
+    /// The token of the claim under which the attempt was made.
     pub token: String,
+    /// `None` until the result of the provider call is stored.
     pub outcome: Option<String>,
     /// Whether acceptance is ruled out: by an operator, by a later refusal, or because SMTP has not reached the final
     /// dot.
     pub is_ruled_out: bool,
-    /// The key of its request.
+    /// The idempotency key of the attempt's provider request.
     pub request: String,
 }
 

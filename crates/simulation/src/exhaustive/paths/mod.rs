@@ -7,6 +7,9 @@
 //!
 //! The intake records an app's new mails. The relay is the periodic job that queues the due ones, and a tick is one run
 //! of it. A mail is "in doubt" if the provider may have accepted it. `Profile::Short` shortens leases and timeouts.
+//!
+//! `stage.called` submits mails and makes one provider call with the given outcome. `stage.until_relay` advances the
+//! clock until the mails are due for the relay. `invocations` is how many runs of the handler belong to the path.
 
 mod consumer;
 
@@ -178,7 +181,8 @@ const OTHERS: &[Path] = &[
         profile: Profile::Short,
         facts: three_families,
         prepare: |stage| {
-            // The dead-letter queue delivers messages for a waiting mail (0), a sent one (1) and a claimed one (2).
+            // The dead-letter queue delivers messages for a waiting ("open") mail 0, a sent ("settled") mail 1, and
+            // mail 2, which a consumer has claimed (leased). Two "strange" messages belong to no mail.
             stage.enqueued(&[1]);
             stage.consumer(&[1], &[]);
             stage.wait(3_000);
@@ -222,6 +226,7 @@ const OTHERS: &[Path] = &[
     },
     Path {
         name: "an event without our id, which waits for the answer's repetition",
+        // The event can be matched to its mail only once a retry has returned the provider's message id.
         prepare: |stage| stage.called(&[0], LOST_RESPONSE),
         start: |stage| stage.send_event(0, "bounced", false),
         role: Role::Receipts,
