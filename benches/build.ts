@@ -27,7 +27,10 @@ export interface Build {
   nameOf(sql: string): string;
 }
 
-/** Copies the Worker of a checkout into `home`. */
+/**
+ * Copies the Worker of a checkout into `home`. It must be a release build, unless the benchmark records a CPU profile
+ * (`isProfiled`).
+ */
 export async function loadBuild(checkout: string, home: string, isProfiled: boolean): Promise<Build> {
   const missing = [...WORKER_FILES.map((file) => join('build', file)), join('npm', 'wasm')].find(
     (path) => !existsSync(join(checkout, path)),

@@ -48,6 +48,7 @@ function bindingTest(title, bind, run, { listsSent = true } = {}) {
     const bindings = {
       ...options.bindings,
       ...workerVariables(stack.settings, stack.secrets),
+      // No rate limit, and timers too long to fire during a test.
       ...STEADY,
       PROVIDER: 'cloudflare',
     };
@@ -72,6 +73,7 @@ function bindingTest(title, bind, run, { listsSent = true } = {}) {
 
 /** Returns a `bind` function that adds the mail binding `EMAIL`, with `more` as its restrictions. */
 const sendEmail = (more) => () => ({ email: { send_email: [{ name: 'EMAIL', ...more }] } });
+/** Builds an app's request for a mail (an intent) of the kind `report`. */
 const report = (content, more) => ({
   family: 'report',
   idempotencyKey: randomUUID(),

@@ -34,7 +34,10 @@ export const newMachine = (shell = {}) => ({ shell, kept: {}, vars: {}, config: 
 export class World {
   now = 0;
   queues = [];
-  /** Every version that was ever deployed. Any of them may still respond to a request. */
+  /**
+   * Every version that was ever deployed. Any of them may still respond to a request. A version has `bindings`,
+   * `secrets`, and `running`: what the planner reads from the bindings, such as its variables and database.
+   */
   versions = [];
   deployed;
   /** A newer version from `wrangler versions upload`, which gets no requests. */
@@ -49,6 +52,7 @@ export class World {
 
   /** Returns a database, creating it if needed. `restored` lists the backup ids and `AWAITED_BACKUP` values used up. */
   database(name) {
+    // The planner identifies a database by `createdAt`, so any unique value will do.
     this.databases[name] ??= { mails: [], restored: [], createdAt: name };
     return this.databases[name];
   }
@@ -59,6 +63,7 @@ export class World {
       this.databaseOf(version),
       version.running.vars,
     ];
+    // `pending` is the version's `AWAITED_BACKUP`, unless it is empty or used up.
     const pending = (!database.restored.includes(mark) && mark) || undefined;
     const awaits = awaitsBackup(pending) ? pending : undefined;
     return {
@@ -134,7 +139,10 @@ export class World {
     for (const name of Object.keys(this.databases)) if (!name.endsWith('.turso.io')) delete this.databases[name];
   }
 
-  /** The planner's input on a machine. `late` is a version that responds instead of the deployed one. */
+  /**
+   * Returns the planner's input on a machine. `flag` is the command's `leave-mails` or `await-backup`, if given. `late`
+   * is a version that responds instead of the deployed one, and with `isDown` no version responds.
+   */
   facts({ shell, kept, vars, config }, { flag, late = this.deployed, isDown } = {}) {
     const bound = {
       queues: { consumers: [{ queue: 'outbox' }] },
@@ -195,6 +203,7 @@ export class World {
   deploy(machine, { crashesAt, ...options } = {}) {
     const facts = this.facts(machine, options);
     const [{ environment }, plan] = [facts, planOf(facts)];
+    // `terms` is the plan's part about the database. The step `retire` marks the old database as moved.
     const { terms, secrets } = plan;
     for (const [step] of plan.steps) {
       if (step === crashesAt) break;

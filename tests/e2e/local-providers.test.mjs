@@ -12,6 +12,7 @@ import { record, STEADY } from './checks.mjs';
 import { providerControl, request } from './control.mjs';
 import { startStack, until } from './harness.mjs';
 
+// `STEADY` turns off the rate limit, and makes the Worker's timers too long to fire during a test.
 const stack = await startStack({ vars: STEADY });
 after(() => stack.stop());
 const provider = await startProvider({ home: stack.home, ratePerSecond: 0, smtpPort: 0 });
@@ -125,7 +126,8 @@ suite('SMTP and SES on the local stack', () => {
     });
 
     test(`injected provider faults also apply to ${PROVIDER}`, async () => {
-      // Columns: the fault, the mail's expected status, and the number of mails in the inbox.
+      // Columns: the fault, the mail's expected status, and the number of mails in the inbox. The last fault loses the
+      // response, so the Worker cannot tell whether the mail went out (`unknown`).
       for (const [kind, status, mails] of [
         ['refuse', 'failed', 0],
         ['invalid_key', 'retry', 0],

@@ -232,7 +232,7 @@ proptest! {
                 unique.sort_unstable();
                 unique.dedup();
                 prop_assert!(unique.len() == ids.len() && ids.len() <= SECRETS_MAX);
-                // The first secret is the one that new keys are made with.
+                // `mint` returns the primary secret, which must be the first in the setting.
                 prop_assert_eq!(ring.mint().id(), ids[0]);
             }
             Err(error) => prop_assert!(hostile::hides_input(&error)),

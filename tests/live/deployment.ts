@@ -26,10 +26,15 @@ key = ["name"]
 urgent = true
 `;
 
+/** A response of the test app (app.ts). Each route sets only some of the fields. */
 interface AppResponse {
+  /** The result of each `send` call. */
   receipts: { id: string; duplicate: boolean }[];
+  /** How long those calls took together. */
   ms: number;
+  /** The error code with which Cloudflare's mail binding refused a mail without recipients, or "none". */
   refusal: string;
+  /** The error, if a `send` call threw. */
   failure?: string;
 }
 
@@ -55,7 +60,7 @@ export class Deployment {
   readonly bucket: string;
   readonly url: string;
   readonly appUrl: string;
-  /** The id of each mail of app.ts that has gone out. */
+  /** Sealpost's id of each test mail that has gone out, by the mail's name in app.ts. */
   readonly sent: Record<string, string> = {};
   /** The secrets and notes that `deploy` has written into deployed.json. */
   kept: Record<string, string | undefined> = {};
@@ -142,7 +147,10 @@ export class Deployment {
     this.hasApp = true;
   }
 
-  /** Retries, because a new address responds only intermittently at first. Every request is safe to repeat. */
+  /**
+   * Calls the app. Retries, because a new Worker's URL responds only intermittently at first. Every request is safe to
+   * repeat.
+   */
   async askApp(path: string): Promise<AppResponse> {
     const response = await until(() => bodyOf<AppResponse>(`${this.appUrl}/${path}`, this.#appToken));
     if (response.failure) throw new Error(response.failure);

@@ -1,5 +1,6 @@
 // Tests `sealpost init --in-app`, which adds Sealpost to an existing app, and other commands run from the app's folder.
-// `says(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
+// The "handler" is `MailEvents` in mail-events.js, which init generates so that the app receives events such as
+// bounces. `says(line, code, ...patterns)` runs a shell command, and asserts its exit code and output.
 import assert from 'node:assert/strict';
 import {
   cpSync,

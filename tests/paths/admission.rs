@@ -28,7 +28,8 @@ async fn the_relay_admits_what_drains_before_its_next_two_ticks() {
         0,
         "the queued mails have not been sent yet"
     );
-    // The backlog does not delay 3 ordinary mails, and canceling 50 queued mails frees their capacity.
+    // The backlog does not delay 3 ordinary mails, and canceling 50 queued mails frees their capacity. The queue
+    // refuses the 3 at first, so that the relay has to publish them.
     world.broker.refuse(true);
     world.notices(3).await;
     world.broker.refuse(false);

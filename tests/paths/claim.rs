@@ -139,6 +139,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     assert_eq!(world.state(&ids[50]).await, state("dead_letter", "letter_unreadable"));
 }
 
+/// `SUBREQUEST_BUDGET` is the number of outgoing requests that the Cloudflare plan allows one invocation.
 #[tokio::test]
 async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
     for lost_responses in [0, 1] {
@@ -170,6 +171,7 @@ async fn a_mail_moves_to_a_new_account_only_if_the_old_one_cannot_have_accepted_
         .rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
     world.deliver_due().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 2]);
+    // `PROVIDER_SCOPE` names the provider account, so this switches to another account.
     world.config = config_with(&[("PROVIDER_SCOPE", "other"), ("MAIL_FROM", "New <mail@new.example>")]);
     world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
     assert_eq!(
@@ -278,7 +280,8 @@ async fn a_response_after_the_claim_expired_counts_only_if_it_is_an_acceptance()
 
 #[tokio::test]
 async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() {
-    // Without idempotency keys, an attempt that is open when the claim ends makes its mail unknown.
+    // A slot is the time that the rate limit assigns to a call. This provider has no idempotency keys, so an attempt
+    // without a result at the claim's end cannot be retried, and its mail's outcome would stay unknown.
     let world = TestWorld::with(config_with(&[
         ("PROVIDER", "cloudflare"),
         ("EMAIL", "a binding"),
@@ -289,7 +292,8 @@ async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() 
     .await;
     world.notices(8).await;
     world.deliver().await;
-    // The rate limit spaces calls 10 s apart. The claim lasts 53 s, so the last call must start by 41 s.
+    // The rate limit spaces calls 10 s apart. The claim lasts 53 s. Less 10 s for the call's timeout and 2 s for clock
+    // skew, the last call must start by 41 s.
     assert_eq!(world.sql("SELECT 1 FROM attempts", vec![]).await.len(), 5);
     assert_eq!((world.count("sent").await, world.count("retry").await), (5, 3));
 }

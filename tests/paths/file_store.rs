@@ -36,8 +36,8 @@ async fn large_files_stay_out_of_the_database_and_every_attempt_sends_the_same_b
         .unwrap()
         .to_owned();
     assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
-    // A key is the environment, the mail's id and the attachment's position. The small attachment stays in the
-    // database.
+    // A file's key in the store is the environment, the mail's id and the attachment's position. The small attachment
+    // stays in the database.
     assert_eq!(world.files().keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
     // The first call gets a 502, so the mail needs two attempts.
     world.mailer.fault("bad_gateway_html", 1);
@@ -178,6 +178,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
     forget(false).await;
     assert!(world.files().keys().is_empty());
 
+    // Without an erasure, a sent mail's file stays until the retention period ends.
     record(&world, "2").await;
     world.deliver().await;
     world.run_for(2 * HOUR, HOUR).await;
@@ -187,6 +188,7 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
     assert!(world.files().keys().is_empty());
 }
 
+/// The sweep is part of the cron job (`tick`). It lists the store page by page, and deletes files that no mail uses.
 #[tokio::test]
 async fn the_sweep_deletes_old_orphaned_files_of_its_own_environment_on_every_page() {
     let world = world().await;

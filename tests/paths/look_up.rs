@@ -1,8 +1,9 @@
 //! Tests of look-ups, which search Resend's list of sent mails for a mail whose outcome is `unknown`. An operator or
 //! the relay starts them. A match makes the mail `sent`; no other result changes its state.
 //!
-//! A mail is `unknown` if its response was lost and the provider has forgotten its idempotency key (after a day). The
-//! relay is the cron job, and a tick is one run of it. The fake provider numbers its message ids from `…0001`.
+//! A mail is `unknown` if it may have gone out and cannot be retried safely. Usually its response was lost, and the
+//! provider has forgotten its idempotency key (after a day). The relay is the cron job, and a tick is one run of it.
+//! The fake provider numbers its message ids from `…0001`.
 
 use std::time::Duration;
 

@@ -48,6 +48,7 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
         (stopped.clone(), 2)
     );
     assert_eq!(world.logs.alarms(), ["dead_lettered"]);
+    // The quarantine (`/v1/parking`) lists this dead letter too. Replaying it from there fails without the family.
     let entry = format!("/v1/parking/row-{}/replay", ids[1]);
     let replayed = operator_post(&world, &entry, &json!({})).await;
     assert_eq!(refusal(&replayed), (409, "still_not_understood"));
@@ -139,6 +140,8 @@ async fn a_declined_mail_uses_up_its_attempts_and_a_retry_resets_them() {
     );
 }
 
+/// The state `unknown` means that the mail may have gone out. Retries stop before the provider forgets the mail's
+/// idempotency key, after a day, because a later one could send it twice.
 #[tokio::test]
 async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_end() {
     let world = TestWorld::new().await;

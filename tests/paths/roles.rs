@@ -181,7 +181,9 @@ async fn lowering_a_role_affects_open_sessions_at_once() {
 
 #[tokio::test]
 async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_nothing() {
-    // Such a secret holds `name:hash` and then the rules. If `OPERATOR_RULES` names the token too, the lower role wins.
+    // A Worker secret named `OPERATOR_TOKEN_…` or `PRODUCER_TOKEN_…` (for an app) holds one token, as `name:hash` and
+    // then its rules. If `OPERATOR_RULES` names the token too, the lower role wins. The typos `suport` and `mail=`
+    // break two of these secrets.
     let secret = |name: &str, rules: &str| format!("{} {rules}", tokens_of(&[name]).trim_end_matches(','));
     let world = TestWorld::with(config_with(&[
         ("OPERATOR_TOKEN_A", &secret("helpdesk", "role=support")),

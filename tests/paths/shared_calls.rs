@@ -1,7 +1,8 @@
-//! Tests of families with `batch` but not `bulk`, whose waiting mails share one provider call.
+//! Tests of families with the option `batch`, whose waiting mails share one provider call. These families lack the
+//! option `bulk`, which would release their mails gradually.
 //!
 //! Canceling, refusing or erasing one mail must not harm the others. A call that is in doubt (the provider may have
-//! accepted it) can only be repeated unchanged.
+//! accepted it) can only be repeated unchanged. If no repetition resolves the doubt, its mails end as `unknown`.
 //!
 //! A family is a kind of mail. The fault `accept_then_drop` puts a call in doubt by losing its response. The test mails
 //! go to `n0@example.com`, `n1@example.com` and so on.
@@ -149,8 +150,8 @@ async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_ma
 #[tokio::test]
 async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
     const BAD_ADDRESS: (&str, &str) = ("validation_error", "Invalid `to` field.");
-    // Columns: the first call's fault, and the retry's refusal. A file error may not have hit the first call, and the
-    // other two faults suggest that it was accepted.
+    // Columns: the first call's fault, and the retry's refusal. No row proves that the first call was refused too: a
+    // file may have been fetchable then, and `ok_without_id` and `in_progress` suggest that the call was accepted.
     for (first, (name, message)) in [
         (
             "accept_then_drop",

@@ -127,7 +127,7 @@ async fn a_file_is_served_only_as_a_download_and_never_from_a_mail_with_a_secret
     );
     assert!(download.headers.contains(&disposition), "{:?}", download.headers);
 
-    // Give the stored content (table `letters`) a secret.
+    // Add a one-time code (`secret`) to the stored content (table `letters`). Operators then cannot download its files.
     world
         .sql(
             "UPDATE letters SET body = json_set(body, '$.secret', json_object('code', '493817'))",
@@ -201,6 +201,8 @@ async fn erasing_cancels_mails_to_the_person_alone_and_makes_a_mail_in_doubt_unk
     let plain = forget(json!({ "address": "ada@example.com" })).await;
     assert_eq!((&plain["canceled"], &plain["open"]), (&json!(0), &json!(3)));
     let done = forget(json!({ "recipientHash": plain["recipientHash"], "cancelWaiting": true })).await;
+    // The mail to Ada alone is canceled, and its content (`letters`) is erased. The shared mail and the one in doubt
+    // keep theirs. The latter is not retried, so its outcome stays `unknown`.
     assert_eq!(
         json!([done["canceled"], done["removed"]["letters"], done["open"]]),
         json!([1, 1, 2])

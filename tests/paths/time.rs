@@ -2,7 +2,8 @@
 //! in the recipient's time zone. The test clock starts at 2026-01-01T00:00Z.
 //!
 //! A family is a kind of mail with its own rules. The relay is the cron job that queues due mails, and a tick is one
-//! run. A mail is "in doubt" if the provider may have accepted it.
+//! run. A mail is "in doubt" if the provider may have accepted it, and becomes `unknown` if it then cannot be retried.
+//! A dead letter is a mail that could not go out and waits for an operator.
 
 use std::time::Duration;
 
@@ -147,7 +148,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         assert_eq!(world.tick().await.published, 1, "{members}");
         world.deliver().await;
         assert_eq!(world.status(&id).await, "sent", "{members}");
-        // `delay` is not part of the fingerprint, so a repeated request may change it.
+        // `delay` is ignored when a repeated request is compared with the first, so changing it is no conflict.
         let mut again = members;
         again["delay"] = json!(5);
         assert_eq!(record(&world, "n1", again).await, id);
@@ -482,6 +483,7 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
         ("/v1/flows/pledges", pledge),
         ("/v1/replays", replay),
     ];
+    // The fifth way in is the letterbox, a table into which apps write mail requests directly.
     world
         .put_in_letterbox("letter-1", &notice_with_key("letter").to_string())
         .await;

@@ -80,8 +80,8 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
     let world = TestWorld::new().await;
     let ids = world.notices(6).await;
     purge(&world, 6).await;
-    // After the purge, five mails are canceled by the app, suppressed, erased, copied, and reported as sent by another
-    // system. The first and the fifth get `called_off`. Only the sixth is restored.
+    // After the purge, the app cancels the first mail. The second one's recipient is suppressed, and the third one's is
+    // erased. The fourth is copied, and the fifth is reported as sent by another system. Only the sixth is restored.
     assert_eq!(world.cancel(&ids[0]).await.body["canceled"], true);
     world.suppress("n1@example.com").await;
     operator_post(&world, "/v1/recipients/forget", &json!({ "address": "n2@example.com" })).await;
@@ -107,6 +107,7 @@ async fn a_mail_that_was_stopped_or_replaced_after_the_purge_is_not_restored() {
 #[tokio::test]
 async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     let world = TestWorld::new().await;
+    // Nobody knows whether this mail went out. An operator's verdict `not_sent` then makes it `failed`.
     let judged = unknown_mail(&world).await;
     ok(resolve(&world, &judged, &json!({ "verdict": "not_sent", "note": "drop it" })).await);
     let ids = world.record(&["a", "b"].map(notice_with_key)).await;
@@ -118,6 +119,7 @@ async fn failed_mails_get_a_new_request_unless_a_verdict_has_ended_them() {
     assert_eq!(undo(&world, rest).await, ["retried_by_operator"; 2]);
     run_half_an_hour(&world).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
+    // A scope cannot be combined with `ids`, and the filter `app` is refused without a scope.
     for wrong in [
         json!({ "scope": "failed", "ids": ids }),
         json!({ "app": "shop", "limit": 1 }),

@@ -1,5 +1,5 @@
-// Tests `sealpost dev` next to an app that runs under plain `wrangler dev`. The two find each other through wrangler's
-// registry, a folder with one file for each Worker that runs on this machine.
+// Tests `sealpost dev` (the "stack") next to an app that runs under plain `wrangler dev`. The two find each other
+// through wrangler's registry, a folder with one file for each Worker that runs on this machine.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -51,6 +51,7 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
   await waitForOutput(worker, 'Ready on');
 
   const { id } = await (await fetch(`http://127.0.0.1:${port}/`)).json();
+  // The event handler that `init` added to the app prints this line.
   await waitForOutput(worker, 'A mail bounced:');
   assert.match((await command('intent', id)).stdout, /bounced/);
   assert.deepEqual(['mail/.sealpost', 'mail/.dev.vars'].map(app.path).filter(existsSync), []);

@@ -34,6 +34,7 @@ const CLOUDFLARE_EVENT_PREFIX: &str = "cf.email.sending.message.";
 
 /// How the provider's events behave in one run.
 pub struct Webhooks {
+    /// Whether newly accepted mails get random events.
     active: Cell<bool>,
     /// Which of the faults in `WEBHOOKS` are enabled.
     faults: [bool; WEBHOOKS.len()],
@@ -50,6 +51,8 @@ struct PlannedEvent {
 }
 
 impl Webhooks {
+    /// Draws the behaviour for a run. 600 runs in 1,000 have random events, and each fault is enabled in 400 of 1,000
+    /// such runs.
     pub fn draw(choices: &Choices) -> Self {
         let active = choices.chance(Subject::EventsAndPeople, 600);
         Self {
@@ -70,7 +73,8 @@ impl Webhooks {
     }
 }
 
-/// Draws whether to inject a fault, if the run has it enabled. `fault` is an index into `WEBHOOKS`.
+/// Draws whether to inject a fault, if the run has it enabled and its fault phase is not over (`quiet`). `fault` is an
+/// index into `WEBHOOKS`.
 fn draws_fault(sim: &Sim, fault: usize, permille: u32) -> bool {
     let is_injected =
         !sim.quiet.get() && sim.webhooks.faults[fault] && sim.choices.chance(Subject::EventsAndPeople, permille);
@@ -180,8 +184,8 @@ fn event(
         // "Binding" means that the mail went through Cloudflare, and not Resend.
         let sent = model.ledger().find(message_id);
         let is_binding = sent.is_some_and(|sent| sent.is_binding);
-        // Resend's event about a cc or bcc recipient lists `to` instead. If `to` has a single address, the Worker
-        // therefore cannot be sure which recipient is meant.
+        // Resend's event about a cc or bcc recipient lists the mail's To addresses instead. The Worker can therefore be
+        // sure who is meant only if that person is the mail's sole recipient, or one of several To addresses.
         let names_recipient = sent.map(|sent| &sent.mail).is_some_and(|mail| {
             mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
         });
@@ -223,6 +227,7 @@ async fn deliver_with_faults(sim: &Rc<Sim>, scope: &str, message_id: &str, item:
     let Some((body, reported)) = event(sim, scope, message_id, &item, to, tagged) else {
         return;
     };
+    // Count the event for the coverage report, which calls provider events "news".
     sim.oracle.report().event(match item.event_type {
         "complained" => "news: complained",
         "bounced" => "news: bounced",

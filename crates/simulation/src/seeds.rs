@@ -2,7 +2,7 @@
 //! summary.
 //!
 //! On request it *shrinks* a failing run, by simplifying its tapes (its recorded random decisions), and saves the
-//! result as a *find*, a regression test in `finds/`.
+//! result as a *find*, a regression test in `finds/`. A *lane* executes runs on one thread.
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -61,6 +61,7 @@ fn summarise(total: &Total, args: &SeedArgs) -> ExitCode {
     let coverage_gaps = report.seeds >= FULL_COVERAGE_SEEDS && !report.coverage_gaps().is_empty();
     let has_unchecked = args.from == 0 && report.seeds >= ALL_INVARIANTS_SEEDS && report.unchecked().next().is_some();
     if has_unchecked {
+        // A "promise" is an invariant. The runs did so little that one of them was never checked.
         println!("the world stood still: some promise was never put to the test");
     }
     if report.violations > 0 || ((coverage_gaps || has_unchecked) && !interrupted) {
@@ -235,6 +236,7 @@ fn print_shrunk(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) 
 }
 
 fn how_to_repeat(seed: u64, args: &SeedArgs) {
+    // `suffix` has the flags that select the same conditions, such as a deliberately planted bug.
     let bug = args.suffix();
     println!("all that happened: npm run simulate -- --seed {seed} --trace{bug}");
     println!("the short trace:   npm run simulate -- --seed {seed} --shrink{bug}");

@@ -1,4 +1,5 @@
-//! Tests the Cloudflare provider: request encoding, header limits, classification of responses, and event parsing.
+//! Tests the Cloudflare provider, which sends through the Worker's `send_email` binding: request encoding, header
+//! limits, classification of responses, and event parsing.
 
 use serde_json::{Value as Json, json};
 

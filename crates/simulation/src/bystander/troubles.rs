@@ -45,7 +45,8 @@ pub fn play(sim: &Rc<Sim>, run: &Bystander) {
         Trouble::Mailing => mailing(app),
         Trouble::HourlyLimit => hourly_limit(app, &run.refusals),
     }
-    // Codes expire, but other junk mail may be retried for ever. Let the provider accept it, so that the run can end.
+    // Codes expire, but other junk mail may be retried for ever. Clear the refusals, so that the provider accepts it
+    // and the run can end. Half of the other runs clear them too.
     let never_expires = |fact: &Fact| fact.family != CODES && fact.to.ends_with(JUNK_DOMAIN);
     if app.facts.iter().any(never_expires) || sim.choices.chance(SUBJECT, 500) {
         run.refusals.of_junk.take();
@@ -90,7 +91,8 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
         if reply_contains("5.1.1") || reply_contains("5.2.2") {
             app.expect_prompt_code(&recipients, "beside a refused recipient");
         } else {
-            // A refusal to relay holds the mail for everybody, until it expires.
+            // Any other reply may delay the mail. A refusal to relay holds it for all recipients until it expires, so
+            // that case uses a code, which has a deadline.
             app.submit(
                 1,
                 if reply_contains("Relay") { CODES } else { PLAIN_FAMILY },
@@ -101,7 +103,8 @@ fn partly_junk(app: &mut App, refusals: &Refusals) {
     expect_code_after_delay(app, "after partly refused mails");
 }
 
-/// Sends one person more codes than `max_per_recipient` allows, each with a copy to an archive address.
+/// Imitates an app stuck in a loop: sends one person more codes than `max_per_recipient` allows, each with a copy to an
+/// archive address.
 ///
 /// The oracle's own checks of that limit verify that only ten go out, and that the archive gets each of those.
 fn repeated_codes(app: &mut App, refusals: &Refusals) {
@@ -119,7 +122,8 @@ fn repeated_codes(app: &mut App, refusals: &Refusals) {
     refusals.full.take();
 }
 
-/// Submits more than two days' worth of `per_day`. A code must still go out that evening, and another after midnight.
+/// Submits more than twice the app's daily limit (`per_day`), minutes before midnight. A code must still go out that
+/// day, and another after midnight.
 fn mailing(app: &mut App) {
     let (sim, mails) = (app.sim, 2 * PER_DAY as usize + 2);
     // Bulk mail only, ordinary mail only, or both in either order.
@@ -135,7 +139,7 @@ fn mailing(app: &mut App) {
     };
     app.advance(TICK_MS - sim.now() % TICK_MS + after());
     app.expect_prompt_code(GOOD, "behind a mailing");
-    // Wait until it is past midnight on every instance's clock.
+    // Wait until it is past midnight on both Worker instances' clocks. `skews[1]` is the second clock's offset.
     app.advance(DAY_MS - sim.now() % DAY_MS + after().max(2 * sim.setting.skews[1].abs()));
     app.expect_prompt_code(GOOD, "behind yesterday's mailing");
 }

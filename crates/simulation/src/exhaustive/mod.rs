@@ -156,7 +156,8 @@ pub struct Totals {
     pub pairs: usize,
     /// For each run that broke an invariant: the injected faults and the first violation.
     pub broken: Vec<(Vec<(usize, Injection)>, Violation)>,
-    /// Problems of the test harness itself, such as a planned fault that was never injected.
+    /// Errors of the test harness itself, such as a planned injection that never happened. These are not the injected
+    /// faults.
     pub faults: Vec<String>,
 }
 
@@ -278,6 +279,7 @@ pub fn main(only: Option<&str>) -> i32 {
         began.elapsed(),
         runs as f64 / began.elapsed().as_secs_f64()
     );
+    // Check that this search finds some deliberately planted bugs. Each miss counts as an error of the harness.
     faults += self_check::main(only.unwrap_or_default());
     println!("crash points: {runs} runs, {violations} violations, {faults} faults of the harness");
     i32::from(violations + faults > 0)

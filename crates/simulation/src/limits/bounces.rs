@@ -17,7 +17,7 @@ use crate::setting::{Fact, PLAIN_FAMILY};
 use crate::sim::Sim;
 use crate::{callers, group_commit, pausing, recovery, scenes, urgent};
 
-/// The family with that setting. Only this scene has mails of it.
+/// The family that has `pause_on_bounces`. Only this scenario submits mails of it.
 pub(super) const FAMILY: &str = "announcement";
 /// How many runs with limits in 1,000 have the scenario, if their rate limit and provider allow it.
 const RUNS_PERMILLE: u32 = 400;
@@ -28,8 +28,8 @@ const EVENTS_MIN: [(&str, usize); 2] = [("bounced", 5), ("complained", 3)];
 
 pub fn play(sim: &Rc<Sim>) {
     let (setting, choices) = (&sim.setting, &sim.choices);
-    // The option is set only in runs with limits (`stages`). The provider must send events, and no slow rate limit may
-    // apply.
+    // `pause_on_bounces` is set only in runs that test sending limits, whose successive values are in `stages`. The
+    // provider must send events, and the run must have none of the three slow rate limits.
     let is_possible = !setting.stages.is_empty()
         && ["resend", "cloudflare"].contains(&setting.profile.provider())
         && ![Buckets::Domain, Buckets::Family, Buckets::Each].contains(&setting.rate_limit);
@@ -51,6 +51,7 @@ pub fn play(sim: &Rc<Sim>) {
         submit(sim, 5_000..5_001);
     }
     run_until_finished(sim);
+    // Give up if a mail went to a provider that sends no events.
     if !family_mails
         .iter()
         .all(|fact| group_commit::gets_provider_events(sim, fact))

@@ -64,7 +64,7 @@ pub fn expected() -> BTreeSet<String> {
         .collect()
 }
 
-/// Whether the table allows this transition with this cause.
+/// Whether the table allows this transition with this cause, the stored code for why the state changed.
 pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
     // A consumer may postpone its mail for any cause in the Worker's separate table of waits, which `Wait::entry_of` reads.
     if (from, to) == ("processing", "retry") && Wait::entry_of(cause).is_some() {

@@ -14,6 +14,10 @@
 //!
 //! A *partial* pause holds only bulk mail, and non-urgent mail that has been refused before. It applies only to claims
 //! that have read it.
+//!
+//! A consumer *opens* an attempt by storing it before the provider call. To *wake* a mail is to make it due at once.
+//! `Who` identifies a Worker invocation, and `worker_now` is the time on its clock, which may be skewed. `report.event`
+//! and `report.checked` only count cases for the coverage report.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -84,7 +88,7 @@ impl Oracle {
         state.pauses.current.values().any(|pause| pause.probe.is_some())
     }
 
-    /// Whether a call is under way.
+    /// Whether the latest provider call has no result (`learned`): it is still running, or its Worker crashed.
     pub fn is_calling(&self) -> bool {
         let state = self.inner.borrow();
         state.calls.last().is_some_and(|call| call.learned.is_none())
@@ -104,7 +108,7 @@ impl State {
         let current = store.pauses();
         let before = std::mem::replace(&mut self.pauses.current, Rc::clone(&current));
         let history = &mut self.pauses.fallback.history;
-        // The store returns the same `Rc` until the table is written.
+        // Keep a snapshot of the pauses after each change. The store returns the same `Rc` until the table is written.
         if history.is_empty() || !Rc::ptr_eq(&before, &current) {
             history.insert(self.transactions, Rc::clone(&current));
         }
@@ -156,7 +160,8 @@ impl State {
         for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
             let lifted = match current.get(scope) {
                 None => true,
-                // If the reason has changed, the scope is still paused for that other reason, so no mail has to wake.
+                // Here `now` is the pause's current row, and `People` are operators. If the reason has changed, the
+                // scope is still paused for that other reason, so no mail has to wake.
                 Some(now) if who.role == Role::People => now.until < pause.until && now.reason == pause.reason,
                 Some(now) => self.was_probe_released(pause, now, worker_now),
             };
@@ -205,6 +210,7 @@ impl State {
             let Some(token) = pause.probe.as_ref().filter(|_| pause.until > worker_now) else {
                 continue;
             };
+            // `tokens` maps each claim's token to the invocation and the transaction that made the claim.
             let is_own_probe = self
                 .tokens
                 .get(token)
@@ -323,7 +329,7 @@ impl State {
                 .any(|other| other != scope && (other == "*" || *other == row.family))
         };
         let was_woken = |row: &OutboxRow| row.cause == "pause_ran_out" && before.get(&row.id) != Some(row);
-        // The causes with which no mail may keep waiting.
+        // The causes with which no mail may keep waiting. `provider_refuses` is the wait under a partial pause.
         let causes: &[&str] = match current.get(scope) {
             None if scope != "*" => &["paused", "provider_refuses"],
             // When the probe of a quota pause is released, waking a few mails for the next probe is enough.
@@ -353,7 +359,7 @@ impl State {
         }
     }
 
-    /// Checks that a claim makes only one call in each scope that it probes.
+    /// Checks that a claim makes only one call in each scope that it probes. `key` is the new call's idempotency key.
     pub(super) fn check_single_probe_call(&mut self, who: Who, key: &str) {
         let tokens: BTreeSet<String> = self
             .rows_for_key(key)

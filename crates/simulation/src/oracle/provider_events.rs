@@ -5,6 +5,9 @@
 //! - I7: A hard bounce or a complaint suppresses the recipient, and no event suppresses anybody without such a reason.
 //! - I1: No acknowledged event is lost: the mail's final delivery status reflects all of them.
 //! - I10: Sealpost's own event log (`EventRow`) is consistent with the rows.
+//!
+//! A *row* is a mail's database record. A *message id* is the provider's id for an accepted mail, and `mail_of` maps it
+//! to the row's id. Reports and SQL call provider events "news".
 
 use super::{Oracle, State};
 use crate::full_messages::REQUESTED_FAMILY;
@@ -134,6 +137,7 @@ impl State {
             if self.suppressed.contains_key(suppression) {
                 continue;
             }
+            // Count the recipient's active suppressions for a bounce or a complaint. `fact_at` is when that happened.
             let by_event = store.one_number(
                 "SELECT count(*) FROM suppressions WHERE recipient_hash = ?1 AND fact_at IS NOT NULL
                    AND reason IN ('bounced', 'complained') AND lifted_at IS NULL",
@@ -162,6 +166,7 @@ impl State {
                     && store.one_number(APPLIED_AT, &event_type) < lifted_at
             });
             let latest_before_lift = before_lift.map(|reported| reported.at).max();
+            // The suppression is unjustified if no event calls for it, or none is newer than those before the lift.
             if by_event
                 && latest_event_at.is_none_or(|latest_event_at| {
                     latest_before_lift.is_some_and(|latest_before_lift| latest_event_at <= latest_before_lift)
@@ -189,6 +194,7 @@ impl State {
     /// Returns whether an entry of the event log leaves the mail's state unchanged, and checks entries about delivery
     /// and acceptance.
     pub(super) fn check_if_state_is_kept(&mut self, event: &EventRow) -> bool {
+        // The next two causes only add a note to the mail's history.
         if event.cause == "request_given_up" {
             self.report.event("event: request_given_up");
             return true;
@@ -199,12 +205,14 @@ impl State {
         }
         if let Some(delivery) = event.cause.strip_prefix("delivery_") {
             self.report.checked(Invariant::I10);
+            // The entry must repeat the state that the earlier entries led to (`replayed`).
             if self.replayed.get(&event.outbox_id) != Some(&event.to) {
                 let what = format!("news of {} was written beside another state", event.outbox_id);
                 self.add_violation(Invariant::I10, what);
             }
             let id = event.outbox_id.clone();
             let before = self.delivery_of.insert(id, delivery.to_owned());
+            // `delivered` may never replace a complaint, and may replace only a bounce that `allows_delivered`.
             let undone = |worse: &str| before.as_deref() == Some(worse) && delivery == "delivered";
             let message_id = self.rows.get(&event.outbox_id).and_then(|row| row.message_id.as_ref());
             let allows_delivered = |reported: &ReportedEvent| {
@@ -235,6 +243,7 @@ impl State {
             return;
         }
         self.report.event("news: before the answer");
+        // No response reported acceptance, so exactly one attempt must remain, and it must have no outcome yet.
         if outcomes != [None] {
             let what = format!("{id} was in doubt ({outcomes:?}), and its cause does not say so");
             self.add_violation(Invariant::I10, what);
@@ -283,9 +292,10 @@ impl State {
                 .iter()
                 .filter(|reported| reported.message_id == *message_id && counts(reported))
                 .filter(|reported| weight(reported) >= lowest_weight);
-            // If the mail went out through two providers, the other copy's events may decide. Its delivery wins unless
-            // this copy had a real bounce or a complaint. Its failure wins if it is more severe (`.0` of the weight),
-            // except that a dropped copy never outweighs a delivered one.
+            // If the mail went out through two providers, the other copy's events may decide. The other copy's delivery
+            // wins unless this copy had a real bounce or a complaint. The other copy's failure wins if it is more
+            // severe (`.0` of the weight), except that a copy that the provider dropped never outweighs a delivered
+            // one.
             let is_dropped = |reported: &ReportedEvent| ["failed", "suppressed"].contains(&reported.event_type);
             let other_copy_events = self
                 .occurred_events

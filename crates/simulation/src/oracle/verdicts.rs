@@ -1,9 +1,11 @@
 //! The part of the simulation's oracle (its checker of invariants) that tracks operators' decisions about mails.
 //!
 //! Invariant I2 allows one mail for each fact (a business event, such as one invitation). An operator can deliberately
-//! add another: a *resend* of an `unknown` mail, or a *copy* of a finished one. So the oracle counts accepted mails by
-//! *obligation*, which is either a fact or one such request. This file also lets simulated operators look up what
-//! really happened at the provider.
+//! add another: a *resend* of an `unknown` mail (one that may or may not have gone out), or a *copy* of a finished one.
+//! So the oracle counts accepted mails by *obligation*, which is either a fact or one such request. This file also lets
+//! simulated operators look up what really happened at the provider.
+//!
+//! A *row* is a mail's database record. As a `&str`, it is that record's id.
 
 use super::{Learned, Oracle, State};
 use crate::report::Invariant;
@@ -72,8 +74,10 @@ impl State {
         }
     }
 
-    /// Records a copy's obligation. A dead letter (a mail that Sealpost gave up on) never went out, so its copy
-    /// inherits the obligation. `original` is the row as it was before the transaction.
+    /// Records a copy's obligation. `original` is the copied row as it was before the transaction.
+    ///
+    /// A dead letter (a mail that Sealpost gave up on) never went out, so its copy inherits the obligation. The same
+    /// holds for a dead letter that an earlier copy has replaced (`replaced_by_copy`).
     pub(super) fn record_copy(&mut self, row: &OutboxRow, original: &OutboxRow) {
         let obligation_name = if original.status == "dead_letter" || original.cause == "replaced_by_copy" {
             self.report.event("operator: a dead letter got a copy");

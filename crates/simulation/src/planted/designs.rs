@@ -3,7 +3,8 @@
 //! Everything after the first publication is the real Worker.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `sql` lists (old, new) replacements in
-//! the Worker's SQL. `breaks` is the invariant that the bug must violate:
+//! the Worker's SQL, and `intake` replaces the function that records an app's mails. `breaks` is the invariant that the
+//! bug must violate:
 //!
 //! - I1: No accepted mail is lost or stuck.
 
@@ -77,6 +78,8 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
     })
 }
 
+/// Records the mails, and publishes nothing afterwards. With `publishes_first`, the simulated database has already sent
+/// `messages_of_new_rows` to the queue before the insert.
 fn publish_then_save<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> IntakeFuture<'a> {
     Box::pin(async move {
         let mut accepted = record_intents(worker, config, body, &[]).await?;

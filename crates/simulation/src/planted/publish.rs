@@ -39,6 +39,7 @@ const RELAY_AT_OPTIONAL: (&str, &str) = (
 static MARKED_THOUGH_REFUSED: Planted = Planted {
     name: "marked although the queue refused",
     breaks: Invariant::I1,
+    // Turns every response of the queue into a success.
     broker: |_| Ok(()),
     sql: &[(
         "relay_at = :relay_at + max(0,",
@@ -112,7 +113,8 @@ static LATE_MARK_OVER_SENT: Planted = Planted {
     ..BASE
 };
 
-/// Held and paused mails stay due, so they come first in every page that the relay reads.
+/// Mails whose family (kind of mail) is on hold or paused stay due, so they come first in every page that the relay
+/// reads.
 static HELD_MAILS_FILL_PAGE: Planted = Planted {
     name: "mails that are kept back fill the relay's page",
     breaks: Invariant::I12,

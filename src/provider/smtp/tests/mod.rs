@@ -1,5 +1,8 @@
 //! Tests the SMTP client against a mock server that plays back scripted replies. `tests/providers/` tests it against
 //! real servers.
+//!
+//! The *final dot* is the line that ends a message; the server cannot accept the mail before it. `frozen(&Smtp)`
+//! returns the request body of the test mail.
 
 mod connection;
 mod pool;
@@ -318,6 +321,7 @@ fn only_a_server_on_this_machine_is_reached_without_tls() {
     for wrong in [
         "host:465",
         "https://host",
+        // Cloudflare blocks port 25.
         "smtp://a:b@host:25",
         "smtp://a@host",
         "smtp://a%40host",

@@ -97,7 +97,7 @@ const TABLE: &[(u16, Body, Expected)] = &[
     (401, HTML,                                                  Misconfigured(Code::Unauthorized)),
     (401, Lost,                                                  Misconfigured(Code::Unauthorized)),
     (402, Lost,                                                  Misconfigured(Code::PaymentRequired)),
-    // 403.
+    // 403, and one 400 that also reports a restricted API key.
     (400, Error("validation_error", "The associated domain with your API key is not verified."), Misconfigured(Code::RestrictedApiKey)),
     (403, Error("validation_error", TESTING),                    Misconfigured(Code::TestingRecipient)),
     (403, Error("invalid_api_key", ""),                          Misconfigured(Code::InvalidApiKey)),
