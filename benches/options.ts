@@ -40,6 +40,10 @@ const OPTIONS = {
 } as const;
 const USAGE = `npm run bench -- [--only MEASURE,…] [--build CHECKOUT] [--beside CHECKOUT] [--set VARIABLE=VALUE] [--profile]\nThe measures are: ${NAMES.join(', ')}.`;
 
+/**
+ * Returns the options. `checkout` (`--build`) is the built copy of Sealpost to measure, and `other` (`--beside`) is a
+ * second one to compare it with. `variables` (`--set`) overrides the Worker's settings.
+ */
 export function readOptions() {
   const { values, positionals } = parseArguments();
   const { only = [], build, beside, set = [], profile = false } = values;

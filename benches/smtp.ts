@@ -38,6 +38,7 @@ export async function smtp(stack: Stack): Promise<Line[]> {
   await inTurns(1, senders, round);
   const [direct, ...rates] = (await inTurns(ROUNDS, senders, round)).map(median);
   return ['one consumer', 'two consumers, the default'].map((consumers) => {
+    // Each half has the rate on Turso (`sealpost`), and then on a Durable Object if the build supports one.
     const [sealpost = Number.NaN, object] = rates.splice(0, outboxes.length / 2);
     return {
       what: `Mails a second by SMTP, no rate limit: ${consumers}`,
@@ -55,6 +56,7 @@ function withOutbox(outbox: Outbox): Sender {
   return async (mails) => {
     await outbox.queue.hold(true);
     await outbox.post(mails);
+    // Wait for the background work that follows the Worker's responses.
     await outbox.untilFinished();
     const began = Date.now();
     await outbox.queue.hold(false);

@@ -8,7 +8,7 @@
 use std::fs;
 use std::path::Path;
 
-/// The Worker's modules: each may use those before it.
+/// The Worker's modules, from upper to lower: each may use only those listed above it.
 const ORDER: [&str; 13] = [
     "mail",
     "ports",
@@ -96,7 +96,7 @@ fn no_rust_file_exceeds_the_line_limit() {
 #[test]
 fn every_sql_file_starts_with_a_comment_and_has_short_lines() {
     for (path, text) in files("src/db", ".sql") {
-        // The lines are joined, so such a comment would swallow the rest of the statement.
+        // A statement's lines are joined before it runs, so a comment after code would swallow the rest of it.
         let has_comment_after_code = |line: &str| line.trim_start().find("--").is_some_and(|column| column > 0);
         assert!(
             !text.lines().any(has_comment_after_code),

@@ -357,6 +357,8 @@ describe('a compressed content in the object', () => {
       { content: { html: mailHtml(1), text } },
       { data: { list: [mailHtml(2), text] } },
     ]);
+    // Both statements find contents that may mention a person, one page of about `bytes_max` at a time. `team` runs the
+    // one that `sealpost forget` uses.
     const page = (bytes) => [
       search,
       { first: 99, rows_max: 99, literal: 'ann.o+x@example.org', recipient_hash: 'ann', bytes_max: bytes },

@@ -4,7 +4,7 @@
 import { WorkerEntrypoint } from 'cloudflare:workers';
 import { createClient } from 'sealpost';
 
-/** Large enough to be stored in R2, and small enough for an account without it. */
+/** Large enough to be stored in R2, and small enough for the database if the account has no R2. */
 const FILE_BYTES = 70_000;
 const SOON_MS = 1_000;
 const YEAR_MS = 365 * 86_400_000;
@@ -31,6 +31,7 @@ export class MailEvents extends WorkerEntrypoint {
 export default {
   async fetch(request: Request, env: Env): Promise<Response> {
     const [, name = '', calls = '1'] = new URL(request.url).pathname.split('/');
+    // Sealpost posts its events here, without the token. They only need to be accepted.
     if (name === 'webhook') return new Response('accepted');
     const hasToken = env.TOKEN && request.headers.get('authorization') === `Bearer ${env.TOKEN}`;
     if (!hasToken) return new Response(null, { status: 401 });

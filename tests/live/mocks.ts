@@ -93,7 +93,10 @@ export async function startMocks(context: TestContext, provider: string, resendU
     return json(201, { id: 'new', signing_secret: secret });
   });
 
-  /** Runs main.ts, with `answer` as the reply to its prompt. Returns its exit code and output (`said`). */
+  /**
+   * Runs main.ts, with `answer` as the reply to its prompt. With `isRandom`, it names its resources randomly, as on a
+   * real account. Returns its exit code and output (`said`).
+   */
   async function run(variables: object, { answer = 'y\n', to = TO, isRandom = false } = {}) {
     // Point the commands at the mocks, and run them in preloaded processes (`pooled`) for speed.
     const led = accountEnv({ url: `${api}/client/v4` }, home, hosts);

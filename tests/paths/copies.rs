@@ -157,7 +157,7 @@ async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_
             continue;
         }
         // Only Ada got a copy. A retry would mail her twice and a cancel would leave Bo out, so an operator must
-        // decide.
+        // decide. A retry reports `still_unreadable` for any mail that stays a dead letter.
         assert_eq!(retry_dead_letter(&world, &id).await, "still_unreadable");
         run_half_an_hour(&world).await;
         let events = world.intent(&id).await["events"].take();

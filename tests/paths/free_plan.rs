@@ -60,6 +60,7 @@ async fn an_open_overview_and_a_scrape_each_minute_use_at_most_a_quarter() {
     for name in ["c", "d", "e"] {
         world.record(&hundred_mails(name)).await;
     }
+    // Drop their queue messages, so that they stay unsent.
     world.broker.take();
     world.clock.advance(5 * MINUTE);
     world.tick().await;

@@ -204,6 +204,7 @@ async fn a_delayed_database_request_of_a_finished_claim_does_not_restore_a_pause
 /// and the queue is empty.
 async fn pause_by_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
     let ids = world.notices(mails).await;
+    // A count of -1 fails every call until the faults are cleared.
     world.mailer.fault("invalid_key", -1);
     world.deliver_all_due().await;
     world.run_queue_for(HOUR, 10 * MINUTE).await;
@@ -254,8 +255,10 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
     }
 }
 
-/// Without idempotency keys, each lost response leaves an unknown mail, so probes back off faster. The earlier failures
-/// of the API key must not count towards that backoff.
+/// Without idempotency keys (a window of 0), a probe with an unclear outcome cannot be retried, and its mail ends as
+/// `unknown`.
+///
+/// The wait between probes therefore grows faster. The earlier failures of the API key must not lengthen that wait.
 #[tokio::test]
 async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;

@@ -72,6 +72,7 @@ async fn an_excess_mail_is_suppressed_and_reported_and_an_operator_can_send_it()
 
     let id = stopped["id"].as_str().unwrap();
     let explained = ok(operator_get(&world, &format!("/v1/explain/{id}")).await);
+    // `may` lists the actions that the explanation offers to an operator.
     assert_eq!(
         [&explained["why"], &explained["may"]],
         [&json!("recipient_limit"), &json!([])]
@@ -283,6 +284,7 @@ async fn a_correction_replaces_the_waiting_mail_only_if_it_is_within_the_limit()
         "recipient_limit"
     );
     assert_eq!(run_and_list_subjects(&world).await.len(), 2);
+    // A notice's cancellation link ends in its revision, so revision 1 was sent.
     assert!(world.mailer.mails()[0].contains("/cancel/1"));
 }
 

@@ -57,6 +57,7 @@ export async function providersFail(steps: Steps) {
   try {
     // Turn off the fallback, because switching to it would discard the frozen request.
     await restart({ ...BACKUP_SETTINGS, ...vars, FALLBACK_PROVIDER: undefined });
+    // The script has paused all mail earlier, and that pause has run out. This mail shows that sending works again.
     await email('after_the_pause');
     const content = { subject: 'Grüße', html: '<p>Only HTML.</p>' };
     const attachments = [

@@ -54,6 +54,7 @@ pub type Responded = Option<(u16, Json)>;
 /// Sends a request to a random instance, and waits for its response. While faults are on, the handler may crash.
 pub async fn send_request(sim: &Rc<Sim>, role: Role, sim_request: &SimRequest) -> Responded {
     let (_, instance) = sim.any_instance();
+    // `mix` returns the run's fault probabilities, or `None` once faults are off.
     let crashes_in = sim.mix().and_then(|mix| {
         sim.choices
             .chance(Subject::EventsAndPeople, mix.crash_permille)
@@ -77,7 +78,7 @@ pub async fn request_instance(
     let responded: Rc<RefCell<Option<Responded>>> = Rc::default();
     let (slot_on_crash, world) = (Rc::clone(&responded), Rc::clone(sim));
     let on_crash: Box<dyn FnOnce()> = Box::new(move || {
-        // Count the crash for the coverage report.
+        // Count the crash for the coverage report. Entry 0 is the name for a crashed invocation.
         world.count_fault(OTHER_FAULTS[0]);
         world.note(|| format!("#{invocation} dies"));
         slot_on_crash.borrow_mut().get_or_insert(None);

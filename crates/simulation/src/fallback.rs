@@ -29,7 +29,8 @@ const OUTAGES: [&[FaultKind]; 6] = [
     &[FaultKind::Refuse, FaultKind::InternalError],
     &[FaultKind::Refuse],
 ];
-/// Further outages for SMTP and SES. `ports/` maps these to unrecognised quota errors, a sandbox and late refusals.
+/// Further outages for SMTP and SES. Their simulated servers reuse these fault kinds for errors of their own, such as a
+/// quota error in unfamiliar words, or a sandbox account that may mail only certain recipients.
 const MORE_OUTAGES: [&[FaultKind]; 3] = [
     &[FaultKind::MonthlyQuota, FaultKind::InProgress],
     &[FaultKind::Conflict],
@@ -67,10 +68,10 @@ pub struct Fallback {
     /// A provider that is exempt from the run's random faults.
     pub spared: Option<&'static str>,
     pub routes: Routes,
-    /// Whether HTTP providers validate a request first. A health check, which has no recipient, then misses most
-    /// outages.
+    /// Whether HTTP providers validate a request before an outage can affect it. A health check is a request without a
+    /// recipient, so it then gets the usual validation error, and misses most outages.
     pub validates_first: bool,
-    /// Each provider's constant fault during the scenario in `outage.rs`.
+    /// For each provider, a fault that hits every call and overrides `down`. The scenario in `outage.rs` sets it.
     pub scenario_faults: RefCell<BTreeMap<&'static str, FaultKind>>,
 }
 

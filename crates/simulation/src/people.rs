@@ -52,7 +52,7 @@ impl People {
     }
 }
 
-/// Schedules random operations for the fault phase.
+/// Schedules random operations for the fault phase, the first part of a run, in which faults are injected.
 pub fn start(sim: &Rc<Sim>) {
     let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for _ in 0..sim.people.operations {
@@ -217,10 +217,12 @@ pub async fn retry_dead(sim: &Rc<Sim>) {
 /// Resolves an `unknown` mail as a truthful operator would.
 ///
 /// If the provider has the mail, the operator may declare it sent or request a look-up. If the provider certainly lacks
-/// it, they may declare it not sent. Otherwise they send it again, and accept the risk of a duplicate.
+/// it, they may declare it not sent. Each choice is random. If they make none of them, they send the mail again, and
+/// accept the risk of a duplicate.
 pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     let path = format!("/v1/unknown/{}/resolve", row.id);
     let mails = sim.oracle.accepted_message_ids(&row.id);
+    // The provider's list is final once the fault phase is over (`quiet`) and no call can still be running.
     let certain = sim.quiet.get() && sim.oracle.last_call(row) + KNOWN_AFTER_MS < sim.now();
     let operation = match mails.first() {
         Some(id) if sim.choices.chance(Subject::EventsAndPeople, 500) => {
@@ -247,7 +249,8 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
     }
 }
 
-/// Posts an operation in the background, with retries. 409 (already decided) counts as success.
+/// Posts an operator's verdict on an `unknown` mail in the background, with retries. `order` is the JSON body. 409
+/// (already decided) counts as success.
 pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     let order: Json = serde_json::from_str(order).expect("an order is JSON");
     let world = Rc::clone(sim);

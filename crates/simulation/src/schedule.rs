@@ -32,6 +32,7 @@ pub fn start(sim: &Rc<Sim>) {
             // A long run sees fewer ticks: most would find nothing.
             let sparse = world.setting.fault_phase_ms > SPARSE_FROM_MS;
             world.kernel.sleep(if sparse { 10 * TICK_MS } else { TICK_MS }).await;
+            // `mix` returns the run's fault probabilities, or `None` if the fault phase ended during the sleep.
             let Some(mix) = world.mix() else { return };
             if world.choices.chance(Subject::Schedule, mix.skip_permille) {
                 world.count_fault(OTHER_FAULTS[2]);
@@ -55,6 +56,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
     for _ in 0..sim.setting.suppressions {
         let at = i64::from(sim.choices.below(Subject::Operators, active));
+        // Suppress the recipient of a random fact (a business event for which an app requests a mail).
         let which = sim
             .choices
             .below(Subject::Operators, u32::try_from(sim.setting.facts.len()).expect("few"));

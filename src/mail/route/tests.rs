@@ -26,6 +26,7 @@ fn route_case(words: &str) -> (String, Option<u64>) {
     mail.claim_count = 1;
     for (provider, condition) in words.split_whitespace().filter_map(|word| word.split_once(':')) {
         let expired_pause = pause(&pause_scope(provider), 0);
+        // Below, "the last pause" is the one that the preceding words added most recently.
         match condition {
             "paused" => pauses.push(pause(
                 &expired_pause.scope,
@@ -59,6 +60,7 @@ fn route_case(words: &str) -> (String, Option<u64>) {
             // Only health checks have tested the last pause for 45 minutes.
             "down_for_long" => pauses.last_mut().unwrap().mail_failed_at = NOW.get() - 45 * 60_000,
             "maybe_accepted" => mail = facts::maybe_accepted(mail),
+            // The last pause is extended by 7 s.
             "renewed" => pauses.last_mut().unwrap().until += 7_000,
             // An operator has lifted the last pause.
             "lifted" => pauses.last_mut().unwrap().mail_probes_at = Some(0),

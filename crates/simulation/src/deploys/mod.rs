@@ -27,7 +27,8 @@ const RUNS_OF_TWENTY: u32 = 8;
 const REQUEST_PERMILLE: u32 = 700;
 /// All deployments come within this time, in ms.
 const WITHIN_MS: i64 = 480_000;
-/// The Worker versions to deploy: the original, one with another provider, and one with another sender and key secret.
+/// The Worker versions to deploy: the original, one with another provider, and one with another sender and a second
+/// entry in `KEY_SECRETS`, the secrets with which deduplication keys are hashed.
 const PROGRAMS: [Program; 3] = [Program::First, Program::OtherProvider, Program::Changed];
 
 /// A run's deployments, and the requests that are repeated across them. Empty in most runs.
@@ -78,6 +79,7 @@ impl Deploys {
 /// Schedules the deployments, and the requests under each of them.
 pub fn start(sim: &Rc<Sim>) {
     let deploys = &sim.setting.deploys;
+    // Give the oracle each mail's expected recipients, times and files (`truth`).
     for mail in deploys.requests.iter().flat_map(|request| &request.mails) {
         sim.oracle
             .record_fact(&mail.name, mail.truth(sim.config(Program::First)));

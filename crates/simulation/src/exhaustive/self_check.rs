@@ -46,6 +46,7 @@ static TRUSTS_KEYS: Planted = Planted {
             crate::rate_limited::Buckets::AsTheProfile,
             crate::urgent::Urgency::None,
             crate::setting::Program::First,
+            // The last two arguments mean that there is no fallback provider.
             false,
             Default::default(),
         )
@@ -100,6 +101,7 @@ fn is_found(expected: &Expected) -> bool {
         .find(|path| path.name == expected.path)
         .expect("a path of this name");
     let store = Rc::new(Store::open(planted.schema, planted.sql));
+    // `false` skips pairs of faults. `broken` lists each violation with its plan, the faults that were injected.
     let totals = exhaust(path, &store, planted, false);
     let fails_without_fault = totals.broken.iter().any(|(plan, _)| plan.is_empty());
     let found = totals

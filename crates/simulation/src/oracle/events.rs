@@ -82,17 +82,21 @@ struct Posts {
     has_arrived: bool,
 }
 
+/// The events that apps must receive in one run, and those that they have received.
 #[derive(Default)]
 pub(super) struct Tracker {
+    /// `None` in a run that does not check events for apps.
     routes: Option<Routes>,
     /// The invocations that the shop has called.
     shop_invocations: BTreeSet<u64>,
-    /// For each row: the id that the app was given, and whether it is the shop's.
+    /// For each mail's row id: the id that the app was given, and whether the mail is the shop's.
     mails: BTreeMap<String, (String, bool)>,
     /// The provider events and unsubscriptions that are already among the expected events.
     counted: BTreeSet<String>,
     expected: BTreeMap<Key, ExpectedEvents>,
+    /// For each event id that an app has received, the key of its entry in `expected`.
     key_of: BTreeMap<String, Key>,
+    /// The delivery attempts, by event id.
     posts: BTreeMap<String, Posts>,
     /// When the webhook first wrote to the database.
     webhook_since: Option<i64>,
@@ -142,6 +146,7 @@ impl State {
         }
         // Each entry is the row id, the event type, when it happened, and when it was recorded.
         let mut new_events = Vec::new();
+        // First record the owner of each new mail, whose change has no previous state.
         for id in changes
             .iter()
             .filter(|one| one.from.is_none())
@@ -168,6 +173,8 @@ impl State {
             };
             new_events.push((change.outbox_id.clone(), kind, change.at, change.at));
         }
+        // This lists all stored provider events and unsubscriptions, so the unique `name` is used to add each only
+        // once.
         for (name, id, event_type, at, writer_time) in store.provider_events() {
             let kind = match event_type.as_str() {
                 "scheduled" | "sent" => continue,

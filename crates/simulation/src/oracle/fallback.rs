@@ -23,8 +23,10 @@ use crate::deploys::has_two_reply_addresses;
 use crate::report::Invariant::{F1, F2};
 use crate::store::{OutboxRow, PauseRow};
 
-/// A health check may keep failing although mails would succeed, so a real mail eventually probes instead. It waits as
-/// long as the pause had lasted at the last failed mail: at least this time, and at most eight times as long.
+/// The shortest time for which only health checks probe a pause, counted from the last failure of a real mail.
+///
+/// A health check may keep failing although mails would succeed, so a real mail eventually probes instead. The wait
+/// equals the pause's age at that failure, but is at least this time and at most eight times as long.
 const TRUSTED_MS: i64 = 45 * 60_000;
 
 #[derive(Default)]
@@ -47,7 +49,8 @@ impl Tracker {
     }
 }
 
-/// Returns the time from which a real mail may probe this pause instead of a health check.
+/// Returns the time from which a real mail may probe this pause instead of a health check. The pause sets that time
+/// itself (`mail_probes_at`) if a health check may miss its fault.
 fn mail_probe_allowed_at(pause: &PauseRow) -> i64 {
     let trusted_ms = (pause.mail_failed_at - pause.created_at).clamp(TRUSTED_MS, 8 * TRUSTED_MS);
     pause.mail_probes_at.unwrap_or(pause.mail_failed_at + trusted_ms)
@@ -113,8 +116,9 @@ impl Oracle {
             });
             problems.extend(other_works.then_some("although its own provider works"));
         }
-        // A call to a provider that was paused throughout is a probe. It needs a mail that has never been tried, and a
-        // pause that has no counted failures (`strikes`) or has waited long enough for a health check.
+        // A call to a provider that was paused throughout is a probe. While the other provider works, only a mail that
+        // has never been tried may probe. In addition, either the pause was lifted and no call has failed since
+        // (`strikes` is 0), or the time for a real mail has come by the Worker's own clock.
         if other_works && pauses_of(provider).all(|pause| pause.is_some()) {
             state.report.event("fallback: a mail probed in a check's place");
             let allows_mail_probe =

@@ -32,8 +32,10 @@ impl Oracle {
         }
     }
 
-    /// Checks that an invocation may acknowledge this message. After one of the invocation's own writes, no consumer
-    /// must have held a claim (lease) on the mail. Later changes by others do not count.
+    /// Checks that an invocation may acknowledge this message.
+    ///
+    /// A consumer may do so only if the mail was free of any claim (lease) right after at least one of that consumer's
+    /// writes. It does not matter if another consumer has claimed the mail since.
     pub fn check_acknowledgement(&self, who: Who, body: &str, store: &Store) {
         let mut state = self.inner.borrow_mut();
         let state = &mut *state;

@@ -70,6 +70,7 @@ static CLOSED_APART: Planted = Planted {
     ..BASE
 };
 
+/// Splits the transaction in two, each given as the indexes of its statements. The first only closes the attempts.
 fn closed_apart(transaction: &Transaction) -> Option<Parts> {
     let close = close_attempts_index(transaction)?;
     let rest = (0..transaction.statements.len()).filter(|at| *at != close).collect();

@@ -70,6 +70,7 @@ static KEY_BEFORE_ROW: Planted = Planted {
     ..BASE
 };
 
+/// Splits the transaction in two, each given as the indexes of its statements. The first writes the deduplication keys.
 fn key_before_row(transaction: &Transaction) -> Option<Parts> {
     let keys = transaction
         .statements

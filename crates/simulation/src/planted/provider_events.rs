@@ -46,6 +46,8 @@ static MARKED_FIRST: Planted = Planted {
     ..BASE
 };
 
+/// Splits the transaction in two, each given as the indexes of its statements. The first stores the event in the table
+/// `receipts` and marks it as processed.
 fn marked_first(transaction: &Transaction) -> Option<Parts> {
     let at = |part: &str| transaction.statements.iter().position(|one| one.sql.contains(part));
     let record = at("INSERT INTO receipts")?;
@@ -56,7 +58,8 @@ fn marked_first(transaction: &Transaction) -> Option<Parts> {
     Some(vec![vec![record, mark], rest])
 }
 
-/// An `unknown` mail stays `unknown`, even if an event proves that it went out.
+/// An `unknown` mail (one that may or may not have been sent) stays `unknown`, even if an event proves that it went
+/// out.
 static PROOF_SPARES_UNKNOWN: Planted = Planted {
     name: "an event does not prove an unknown mail",
     breaks: Invariant::I3,

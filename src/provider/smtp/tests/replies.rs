@@ -6,8 +6,9 @@
 //! RCPT TO, DATA and the final dot.
 //!
 //! A result is a class and a code. `Refused` fails the mail, `Declined` retries it, `Unexplained` keeps it because the
-//! cause is unclear, and `Ambiguous` means that it may have been sent. `TestingRecipient` means that our account may
-//! mail only certain recipients.
+//! cause is unclear, and `Ambiguous` means that it may have been sent. `Unavailable` means that the server is down,
+//! `Throttled` that we must slow down, and `Misconfigured` that an operator must fix our set-up. The code
+//! `TestingRecipient` means that our account may mail only certain recipients.
 
 use super::*;
 
@@ -94,9 +95,9 @@ fn replies_are_classified_by_step_code_and_text() {
         (END, "554 Transaction failed: Duplicate header 'Subject'.", REFUSED),
     ];
     for (step, reply, wanted) in table {
-        // Repeat the reply, because the mail has three recipients.
+        // Send one mail. Repeat the reply, because the mail has three recipients.
         let (responses, written) = send(&[&SUCCESS_REPLIES[..step], &[reply; 3]].concat(), 1);
-        // After an earlier failure, the final dot must not be written.
+        // The final dot commits the mail, so it must not be written if a step before `END` failed.
         assert_eq!(
             (classification(&responses[0]).as_str(), written.contains("\r\n.\r\n")),
             (wanted, step == END),
