@@ -12,7 +12,7 @@ import { inTurns, type Line, median } from './table.ts';
 /** How often each kind of invocation is measured in a new isolate (Worker instance), and in a warm one. */
 const COLD_RUNS = 3;
 const WARM_RUNS = 3;
-/** Requests that warm the runtime, but not the Worker. */
+/** How many requests without work are timed for one median: of the runtime's overhead, or of a Wasm replacement. */
 const EMPTY_REQUESTS = 20;
 /** How long to let an invocation finish before checking on it, since polling would add to the CPU time. */
 const FINISH_MS = 200;
@@ -50,13 +50,17 @@ export async function invocationCpu(stack: Stack): Promise<Line[]> {
         await outbox.queue.flush();
       },
     },
+    // A tick is one run of the Worker's cron job.
     { name: 'tick', what: 'an idle tick', outboxes: sealposts, invoke: (outbox: Outbox) => outbox.tick() },
   ];
   // The Durable Object migrates its schema on its first request, which must not be measured.
   for (const outbox of sealposts) await outbox.tick();
   const lines: Line[] = [];
   for (const { name, what, outboxes, prepare, invoke } of kinds) {
-    /** Returns the CPU time of one invocation. The queue is held, so that no unrelated delivery adds to it. */
+    /**
+     * Returns the CPU time of one invocation. The queue is held, so that no unrelated delivery adds to it. `isFirst`
+     * restarts the Worker beforehand, so that the invocation is the first of its isolate.
+     */
     const measureOnce = async (outbox: Outbox, { isFirst = false, isProfiled = false } = {}): Promise<number> => {
       await outbox.queue.hold(true);
       await prepare?.(outbox);

@@ -48,6 +48,7 @@ function play(seed, seen, trace) {
   const responding = () => one([world.deployed, world.deployed, one(world.versions)]);
 
   function deploy(machine) {
+    // `late` is the version that responds, `isDown` makes the Worker unreachable, and `crashesAt` aborts at that step.
     const options = {
       late: responding(),
       isDown: one([0, 0, 0, 0, 0, 0, 0, 1]),
@@ -67,6 +68,7 @@ function play(seed, seen, trace) {
       if (hasMoved && !branch)
         assert.equal(from.database, last.running.database, 'the plan starts from a former database');
       if (branch) assert.ok(!from.isRolledBack, 'the plan starts from a branch');
+      // Name the outcome. 'forward' is a deployment over a version whose database has already been moved elsewhere.
       note(
         options.flag ??
           (terms.loss ? 'loss' : terms.retire?.backup ? 'move' : running?.state?.move ? 'forward' : 'deployed'),
@@ -117,6 +119,7 @@ function play(seed, seen, trace) {
     // 'paused' means that the backup was outdated, so the user has accepted the loss of later mails.
     if (result === 'paused') accepted = [];
   }
+  // The further events that are possible while a Worker is deployed.
   const onceDeployed = [
     restore,
     restore,
@@ -315,6 +318,7 @@ test('a bucket shows that a Worker was deleted, and the kept secrets of that Wor
   };
   assert.match(planOf(facts).terms.loss, /its bucket is there/);
   assert.throws(() => planOf({ ...facts, hasBucket: undefined }), /did not say whether the bucket exists/);
+  // The warning says that the new Worker starts with only two tokens: one for an app, and one for an operator.
   assert.match(
     String(planOf({ ...facts, hasBucket: undefined, flag: 'await-backup' }).warnings),
     /only the first two tokens/,

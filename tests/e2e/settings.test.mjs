@@ -2,7 +2,8 @@
 // Worker's own parser, so these tests need the Wasm build, but no running stack.
 //
 // A prefix such as `shop:` assigns a URL, secret or rule to one app; `app` is the default local app. In
-// `PRODUCER_RULES`, `mails=own` restricts an app to its own mails, and `families=` to certain kinds of mail.
+// `PRODUCER_RULES`, `mails=own` restricts an app to its own mails, and `families=` to certain kinds of mail. A bound
+// app is listed in `BINDING_APPS`, and calls the Worker through a service binding instead of with a token.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { tokenFindings } from '../../npm/deploy/tokens/findings.ts';
@@ -182,6 +183,7 @@ test('in this repository the stack binds the example app, optionally with events
     handlersOf(config).length,
     Boolean(config.added.tables),
   ];
+  // A count of 2 is one receiver for the events of `app`, and one without an app's name, which all apps share.
   assert.deepEqual(summary(withExample(hooked, true)), ['app', 0, 2, true]);
   assert.deepEqual(summary(withExample(hooked, false)), ['app', 2, 0, false]);
   assert.deepEqual(summary(withExample({ vars: {}, services: [{ binding: 'APP_EVENTS' }] }, true)), [

@@ -1,5 +1,6 @@
-// Tests `sealpost backup` and `sealpost restore` between the Durable Object and sqld, the libSQL server. The option
-// `--close` also closes the database to writes, so that the file is known to be complete. Exit code 3 means a refusal.
+// Tests `sealpost backup` and `sealpost restore`, including a move of all data between the two kinds of database: the
+// Durable Object and sqld, the libSQL server. The option `--close` also closes the database to writes, so that the file
+// is known to be complete. Exit code 3 means a refusal.
 //
 // `record(stack, notices(name, n))` submits n mails, to name-0@example.org and so on. The tests share one stack, and
 // run in order. SEALPOST_MOVED_MAILS sets the number of mails.
@@ -20,6 +21,7 @@ import { startStack, until } from '../e2e/harness.mjs';
 
 const MAILS = Number(process.env.SEALPOST_MOVED_MAILS ?? 300);
 
+// `STEADY` sets long timeouts and retry delays. The database is the Durable Object, without the fault-injecting gate.
 const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
 after(() => stack.stop());
 const sqld = await startSqld().catch((error) => {
@@ -284,6 +286,7 @@ test('restoring an outdated backup pauses sending, and sends no mail twice', asy
   await until(async () => (await stack.intent(fresh)).cause === 'paused');
   await stack.tick();
   const { status, cause } = await stack.intent(waited);
+  // The mail that was due in the backup may have gone out since, so it becomes `unknown` and is not sent again.
   assert.deepEqual([status, cause, await statusOf(scheduled)], ['unknown', 'restored', 'pending']);
   await lift();
   await reaches(fresh, 'sent');

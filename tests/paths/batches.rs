@@ -38,13 +38,13 @@ pub async fn campaign(world: &TestWorld, count: usize) -> Vec<String> {
     record_and_queue(world, &mails).await
 }
 
-/// Delivers the messages of these mails.
+/// Runs the queue's consumer on the queue messages of these mails.
 async fn deliver(world: &TestWorld, ids: &[String]) -> Vec<AckOrRetry> {
     let list: Vec<&str> = ids.iter().map(String::as_str).collect();
     world.deliver_ids(&list).await
 }
 
-/// The calls that the provider saw: path, key, hash of the body.
+/// The calls that the provider saw: path, idempotency key, hash of the body.
 fn calls(world: &TestWorld) -> Vec<(String, Option<String>, Option<String>)> {
     let sends = world.mailer.sends().into_iter();
     sends
@@ -374,7 +374,8 @@ async fn queue_mails_to_zones(world: &TestWorld, zones: &[&str]) -> Vec<String> 
     record_and_queue(world, &mails).await
 }
 
-/// At midnight UTC it is seven in the evening in New York and nine in the morning in Tokyo.
+/// Quiet hours are the night hours, in the recipient's time zone, in which a campaign is not sent. The test starts at
+/// midnight UTC, which is outside them: 19:00 in New York and 09:00 in Tokyo.
 #[tokio::test]
 async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     let world = TestWorld::new().await;
@@ -404,8 +405,10 @@ async fn only_mails_with_the_same_quiet_hours_share_a_batch() {
     assert_eq!((world.count("sent").await, world.mailer.calls()), (4, 2));
 }
 
-/// At any hour, one of these recipients has quiet hours, which are turned on after the first call. An unaccepted batch
-/// is split. A batch in doubt can never be repeated, and becomes `unknown`.
+/// Quiet hours are turned on after the first call, and at any hour they apply to one of these recipients.
+///
+/// An unaccepted batch is split. A batch in doubt must stay whole, so it finds no hour for its retry and becomes
+/// `unknown`.
 #[tokio::test]
 async fn a_retried_batch_respects_the_quiet_hours_of_every_recipient() {
     for (fault, after_an_hour, in_the_end, accepted) in [

@@ -2,9 +2,10 @@
 //! that a leaked token submitted. Mails over the limit are held, with the cause `app_limit`. The simulation tests the
 //! limit under crashes and other faults.
 //!
-//! To purge is to cancel waiting mails in bulk. A call is "in doubt" if the provider may have accepted it (the fault
-//! `accept_then_drop`); it must then be repeated unchanged. The clock starts at midnight UTC, when a day's count
-//! begins.
+//! To purge is to cancel waiting mails in bulk. A shared call is one provider call with several mails. A call is "in
+//! doubt" if the provider may have accepted it (the fault `accept_then_drop`); it must then be repeated unchanged. The
+//! relay is the cron job that queues due mails, and a tick is one run of it. The clock starts at midnight UTC, when a
+//! day's count begins.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -230,7 +231,8 @@ async fn the_mails_of_a_removed_token_stay_until_they_are_purged() {
     record_with_time(&world, "notBefore", DAY).await;
     assert_eq!(total_sent_after(&world, MINUTE).await, 1);
     let blog = tokens_of(&["blog"]);
-    // A placeholder keeps the app's name and the first 8 digits of its hash, but matches no token.
+    // A placeholder stands for a withdrawn token. It keeps 13 characters, `shop:` and the first 8 digits of the token's
+    // hash, but matches no token.
     let placeholder = format!("{}{}{}", &tokens_of(&["shop"])[..13], "0".repeat(32), "a".repeat(24));
     let next = tokens_of(&["next"]).replace("next:", "shop:");
     // The held mails stay held whether the token is withdrawn, replaced by another, or removed with its app.

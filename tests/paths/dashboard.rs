@@ -80,7 +80,9 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
         }
         let page = browser.open(&url).await.to_owned();
         assert_eq!(browser.status, 200, "{url}");
+        // No link may contain an email address (`%40` is `@`).
         assert!(!url.contains("%40"), "{url}");
+        // A "sheet" is an operation's confirmation form. It must have a button, and show no error.
         if let Some((_, sheet)) = page.split_once("class=\"card sheet\"") {
             assert!(
                 sheet.contains("</button>") && !sheet.contains("role=\"alert\""),
@@ -88,7 +90,8 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
             );
             offered.insert(url["/dashboard/".len()..].split('?').next().unwrap().to_owned());
         }
-        // Each view adds to the operator log, which would get ever more pages.
+        // Skip links to a list's next page (`after=`). Each view adds to the operator log, so its pages would never
+        // end.
         waiting.extend(
             attributes(&page, " href")
                 .into_iter()

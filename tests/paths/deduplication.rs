@@ -57,7 +57,8 @@ fn set_notice_mode(world: &mut TestWorld, mode: Mode) {
 
 #[tokio::test]
 async fn a_revision_reuses_the_secret_that_its_recipient_may_already_have() {
-    // Columns: the state of the first mail, and the revision whose link the second mail must contain.
+    // Columns: the state of the first mail, and the revision whose secret link the second mail must contain. The first
+    // link (0) is reused if its mail has gone out or still may; an operator can retry a `dead_letter`.
     for (first_mail, link_revision) in [
         ("sent", 0),
         ("retry", 0),
@@ -226,7 +227,8 @@ async fn what_another_system_sent_is_not_sent_from_here() {
 
 #[tokio::test]
 async fn a_family_in_shadow_or_on_hold_sends_nothing_until_it_is_live_again() {
-    // A mail recorded in shadow mode is never sent. One recorded on hold is sent afterwards.
+    // A mail recorded in shadow mode is never sent. One recorded on hold is sent once its family is back in the normal
+    // mode, `Live`.
     for (mode, recorded_meanwhile) in [(Mode::Shadow, "shadowed"), (Mode::Hold, "sent")] {
         let mut world = TestWorld::new().await;
         let ids = world.notices(2).await;

@@ -1,9 +1,10 @@
 //! Tests of mails in doubt, which the provider may have accepted although no response confirmed it.
 //!
-//! Such a mail can only end as `sent` or `unknown`. It is retried only within the provider's window: the 24 hours for
-//! which the provider remembers an idempotency key, less a margin.
+//! Such a mail can only end as `sent`, or as `unknown`, which leaves the decision to an operator. It is retried only
+//! within the provider's window: the 24 hours for which the provider remembers an idempotency key, less a margin of one
+//! hour.
 //!
-//! The margin is one hour. The test mails go to `n0@example.com`, `n1@example.com` and so on.
+//! The relay is the cron job that queues due mails. The test mails go to `n0@example.com`, `n1@example.com` and so on.
 
 use serde_json::json;
 
@@ -67,7 +68,8 @@ async fn a_mail_in_doubt_is_retried_without_an_attempt_limit_until_the_window_cl
 async fn the_window_starts_at_the_first_attempt_and_is_checked_just_before_the_call() {
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let ids = create_mails_in_doubt(&world, 2).await;
-    // A consumer crashes after opening an attempt and before the call. That attempt must not extend the window.
+    // A consumer crashes after two database requests, which claim the mail and record an attempt, and before the
+    // provider call. That attempt must not extend the window.
     world.clock.advance(22 * HOUR);
     let before = world.transport.executed();
     let result = crash_when(
@@ -128,8 +130,9 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
         let ids = world.record(&intents).await;
         world.mailer.fault("accept_then_drop", 4);
         world.deliver().await;
-        // The four obstacles: a suppression, the deadline above, and a stored provider request (`seal_`) that is lost
-        // or corrupt.
+        // Each mail meets one obstacle: a suppression, the `notAfter` above (`window_missed`), or the loss or
+        // corruption of its frozen request. That is the provider request stored for retries, which the causes call a
+        // `seal`.
         world.suppress("n0@example.com").await;
         world.lose_frozen_request(&ids[2]).await;
         world.corrupt_frozen_request(&ids[3]).await;

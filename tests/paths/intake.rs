@@ -67,7 +67,8 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
     // In one request, too.
     let both = world.submit(APP, &[intent_with("C-1"), intent_with("C-1 ")]).await;
     assert_eq!(both.body["intents"][0]["id"], both.body["intents"][1]["id"]);
-    // Imitate an older release, which stored only the caller's spelling, by deleting the normalised key.
+    // Imitate an older release, which stored only the caller's spelling, by deleting the normalised key. Of the mail's
+    // hashes in `intent_keys`, that is the one inside its idempotency key for the provider.
     let old = world.submit(APP, &[intent_with("D-1 ")]).await;
     let id = old.body["intents"][0]["id"].as_str().unwrap();
     let delete_normalised_key = "DELETE FROM intent_keys WHERE outbox_id = ?1 AND 'sealpost-' || key || '-0' = (SELECT idempotency_key FROM outbox WHERE id = ?1)";
@@ -153,7 +154,7 @@ async fn a_database_error_reports_whether_anything_was_written_and_is_safe_to_re
             (202, None, Some(was_written))
         );
     }
-    // The first mail was recorded but never queued, so the relay queues it.
+    // The first mail was recorded but never queued. The cron job (`tick`) queues it half a minute later.
     assert_eq!(world.broker.len(), 1);
     world.clock.advance(Duration::from_secs(31));
     assert_eq!(world.tick().await.published, 1);

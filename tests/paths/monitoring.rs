@@ -2,7 +2,8 @@
 //! rows.
 //!
 //! A tick is one run of the cron job, which raises and clears alarms. Several tests cause an alarm with an `unknown`
-//! mail: one that may or may not have gone out. `world.logs.refuses` makes `ALARM_URL` reject posts.
+//! mail: one that may or may not have gone out. `world.logs.refuses` makes `ALARM_URL` reject posts. `broker` is the
+//! fake queue and `mailer` the fake provider, where a fault with the count `-1` hits every call.
 
 use std::time::Duration;
 
@@ -43,6 +44,7 @@ async fn an_alarm_is_posted_until_accepted_repeated_daily_and_cleared_with_its_c
     assert_eq!(tick_after(HOUR).await, (1, 2), "an accepted post is not repeated");
     assert_eq!(tick_after(DAY).await, (2, 3), "once more a day later");
     assert_eq!(alarms(&world).await, ["outcomes_unknown"]);
+    // No post may contain the recipient's address.
     assert!(!format!("{:?}", world.logs.posted_alarms.borrow()).contains("example.com"));
     let verdict = json!({ "verdict": "not_sent", "note": "the provider's support says so" });
     assert_eq!(

@@ -353,6 +353,7 @@ async fn after_the_retention_the_content_is_gone_and_a_second_mail_is_still_prev
     world.deliver_ids(&[&ids[0]]).await;
     assert_eq!(world.record(&[sent]).await, ids[..1]);
     assert_eq!(world.mailer.accepted(), 1);
+    // A late provider event is still recorded for the mail, which the response calls "heard".
     assert_eq!(
         post_provider_event(&world, "evt_2", &message_id, "email.complained", json!({})).await,
         "heard"
@@ -365,6 +366,7 @@ async fn a_tick_removes_as_many_old_contents_as_its_requests_allow() {
     let mut world = TestWorld::new().await;
     world.notices(1).await;
     world.deliver().await;
+    // Copy the sent mail and its content, to make 1,050. The quoted columns get a unique value in each copy.
     copy_rows(
         &world,
         "outbox",

@@ -123,6 +123,7 @@ async fn proved_during_the_second_call() -> (TestWorld, String) {
     (world, id)
 }
 
+/// A provider "drops" a copy by accepting it and later reporting `email.failed`.
 #[tokio::test]
 async fn a_dropped_second_copy_counts_unless_the_first_is_delivered() {
     // Columns: the event about the first copy, the mail's delivery status, and the number of alarms.
@@ -194,6 +195,7 @@ async fn an_identified_first_copy_does_not_keep_an_event_from_proving_a_similar_
     assert_eq!(world.status(&other).await, "sent");
 }
 
+/// Cloudflare's events have no tag with the mail's id, so this one could be about either mail.
 #[tokio::test]
 async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
     let (mut world, id) = send_first_copy(PROVIDER_PAIRS[1]).await;

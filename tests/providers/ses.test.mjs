@@ -237,7 +237,8 @@ describe('Amazon SES', () => {
     fault = { status: 503, type: 'ServiceUnavailable', message: 'No.' };
     await tried(mail());
     assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
-    // Run two health checks. The first still gets the error, so the second one's success shows that the outage is over.
+    // Run two health checks: requests without recipients, by which the Worker tests a paused provider. The first still
+    // gets the 503. The second reaches the emulator, and the changed response ends the pause.
     for (fault of [fault, undefined]) {
       // Make the pause expire, so that the scheduled job checks the provider.
       await stack.sql('UPDATE pauses SET until = 1');

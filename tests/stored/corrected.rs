@@ -1,4 +1,5 @@
-//! Corrects a known bug in the recorded responses of earlier releases, before the upgrade tests compare against them.
+//! Adjusts the recorded responses of earlier releases before the upgrade tests compare against them: `correct` removes
+//! a known bug, and `reworded` updates the texts of alarms.
 //!
 //! When an operator sends a mail again, the original id should report the state of the replacement. Earlier releases
 //! reported a wrong state. Mails are identified by *stage*, their name in the recording.

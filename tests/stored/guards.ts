@@ -79,7 +79,8 @@ export async function chainsWait(steps: Steps): Promise<void> {
 export async function limitsAreReached(steps: Steps): Promise<void> {
   const { address, ask, notice, reach, time } = steps;
   const to = address('counted');
-  // The first two mails use up the limits of `to` and of the archive. The last two go to new recipients, without `bcc`.
+  // Every mail has the archive in `bcc`. The first two use up the limits of both `to` and the archive, so the third is
+  // suppressed. The last two have new recipients, so the Worker leaves out only the archive.
   for (const [stage, status, more] of [
     ['counted_one', 'sent', { to }],
     ['counted_other', 'sent', { to }],

@@ -1,6 +1,6 @@
-// Tests how the plugin `sealpost/vite` starts and stops the local stack together with an app's Vite server. The app
-// `shop` sends mails, and is also bound to an unrelated Worker, `stock`. Each test continues from the state that the
-// previous one left, so the tests cannot run alone.
+// Tests how the plugin `sealpost/vite` starts and stops the local stack (Sealpost's Worker and a mock mail provider)
+// together with an app's Vite server. The app `shop` sends mails, and is also bound to an unrelated Worker, `stock`.
+// Each test continues from the state that the previous one left, so the tests cannot run alone.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -22,7 +22,8 @@ use super::sim::Sim;
 const RUNS_PERMILLE: u32 = 300;
 /// How many facts in 1,000 such a run writes into the letterbox.
 const FACTS_PERMILLE: u32 = 400;
-/// Some mails have a secret link that contains a caller number. This offset keeps ours apart from HTTP callers'.
+/// Some mails have a secret link, made unique by a number for the caller that submits them. Letterbox rows take their
+/// numbers from here upwards, so that their links differ from those of HTTP callers.
 const CALLER_NUMBERS_FROM: u64 = 1_000_000;
 
 /// Starts the apps of a run.
@@ -30,6 +31,7 @@ pub fn start(sim: &Rc<Sim>) {
     if !sim.choices.chance(Subject::Letterbox, RUNS_PERMILLE) {
         return;
     }
+    // Rows are written at random times while faults are being injected, within the first four minutes at most.
     let spread = u32::try_from(sim.setting.fault_phase_ms.min(240_000)).expect("short");
     for (number, fact) in sim.setting.facts.iter().enumerate() {
         if !sim.choices.chance(Subject::Letterbox, FACTS_PERMILLE) {
@@ -49,7 +51,8 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-/// Writes a fact into the letterbox. With `other`, writes its conflicting intent: the same key with different data.
+/// Writes a fact into the letterbox as the row `id`, which the coverage report calls a "letter". With `other`, writes
+/// its conflicting intent: the same deduplication key with different data.
 pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     sim.oracle.record_submission(&fact.name, other);
     // Hash the row's id into a caller number, so that each row has its own secret link.
@@ -98,6 +101,7 @@ pub fn end(sim: &Rc<Sim>) {
     for (id, fact) in sim.letterbox_rows.borrow().iter() {
         sim.oracle.report().checked(Invariant::I1);
         match sim.store.letterbox_row(id) {
+            // The Worker has "adopted" the letterbox row: `row` is the id of its mail.
             (Some(row), None) => {
                 sim.oracle.report().event("letter: adopted");
                 sim.oracle.check_letterbox_mail(fact, &row);

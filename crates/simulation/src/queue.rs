@@ -44,6 +44,7 @@ pub struct Queue {
     role: Role,
     max_retries: u32,
     messages: queue::Queue,
+    /// The number of consumers that are running.
     consumers: Cell<u32>,
     /// The number of duplicates injected so far.
     copies: Cell<u32>,
@@ -113,8 +114,8 @@ impl Queue {
         });
     }
 
-    /// Retries a delivery because all consumers are busy. One delivery takes a whole batch, so a few retries are
-    /// enough.
+    /// Polls again in 500 ms, because all consumers are busy. It does nothing if `POLLS_MAX` polls are already
+    /// scheduled: each takes a whole batch, so there need not be one for every message.
     fn retry_delivery(&self, sim: &Rc<Sim>) {
         if self.polls.get() >= POLLS_MAX {
             return;
@@ -180,7 +181,8 @@ impl Queue {
                 instance.program.name()
             )
         });
-        // The await, from the first to the sixteenth, at which the consumer crashes, if it does.
+        // The await, from the first to the sixteenth, at which the consumer crashes, if it does. `sim.mix()` holds the
+        // probability of each fault, and is `None` once the run has stopped injecting faults.
         let crashes_in = sim.mix().and_then(|mix| {
             sim.choices
                 .chance(Subject::Crashes, mix.crash_permille)

@@ -36,7 +36,8 @@ const FLOOD_MAILS_A_SECOND: u32 = 6;
 /// - 2 s of clock skew.
 /// - 2 s for one more queue delivery and the round trips.
 const THROUGH_A_FLOOD_MS: i64 = 10_000;
-/// When one mail of a shared call is stopped, in ms after the request: between the first call and its retry.
+/// How long after its request a scenario interferes with a mail, for example by canceling it, in ms. This falls between
+/// the first provider call and its retry.
 const STOPPED_AFTER_MS: i64 = 400;
 /// When operators act on a dead letter, in ms: together, a round trip apart, or after the first one's mail has left.
 const OPERATORS_AFTER_MS: [i64; 4] = [0, 0, 30, 90_000];
@@ -78,8 +79,8 @@ pub fn play(sim: &Rc<Sim>) {
     match sim.choices.below(SUBJECT, 4) {
         0 if has_no_pause && sends_at_once && has_a_slot => check_urgent_passes_backlog(sim),
         1 if has_no_pause && setting.rate_limit == Buckets::Tight => check_flood_starves_nobody(sim),
-        // A paused provider's mails would not share a call, and the arranged fault could hit a call that is never
-        // retried.
+        // Skip the batch scenario if there is a pause and the final Worker version has a fallback provider. A paused
+        // provider's mails would not share a call, and the arranged fault could hit a call that is never retried.
         _ if !has_no_pause && setting.fallback.is_set_in(Program::Last) => {}
         _ => check_batch_survives_one_mail(sim),
     }
@@ -100,7 +101,8 @@ fn race_for_dead_letter(sim: &Rc<Sim>) {
     let Some(row) = sim.oracle.row_of(&fact.name) else {
         return run_until_finished(sim);
     };
-    // Fake many crashes on this mail, so that it becomes a dead letter.
+    // `lone_deaths` counts the consumers that crashed while handling only this mail. A high count makes it a dead
+    // letter. Only an unfinished mail has a `relay_at`.
     let fake_crashes = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1 AND relay_at IS NOT NULL";
     sim.operator(fake_crashes, vec![row.id.clone().into()]);
     run_until_finished(sim);
@@ -142,6 +144,7 @@ fn check_urgent_passes_backlog(sim: &Rc<Sim>) {
         callers::submit_new(sim, &urgent);
         wait(sim, AT_ONCE_MS);
         sim.oracle.check_sent(&urgent[0].name, Invariant::P5, "and is urgent");
+        // For the coverage report: some mail is still unfinished (has a `relay_at`), so there was a backlog.
         if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
             sim.oracle.report().event("urgent: went past a backlog");
         }
@@ -217,7 +220,8 @@ fn check_batch_survives_one_mail(sim: &Rc<Sim>) {
         sim.oracle.check_final_state(&fact.name, &["sent"]);
     }
     let (expected_states, event): (&[&str], _) = match (stop, batch_retry_row) {
-        // With `at_least_once`, an earlier copy may have been accepted although this one was refused.
+        // A family with `at_least_once` sends a second copy after an unclear response. That copy was refused, but the
+        // first may have been accepted, so the mail's outcome is `unknown`.
         (None, _) if sim.oracle.has_a_first_copy(&target.name) => (&["unknown"], "shared: a second copy was refused"),
         (None, None) => (&["failed"], "shared: one mail was refused"),
         (None, Some(_)) => (&["failed"], "shared: one was refused in a repetition"),

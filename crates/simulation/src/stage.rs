@@ -135,7 +135,8 @@ impl Stage {
         provider_events::send_event(&self.sim, "main", &id, &to, event_type, tagged);
     }
 
-    /// Resolves an `unknown` mail with this JSON request body.
+    /// Submits an operator's verdict on an `unknown` mail, one that may or may not have gone out. `order` is the
+    /// request's JSON body.
     pub fn judge(&self, number: usize, order: &'static str) {
         people::order(&self.sim, format!("/v1/unknown/{}/resolve", self.row(number).id), order);
     }
@@ -153,7 +154,8 @@ impl Stage {
             .spawn(0, async move { people::unsubscribe_recipient(&sim, &row).await });
     }
 
-    /// Makes the mails `unknown` by losing the provider's response. Needs a provider without idempotency keys.
+    /// Makes the mails `unknown` by losing the provider's response. Needs a provider without idempotency keys, because
+    /// with them the Worker would simply retry.
     pub fn unknown(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.inject(Step::NthOf(Io::Provider, 0), LOST_RESPONSE);
@@ -198,7 +200,7 @@ impl Stage {
         self.assert_status(numbers, "enqueued");
     }
 
-    /// Records the mails, and crashes the intake before it publishes them.
+    /// Records the mails, and crashes the submitting request before it publishes them to the queue.
     pub fn pending(&self, numbers: &[usize]) {
         self.inject(Step::NthOf(Io::Queue, 0), Injection::DieBefore);
         self.submit(numbers);

@@ -142,7 +142,7 @@ pub async fn operator_post(world: &TestWorld, path: &str, body: &Json) -> Respon
     world.post(path, OPERATOR, body).await
 }
 
-/// Submits an operator's verdict on a mail in the state `unknown`.
+/// Submits an operator's verdict on a mail in the state `unknown`, which may or may not have gone out.
 pub async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
     operator_post(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
 }

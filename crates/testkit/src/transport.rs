@@ -44,10 +44,12 @@ struct Inner {
     rows_read: Cell<u64>,
     /// One-time faults, each with the text that a request must contain to trigger it.
     plan: RefCell<VecDeque<(Option<&'static str>, DatabaseFault)>>,
+    /// The fault for every request that `plan` does not cover.
     always: RefCell<Option<DatabaseFault>>,
     requests: Cell<usize>,
     executed: Cell<usize>,
     bodies: RefCell<Vec<String>>,
+    /// The largest size of a request plus its response, in bytes.
     largest: Cell<usize>,
 }
 
@@ -76,7 +78,7 @@ impl EngineTransport {
             // Move the migrated connection out of the transport, leaving an empty one in its place.
             Mutex::new(transport.0.database.replace(engine::open()))
         });
-        let migrated = migrated.await.lock().expect("nobody fails with it");
+        let migrated = migrated.await.lock().expect("the lock is not poisoned");
         let transport = Self::new();
         // `step(-1)` copies all pages at once.
         let copied = Backup::new(&migrated, &mut transport.0.database.borrow_mut()).and_then(|copy| copy.step(-1));

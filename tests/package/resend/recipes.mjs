@@ -66,7 +66,8 @@ async function assertSecretsHidden(project, address) {
   for (const token of [project.supportToken, project.operatorToken]) {
     const seen = await seenBy(project.workerUrl, token, { ids, address, hash });
     for (const [where, response] of seen) assert.doesNotMatch(response, anySecret, where);
-    // Check that the responses do describe these mails, so that the search above was meaningful.
+    // Check that the responses do describe these mails, so that the search above was meaningful. Each is stored under
+    // how it was fetched (HTTP `request`, dashboard `page` or MCP `tool`), the operation and the mail's id.
     for (const id of ids) {
       for (const surface of ['request', 'page'])
         assert.match(seen.get(`${surface} message ${id}`), /554 5\.7\.1 Looks like spam/);
@@ -200,6 +201,7 @@ export const RECIPES = {
     assert.deepEqual(stopped, [true, true, false]);
     const arrived = async () => (await request(`${project.providerUrl}/_/mails?to=${eager}`)).body;
     await until(async () => (await arrived()).length === 10);
+    // The mock provider lists the newest mail first.
     const last = async (subject) => (await arrived()).find((mail) => mail.subject === subject).text.split('\n')[1];
     assert.equal(
       await signedIn(await post('/sign-in/email-otp', { email: eager, otp: await last('Your code') })),

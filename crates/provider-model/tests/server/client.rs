@@ -43,6 +43,7 @@ impl ModelResponse {
 }
 
 impl Provider {
+    /// Starts the provider without a rate limit (`per_second: 0`).
     pub(super) fn start() -> Self {
         let settings = Settings {
             per_second: 0,
@@ -104,11 +105,12 @@ impl Provider {
             .len()
     }
 
+    /// Like `open`, for a send of `mail()` with this idempotency key.
     pub(super) fn open_send(&self, key: &str) -> TcpStream {
         self.open("POST", "/emails", &send_headers(key), &mail().to_string())
     }
 
-    /// Sends the usual mail; `None` when the connection closed without a response.
+    /// Sends `mail()` with this idempotency key. Returns `None` if the connection closed without a response.
     pub(super) fn send(&self, key: &str) -> Option<ModelResponse> {
         response_of(self.open_send(key))
     }
@@ -116,7 +118,7 @@ impl Provider {
     /// Polls a control endpoint until its JSON satisfies `reached`.
     pub(super) fn until(&self, path: &str, reached: impl Fn(&Value) -> bool) {
         let found = (0..POLLS_MAX).any(|_| reached(&self.control("GET", path, &Value::Null)));
-        assert!(found, "the marker at {path} never came");
+        assert!(found, "{path} never reached the expected state");
     }
 }
 

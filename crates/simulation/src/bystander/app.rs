@@ -64,8 +64,8 @@ impl App<'_> {
     pub(super) fn submit(&mut self, count: usize, family: &'static str, recipients: &[(&str, To)]) -> Vec<Fact> {
         let (sim, from) = (self.sim, self.facts.len());
         for number in from as u32..(from + count) as u32 {
-            // `fact_of` cannot build a mailing, so build a code and change its family (mail type). The mail has no send
-            // window, and complete data.
+            // `fact_of` cannot build every family (mail type) used here, so any but the plain one starts as a sign-in
+            // code and then gets its own name. `(None, None)` means no send window, and `true` complete data.
             let base_family = if family == PLAIN_FAMILY { family } else { CODES };
             let mut fact = fact_of(number, base_family, (None, None), true);
             (fact.family, fact.intent["family"]) = (family, family.into());
@@ -129,7 +129,8 @@ impl App<'_> {
         }
     }
 
-    /// Checks that no code was sent after its `expires_after`, and that none expired earlier.
+    /// Checks that no code was sent after its `expires_after` (I6: no call outside the allowed times), and that none
+    /// expired earlier (I1: no mail is lost).
     pub(super) fn check_expiry(&self) {
         let oracle = &self.sim.oracle;
         for code in self.facts.iter().filter(|fact| fact.family == CODES) {

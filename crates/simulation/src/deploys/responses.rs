@@ -1,8 +1,12 @@
 //! Sends the requests that simulated apps repeat across deployments, and checks the responses.
 //!
-//! A recorded request must get its first response again (invariant D1), and a corrected renewal notice must not be sent
-//! (D2). `report.rs` explains the other ids. Each expected mail is a *fact*, whose row and provider calls are tracked
-//! by the oracle, the invariant checker. The two apps are called the shop and the blog.
+//! Each expected mail is a *fact*, whose row and provider calls are tracked by the oracle, the invariant checker. The
+//! two apps are called the shop and the blog. These invariants are checked here:
+//!
+//! - D1: A request that is already recorded gets its first response again.
+//! - D2: A renewal notice that the app has replaced by a correction is not sent.
+//! - I1: No mail is lost, or refused without a reason.
+//! - I5: A mail's content does not change. Here, it must not get the other app's secret link.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,7 +74,7 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
         }
         return letterbox::put(sim, first, &id, false).await;
     }
-    // A decision needs its application form to be submitted first.
+    // `Way::Decision` accepts a person's application to a programme, so that person's form must be submitted first.
     let mut has_applied = request.way != Way::Decision;
     for attempt in 0..ATTEMPTS_MAX {
         if !has_applied {
@@ -155,7 +159,8 @@ impl Attempt<'_> {
         let one = (!is_form).then(|| response.get("mail").unwrap_or(response));
         let mut items = list.into_iter().flatten().chain(one.filter(|_| list.is_none()));
         for (at, mail) in request.mails.iter().enumerate() {
-            // A permissive batch lists a refused mail under `errors`, and has no item for it.
+            // A permissive batch accepts its valid mails even if others are refused. It lists a refused mail under
+            // `errors`, and has no item for it.
             let mut errors = response["errors"].as_array().into_iter().flatten();
             if errors.any(|error| error["index"] == at) {
                 self.check_refusal(200, &json!("an entry in errors"), at..at + 1);
@@ -188,7 +193,10 @@ impl Attempt<'_> {
         }
     }
 
-    /// A refusal of these mails is right only if one of them is new, and the settings give a reason.
+    /// Checks the refusal of the request's mails at the positions `mails`.
+    ///
+    /// It is right only if one of them is new and there is a reason: the settings, a repeat of an earlier error, or a
+    /// mail that not every provider supports. A conflict (409) is never right.
     fn check_refusal(&self, status: u16, code: &Json, mails: std::ops::Range<usize>) {
         let (oracle, request) = (&self.sim.oracle, self.request);
         // An app with restricting rules may not even learn that the application exists.

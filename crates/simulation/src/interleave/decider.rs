@@ -1,8 +1,9 @@
 //! The scheduler of the simulation's search for races, which runs two tasks in every order.
 //!
 //! At each step it picks a numbered option: continue the current task (0), switch to the other, or switch after a
-//! standstill, in which the clock jumps so far that all claims expire. A run is thus a list of numbers. Like an
-//! odometer, the next run increments the last decision that has an untried option.
+//! standstill. In a standstill the clock jumps so far that all claims (consumers' temporary locks on mails) expire. A
+//! run is thus a list of numbers. Like an odometer, the next run increments the last decision that has an untried
+//! option.
 
 use crate::kernel::TaskId;
 
@@ -13,8 +14,11 @@ pub struct Decider {
     pub prefix: Vec<usize>,
     /// Each decision so far: the chosen option, and the number of options.
     pub taken: Vec<(usize, usize)>,
+    /// The task that ran last.
     pub current: Option<TaskId>,
+    /// How often this run may still switch away from a task that could continue.
     pub switches_left: usize,
+    /// How many of those switches may still come with a standstill.
     pub standstills_left: usize,
 }
 

@@ -127,8 +127,10 @@ static ANY_REFUSAL_IS_TRUSTED: Planted = Planted {
     ..BASE
 };
 
-/// A retry that is refused for a bad address is not taken as proof that the earlier call failed, so all mails of the
-/// batch end as `unknown`.
+/// A retry that is refused for a bad address proves that the earlier, identical call failed too.
+///
+/// With this bug, every batch seems to show signs of acceptance, so the proof is ignored. All its mails end as
+/// `unknown` (possibly sent), and the valid ones are never sent.
 static NO_REFUSAL_IS_TRUSTED: Planted = Planted {
     name: "refusals: none rules out an earlier call",
     breaks: Invariant::P6,

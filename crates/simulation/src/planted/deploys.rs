@@ -52,11 +52,13 @@ pub static ALL: [Planted; 11] = [
         )],
     ),
     // Here and below, `$.none` is a JSON path that does not exist, so the list that it replaces reads as empty.
+    // `anybodys` lists the keys that a form's mails would have if another app or a web page had submitted the form.
     in_sql(
         "deploys: a form's mails have the keys of their sender",
         I2,
         &[("'$.anybodys'", "'$.none'")],
     ),
+    // Ignores the keys from the time when the app still shared its keys with other apps (`is_shared`).
     in_sql(
         "deploys: a correction misses a notice from before the rule",
         D2,
@@ -65,6 +67,7 @@ pub static ALL: [Planted; 11] = [
             "WHERE NOT j.value ->> 'is_shared' OR false AND ",
         )],
     ),
+    // `former_facts` lists the earlier hashes of a mail's key, by which a revision finds the secret link to reuse.
     in_sql(
         "deploys: a revision misses a secret from before the rule",
         I5,
@@ -82,7 +85,9 @@ pub static ALL: [Planted; 11] = [
             ("coalesce(before.app, '') NOT IN", "before.app IS NULL AND '' NOT IN"),
         ],
     ),
-    // A request is looked up under several keys. This bug and the next each skip those of one earlier configuration.
+    // A request is looked up under several keys, to cover earlier settings. Those marked `is_sought` are only looked
+    // up, not stored. This bug skips keys with neither that mark nor a fingerprint (content hash), and the next skips
+    // the marked ones.
     in_sql(
         "deploys: a token with a name forgets its earlier keys",
         I2,
@@ -108,6 +113,7 @@ pub static ALL: [Planted; 11] = [
             "SELECT 'invitation' FROM json_each(:invited) j WHERE false AND ",
         )],
     ),
+    // Removes both signs that a stored mail has another owner: the list of other apps' names, and the mail's tokens.
     in_sql(
         "deploys: an app takes another's mail for its own",
         I2,

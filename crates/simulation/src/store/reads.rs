@@ -16,7 +16,7 @@ impl Store {
     }
 
     fn read_outbox(&self) -> BTreeMap<String, OutboxRow> {
-        // A mail sent alone has its own key as `request_id`, so the `iif` yields an id only for a batch.
+        // A mail sent alone has its idempotency key as `request_id`, so the `iif` yields an id only for a batch.
         let mut statement = self
             .connection
             .prepare_cached(
@@ -70,8 +70,9 @@ impl Store {
 
     /// The active permanent suppressions, as pairs of recipient hash and family (mail type), or `*` for all families.
     ///
-    /// `REQUESTED_FAMILY` is exempt from a `*` suppression that has `spares_from`, unless the comma-separated list
-    /// `complained_about` names it. Each `*` suppression that does apply to it is also listed under its name.
+    /// `REQUESTED_FAMILY` is mail that the recipient asked for. It is exempt from a `*` suppression that rests only on
+    /// spam complaints (`spares_from` is set), unless one was about that family (it is in `complained_about`). Each `*`
+    /// suppression that does apply to `REQUESTED_FAMILY` is returned a second time, with that family's name.
     pub fn suppressed(&self) -> Rc<BTreeSet<(String, String)>> {
         self.cache.suppressions.or_read(|| self.read_suppressed())
     }
@@ -90,7 +91,7 @@ impl Store {
         rows.map(|row| row.expect("a suppression")).collect()
     }
 
-    /// The pauses, by their scope.
+    /// The pauses of sending, by their scope: what is paused, such as one family, or `*` for all mail.
     pub fn pauses(&self) -> Rc<BTreeMap<String, PauseRow>> {
         self.cache.pauses.or_read(|| self.read_pauses())
     }
@@ -145,7 +146,8 @@ impl Store {
         rows.map(|row| row.expect("an attempt")).collect()
     }
 
-    /// The status changes after a sequence number. Rows with `news` (an event type) are only for apps, and are omitted.
+    /// The mails' status changes after a sequence number. The table also holds notifications that are only for apps.
+    /// Those have an event type in the column `news`, and are omitted.
     pub fn events(&self, after: i64) -> Vec<EventRow> {
         let sql = "SELECT seq, outbox_id, from_status, to_status, cause, at FROM events WHERE seq > ?1 AND news IS NULL ORDER BY seq";
         self.read_events(sql, [after])

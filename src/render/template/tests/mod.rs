@@ -400,6 +400,7 @@ fn an_unknown_template_or_non_object_data_is_an_error() {
     }
 }
 
+/// The warm-up renders templates when the Worker starts, so that the first mail is fast. It returns how many.
 #[test]
 fn the_warm_up_of_a_large_project_is_bounded() {
     let mut compiled: Compiled = serde_json::from_str(BUILT_IN).unwrap();
