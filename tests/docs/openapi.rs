@@ -252,6 +252,7 @@ fn describe_operation(operation: &Operation, types: &mut Types) -> Value {
         let mark = json!({ "const": true, "description": "Only in the response to a dry run." });
         response = json!({ "allOf": [response, { "type": "object", "properties": { DRY_RUN: mark } }] });
     }
+    // `x-role` is the lowest role that may run the operation. The effect "reveals" is a read of personal data.
     let mut entry = json!({
         "operationId": operation.name,
         "summary": operation.about,

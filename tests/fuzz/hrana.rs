@@ -201,6 +201,7 @@ proptest! {
         }
     }
 
+    // A script is several statements in one string, which Hrana calls a "sequence".
     #[test]
     fn a_script_succeeds_only_with_a_sequence_response(mutations in mutations(NAMES), status in prop_oneof![6 => Just(200_u16), 1 => any::<u16>()]) {
         let good = json!({ "baton": null, "base_url": null, "results": [
@@ -255,6 +256,7 @@ fn a_failed_commit_is_undone_for_certain_only_by_a_constraint_or_a_rollback() {
     let code = |code: &str| json!({ "message": "no", "code": code });
     let database_error = |error| Err(WireError::Database(error));
     // Each case is the error of `COMMIT`, the result of `ROLLBACK` (null if it did not run), and the expected outcome.
+    // `guard` would name the statement that failed, and `COMMIT` has no name.
     for (error, rolled_back, outcome) in [
         (
             code("SQLITE_CONSTRAINT_FOREIGNKEY"),

@@ -26,6 +26,7 @@ const wasTakenIn = async (stack, id) =>
 
 describe('the object', async () => {
   // A mail is sent inline only if the provider's timeout fits into the 30 s that a Worker may run after its response.
+  // `STEADY` turns off rate limits. The stack has no proxy for database faults (`isGated`) and no R2 bucket (`files`).
   const stack = await startStack({
     vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 },
     isObject: true,
@@ -47,7 +48,8 @@ describe('the object', async () => {
   const wasTaken = (id) => wasTakenIn(stack, id);
 
   test('sends an offered mail itself, exactly once', async () => {
-    // Make the queue reject messages, so that the mail cannot be sent through it.
+    // `knock` controls the test wrapper around the Worker. Make the queue reject messages, so that the mail cannot be
+    // sent through it.
     await stack.knock('queue', { refuse: true });
     const id = await email('inside@example.org');
     await sent(id);
@@ -70,6 +72,7 @@ describe('the object', async () => {
   });
 
   test('accepts a batch that would exceed the RPC size limit as a string', async () => {
+    // The Worker must pass the transaction to the object as bytes, because a string can count twice towards the limit.
     const body = Array.from({ length: 100 }, (_, at) => ({
       to: `quoted-${at}@example.org`,
       subject: 'Total',
@@ -130,7 +133,8 @@ describe('the object', async () => {
     const again = await operator(`/v1/intents/${ids[1]}/send-again`, {});
     await sent(again.body.id);
     assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
-    // Long bodies are split into `object_parts` and `object_pieces`, so that every row stays below 2 MB.
+    // Long contents (`letters`) and attachments are split into `object_parts` and `object_pieces`, so that every row
+    // stays below 2 MB.
     const [{ longest, parts }] =
       await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
       FROM (SELECT body FROM letters UNION ALL SELECT body FROM attachments UNION ALL SELECT text FROM object_pieces)`);
@@ -237,6 +241,7 @@ test('a Worker migrates an object that has an older schema, keeps its rows, and 
 });
 
 test('of 1,000 mails none is lost, doubled or misreported while the runtime is killed and the object loses responses', async (context) => {
+  // `SHORT` shortens leases and retry delays, so that mails recover soon after each kill.
   const stack = await startStack({ vars: SHORT, isObject: true, consumer: { maxBatchSize: 20, retryDelay: 0 } });
   context.after(() => stack.stop());
   // Inject 80 faults, spaced out by `skip` requests. Three in four lose the response to a committed transaction.

@@ -25,11 +25,13 @@ export default class extends WorkerEntrypoint {
 const PLATFORM_DATE = '2025-01-01';
 
 /**
- * Gives the Worker `name` an address, which responds with 404 until the upload. It then runs the deployed version, or
- * `lateVersion` if a test sets that. The Worker `app` runs beside it, at `appUrl`.
+ * Gives the Worker `name` a URL, which responds with 404 until the upload to `account`, the mock API. It then runs the
+ * deployed version, or `lateVersion` if a test sets that. The Worker `app` runs beside it, at `appUrl`.
  *
- * Requests to Resend go to `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below
- * `sentFolder`. `isDirect` turns the redirection off so that sockets work; all addresses must then be local.
+ * Requests to Resend go to `resendUrl`, and their bodies into `toResend`. `hosts` maps the account's workers.dev hosts
+ * to local URLs. `isDirect` turns both redirections off so that sockets work; all hosts must then be local.
+ *
+ * All state is stored in the folder `home`. Miniflare's `send_email` writes below `sentFolder`.
  */
 export async function startEdge({ account, name, app, home, resendUrl, hosts, isDirect }) {
   const edge = { toResend: [], logs: [], sentFolder: mkdtempSync(join(home, 'sent-')) };

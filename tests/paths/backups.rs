@@ -145,6 +145,7 @@ fn intent_for(family: &str, name: &str) -> Value {
 
 async fn send_and_get_status(world: &TestWorld, intent: Value) -> String {
     let id = world.record(&[intent]).await.remove(0);
+    // The arguments are how long to run, and the interval of the cron job.
     world.run_for(MINUTE, MINUTE).await;
     world.status(&id).await
 }
@@ -199,7 +200,8 @@ async fn lift_pause_and_run(world: &TestWorld) {
 
 #[tokio::test]
 async fn a_restore_keeps_the_newer_of_two_suppressions() {
-    // In `former`, "back" is lifted before the backup's suppression was made. In `world`, it is lifted afterwards.
+    // The backup suppresses (blocks) back@example.com. The database `former` lifted that address a day before the
+    // backup's suppression was made, so the suppression wins. `world` lifts it afterwards, so the lift wins.
     let (world, former) = (TestWorld::new().await, TestWorld::new().await);
     let lifted = json!({ "address": "back@example.com" });
     former.suppress("back@example.com").await;

@@ -85,7 +85,8 @@ async fn the_size_stays_level_for_200_days() {
         sizes[1].1 <= sizes[0].1 + 12,
         "the daily counts take a few pages: {sizes:?}"
     );
-    // The statistics still count all 1,000 mails, and the daily check for lost rows has never found a difference.
+    // The statistics still count all 1,000 mails (the day -1 holds totals, and is skipped). The daily check for lost
+    // rows, the reconciliation, has never found a difference.
     world.tick().await;
     assert_eq!(
         query_integer(&world, "SELECT sum(sent) FROM outbox_rates WHERE day >= 0").await,
@@ -211,6 +212,7 @@ async fn old_and_new_unsubscribe_links_work_after_the_mail_is_deleted() {
     }
 }
 
+/// A complaint about a deleted mail must block its recipient, and must not count as proof that a similar mail was sent.
 #[tokio::test]
 async fn a_late_complaint_suppresses_and_proves_no_other_mail() {
     for provider in ["resend", "cloudflare"] {
@@ -309,6 +311,7 @@ async fn deletion_waits_for_the_webhook_the_last_provider_event_and_a_running_ba
     assert_eq!(world.run_webhook().await.len(), 1);
     post_provider_event(&world, "late", &message_ids(&world)[0], "email.opened", json!({})).await;
     assert_eq!(world.run_webhook().await.len(), 1);
+    // The provider event is stored for seven days, and keeps its mail that long. After that, only the backup does.
     advance_days_and_tick(&world, 6).await;
     // Pretend that a backup is reading the database. 9e12 is a time far in the future.
     world
@@ -359,6 +362,8 @@ async fn a_tick_with_the_default_budget_prunes_21000_mails_or_deletes_11000() {
     assert_eq!(found["next"], Json::Null, "a search does not page through the gap");
 }
 
+/// Deletion needs an index on `intent_keys`. A restore creates it before it inserts rows, because one transaction could
+/// not build it on a large table.
 #[tokio::test]
 async fn a_restore_makes_the_index_before_the_first_key() {
     let world = world_with_deletion().await;

@@ -5,7 +5,7 @@
 //!
 //! A family is a kind of mail. A mail is "in doubt" if its provider may have accepted it, as after a lost response
 //! (`accept_then_drop`), a 503 or a timeout (`stall`). A tick is one run of the cron job, which makes the health
-//! checks.
+//! checks. `run_queue_for(time, step)` lets `time` pass, with a tick and the due queue messages after each `step`.
 
 use std::collections::BTreeSet;
 
@@ -144,6 +144,8 @@ async fn one_good_response_among_errors_ends_no_pause() {
     assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
 }
 
+/// A health check has no recipient, so it can pass while real mails fail. Unless it has failed during this pause, its
+/// success does not show that the fault is over.
 #[tokio::test]
 async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
     // `minutes` is roughly how long it takes until an urgent mail may be the probe.
@@ -196,6 +198,7 @@ async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_o
     assert_eq!(world.mailer.calls(), before + 1);
 }
 
+/// The first copy may have arrived, so the mail ends as `unknown` even if the fallback refuses the second.
 #[tokio::test]
 async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
     // Columns: the fault of the fallback's call, and how many copies the providers accept in total.
@@ -345,6 +348,7 @@ async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
     let world = TestWorld::with(Config { policy, ..config }).await;
     world.mailer.fault("invalid_key", 1);
     send_urgent(&world, "a").await;
+    // Wait until a mail may probe Resend. The first report becomes that probe.
     world.run_without_ticks(185 * SECOND).await;
     let ids = world.record(&["a", "b", "c"].map(ordinary_mail)).await;
     world.run_without_ticks(2 * SECOND).await;

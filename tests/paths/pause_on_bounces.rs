@@ -1,7 +1,7 @@
 //! Tests of the family setting `pause_on_bounces`. The relay pauses a family whose mails cause too many bounces or
 //! complaints, and the pause lasts until an operator lifts it.
 //!
-//! A family is a kind of mail, and the relay is the cron job (one run is a tick). The limits are 3% bounces and 0.06%
+//! A family is a kind of mail, and the relay is the cron job (one run is a tick). A pause begins at 3% bounces or 0.06%
 //! complaints among at least 50 mails. At least 5 people must have bounced in a week, 10 in two days or 20 in an hour;
 //! for complaints, the week's minimum is 3.
 
@@ -132,7 +132,8 @@ async fn only_the_own_mails_of_a_family_with_the_setting_count() {
     }
     report_bounces(&world, &message_ids(&world)[50..55], "Permanent").await;
     assert_eq!(tick_and_list_pauses(&world).await, "");
-    // Without the setting, a tick does not even run the statements that pause a family.
+    // Without the setting, a tick does not even run the statements that pause a family. They are recognised by the
+    // table `pauses_behind`, which they use.
     world.config = config_with(&[]);
     world.transport.take_requests();
     world.tick().await;
@@ -153,6 +154,7 @@ async fn the_pause_is_reported_everywhere_and_ends_only_when_the_family_is_lifte
     world.deliver().await;
     assert_eq!(world.intent(&ids[0]).await["cause"], "paused");
     let explained = format!("/v1/explain/{}", ids[0]);
+    // Each report names the family and the reason. All but `/health` also suggest a purge, which cancels waiting mails.
     for (path, expected_word) in [
         ("/health", "sending_paused"),
         ("/v1/alarms", "purge"),
@@ -236,6 +238,7 @@ async fn a_bounce_pause_replaces_a_pause_that_is_being_probed_and_raises_a_new_a
     assert_eq!(world.logs.text().matches("sending_paused").count(), 1);
 }
 
+/// Reports quote the provider's own bounce limit, which is higher than the 3% at which Sealpost pauses a family.
 #[tokio::test]
 async fn the_limits_are_those_of_the_provider_in_use() {
     let (mut world, _) = world_with_bounces().await;

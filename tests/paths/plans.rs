@@ -230,7 +230,7 @@ impl Tour {
     /// The JSON members that only some mails and settings have.
     async fn cover_optional_members(&mut self) {
         self.world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
-        // The provider refuses a recipient, so the next request leaves out the copy.
+        // The provider refuses a recipient, so the next request leaves out the `cc`.
         let mut mail = report(
             "w2",
             json!([{ "filename": "a.png", "content": "QUJD", "contentId": "logo" }]),
@@ -243,7 +243,8 @@ impl Tour {
             self.world.deliver_ids(&[&id]).await;
             self.world.clock.advance(Duration::from_secs(60));
         }
-        // A correction under max_per_recipient, and a mail with its own sender and secret whose template fails.
+        // With `max_per_recipient` set, submit a mail that has its own sender and secret link, and a corrected renewal
+        // notice. Then remove a field from the first mail's data, so that its template fails.
         self.world.config = crate::recipient_limit::config_with_hourly_limit(9);
         let mail = json!({
             "family": "renewal_notice", "idempotencyKey": "fails", "to": "bo@example.com",
@@ -599,6 +600,7 @@ impl Tour {
             );
         }
         self.collect_statements().await;
+        // Clear the mails' search texts, so that the next search also runs the statements that rebuild them.
         self.world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
         self.world.transport.take_requests();
         self.operator_post("/v1/mails/find", json!({ "q": "w0" })).await;
@@ -623,7 +625,8 @@ impl Tour {
             .await;
         self.operator_post("/v1/queues/main/purge", json!({ "orderId": "only-once" }))
             .await;
-        // The figures of the dashboard, and its sessions.
+        // Call the dashboard's statements directly: read its figures, end the session "over", and check that it has
+        // ended.
         let (database, now) = (self.world.database(), self.world.clock.now());
         samples::since(database, now).await.expect("read");
         once::end(database, "over", now).await.expect("written");
@@ -663,8 +666,8 @@ async fn growing_table_scans(world: &TestWorld, sql: &str, parameter_count: usiz
     details
         .into_iter()
         .filter(|detail| detail.starts_with("SCAN") && !detail.contains("VIRTUAL TABLE"))
-        // These are foreign key checks for rows that lack a parent. SQLite skips them while no violation is pending, as
-        // the test of rows read confirms below.
+        // These scans check foreign keys, by looking for rows that lack a parent. SQLite plans them, but runs them only
+        // while a violation is pending. The last test in this file confirms that they read nothing.
         .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN intent_keys"))
         .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN letter_secrets"))
         // This partial index holds only new entries.
@@ -779,6 +782,7 @@ async fn cost(others: i64) -> [u64; 4] {
     let intake = take_rows_read();
     world.deliver().await;
     let batch = take_rows_read();
+    // The queue refuses this mail's message, so that the tick has to publish it.
     world.broker.refuse(true);
     world.record(&[notice_with_key("two")]).await;
     world.broker.refuse(false);

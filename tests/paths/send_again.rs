@@ -69,6 +69,7 @@ async fn each_operation_id_makes_one_copy_even_if_its_response_is_lost() {
     let mails = world.mailer.mails();
     assert_eq!(mails, [mails[0].as_str(); 3]);
     assert_eq!(world.intent(second).await["resendOf"], id);
+    // `message` shows a mail to an operator, which the audit log records as `message_revealed`.
     assert_eq!(message(&world, &id).await["sentAgainAs"], json!([second, third]));
     let log = operator_get(&world, "/v1/audit?first=oldest").await.body["items"].clone();
     let actions = [0, 1, 2].map(|at| log[at]["action"].as_str().unwrap());
@@ -411,6 +412,7 @@ async fn the_dry_run_of_a_replay_reports_the_state_of_a_dead_letters_copy() {
     assert_eq!(response["forecast"]["known"]["samples"][0]["status"], "sent");
 }
 
+/// `/emails` is the API that imitates the provider Resend.
 #[tokio::test]
 async fn resends_api_names_only_those_who_got_the_copy_of_a_dead_letter() {
     for arguments in [json!({}), json!({ "to": "ada@example.com" })] {

@@ -71,6 +71,7 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
         json!(states),
         json!([["bounced", true], ["sent", false], ["bounced", true]])
     );
+    // Only nobody@ was suppressed, so a new mail to full@ reaches the server. This time it is refused as nonexistent.
     let ids = world
         .record(&[notice_to("a", "nobody@example.com"), notice_to("b", "full@example.com")])
         .await;
@@ -129,6 +130,8 @@ async fn an_unexplained_refusal_uses_an_attempt_only_after_another_mail_was_acce
     assert!(items(&world, "/v1/pauses").await.is_empty());
 }
 
+/// The Worker crashes during the second mail's call. The server may have accepted that mail, so it ends as `unknown`
+/// and is not retried.
 #[tokio::test]
 async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
     let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;

@@ -59,6 +59,7 @@ pub const PROVIDER: [(FaultKind, &str); 25] = [
     (FaultKind::AcceptThenStall, "provider: accepted, never answered"),
     (FaultKind::StallBodyAccepted, "provider: accepted, body stalled"),
     (FaultKind::TruncatedJson, "provider: accepted, JSON cut"),
+    // "Key runs on" means that the idempotency key stays locked, as if the call were still running.
     (FaultKind::HoldAccepted, "provider: accepted, key runs on"),
     (FaultKind::Slow, "provider: slower than the time limit"),
     (FaultKind::OkWithoutId, "provider: 200 without id"),
@@ -111,6 +112,7 @@ pub const OTHER_FAULTS: [&str; 13] = [
     "outage: provider",
     "outage: queue",
     "worker: not run for a while",
+    // A poison mail, which crashes every invocation that sends it.
     "death: of everybody who touches one row",
 ];
 

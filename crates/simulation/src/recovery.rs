@@ -30,8 +30,8 @@ const WRONG_KEY_MS: [i64; 2] = [90_000, 15_000];
 
 /// The time allowed from the end of the last fault until the last mail is sent, in ms:
 ///
-/// - 10 s until the next probe. That is the second pause of a provider without idempotency keys, whose first is 5 s.
-///   Other providers wait 4 s.
+/// - 10 s until the next probe. A pause doubles after each failed probe, and up to two probes fail. The second wait is
+///   10 s for a provider without idempotency keys, and 4 s for the others.
 /// - Twice 3 s: a mail checks every 2 s whether the running probe is over, and the queue rounds to whole seconds. It
 ///   may wait behind the probe that fails, and behind the one that succeeds.
 /// - 2 s of clock skew.
@@ -58,7 +58,7 @@ const INCONCLUSIVE_FAILURES: [ProbeFailure; 6] = [
     ProbeFailure::Crash,
 ];
 
-/// The faults of the scene.
+/// The state of the scenario: the faults that it injects, and the deadline for its mails.
 #[derive(Default)]
 pub struct Recovery {
     /// Set while any scenario measures latency. It disables slow round trips, which would be a further fault.
@@ -112,7 +112,8 @@ impl Recovery {
     }
 }
 
-/// Runs the scenario in some runs. Returns whether it ran.
+/// Runs the scenario in some runs, but never where extra rate limits or other delays would spoil the measurement.
+/// Returns whether it ran.
 pub fn play(sim: &Rc<Sim>) -> bool {
     let subject = Subject::RateLimits;
     if !sim.choices.chance(subject, RECOVERY_PERMILLE)

@@ -53,8 +53,10 @@ pub struct Measurements {
     pub family: usize,
     /// The most calls for one recipient domain in any minute.
     pub domain: usize,
+    /// The most messages that were in the queue at once.
     pub most_queued: usize,
     pub ticks: u64,
+    /// The number of queue batches that the consumer processed.
     pub batches: usize,
     /// The longest time from recording an urgent mail to its provider call.
     pub urgent: Duration,
@@ -137,6 +139,7 @@ async fn recorded(count: usize) -> TestWorld {
         .map(|n| {
             let mut intent = notice_with_key(&format!("b{n}"));
             intent["family"] = json!(if n % 10 == 0 { "announcement" } else { "campaign" });
+            // Every fourth mail goes to domain 0, and the rest are spread over thirty other domains.
             let domain = if n % 4 == 0 { 0 } else { n % 40 };
             intent["to"] = json!(format!("b{n}@d{domain}.example"));
             intent

@@ -138,6 +138,7 @@ fn an_inbox_gets_each_listed_mail_once_and_then_its_events() {
     for id in ["a", "b", "c"] {
         ledger.accept(sent(id, 1));
     }
+    // The inbox has not fetched `c` yet, so this event is no separate change: it comes with the new mail.
     ledger.find_mut("c").unwrap().last_event = "delivered".into();
     assert_eq!(changes(&mut ledger), ["new b", "new c"]);
     for id in ["b", "c"] {

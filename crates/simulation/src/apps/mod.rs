@@ -1,4 +1,5 @@
-//! Simulated apps that receive events about their mails: by webhook, by polling the event feed, or both.
+//! Simulated apps that receive events about their mails: by webhook, by polling the event feed, or both. Here "the
+//! webhook" is the Worker's job that posts events, and an "endpoint" is the app's URL that receives them.
 //!
 //! Besides the default app there is a second one, the shop, which may have its own endpoint and may be isolated, so
 //! that it sees only its own mails (`mails=own`, here `is_apart`). The oracle, the invariant checker, verifies that
@@ -31,7 +32,7 @@ use super::sim::{Instance, Sim};
 pub const SUBJECT: Subject = Subject::Apps;
 /// The second app's name and token.
 pub const SHOP: &str = "shop";
-/// The common endpoint and the shop's: address and secrets. The first is rotating its secret.
+/// The URL and signing secrets of the common endpoint and of the shop's. The first is rotating its secret.
 pub const ENDPOINTS: [(&str, &[&str]); 2] = [
     (
         "https://app.example/hook",
@@ -53,8 +54,8 @@ const HANGING_SUBREQUESTS: u32 = 10;
 const NOTICED_MS: i64 = 1_000;
 /// This many events must be posted within [`SOON_MS`].
 ///
-/// With the smallest budget, an invocation posts three in up to 180 ms. After 17 invocations, the rest waits for the
-/// next tick.
+/// With the smallest subrequest budget, an invocation posts three events in up to 180 ms, and then starts a successor.
+/// A chain has at most 17 invocations, after which the remaining events wait for the next tick.
 const SOON_EVENTS: usize = 30;
 /// An injected crash happens within this many awaits of a webhook invocation.
 const AWAITS: u32 = 10;
@@ -65,7 +66,9 @@ const SPARSE_TICK_MS: i64 = 10 * TICK_MS;
 /// The apps of one run.
 #[derive(Default)]
 pub struct Apps {
+    /// Whether this run has apps that receive events.
     pub is_on: bool,
+    /// Which endpoints are configured, and whether the shop is isolated.
     pub routes: Routes,
     /// Whether the webhook and the feed are exempt from random faults, so that their deadlines can be checked.
     pub is_calm: bool,
@@ -162,10 +165,10 @@ impl Apps {
     }
 }
 
-/// Returns the configuration for an intake request, which is randomly attributed to the shop.
+/// Returns the configuration for a request that submits mails. Some requests are attributed to the shop, at random.
 ///
-/// All callers submit the same mails. So the shop's isolation is removed here, and its keys stay shared with the other
-/// app.
+/// Both apps submit the same mails, which must count as duplicates. An isolated app has separate idempotency keys, so
+/// the shop's isolation is removed here.
 pub fn config_of_caller(worker: &Worker) -> Config {
     let (sim, mut config) = (&worker.sim, worker.config());
     if !sim.apps.is_on || !sim.choices.chance(SUBJECT, 400) {

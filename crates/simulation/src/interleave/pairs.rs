@@ -27,6 +27,7 @@ fn one_with_deadline() -> Vec<Fact> {
 }
 
 fn two_consumers(stage: &Stage) {
+    // The second argument lists further raw queue messages, of which no pair has any.
     stage.consumer(&[0], &[]);
     stage.consumer(&[0], &[]);
 }
@@ -93,6 +94,7 @@ pub const ALL: &[Pair] = &[
     },
     Pair {
         name: "two consumers, a first copy",
+        // SMTP with a fallback provider, which may send a second copy if the first is in doubt.
         profile: Profile::SecondCopy,
         ..DEFAULTS
     },
@@ -212,6 +214,7 @@ pub const ALL: &[Pair] = &[
         ..DEFAULTS
     },
     Pair {
+        // The "window" is the time in which a mail in doubt can be retried safely. Without idempotency keys it is zero.
         name: "consumer and an event, the window is over",
         profile: Profile::WindowZero,
         prepare: |stage| {

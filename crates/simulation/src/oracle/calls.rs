@@ -25,7 +25,8 @@ use sealpost::ports::CallResult;
 pub type CallId = usize;
 
 impl Oracle {
-    /// Checks and records a call that is starting. `through` is the provider and the account.
+    /// Checks and records a call that is starting. `provider_account` is the provider's name and the account at that
+    /// provider, which rows store as `scope`.
     pub fn check_call_start(
         &self,
         who: Who,
@@ -43,6 +44,7 @@ impl Oracle {
         state.check_priority_order(who, key, provider_account.0);
         state.check_single_probe_call(who, key);
         state.charge_daily_limit(who, now, key);
+        // Count inline sends for the coverage report: the invocation that recorded the mail calls the provider itself.
         if who.role == Role::Intake {
             state.report.event(match provider_account.0 {
                 "cloudflare" => "at once: a call to Cloudflare",
@@ -110,6 +112,7 @@ impl Oracle {
         let may_have_second_copy = row_id
             .as_ref()
             .is_some_and(|id| state.responses.first_copies.contains_key(id));
+        // Acceptances are counted for each obligation: a fact, or an operator's request to send its mail again.
         let obligation_name = row.map_or_else(|| fact.clone(), |row| state.obligation(&row));
         let ids = state.accepted.entry(obligation_name.clone()).or_default();
         ids.push(id.to_owned());
@@ -224,6 +227,8 @@ impl State {
         if row.scope.as_deref() != Some(scope) {
             problems.push("through another account than the seal's");
         }
+        // Prefer the provider that the request had at the claim (`frozen_for`). The row's provider is overwritten if an
+        // earlier copy through the other provider proves to be sent.
         if self
             .responses
             .frozen_for
@@ -289,8 +294,9 @@ impl State {
         }
         if let Some(since) = self.suppressed_since(row, body) {
             self.report.checked(Invariant::I7);
-            // The one exception is a batch that may have been accepted: only an identical retry reveals the outcome of
-            // its other mails.
+            // The one exception is a batch of non-bulk mails that may have been accepted: only an identical retry
+            // reveals the outcome of its other mails. Otherwise, compare the transaction numbers of the suppression and
+            // the claim.
             let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
             if row.batch.is_some() && !row.bulk && is_in_doubt {
                 self.report.event("shared: repeated in spite of a suppression");

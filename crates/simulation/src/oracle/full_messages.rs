@@ -79,6 +79,8 @@ impl State {
         stops.filter_map(|of| self.suppressed.get(&of).copied()).min()
     }
 
+    /// Whether a request may omit this recipient: the run has an allow list and the address is outside its domain
+    /// (`ALLOWED`), or the address was over its limit, or it was suppressed at some time.
     pub(super) fn may_be_left_out(&self, recipient: &Recipient, family: &str) -> bool {
         (self.is_restricted && !recipient.address.ends_with(ALLOWED))
             || self.limits.stopped.contains(&recipient.address)

@@ -24,8 +24,8 @@ const RESERVED_FROM_BULK: &str = "(rule.value ->> 'per_day') / 5";
 const PAUSES: &str = "AS probing FROM pauses";
 
 pub static ALL: [Planted; 11] = [
-    // A partial pause should hold only bulk and refused mail. `2 <>` is true for any boolean, and so removes that
-    // exception.
+    // A partial pause should hold only bulk and refused mail, so the SQL ignores it with `NOT is_partial_pause`. The
+    // bug makes that `2 <> is_partial_pause`, which is always true.
     in_sql(
         "bystander: a partial pause holds every mail",
         B1,
@@ -83,6 +83,7 @@ pub static ALL: [Planted; 11] = [
         B2,
         &[(PAUSES, "AS probing FROM pauses WHERE reason <> 'refusal_unexplained'")],
     ),
+    // The statement that resumes waiting mails matches none if the pause covered only one family (kind of mail).
     in_sql(
         "bystander: the end of a partial pause wakes nothing",
         P3,

@@ -24,7 +24,7 @@ pub const ALL: [&Planted; 5] = [
     &BACKFILL_OVER_KNOWN,
 ];
 
-/// The replay's name becomes part of the key, so every replayed request looks new.
+/// The replay's name (`batch`) becomes part of the key that identifies a mail, so every replayed request looks new.
 static BATCH_IN_THE_KEY: Planted = Planted {
     name: "the replay's name enters the key",
     breaks: Invariant::I2,
@@ -71,8 +71,8 @@ static LINK_LEAKED: Planted = Planted {
     ..BASE
 };
 
-/// A backfill inserts a row even if its key is known. The idempotency key is changed too, because its uniqueness would
-/// reject that row.
+/// A backfill inserts a row even if a mail with the app's key exists. The second replacement alters the row's
+/// `idempotency_key`, which is meant for the provider, because that column is unique and would reject the row.
 static BACKFILL_OVER_KNOWN: Planted = Planted {
     name: "a backfill over a known row",
     breaks: Invariant::I2,

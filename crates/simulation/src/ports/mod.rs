@@ -53,7 +53,8 @@ pub struct Worker {
     isolate: u64,
     /// The settings when the invocation began, in runs that deploy changed settings.
     deployed: Option<Deployment>,
-    /// The values of `max_per_recipient` and `per_day` when the invocation began.
+    /// The values of `max_per_recipient` and `per_day` when the invocation began. Each deployment of these limits is
+    /// called a stage.
     stage: Option<Stage>,
     /// The simulated connection, inside the Worker's real retry layer (`Repeating`) and the planted bug's hooks.
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
@@ -88,6 +89,7 @@ impl Worker {
         if let Some(stage) = stage {
             sim.oracle.record_limits(who, sim.now(), stage);
         }
+        // `setting.whole` has the run's defaults for the file store and the allow list. A deployment overrides them.
         let has_store = deployed.map_or(sim.setting.whole.has_store, |one| one.has_store);
         let exchange = SimDatabase {
             sim: Rc::clone(sim),

@@ -14,7 +14,7 @@ use crate::mail::message::address::{from_parts, parse};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::{Body, MailContent};
 
-/// 16 bytes of `a`.
+/// The HMAC secret of the tests, written as `id:base64`. Its id is `a`, and its value is 16 bytes of `a`.
 fn secret() -> Secret {
     Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap()
 }
@@ -195,6 +195,7 @@ fn key_and_revision_do_not_change_the_fingerprint() {
     assert_eq!(fingerprint(&secret(), &other), fingerprint(&secret(), &intent()));
 }
 
+/// A tag is the `+x` in `reader+x@example.com`.
 #[test]
 fn spellings_of_one_recipient_have_one_hash_and_a_tag_has_its_own() {
     let hash = |text: &str| recipient_hash(&secret(), &parse(text).unwrap());
@@ -210,6 +211,7 @@ fn key_and_fingerprint(secret: &Secret, intent: &Intent) -> (String, String) {
     )
 }
 
+/// A `KeyRing` lists the HMAC secrets that are accepted during a rotation. `mint` returns the first, the primary one.
 #[test]
 fn an_intent_has_keys_under_every_accepted_secret() {
     let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
@@ -261,6 +263,7 @@ fn sending_options_do_not_change_the_key() {
     let first = intent();
     let mut again = intent();
     again.send_id = Some("welcome-bo".to_owned());
+    // This `secret` is a one-time code in the mail, and unrelated to the HMAC secret.
     again.content.secret = [("code".to_owned(), "8127".to_owned())].into();
     assert_eq!(
         key_and_fingerprint(ring.mint(), &again),

@@ -19,6 +19,10 @@
 //! `SlowDown` is a short rate limit. `New` and `Known` are a mail's first and a later unexplained refusal. `hidden
 //! 180s` means that health checks might miss the fault, so a real mail tests the provider after 180 s.
 //!
+//! The signal `Nothing` is no evidence about the provider. `Ends` gives the state in which attempts stop: an `Unknown`
+//! mail may have been sent, and a `DeadLetter` waits for an operator. The cause `frozen_anew` means that the stored
+//! request is built again.
+//!
 //! The jitter is zero, so back-offs start at 5 s (30 s for a fault of the account) and double with each attempt.
 
 use super::super::breaker::tests::config;
@@ -49,6 +53,7 @@ fn describe_decision(response: &ProviderResponse, words: &str) -> String {
             "copies" => case.recipients = Recipients::WithCopies,
             // The call tested whether a pause can end.
             "probe" => case.is_probe = true,
+            // This is the last attempt that the retry limit allows.
             "last_try" => case.is_last_try = true,
             // The provider has refused this mail before. With `overtaken`, it has accepted other mail since.
             "refused" => case.was_refused = true,

@@ -72,8 +72,8 @@ impl<'a> Sockets for &'a MockServer {
 
 impl Socket for MockConnection<'_> {
     async fn read(&mut self) -> Result<Vec<u8>, Broken> {
-        // Use the override if it is for this connection and reply. Then count the reply, wait for its delay, and return
-        // it.
+        // Replace the next reply (`self.1`) and its delay (`self.2`) if the override is for this connection and reply
+        // index (`self.3`). Then advance the reply index, wait for the delay, and return the reply.
         if let Some((_, reply, seconds)) = self
             .0
             .overridden_reply
@@ -105,6 +105,7 @@ impl Socket for MockConnection<'_> {
 
 /// Sends `mails` mails, six at a time, and returns their distinct classifications.
 fn classifications(host: &MockServer, mails: usize) -> String {
+    // `frozen` encodes the test mail, which has three recipients.
     let (client, server, body) = (
         Client::new(host),
         Server::parse("smtp://127.0.0.1").unwrap(),

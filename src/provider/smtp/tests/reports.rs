@@ -14,7 +14,9 @@ fn the_provider_reports_its_capabilities() {
         has_webhook_secrets: false,
         has_queue: false,
     };
+    // An SMTP call has several steps (a dialogue), and a server may allow one sender of a domain and refuse another.
     assert!(Smtp.has_dialogue() && Smtp.authorises_each_sender());
+    // SMTP has no delivery events, so nothing needs to be configured for them.
     assert!(!Smtp.reports_delivery() && Smtp.has_events_configured(&Access::default(), channels));
 }
 
@@ -86,6 +88,7 @@ fn a_deferred_cc_is_reported_only_if_the_mail_is_sent() {
     ] {
         let mut script = SUCCESS_REPLIES;
         (script[CC], script[END]) = (copy, end);
+        // Send the test mail (`frozen`) once, and allow `TIMEOUT` for the final reply.
         let (responses, _) = converse(&script, &frozen(&Smtp), 1, Waited::Tries, Some(TIMEOUT));
         let found = (
             &*classification(&responses[0]),
