@@ -279,7 +279,7 @@ describe('the command', () => {
       [`url = "http://127.0.0.1:9"\n`, environment(), 0, /^$/],
       [`token: "${token}"\n`, {}, 1, /TOML/],
       [`url = "${url}"\n`, {}, 1, /SEALPOST_OPERATOR_TOKEN/],
-      [`url = "http://127.0.0.1:9"\ntoken = "${token}"\n`, {}, 1, /did not answer/],
+      [`url = "http://127.0.0.1:9"\ntoken = "${token}"\n`, {}, 1, /did not respond/],
       [`url = "${url}"\ntoken = "wrong"\n`, {}, 3, /\(token_required\)/],
     ];
     for (const [text, env, code, said] of cases) {
