@@ -16,7 +16,8 @@ import { addedPlacement } from './placement.ts';
 /** How much of wrangler's output a failure shows, from its end. */
 const SHOWN_CHARS = 2_000;
 
-const EMPTY_WORKER = 'export default { fetch: () => new Response(null, { status: 404 }) };';
+const EMPTY_WORKER =
+  'export default { fetch: () => new Response(null, { status: 404 }), queue: (batch) => batch.retryAll() };';
 
 const NO_LOGIN = /"loggedIn": ?false/;
 

@@ -122,7 +122,12 @@ function printNextSteps(
     );
   const boundApps = parseSettings(environment.config.vars).boundApps.join(', ');
   const tokens = boundApps ? "Sealpost's own secrets and tokens" : 'The tokens of your app and of its operators';
-  if (hasTokens)
+  // A first deployment that failed here and was finished elsewhere leaves secrets that the Worker never got.
+  if (hasTokens && running && !running.state && !secrets.origins.KEY_SECRETS)
+    say(
+      `\nThe Worker has not confirmed the secrets in ${deployedFilePath(environment)}. Keep that file, and if another machine or CI has deployed this project, its secrets too.`,
+    );
+  else if (hasTokens)
     say(
       `\n${tokens} are in ${deployedFilePath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`,
     );

@@ -211,7 +211,7 @@ ${leaveAdvice}`;
   if (isSameOrCopy)
     return `${environment.database} is ${database} under another address, or a copy of it. Nothing was uploaded.
 To tell which, the deployed Worker must have its database open, and respond to an admin's token in SEALPOST_OPERATOR_TOKEN.
-If it cannot reach its database any more, \`${deploy} --leave-mails\` gives up any mails that the new address lacks.
+If the old address is gone, and you are sure that this is no copy, run \`${deploy} --leave-mails\`.
 ${copyAdvice(deploy)}`;
   const what = state ? 'has mails' : 'may have mails';
   const change = `wrangler.toml changes the database from ${database} to ${environment.database}, and the first ${what}. Nothing was uploaded.
