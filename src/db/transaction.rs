@@ -61,8 +61,7 @@ impl TransactionBuilder {
         }
     }
 
-    /// Marks a transaction that leads to provider calls. The Durable Object rolls it back if too little space would
-    /// remain to store their outcomes. The default, [`Kind::Other`], may use all space.
+    /// Sets what the transaction is for, which a nearly full Durable Object needs to know. The default is [`Kind::Other`].
     pub(in crate::db) const fn set_kind(&mut self, kind: Kind) {
         self.transaction.kind = kind;
     }

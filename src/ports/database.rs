@@ -136,7 +136,12 @@ pub enum Kind {
     PreparesSending,
     /// Opens attempts for this many mails, which permits their provider calls.
     OpensAttempts(usize),
-    /// Any other transaction, such as storing a call's result or a step of a backup. It may use the last free space.
+    /// Changes the schema. It must leave enough space for a backup.
+    Migration,
+    /// Takes a backup or retires the database. It also runs in a Durable Object that is too full to be migrated, and
+    /// may use the last free page.
+    Backup,
+    /// Any other transaction, such as storing an outcome. It may use the last free page.
     Other,
 }
 
@@ -147,10 +152,13 @@ impl Kind {
         const SPARE_BYTES: usize = 400_000;
         /// What one mail's outcome may add, mostly the provider's reply.
         const OUTCOME_BYTES: usize = 2_500;
+        /// Enough for a backup's triggers alone.
+        const BACKUP_BYTES: usize = 100_000;
         match self {
             Self::PreparesSending => SPARE_BYTES,
             Self::OpensAttempts(mails) => SPARE_BYTES.saturating_add(mails.saturating_mul(OUTCOME_BYTES)),
-            Self::Other => 0,
+            Self::Migration => BACKUP_BYTES,
+            Self::Backup | Self::Other => 0,
         }
     }
 }

@@ -172,9 +172,9 @@ test('an object that is full to the last page, with nothing to compress, is back
     )),
   );
   await takeLastPages(stack);
-  // The scheduled job deletes the finished mails' contents early, which frees space.
-  await stack.tick();
   await sealpost(stack, 'backup --file last.db');
+  const waitingContents = 'SELECT count(*) FROM letters JOIN outbox ON id = outbox_id WHERE settled_at IS NULL';
+  assert.deepEqual(new BackupFile(join(stack.home, 'last.db')).column(waitingContents), [100]);
   await stack.sql('DROP TABLE weight');
   await until(async () => !(await states(stack, ids)).processing);
   await skipWaits(stack);

@@ -11,6 +11,7 @@ import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import { mailHtml } from '../../benches/html.ts';
 import { HOUR_MS } from '../../crates/worker/src/object/growth.ts';
+import { BackupFile } from '../../npm/backup/file.ts';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
@@ -122,3 +123,42 @@ for (const [name, source] of [
     assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
   });
 }
+
+test('an object of 0.5.0 that is too full for its migrations is backed up whole, and restored elsewhere', async (context) => {
+  const { stack, operator, isFull } = await start({ TEST_PAGES });
+  context.after(() => stack.stop());
+  // The scripts up to schema 21, without the transaction statements that an object forbids.
+  const scripts = (await operator('/v1/backup/state', {})).body.migrations
+    .slice(0, 22)
+    .map((script) => script.replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, ''));
+  // Migration 23 indexes these suppressions, which needs more than the 220 kB that are left.
+  scripts.push(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3000)
+    INSERT INTO suppressions (recipient_hash, family, reason, created_at)
+    SELECT lower(hex(randomblob(32))), '*', 'bounced', i FROM n`);
+  await deploy(
+    stack,
+    `import { SealpostDatabase as Current } from './worker.js';
+    export class SealpostDatabase extends Current {
+      constructor(context, env) {
+        super(context, env);
+        const { sql } = context.storage;
+        if (sql.exec("SELECT 1 FROM sqlite_schema WHERE name = 'outbox'").toArray().length > 0) return;
+        for (const script of ${JSON.stringify(scripts)}) sql.exec(script).toArray();
+        sql.exec('CREATE TABLE weight AS SELECT zeroblob(?)', ${TEST_PAGES * 4096 - 220_000} - sql.databaseSize);
+      }
+    }`,
+  );
+  // Another jurisdiction has another object, which the constructor above fills.
+  await stack.configure({ DATABASE_JURISDICTION: 'eu' });
+  assert.ok(await isFull());
+  await sealpost(stack, 'backup --close --file old.db');
+  const file = new BackupFile(join(stack.home, 'old.db'));
+  assert.deepEqual(file.column('SELECT max(version) FROM schema_migrations'), [22]);
+  const { id } = file.info();
+  const move = { epoch: 1, to: 'elsewhere', awaited: id };
+  assert.equal((await operator('/v1/backup/retire', { backup: id, move })).status, 200);
+
+  await stack.configure({ AWAITED_BACKUP: id });
+  await sealpost(stack, 'restore --file old.db');
+  assert.deepEqual(await stack.sql('SELECT count(*) AS n FROM suppressions'), [{ n: 3000 }]);
+});

@@ -15,17 +15,20 @@ use super::clock::EdgeClock;
 use super::log::EdgeLog;
 use super::net::DatabaseServer;
 use super::script;
+use sealpost::db::backup::BACKUP_SCHEMA_MIN;
 use sealpost::db::guard::SCHEMA_VERSION;
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::{MIGRATIONS, MigrateError, migrate};
 use sealpost::mail::codes::LogCode;
-use sealpost::ports::database::{DatabaseObject, Kind, SpaceReport};
+use sealpost::ports::database::{DatabaseError, DatabaseObject, Kind, SpaceReport};
 use sealpost::ports::{Clock as _, Field, Level, Log as _};
 
 /// The status for a request of which nothing ran, and that may be sent again.
 const TRY_AGAIN: u16 = 429;
 /// The status for a database that this release must not use, because its recorded migrations differ from ours.
 const REFUSED: u16 = 409;
+/// The response of a full database, in Turso's protocol.
+const FULL: &str = r#"{"results":[{"type":"error","error":{"code":"SQLITE_FULL"}}]}"#;
 
 pub(super) enum DatabaseTransport {
     /// A Turso server.
@@ -55,7 +58,8 @@ impl Transport for DatabaseTransport {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         match self {
             Self::Server(server) => server.post(base_url, path, body).await,
-            Self::Object(_) | Self::Unmigrated(_) => self.post_transaction(body, Kind::Other).await,
+            // Apart from transactions, the object only gets the scripts of migrations.
+            Self::Object(_) | Self::Unmigrated(_) => self.post_transaction(body, Kind::Migration).await,
         }
     }
 
@@ -67,16 +71,18 @@ impl Transport for DatabaseTransport {
             Self::Unmigrated(object) => object.call(&body, kind, 0, None).await?,
             Self::Object(object) => {
                 let offered = object.offered.borrow().clone();
-                let mut response_body = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
+                let version = if kind == Kind::Backup {
+                    BACKUP_SCHEMA_MIN
+                } else {
+                    SCHEMA_VERSION
+                };
+                let mut response_body = object.call(&body, kind, version, offered.as_ref()).await?;
                 // No response means that the schema is too old: migrate, and call again.
                 if response_body.is_none() {
-                    if let Err(status) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
-                        return Ok(Reply {
-                            status,
-                            body: Vec::new(),
-                        });
+                    if let Err(reply) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
+                        return Ok(reply);
                     }
-                    response_body = object.call(&body, kind, SCHEMA_VERSION, offered.as_ref()).await?;
+                    response_body = object.call(&body, kind, version, offered.as_ref()).await?;
                 }
                 // An offer applies to one transaction only, so clear it.
                 object.offered.take();
@@ -91,9 +97,9 @@ impl Transport for DatabaseTransport {
     }
 }
 
-/// Migrates the object, or returns the HTTP status that stands for the failure. The Worker supplies the scripts,
+/// Migrates the object, or returns the reply that stands for the failure. The Worker supplies the scripts,
 /// because the object may still run the previous release's code.
-async fn bring_up_to_date(object: Rc<Object>) -> Result<(), u16> {
+async fn bring_up_to_date(object: Rc<Object>) -> Result<(), Reply> {
     let database = Hrana::new(DatabaseTransport::Unmigrated(object), EdgeClock);
     let Err(error) = migrate(&database, MIGRATIONS, EdgeClock.now()).await else {
         return Ok(());
@@ -103,10 +109,22 @@ async fn bring_up_to_date(object: Rc<Object>) -> Result<(), u16> {
         LogCode::MigrationFailed,
         &[("error", Field::Id(&error.to_string()))],
     );
-    Err(if matches!(error, MigrateError::OtherHistory { .. }) {
-        REFUSED
+    let (status, body) = if matches!(error, MigrateError::OtherHistory { .. }) {
+        (REFUSED, "")
+    } else if matches!(
+        error,
+        MigrateError::Failed {
+            error: DatabaseError::Full,
+            ..
+        }
+    ) {
+        (200, FULL)
     } else {
-        TRY_AGAIN
+        (TRY_AGAIN, "")
+    };
+    Err(Reply {
+        status,
+        body: body.into(),
     })
 }
 

@@ -22,7 +22,7 @@ use serde_json::{Value as Json, json};
 use self::phase::Phase;
 use crate::config::{Config, Role};
 use crate::db::backup::moves::Move;
-use crate::db::backup::{self, REPLACED, State, TABLES, Table, load};
+use crate::db::backup::{self, REPLACED, State, Table, load};
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::migrations::scripts;
 use crate::db::operate::operator_log::Attribution;
@@ -91,11 +91,13 @@ impl<W: World> Step<'_, W> {
     /// Reads the database's state. Another schema version is refused, because a backup could miss its tables or
     /// columns.
     async fn state(&self) -> Result<State, Failure> {
-        let state = backup::state(self.world.database()).await?;
-        if state.version == SCHEMA_VERSION {
-            Ok(state)
-        } else {
-            Err(DatabaseError::SchemaMismatch.into())
+        match backup::state(self.world.database()).await {
+            Ok(state) if state.version == SCHEMA_VERSION => Ok(state),
+            Ok(_) => Err(DatabaseError::SchemaMismatch.into()),
+            // A Durable Object that is too full for its migrations must still be backed up and moved. The backup then
+            // has the older schema, which `restore` migrates.
+            Err(DatabaseError::Full) => Ok(backup::state_as_stored(self.world.database()).await?),
+            Err(error) => Err(error.into()),
         }
     }
 
@@ -237,7 +239,9 @@ pub fn secret_proof(secret: &Secret) -> String {
 /// instead.
 async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
     let (state, config) = (step.state().await?, step.config);
-    let tables = TABLES.iter().map(|table| [table.name, table.key]);
+    let tables = Table::of_schema(state.version).map(|table| [table.name, table.key]);
+    // The script at index N leads to version N.
+    let migrations = (0..=state.version).zip(scripts(step.by.now)).map(|(_, script)| script);
     let phase = step.phase(&state);
     Ok(json!({
         "phase": phase,
@@ -265,7 +269,7 @@ async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
         "keySecrets": Vec::from_iter(config.keys.accepted().map(secret_proof)),
         "recipientSecret": secret_proof(&config.recipient_secret),
         "tables": Vec::from_iter(tables),
-        "migrations": scripts(step.by.now),
+        "migrations": Vec::from_iter(migrations),
     }))
 }
 

@@ -8,7 +8,6 @@ use libsql::Value;
 use serde_json::{Map, Value as Json, json};
 
 use super::{Step, invalid};
-use crate::db::backup::TABLES;
 use crate::db::backup::read::{self, Reading};
 use crate::mail::codes::RefusalCode;
 use crate::operate::handler::Failure;
@@ -109,12 +108,8 @@ pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failur
     .await?;
     let progress = changes.progress;
     let mut tables = Map::new();
-    for (table, rows) in TABLES
-        .iter()
-        .zip(changes.rows)
-        .filter(|(_, rows)| !rows.rows.is_empty())
-    {
-        tables.insert(table.name.to_owned(), rows_to_json(rows));
+    for (name, rows) in changes.rows.into_iter().filter(|(_, rows)| !rows.rows.is_empty()) {
+        tables.insert(name.to_owned(), rows_to_json(rows));
     }
     let mut response = Map::new();
     for (name, value) in [

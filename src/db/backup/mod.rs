@@ -12,12 +12,14 @@ mod tables;
 pub use tables::{TABLES, Table};
 
 use crate::db::query::json;
-use crate::db::row::{derive_with, row};
+use crate::db::row::{FromRow, derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_first};
-use crate::ports::database::{Database, DatabaseError, Guard, Mode, Repeat};
+use crate::ports::database::{Database, DatabaseError, Guard, Kind, Mode, Repeat, Statement};
 
 /// A closed database has this `serves_from`, the lowest schema version that may write to it. No release is that high.
 pub const CLOSED: i64 = 1_000_000;
+/// The oldest schema from which a backup can be taken without migrating it: that of 0.5.0.
+pub const BACKUP_SCHEMA_MIN: i64 = 21;
 /// Refuses a step of a backup or restore that another one has superseded.
 pub const REPLACED: Guard = Guard("backup_replaced");
 
@@ -59,6 +61,23 @@ pub async fn state(database: &impl Database) -> Result<State, DatabaseError> {
     state.ok_or(DatabaseError::Shape)
 }
 
+/// Like [`state`], but does not migrate a Durable Object first, so `version` may be an older one.
+pub async fn state_as_stored(database: &impl Database) -> Result<State, DatabaseError> {
+    let state = read_as_stored(database, query!("backup/state", closed = CLOSED)).await?;
+    state.ok_or(DatabaseError::Shape)
+}
+
+/// Reads a statement's first row, also from a Durable Object that is too full to be migrated.
+async fn read_as_stored<T: FromRow>(
+    database: &impl Database,
+    statement: Statement,
+) -> Result<Option<T>, DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    transaction.set_kind(Kind::Backup);
+    let rows = transaction.fetch(statement);
+    Ok(transaction.run(database).await?.all(&rows)?.into_iter().next())
+}
+
 /// Whether any mail has an attachment stored under this R2 object key. Fails unless `backup` is being taken or, with
 /// `is_restore`, restored.
 ///
@@ -79,6 +98,7 @@ pub async fn has_file(
 /// Begins a repeatable transaction that aborts unless this backup is being taken or, with `is_restore`, restored.
 fn while_running(backup: &str, is_restore: bool) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    transaction.set_kind(if is_restore { Kind::Other } else { Kind::Backup });
     transaction.guard(
         REPLACED,
         query!("backup/is_running", backup = backup, loads = is_restore),
@@ -87,8 +107,9 @@ fn while_running(backup: &str, is_restore: bool) -> TransactionBuilder {
 }
 
 /// Begins a transaction that aborts if another backup, restore or move has changed `state` since it was read.
-fn while_unchanged(state: &State) -> TransactionBuilder {
+fn while_unchanged(state: &State, kind: Kind) -> TransactionBuilder {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Never);
+    transaction.set_kind(kind);
     let (closed_by, loading) = (state.closed_by.as_ref(), state.loading.as_ref());
     transaction.guard(
         REPLACED,

@@ -9,7 +9,7 @@ use super::{CLOSED, State, record_open_since, while_unchanged};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::json_lists;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Kind};
 
 /// A database records which backup closed it or is being restored. This value replaces the backup's id when a move has
 /// closed the database, or has aborted the restore.
@@ -45,7 +45,7 @@ pub async fn retire(
     left_behind: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state);
+    let mut transaction = while_unchanged(state, Kind::Backup);
     if needs_empty {
         transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
     }
@@ -68,7 +68,7 @@ pub async fn unretire(database: &impl Database, state: &State, epoch: i64) -> Re
     if moves.len() == state.moves.len() {
         return Ok(());
     }
-    let mut transaction = while_unchanged(state);
+    let mut transaction = while_unchanged(state, Kind::Backup);
     transaction.add(query!("backup/keep_moves", moves = json(&moves), no_backup = NO_BACKUP));
     transaction.run(database).await.map(drop)
 }

@@ -12,13 +12,15 @@ use core::time::Duration;
 
 use libsql::Value;
 
-use super::{CLOSED, REPLACED, State, TABLES, Table, record_open_since, while_running, while_unchanged};
+use super::{
+    CLOSED, REPLACED, State, TABLES, Table, read_as_stored, record_open_since, while_running, while_unchanged,
+};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::{TransactionBuilder, read_first};
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Rows, Statement};
+use crate::ports::database::{Database, DatabaseError, Kind, Rows, Statement};
 
 /// A page ends with the row that takes its long texts beyond this many bytes (1 MiB).
 const PAGE_BYTES_MAX: usize = 1024 * 1024;
@@ -44,12 +46,12 @@ pub async fn begin(
     left_behind: Option<&String>,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state);
+    let mut transaction = while_unchanged(state, Kind::Backup);
     record_open_since(&mut transaction, state, left_behind);
     drop_change_triggers(&mut transaction);
     transaction.add(query!("backup/begin_reading", backup = backup, now = by.now));
     transaction.add(line(by, "backed_up", backup, "begun"));
-    for table in TABLES {
+    for table in Table::of_schema(state.version) {
         transaction.add_all(Vec::from_iter(EVENTS.map(|(event, rows)| trigger(table, event, rows))));
     }
     transaction.run(database).await.map(drop)
@@ -108,6 +110,7 @@ pub async fn page(
         key,
         bytes,
         columns,
+        ..
     } = table;
     let placeholders = table.join_key_columns(&|_, _| "?".to_owned());
     let condition = if after.is_empty() {
@@ -162,7 +165,7 @@ async fn rows_of(database: &impl Database, statement: Statement) -> Result<Rows,
 
 /// When the last backup was written to its file (Unix ms).
 pub async fn last_saved_at(database: &impl Database) -> Result<Option<i64>, DatabaseError> {
-    read_first(database, query!("backup/last_saved")).await
+    read_as_stored(database, query!("backup/last_saved")).await
 }
 
 /// The command's progress through the list of changed rows.
@@ -188,8 +191,8 @@ pub struct Changes {
     pub progress: Progress,
     /// The table and key of each changed row.
     pub keys: Rows,
-    /// The changed rows that still exist, for each of [`TABLES`].
-    pub rows: Vec<Rows>,
+    /// The changed rows that still exist, with the name of each table.
+    pub rows: Vec<(&'static str, Rows)>,
 }
 
 /// Reads the current values of the rows that follow position `after` in the list of changes. Safe to repeat: it writes
@@ -202,6 +205,7 @@ pub async fn changes(
     after: i64,
     skew: Duration,
 ) -> Result<Changes, DatabaseError> {
+    let version = super::state_as_stored(database).await?.version;
     let mut transaction = while_running(reading.backup, false);
     transaction.add(query!(
         "backup/next_changes",
@@ -213,14 +217,17 @@ pub async fn changes(
     let progress = transaction.fetch(query!("backup/progress", expired_until = reading.now.minus(skew)));
     let keys = transaction.fetch(query!("backup/changed_keys", after = after));
     let mut handles = Vec::new();
-    for table @ Table { name, columns, .. } in TABLES {
+    for table @ Table { name, columns, .. } in Table::of_schema(version) {
         let sql = format!(
             "SELECT {columns} FROM (SELECT DISTINCT key FROM outbox_changes WHERE name = '{name}' \
              AND seq > ? AND seq <= (SELECT read_until FROM outbox_backup)) AS changed CROSS JOIN {name} t ON ({}) = ({})",
             table.join_key_columns(&|_, column| format!("t.{column}")),
             table.join_key_columns(&|at, _| format!("changed.key ->> {at}"))
         );
-        handles.push(transaction.fetch(Statement::new(sql, vec![Value::Integer(after)])));
+        handles.push((
+            *name,
+            transaction.fetch(Statement::new(sql, vec![Value::Integer(after)])),
+        ));
     }
     let mut results = transaction.run(database).await?;
     Ok(Changes {
@@ -228,7 +235,7 @@ pub async fn changes(
         keys: results.take(&keys)?,
         rows: handles
             .iter()
-            .map(|rows| results.take(rows))
+            .map(|(name, rows)| results.take(rows).map(|rows| (*name, rows)))
             .collect::<Result<_, _>>()?,
     })
 }
@@ -240,7 +247,7 @@ pub async fn close(
     backup: &str,
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state);
+    let mut transaction = while_unchanged(state, Kind::Backup);
     transaction.guard(REPLACED, query!("backup/is_running", backup = backup, loads = false));
     transaction.add(query!("backup/serve_from", serves_from = CLOSED));
     transaction.add(query!("backup/closed_by", backup = backup));

@@ -13,6 +13,8 @@ pub struct Table {
     pub(super) bytes: &'static str,
     /// The select list for a row `t`.
     pub(super) columns: &'static str,
+    /// The schema version that added the table. It need only be set if that is later than `BACKUP_SCHEMA_MIN`.
+    since: i64,
 }
 
 /// A Durable Object stores a long body outside its row, so the size is read from the mail's row in `outbox`.
@@ -94,7 +96,10 @@ pub const TABLES: &[Table] = &[
     // Counts of refused requests.
     table("outbox_refusals", "app,code"),
     // The hashed recipients of refused mails.
-    table("outbox_refused_mails", "recipient_hash,app,family,code"),
+    Table {
+        since: 23,
+        ..table("outbox_refused_mails", "recipient_hash,app,family,code")
+    },
     // A provider's unexplained refusals since it last accepted a mail.
     table("outbox_streaks", "provider"),
     // The progress of `DELETE_AFTER_DAYS`.
@@ -114,10 +119,16 @@ const fn table(name: &'static str, key: &'static str) -> Table {
         key,
         bytes: "0",
         columns: "t.*",
+        since: 0,
     }
 }
 
 impl Table {
+    /// The tables that a database with this schema version has.
+    pub fn of_schema(version: i64) -> impl Iterator<Item = &'static Self> {
+        TABLES.iter().filter(move |table| table.since <= version)
+    }
+
     const fn with_bytes(self, bytes: &'static str) -> Self {
         Self { bytes, ..self }
     }

@@ -11,7 +11,7 @@
 // - It leaves less free space than the Worker demands for it. That stops sending when outcomes could not be stored.
 import type { Storage } from 'cloudflare:workers';
 import type { Engine } from './engine.ts';
-import { deleteRoutineEvents, freeBytes, isFull as isFullError } from './free-space.ts';
+import { deleteFinishedContents, deleteRoutineEvents, freeBytes, isFull as isFullError } from './free-space.ts';
 import { DAY_MS, daysLeft, HOUR_MS, type Size, withSize } from './growth.ts';
 import type { SpaceReport } from './protocol.ts';
 import { countClaimed, countWaiting, newestSeq, recordedAfter, reserveBytes, sum, type Waiting } from './reserve.ts';
@@ -43,6 +43,8 @@ const UNSAVED_MAILS_MAX = 100;
 const SAVE_BYTES_MIN = 16_000;
 /** The free space to recover in a completely full database, so that it can be migrated and backed up. */
 const FREE_BYTES_MIN = 200_000;
+/** With less free space a backup cannot begin, so finished mails lose their content. */
+const BACKUP_BYTES_MIN = 60_000;
 /** How many batches of compression or deletion one request runs to recover that space. */
 const BATCHES_MAX = 32;
 
@@ -137,6 +139,7 @@ export class Capacity {
     this.#freeUp(FREE_BYTES_MIN + requestBytes, () => this.#engine.contents.compressOld());
     this.#freeUp(FREE_BYTES_MIN, () => this.#storage.transactionSync(() => this.#engine.longTexts.deflateAttachment()));
     this.#freeUp(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
+    this.#freeUp(BACKUP_BYTES_MIN, () => deleteFinishedContents(this.#storage));
     if (!this.#isCompressing) this.#compress();
   }
 
@@ -159,12 +162,19 @@ export class Capacity {
     // (lock it for sending), because the outcome might not fit.
     const mayClaim = freeBytesMin !== undefined || this.#freeBytes >= MEASURE_BYTES_MAX;
     const claimsBefore = mayClaim ? 0 : countClaimed(this.#storage.sql);
+    return this.runLeaving(request, freeBytesMin, () => {
+      if (!mayClaim && countClaimed(this.#storage.sql) > claimsBefore) throw NO_SPACE;
+      this.#admitNewMails(bytesBefore);
+    });
+  }
+
+  /** Runs a request, and rolls it back if it leaves less than `freeBytesMin` or if `check` throws `NO_SPACE`. */
+  runLeaving(request: string, freeBytesMin: number | undefined, check?: () => void): string {
     try {
       const { response, error } = this.#storage.transactionSync(() => {
         const result = this.#engine.run(request);
         if (freeBytesMin && this.#freeBytes < freeBytesMin) throw NO_SPACE;
-        if (!mayClaim && countClaimed(this.#storage.sql) > claimsBefore) throw NO_SPACE;
-        this.#admitNewMails(bytesBefore);
+        check?.();
         return result;
       });
       if (error?.code === 'SQLITE_FULL') this.#hitLimit();

@@ -13,6 +13,8 @@ const WRITE = "INSERT INTO object_mark (mark) SELECT zeroblob(?) FROM json_each(
 
 /** How many of the newest rows of `events`, the log of the mails' status changes, one deletion examines. */
 const EVENTS_MAX = 10_000;
+/** How many contents one deletion removes. */
+const CONTENTS_MAX = 20;
 
 const ROLL_BACK = new Error('only tried');
 
@@ -61,5 +63,16 @@ export function deleteRoutineEvents({ sql }: Storage): boolean {
       CROSS JOIN outbox o ON o.id = e.outbox_id
     WHERE e.to_status IN ('pending', 'enqueued', 'processing') AND e.cause IN ('recorded', 'published', 'claimed')
       AND coalesce(o.copy_of, o.resend_of) IS NULL)`;
+  return sql.exec(deletion).rowsWritten > 0;
+}
+
+/**
+ * Deletes the contents (`letters`) of the oldest finished mails, and returns whether there were any. The scheduled job
+ * would prune them next, but it needs free pages and the newest schema to run.
+ */
+export function deleteFinishedContents({ sql }: Storage): boolean {
+  const deletion = `DELETE FROM letters WHERE outbox_id IN (
+    SELECT id FROM outbox INDEXED BY outbox_prunable CROSS JOIN letters ON outbox_id = id
+    WHERE settled_at > 0 AND pruned_at IS NULL ORDER BY settled_at LIMIT ${CONTENTS_MAX})`;
   return sql.exec(deletion).rowsWritten > 0;
 }

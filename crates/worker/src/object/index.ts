@@ -58,8 +58,8 @@ export class SealpostDatabase extends DurableObject implements Database {
   async transact(body: string, version: number, freeBytesMin?: number): Promise<string | undefined> {
     this.#capacity.prepare(body.length);
     if (!this.#engine.hasVersion(version)) return undefined;
-    // Migrations pass version 0. They skip the capacity rules, whose tables may not exist yet.
-    return version > 0 ? this.#capacity.run(body, freeBytesMin) : this.#engine.run(body).response;
+    // Migrations pass version 0. They skip the rules for mails, whose tables may not exist yet.
+    return version > 0 ? this.#capacity.run(body, freeBytesMin) : this.#capacity.runLeaving(body, freeBytesMin);
   }
 
   /**
