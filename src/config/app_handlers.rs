@@ -83,7 +83,7 @@ mod tests {
     use crate::config::tests::read;
 
     #[test]
-    fn a_handler_serves_the_endpoints_that_have_no_address() {
+    fn a_handler_serves_the_endpoints_that_have_no_webhook_url() {
         let (shared, own, isolated) = ("https://a.example", "a:https://a.example", "a: mails=own");
         // `wanted` lists the endpoints that the binding serves ("" is the shared one), or names the invalid setting.
         for (bound, binding, urls, rules, wanted) in [

@@ -59,8 +59,8 @@ impl Owners {
             .producers
             .names()
             .flat_map(|name| config.producers.names_of(name));
-        let own = names.map(|name| format!("{name}/{family}"));
-        [family.to_owned()].into_iter().chain(own).collect()
+        let private_spaces = names.map(|name| format!("{name}/{family}"));
+        [family.to_owned()].into_iter().chain(private_spaces).collect()
     }
 
     /// Returns the spaces for `name`: a family or, for an invitation, the id of the programme that it invites to. The

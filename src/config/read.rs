@@ -198,8 +198,8 @@ pub(super) fn has_invalid_tld(address: &str) -> bool {
     let rest = address.split_once("//").map_or(address, |(_, rest)| rest);
     let authority = rest.split('/').next().unwrap_or_default();
     let host = authority.split(':').next().unwrap_or_default();
-    let labels = host.strip_suffix('.').unwrap_or(host).rsplit('.').next();
-    labels.is_some_and(|last| last.eq_ignore_ascii_case("invalid"))
+    let last_label = host.strip_suffix('.').unwrap_or(host).rsplit('.').next();
+    last_label.is_some_and(|last| last.eq_ignore_ascii_case("invalid"))
 }
 
 /// Reads a mailbox such as `Name <mail@example.com>`, normalised for sending.

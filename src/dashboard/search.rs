@@ -77,14 +77,14 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     // The hash is empty unless the text was recognised as a recipient.
     let target_url = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
         ("", []) => return redirect_to_word_search(visit, text),
-        ("", _) if !skips_word_search && finds_more_by_parts(context, text, &found).await => {
+        ("", _) if !skips_word_search && word_search_finds_more(context, text, &found).await => {
             return redirect_to_word_search(visit, text);
         }
         // Open a single result directly. Do the same if the key may contain an address, which must stay out of the URL.
         ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
         ("", _) => url("mails", &[("q", text)]),
         // The text has other words besides the recipient's address.
-        _ if text.contains(' ') && finds_more_by_parts(context, text, &found).await => {
+        _ if text.contains(' ') && word_search_finds_more(context, text, &found).await => {
             return redirect_to_word_search(visit, text);
         }
         (hash, []) if text.contains('@') && is_part_of_an_address(context, text, hash).await => {
@@ -97,7 +97,11 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
 
 /// Whether the word search finds mails that the exact search did not, as when the idempotency key `4711` also occurs in
 /// other mails' subjects.
-async fn finds_more_by_parts<W: World>(context: &PageContext<'_, W>, text: &str, exact_matches: &FoundMails) -> bool {
+async fn word_search_finds_more<W: World>(
+    context: &PageContext<'_, W>,
+    text: &str,
+    exact_matches: &FoundMails,
+) -> bool {
     // A mail's id is unambiguous, so there is nothing more to find.
     if exact_matches.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;

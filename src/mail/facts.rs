@@ -296,8 +296,8 @@ impl Program<'_> {
 
     /// Whether the provider and the account of the mail's frozen request are still configured.
     pub(super) fn has_account_of(&self, mail: &Mail) -> bool {
-        let is_open = self.providers.open().any(|open| mail.provider.as_deref() == Some(open));
-        is_open && mail.provider_scope.as_deref() == Some(self.provider_scope)
+        let is_configured = self.providers.open().any(|open| mail.provider.as_deref() == Some(open));
+        is_configured && mail.provider_scope.as_deref() == Some(self.provider_scope)
     }
 
     /// Whether a partial pause (`Pause::is_partial`) lets this mail through.

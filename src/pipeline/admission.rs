@@ -130,7 +130,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         .iter()
         .filter(|mail| cached_route(&mail.family).is_some())
         .collect();
-    let takes = waiting.iter().map(|mail| {
+    let bucket_demands = waiting.iter().map(|mail| {
         let mut bucket = |name: String| {
             let free_at = occupied_for.get(&name).copied().unwrap_or(0);
             buckets.named(name, free_at)
@@ -147,9 +147,9 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         let all = [Some(provider), Some(family), domain].into_iter().flatten();
         all.filter(|(_, time)| *time > 0).collect()
     });
-    let takes: Vec<CallCost> = takes.collect();
+    let bucket_demands: Vec<CallCost> = bucket_demands.collect();
     // Third, assign the slots, convert them to ms from now, and keep those that are near enough.
-    let start_times = buckets.start_times(&takes);
+    let start_times = buckets.start_times(&bucket_demands);
     let mut scheduled: Vec<(i64, &Waiting)> = start_times
         .into_iter()
         .map(|at| at.div_euclid(BATCH_MAILS))

@@ -376,13 +376,19 @@ impl ReplayIntents {
                 && unique_index
                     .and_then(|at| self.unique.get(at))
                     .is_some_and(|distinct_intent| !distinct_intent.again);
-            let name = intent.send_id.as_deref().map(|name| (name, intent.relay_at.is_none()));
+            let merge_key = intent
+                .send_id
+                .as_deref()
+                .map(|merge_key| (merge_key, intent.relay_at.is_none()));
             if row.is_some_and(|row| row.changed) {
                 forecast.changed.add(sample);
-            } else if sample.id.is_some() || !is_first || name.is_some_and(|name| seen_send_ids.contains(&name)) {
+            } else if sample.id.is_some()
+                || !is_first
+                || merge_key.is_some_and(|merge_key| seen_send_ids.contains(&merge_key))
+            {
                 forecast.known.add(sample);
             } else {
-                seen_send_ids.extend(name);
+                seen_send_ids.extend(merge_key);
                 if mode == ReplayMode::Send {
                     let closed = intent.not_after.is_some_and(|at| at <= self.now.get());
                     if closed || intent.status == Status::Expired {

@@ -168,9 +168,9 @@ fn faulty_operand_path(trace: &Trace, expression: &str, code: RenderError) -> Op
     };
     // Blame the operands of the wrong type; failing that, those whose expected type is unknown; failing that, a zero
     // divisor.
-    let has_misfit = operands.iter().any(|operand| has_expected_type(operand) == Some(false));
+    let has_wrong_type = operands.iter().any(|operand| has_expected_type(operand) == Some(false));
     // Keep `Some(false)` (wrong type) if there is any, and otherwise `None` (unknown).
-    operands.retain(|operand| has_expected_type(operand) == has_misfit.then_some(false));
+    operands.retain(|operand| has_expected_type(operand) == has_wrong_type.then_some(false));
     if operands.is_empty() && last.value == Value::from(0) && expression.contains(['/', '%']) {
         operands.push(last);
     }

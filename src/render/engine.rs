@@ -92,12 +92,12 @@ pub(super) fn language() -> Environment<'static> {
 /// Derives the engine for one part and one translation from the base engine. Files are parsed on first use, and
 /// `translations` maps a file's name to that of its translated file.
 pub(super) fn for_part(
-    language: &Environment<'static>,
+    base_engine: &Environment<'static>,
     part: Part,
     files: &Arc<BTreeMap<String, String>>,
     translations: &BTreeMap<String, String>,
 ) -> Environment<'static> {
-    let mut engine = language.clone();
+    let mut engine = base_engine.clone();
     let (files, translations) = (files.clone(), translations.clone());
     engine.set_loader(move |name| Ok(files.get(translations.get(name).map_or(name, String::as_str)).cloned()));
     engine.set_auto_escape_callback(move |_| {

@@ -132,8 +132,8 @@ async fn without_idempotency_keys_a_crash_makes_only_the_calls_in_flight_unknown
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0"), ("CALLS_AT_ONCE", "5")])).await;
     world.notices(12).await;
     // Crash during the second round of five calls. `crash_when` returns `None` if the crash happened.
-    let should_crash = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
-    assert!(should_crash.is_none());
+    let decisions = crash_when(|| world.mailer.accepted() > 5, world.deliver()).await;
+    assert!(decisions.is_none());
     world.run_for(60 * MINUTE, 10 * MINUTE).await;
     let (sent, unknown) = (world.count("sent").await, world.count("unknown").await);
     assert!(

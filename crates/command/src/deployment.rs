@@ -73,11 +73,11 @@ pub(super) async fn find(host: &impl Host, environment: &str, token: Option<Stri
         .iter()
         .filter_map(|root| root.get("env")?.as_object())
         .flat_map(|root| root.values());
-    let addresses = Vec::from_iter(project.iter().chain(env_tables).filter_map(public_url));
+    let all_public_urls = Vec::from_iter(project.iter().chain(env_tables).filter_map(public_url));
     // Outside production, ignore a `PUBLIC_URL` that another environment also has. It was probably copied, and would
     // send a command meant for staging to production.
     let is_unambiguous =
-        |url: &&str| environment == "production" || addresses.iter().filter(|other| *other == url).count() == 1;
+        |url: &&str| environment == "production" || all_public_urls.iter().filter(|other| *other == url).count() == 1;
     let urls = [
         table.and_then(public_url).filter(is_unambiguous),
         saved.worker_url.as_deref(),

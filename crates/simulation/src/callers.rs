@@ -188,10 +188,10 @@ fn check_conflict(sim: &Rc<Sim>, request: &Request) {
     // Count the conflict for the coverage report.
     sim.count_fault(OTHER_FAULTS[7]);
     sim.oracle.report().checked(Invariant::I2);
-    let stated = sim
+    let was_contradicted = sim
         .oracle
         .has_conflicting_submissions(request.facts.iter().map(|(fact, _)| fact.name.as_str()));
-    if !stated {
+    if !was_contradicted {
         let what = "a request was refused as a contradiction, and nobody contradicted it".to_owned();
         sim.oracle.report_violation(Invariant::I2, what);
     }

@@ -246,13 +246,13 @@ fn replay() -> bool {
 }
 
 /// Searches for a seed that exposes each planted bug, and returns whether all were caught.
-fn catch_planted_bugs(words: &PlantedArgs) -> bool {
-    let lines = planted::run_all(words.seeds, &words.only);
+fn catch_planted_bugs(args: &PlantedArgs) -> bool {
+    let lines = planted::run_all(args.seeds, &args.only);
     let caught = lines.iter().filter(|line| line.caught).count();
     for line in &lines {
         println!("{line}");
     }
-    if words.remember {
+    if args.remember {
         let seen: String = lines
             .iter()
             .filter(|line| line.caught)

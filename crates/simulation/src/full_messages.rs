@@ -149,9 +149,14 @@ pub fn start(sim: &Rc<Sim>) {
         return;
     }
     super::ports::start_memory_pressure(sim);
-    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    let fault_period_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     // A random time within either the first 20 s or the whole phase in which faults are injected.
-    let some_time = || i64::from(sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[20_000, active])));
+    let some_time = || {
+        i64::from(
+            sim.choices
+                .below(SUBJECT, sim.choices.one(SUBJECT, &[20_000, fault_period_ms])),
+        )
+    };
     // Send the request once or twice, or not at all if it has no mails.
     for _ in 0..(1 + sim.choices.below(SUBJECT, 2)) * u32::from(!whole.emails.is_empty()) {
         let (world, at) = (Rc::clone(sim), some_time());

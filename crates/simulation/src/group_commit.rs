@@ -177,7 +177,7 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
     }
     sim.kernel.sleep(choices.one(SUBJECT, &EVENTS_AFTER_MS)).await;
     // Each mail gets two events: `delivered`, and a random other one.
-    let event_type = || {
+    let event_types = || {
         [
             "delivered",
             choices.one(SUBJECT, &["delivery_delayed", "bounced", "complained"]),
@@ -185,7 +185,7 @@ async fn rush(sim: Rc<Sim>, is_quiet: bool) {
     };
     facts
         .iter()
-        .for_each(|fact| send_provider_events(&sim, fact, event_type));
+        .for_each(|fact| send_provider_events(&sim, fact, event_types));
 }
 
 /// Whether the mail went only to providers that send events in the simulation.

@@ -54,9 +54,9 @@ impl People {
 
 /// Schedules random operations for the fault phase, the first part of a run, in which faults are injected.
 pub fn start(sim: &Rc<Sim>) {
-    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for _ in 0..sim.people.operations {
-        let at = i64::from(sim.choices.below(Subject::EventsAndPeople, active));
+        let at = i64::from(sim.choices.below(Subject::EventsAndPeople, fault_phase_ms));
         let world = Rc::clone(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
@@ -256,13 +256,13 @@ pub fn order(sim: &Rc<Sim>, path: String, order: &'static str) {
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
         // The mail's id in `/v1/unknown/{id}/resolve`. If the response names a resent copy, the oracle checks it.
-        let row = path.split('/').nth(3).unwrap_or_default().to_owned();
+        let mail_id = path.split('/').nth(3).unwrap_or_default().to_owned();
         let response = post_operation(&world, "operator: judges", path, &order, &[409]).await;
         if let Some(again) = response
             .as_ref()
             .and_then(|response| response["resendOf"].as_str().and(response["id"].as_str()))
         {
-            world.oracle.check_resend_response(&row, again);
+            world.oracle.check_resend_response(&mail_id, again);
         }
     });
 }

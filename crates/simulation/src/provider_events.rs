@@ -344,21 +344,25 @@ async fn send(sim: &Rc<Sim>, event_id: &str, body: &str, reported: Option<Report
 /// Makes one delivery attempt. Returns the status, or `None` if no response came.
 async fn post(sim: &Rc<Sim>, event_id: &str, body: &str) -> Option<u16> {
     if body.contains(CLOUDFLARE_EVENT_PREFIX) {
-        let what = SimRequest {
+        let request = SimRequest {
             path: EVENTS_QUEUE.to_owned(),
             body: body.to_owned(),
             ..SimRequest::default()
         };
-        return send_request(sim, Role::Receipts, &what).await.map(|(status, _)| status);
+        return send_request(sim, Role::Receipts, &request)
+            .await
+            .map(|(status, _)| status);
     }
     let now_s = sim.now().div_euclid(1_000);
     let signature = sign(SECRET, event_id, now_s, body).expect("the secret signs");
-    let what = SimRequest {
+    let request = SimRequest {
         method: "POST",
         path: "/v1/receipts/resend".to_owned(),
         body: body.to_owned(),
         signature: Some([event_id.to_owned(), now_s.to_string(), signature]),
         ..SimRequest::default()
     };
-    send_request(sim, Role::Receipts, &what).await.map(|(status, _)| status)
+    send_request(sim, Role::Receipts, &request)
+        .await
+        .map(|(status, _)| status)
 }

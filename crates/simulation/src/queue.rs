@@ -24,7 +24,7 @@ use super::sim::Sim;
 /// The most concurrent consumers of one queue.
 const CONSUMERS_MAX: u32 = 2;
 /// The most duplicates in one run. Without a cap, duplicates of retried duplicates would multiply without end.
-const COPIES_MAX: u32 = 60;
+const DUPLICATES_MAX: u32 = 60;
 /// The least delay before a crashed consumer's messages are redelivered.
 const VISIBLE_AFTER_MS: i64 = 10_000;
 /// The most tasks that poll for a free consumer at once.
@@ -47,7 +47,7 @@ pub struct Queue {
     /// The number of consumers that are running.
     consumers: Cell<u32>,
     /// The number of duplicates injected so far.
-    copies: Cell<u32>,
+    duplicate_count: Cell<u32>,
     /// Whether automatic delivery is off, so that a scripted test can deliver by hand.
     held: Cell<bool>,
     /// The number of tasks that are polling for a free consumer.
@@ -62,7 +62,7 @@ impl Queue {
             max_retries,
             messages: queue::Queue::default(),
             consumers: Cell::new(0),
-            copies: Cell::new(0),
+            duplicate_count: Cell::new(0),
             held: Cell::new(false),
             polls: Cell::new(0),
         }
@@ -222,8 +222,8 @@ impl Queue {
             if vanishes {
                 sim.count_fault(QUEUE[3]);
                 sim.note(|| format!("{}: a message vanishes", self.name));
-            } else if chance(2) && self.copies.get() < COPIES_MAX {
-                self.copies.set(self.copies.get() + 1);
+            } else if chance(2) && self.duplicate_count.get() < DUPLICATES_MAX {
+                self.duplicate_count.set(self.duplicate_count.get() + 1);
                 sim.count_fault(QUEUE[2]);
                 duplicates.push(message.clone());
             }

@@ -351,12 +351,12 @@ impl Report {
         );
         // Also required: a repeated request for each way to submit mail, and each kind of change to a limit.
         let ways = super::deploys::WAYS.iter().map(|(_, event)| event);
-        let bound = REQUIRED_EVENTS
+        let missing_events = REQUIRED_EVENTS
             .iter()
             .chain(ways)
             .chain(super::limits::CHANGES.as_flattened())
             .filter(|event| !self.events.contains_key(**event));
-        coverage_gaps.extend(bound.map(|event| format!("event {event}")));
+        coverage_gaps.extend(missing_events.map(|event| format!("event {event}")));
         coverage_gaps.extend(self.unchecked());
         coverage_gaps
     }

@@ -45,9 +45,9 @@ pub fn start(sim: &Rc<Sim>) {
             }
         }
     });
-    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    let fault_phase_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for _ in 0..sim.setting.mix.instance_crashes {
-        let at = i64::from(sim.choices.below(Subject::Crashes, active));
+        let at = i64::from(sim.choices.below(Subject::Crashes, fault_phase_ms));
         let world = Rc::clone(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
@@ -55,7 +55,7 @@ pub fn start(sim: &Rc<Sim>) {
         });
     }
     for _ in 0..sim.setting.suppressions {
-        let at = i64::from(sim.choices.below(Subject::Operators, active));
+        let at = i64::from(sim.choices.below(Subject::Operators, fault_phase_ms));
         // Suppress the recipient of a random fact (a business event for which an app requests a mail).
         let which = sim
             .choices
@@ -67,7 +67,7 @@ pub fn start(sim: &Rc<Sim>) {
         });
     }
     for _ in 0..sim.setting.pauses {
-        let at = i64::from(sim.choices.below(Subject::Operators, active));
+        let at = i64::from(sim.choices.below(Subject::Operators, fault_phase_ms));
         // Pause all mail (`*`) or one mail type.
         let scope = sim
             .choices

@@ -138,9 +138,9 @@ fn conclude(total: &Total, args: &SeedArgs, progress: &Progress) {
     }
     let coverage_gaps = total.report.coverage_gaps();
     let gaps_are_errors = total.report.seeds >= FULL_COVERAGE_SEEDS;
-    for zero in &coverage_gaps {
+    for gap in &coverage_gaps {
         println!(
-            "{} {zero}",
+            "{} {gap}",
             if gaps_are_errors {
                 "NEVER EXERCISED:"
             } else {
@@ -237,7 +237,7 @@ fn print_shrunk(seed: u64, args: &SeedArgs, ran: &Ran, shrunk: Option<&Shrunk>) 
 
 fn how_to_repeat(seed: u64, args: &SeedArgs) {
     // `suffix` has the flags that select the same conditions, such as a deliberately planted bug.
-    let bug = args.suffix();
-    println!("all that happened: npm run simulate -- --seed {seed} --trace{bug}");
-    println!("the short trace:   npm run simulate -- --seed {seed} --shrink{bug}");
+    let flags = args.suffix();
+    println!("all that happened: npm run simulate -- --seed {seed} --trace{flags}");
+    println!("the short trace:   npm run simulate -- --seed {seed} --shrink{flags}");
 }

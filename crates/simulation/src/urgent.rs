@@ -117,12 +117,12 @@ pub fn start(sim: &Rc<Sim>) {
     let shared = facts(SHARED_FACTS, urgency.shared()[0]);
     let target = shared[sim.choices.below(SUBJECT, SHARED_FACTS.len() as u32) as usize].clone();
     let (world, stop) = (Rc::clone(sim), sim.choices.one(SUBJECT, &STOPS));
-    let at = i64::from(sim.choices.below(SUBJECT, 20_000));
+    let stop_after_ms = i64::from(sim.choices.below(SUBJECT, 20_000));
     sim.kernel.spawn(0, async move {
         callers::submit(&world, shared);
         world.kernel.sleep(i64::from(world.choices.below(SUBJECT, 2_000))).await;
         callers::submit(&world, facts(URGENT_FACTS, urgency.urgent()[0]));
-        world.kernel.sleep(at).await;
+        world.kernel.sleep(stop_after_ms).await;
         stop.apply_to(&world, &target).await;
     });
 }

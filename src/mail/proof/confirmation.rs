@@ -41,14 +41,14 @@ pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, expires_at:
 
 /// Whether `token` was issued for this request and has not expired. The proof is compared in constant time.
 pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, token: &str, now: Millis) -> bool {
-    let read = || {
+    let parse_token = || {
         let (expires_at, proof) = token.split_once('.')?;
         let at = expires_at.parse::<i64>().ok()?;
         // The caller prevents a second use by storing the token's text as the operation's idempotency key. So another
         // spelling of the same expiry, such as one with a leading zero, must not be valid.
         (at.to_string() == expires_at).then_some((at, URL_SAFE_NO_PAD.decode(proof).ok()?))
     };
-    let Some((expires_at, proof)) = read() else {
+    let Some((expires_at, proof)) = parse_token() else {
         return false;
     };
     // The length is checked because `verify_truncated_left` accepts any prefix, and a short one could be guessed.

@@ -60,12 +60,12 @@ pub(super) async fn load_files<W: World>(
         .map(|memory| memory.share_for_consumer(bytes, clock.now()));
     // `share` is the memory reservation, which `holding` renews during a read. `None` means that memory is not limited,
     // and `Some(None)` that too little is free.
-    let (is_busy, share) = (matches!(share, Some(None)), share.flatten());
+    let (is_memory_short, share) = (matches!(share, Some(None)), share.flatten());
     let mut store = world.file_store();
     for mut request in core::mem::take(requests) {
         let files = match request.stored_files() {
             [] => Ok(Vec::new()),
-            _ if is_busy => Err(Cause::WorkerBusy),
+            _ if is_memory_short => Err(Cause::WorkerBusy),
             files => holding(share.as_ref(), clock, read_all(world, store, files, read_by)).await,
         };
         let cause = match files {

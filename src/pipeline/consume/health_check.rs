@@ -29,7 +29,7 @@ use crate::provider;
 /// call.
 const PASSES: u32 = 3;
 /// The interval between those checks, long enough for the lowest rate limit.
-const PASS_DISTANCE: Duration = Duration::from_millis(1_100);
+const CHECK_INTERVAL: Duration = Duration::from_millis(1_100);
 
 /// Checks each paused provider whose pause has expired. Single providers are paused only if there is a fallback, so
 /// without one this does nothing.
@@ -43,7 +43,7 @@ pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, con
 
 async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseError> {
     let (token, now) = (claim_token(world.random()), world.clock().now());
-    let check_time = config.timing.provider_timeout.saturating_add(PASS_DISTANCE);
+    let check_time = config.timing.provider_timeout.saturating_add(CHECK_INTERVAL);
     let overdue_at = now.plus(check_time.saturating_mul(PASSES)).plus(config.timing.skew);
     let checks = start_health_checks(world.database(), &config.providers, &token, now, overdue_at).await?;
     if checks.is_empty() {
@@ -95,7 +95,7 @@ async fn last_signal<W: World>(world: &W, config: &Config, check: &HealthCheck) 
     let mut signal = call(world, config, &check.scope).await;
     for _ in 1..PASSES {
         if check.is_proof && passes(signal) {
-            world.clock().sleep(PASS_DISTANCE).await;
+            world.clock().sleep(CHECK_INTERVAL).await;
             signal = call(world, config, &check.scope).await;
         }
     }

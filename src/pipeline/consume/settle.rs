@@ -86,13 +86,13 @@ impl<W: World> Run<'_, W> {
             // The row has our change if it has our time and cause. That also holds if the transaction was retried.
             let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
             // The mail was given up without a provider call, which usually means that its row is corrupt.
-            let is_unreadable = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
+            let is_dead_without_call = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
             // Two message ids for one mail indicate a duplicate, unless it was sent twice on purpose.
             if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
                 log.write(Level::Alarm, LogCode::MessageIdConflict, &id);
             } else if !is_accepted && !is_changed {
                 log.write(Level::Warn, LogCode::ClaimLost, &id);
-            } else if is_unreadable && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
+            } else if is_dead_without_call && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
                 let [id] = id;
                 log.write(
                     Level::Alarm,
@@ -105,7 +105,7 @@ impl<W: World> Run<'_, W> {
                 // The provider blocks one of the recipients, so the mail is retried without `cc` and `bcc`.
                 log.write(Level::Warn, LogCode::CopiesLeftOut, &id);
             }
-            if mail.status == Status::Unknown && !is_unreadable {
+            if mail.status == Status::Unknown && !is_dead_without_call {
                 log.write(Level::Alarm, LogCode::OutcomeUnknown, &id);
             }
             sent += i64::from(mail.status == Status::Sent);

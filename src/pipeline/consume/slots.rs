@@ -111,12 +111,12 @@ impl RateLimits {
 /// For how many ms a request occupies each bucket. Urgent mails skip the domain's bucket, which a backlog can occupy
 /// for minutes.
 fn bucket_costs(request: &ProviderRequest, lane: Lane, config: &Config) -> BTreeMap<String, i64> {
-    let mut takes = BTreeMap::from([(
+    let mut ms_by_bucket = BTreeMap::from([(
         lane.bucket(request.provider),
         config.timing_of(request.provider).slot_interval_ms(lane),
     )]);
     let mut take = |bucket: String, ms: i64| {
-        let taken = takes.entry(bucket).or_default();
+        let taken = ms_by_bucket.entry(bucket).or_default();
         *taken = taken.saturating_add(ms);
     };
     for ClaimedMail { mail, .. } in &request.mails {
@@ -126,5 +126,5 @@ fn bucket_costs(request: &ProviderRequest, lane: Lane, config: &Config) -> BTree
             take(format!("domain:{domain}"), config.timing.domain_interval_ms());
         }
     }
-    takes
+    ms_by_bucket
 }

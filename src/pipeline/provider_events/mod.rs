@@ -86,11 +86,11 @@ pub async fn receive<W: World>(
     event: &Verified<'_>,
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
-    let reception = record_event(world, config, provider, event.event_id(), body).await?;
-    if let EventOutcome::Unreadable(reason) = reception {
+    let outcome = record_event(world, config, provider, event.event_id(), body).await?;
+    if let EventOutcome::Unreadable(reason) = outcome {
         quarantine_provider_event(world, reason, event.event_id(), body).await?;
     }
-    Ok(reception)
+    Ok(outcome)
 }
 
 /// Parses and records an event. On [`EventOutcome::Unreadable`], the caller must quarantine it.

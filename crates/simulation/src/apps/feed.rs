@@ -44,7 +44,7 @@ pub struct Reader {
 
 /// Gives each of the two apps a reader in 60% of the runs, and schedules its polls at random times.
 pub fn start(sim: &Rc<Sim>) {
-    let active = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
+    let fault_period_ms = u32::try_from(sim.setting.fault_phase_ms).expect("hours");
     for is_shop in [false, true] {
         if !sim.choices.chance(SUBJECT, 600) {
             continue;
@@ -56,7 +56,9 @@ pub fn start(sim: &Rc<Sim>) {
             ..Reader::default()
         });
         for _ in 0..sim.choices.below(SUBJECT, POLLS_MAX + 1) {
-            let at = sim.choices.below(SUBJECT, sim.choices.one(SUBJECT, &[active, 120_000]));
+            let at = sim
+                .choices
+                .below(SUBJECT, sim.choices.one(SUBJECT, &[fault_period_ms, 120_000]));
             schedule_poll(sim, &reader, i64::from(at));
         }
         sim.apps.readers.borrow_mut().push(reader);

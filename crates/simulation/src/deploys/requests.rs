@@ -265,6 +265,6 @@ fn two_addresses() -> Json {
 }
 
 /// Whether the mail has two reply addresses, so that a version which uses Cloudflare may refuse it.
-pub fn needs_resend(mail: &Fact) -> bool {
+pub fn is_unsupported_by_cloudflare(mail: &Fact) -> bool {
     mail.intent["replyTo"].is_array() || mail.intent["reply_to"].is_array()
 }

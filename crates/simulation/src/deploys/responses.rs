@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
 
-use super::requests::{APPLICATION, Request, WAYS, Way, needs_resend};
+use super::requests::{APPLICATION, Request, WAYS, Way, is_unsupported_by_cloudflare};
 use super::settings::ORIGIN;
 use super::{Deployment, SUBJECT};
 use crate::endpoints::{SimRequest, send_request};
@@ -206,10 +206,11 @@ impl Attempt<'_> {
         oracle.report().checked(D1);
         let name = &request.mails[mails.start].name;
         // A repeated permissive batch returns its original errors, whatever the settings are by then.
-        let is_first_response = status == 200 && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
-        let has_reason = is_first_response
+        let repeats_first_errors =
+            status == 200 && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
+        let has_reason = repeats_first_errors
             || self.deployment.may_refuse(!request.is_from_blog)
-            || request.mails[mails.clone()].iter().any(needs_resend);
+            || request.mails[mails.clone()].iter().any(is_unsupported_by_cloudflare);
         // All these mails were already recorded, so no setting justifies the refusal.
         if !self.recorded[mails].contains(&false) {
             oracle.report_violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));

@@ -171,11 +171,11 @@ pub fn exhaust(path: &Path, store: &Rc<Store>, planted: &'static Planted, with_p
     for step in &steps {
         *totals.kinds.entry(fault_free.taken[*step].io).or_default() += 1;
     }
-    for (io, least) in path.at_least {
+    for (io, minimum) in path.at_least {
         let found = totals.kinds.get(io).copied().unwrap_or(0);
-        if found < *least {
+        if found < *minimum {
             let what = format!(
-                "{} has {found} steps of kind {}, and {least} are documented",
+                "{} has {found} steps of kind {}, and {minimum} are documented",
                 path.name,
                 io.name()
             );

@@ -121,18 +121,18 @@ impl Stage {
         config.producers.clone_from(&self.parsed.producers);
         config.apps.extend_from_slice(&self.parsed.apps);
         config.daily_limits.clone_from(&self.parsed.daily_limits);
-        let usual = config.policy;
+        let base_policy = config.policy;
         for limit in &mut config.daily_limits {
-            limit.urgent = usual.urgent_families().collect();
+            limit.urgent = base_policy.urgent_families().collect();
         }
         let mut cache = CACHE.lock().expect("nothing panics with it");
         let key = (
-            std::ptr::from_ref(usual).addr(),
+            std::ptr::from_ref(base_policy).addr(),
             self.per_recipient,
             self.expires_after_s,
         );
         config.policy = cache.entry(key).or_insert_with(|| {
-            let mut kinds = usual.kinds().to_vec();
+            let mut kinds = base_policy.kinds().to_vec();
             for FamilyVersion { family, .. } in &mut kinds {
                 let limit = self.per_recipient.filter(|_| FAMILIES.contains(&family.name));
                 family.max_per_recipient = limit.map(|(mails, window_s)| RecipientLimit { mails, window_s });
