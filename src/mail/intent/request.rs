@@ -58,9 +58,9 @@ const SENDER_NOT_ALLOWED: Fault = Fault::new(
     "Send from a domain that PRODUCER_RULES gives this token.",
 );
 
-// Declares structs of `Member`s; the types only go into the OpenAPI schema. `..name` flattens another struct, and `=>
-// T` is the type of `ready`. `FactRequest` groups the fields that identify a mail: its deduplication key, family and
-// revision.
+// Declares structs of `Member`s; the types only go into the OpenAPI schema. `..name` flattens another struct, and
+// `=> T` is the type of `ready`. `FactRequest` groups the fields that identify a mail: its deduplication key, family
+// and revision.
 request! {
     struct FactRequest<'a> {
         ..identity: IdentityRequest,

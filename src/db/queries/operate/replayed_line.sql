@@ -4,7 +4,6 @@
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 -- - `was` records the state before the operation.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
--- The `iif` always gives 'parked' here, because only an open entry is selected.
-SELECT :now, :operator, :action, hash, iif(closed_at = :now, 'parked', state), :result, :note
+SELECT :now, :operator, :action, hash, state, :result, :note
 FROM parking
 WHERE hash = :hash AND state = 'parked' AND EXISTS (SELECT 1 FROM outbox WHERE id = :id)
