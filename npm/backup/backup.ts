@@ -18,6 +18,8 @@ const STALLED_READS_MAX = 200;
 
 /** One page of the rows that have changed since the backup began. */
 interface Changes {
+  /** A Worker up to 0.5.0 omits it. */
+  schemaVersion?: number;
   /** The cursor for the next page. */
   next: number;
   /** How many changes follow this page. */
@@ -159,6 +161,9 @@ class Copy {
   async #copyChanges(isLast: (changes: Changes) => boolean): Promise<Changes> {
     for (let smallestBacklog = Infinity, stalledReads = 0; stalledReads < STALLED_READS_MAX; ) {
       const changes = await this.#worker.step<Changes>('changes', () => ({ after: this.#lastChange }));
+      // The last of `migrations` has the index of the version with which the backup began.
+      if (changes.schemaVersion && changes.schemaVersion !== this.#state.migrations.length - 1)
+        throw new Failure('The database was migrated during the backup. Run the command again.');
       for (const [table, key] of this.#state.tables) {
         const keys = changes.keys
           .slice(1)

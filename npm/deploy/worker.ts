@@ -96,6 +96,8 @@ export function faultOf(
     return `${url}/health ${what}. PUBLIC_URL must be this Worker's address; a domain of your own needs routes = [{ pattern = "mail.example.com", custom_domain = true }] in wrangler.toml`;
   }
   const fatal = body.troubles?.find((trouble) => trouble in FATAL && !expected.includes(trouble));
+  if (fatal === 'schema_mismatch' && body.troubles?.includes('database_full'))
+    return `the Worker at ${url} accepts and sends no mail, because its Durable Object is too full to be migrated. No mail is lost. Upgrade your plan, or name a Turso database in wrangler.toml, and \`deploy\` prints the steps of a move`;
   return fatal && `the Worker at ${url} runs, but ${FATAL[fatal]} (${fatal})`;
 }
 

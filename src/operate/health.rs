@@ -106,6 +106,8 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         }
         Err(error) => {
             troubles.push(trouble_of(&error));
+            // A read fails for lack of space only if the Durable Object's migrations do not fit.
+            troubles.extend((error == DatabaseError::Full).then_some(Trouble::SchemaMismatch));
             None
         }
     };

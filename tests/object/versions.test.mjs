@@ -12,6 +12,7 @@ import { gunzipSync } from 'node:zlib';
 import { mailHtml } from '../../benches/html.ts';
 import { HOUR_MS } from '../../crates/worker/src/object/growth.ts';
 import { BackupFile } from '../../npm/backup/file.ts';
+import { faultOf } from '../../npm/deploy/worker.ts';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
@@ -125,7 +126,7 @@ for (const [name, source] of [
 }
 
 test('an object of 0.5.0 that is too full for its migrations is backed up whole, and restored elsewhere', async (context) => {
-  const { stack, operator, isFull } = await start({ TEST_PAGES });
+  const { stack, operator } = await start({ TEST_PAGES });
   context.after(() => stack.stop());
   // The scripts up to schema 21, without the transaction statements that an object forbids.
   const scripts = (await operator('/v1/backup/state', {})).body.migrations
@@ -150,7 +151,10 @@ test('an object of 0.5.0 that is too full for its migrations is backed up whole,
   );
   // Another jurisdiction has another object, which the constructor above fills.
   await stack.configure({ DATABASE_JURISDICTION: 'eu' });
-  assert.ok(await isFull());
+  // `deploy` and `check` judge the Worker by this function.
+  assert.match(faultOf('', await stack.fetch('/health')), /too full to be migrated/);
+  await sealpost(stack, 'backup --close --file first.db');
+  await sealpost(stack, 'restore --reopen');
   await sealpost(stack, 'backup --close --file old.db');
   const file = new BackupFile(join(stack.home, 'old.db'));
   assert.deepEqual(file.column('SELECT max(version) FROM schema_migrations'), [22]);

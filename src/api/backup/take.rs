@@ -113,6 +113,7 @@ pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failur
     }
     let mut response = Map::new();
     for (name, value) in [
+        ("schemaVersion", changes.version.into()),
         ("next", progress.next.into()),
         ("remaining", progress.remaining.into()),
         ("claimed", progress.claimed.into()),

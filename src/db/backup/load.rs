@@ -243,7 +243,7 @@ pub async fn open(
     (backup, result): (&str, &str),
     by: &Attribution<'_>,
 ) -> Result<(), DatabaseError> {
-    let mut transaction = while_unchanged(state, Kind::Other);
+    let mut transaction = while_unchanged(state, Kind::Backup);
     transaction.add(query!("backup/serve_from", serves_from = OPEN));
     transaction.add(query!("backup/opened", restored = json(&restored)));
     transaction.add(line(by, "restored", backup, result));

@@ -187,6 +187,8 @@ pub struct Progress {
 /// Rows that have changed.
 #[derive(Clone, Debug)]
 pub struct Changes {
+    /// The schema's version, by which the command notices a migration during the backup.
+    pub version: i64,
     /// The position in the list of changes after this read.
     pub progress: Progress,
     /// The table and key of each changed row.
@@ -231,6 +233,7 @@ pub async fn changes(
     }
     let mut results = transaction.run(database).await?;
     Ok(Changes {
+        version,
         progress: results.one(&progress)?,
         keys: results.take(&keys)?,
         rows: handles

@@ -92,6 +92,8 @@ export class Capacity {
   #saved: State;
   #nextCountAt = 0;
   #isCompressing = false;
+  /** The database's size before the last search for space to recover. */
+  #searchedAtBytes: number | undefined;
 
   constructor(storage: Storage, engine: Engine) {
     this.#storage = storage;
@@ -137,9 +139,16 @@ export class Capacity {
     // If the database is nearly full, try the lossless remedies first, and then delete minor entries of mails'
     // histories.
     this.#freeUp(FREE_BYTES_MIN + requestBytes, () => this.#engine.contents.compressOld());
-    this.#freeUp(FREE_BYTES_MIN, () => this.#storage.transactionSync(() => this.#engine.longTexts.deflateAttachment()));
-    this.#freeUp(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
-    this.#freeUp(BACKUP_BYTES_MIN, () => deleteFinishedContents(this.#storage));
+    // These searches read many rows, which count towards the plan's daily limit. If they free nothing, they are not
+    // repeated until the database's size has changed.
+    if (this.#usedBytes !== this.#searchedAtBytes) {
+      this.#searchedAtBytes = this.#freeBytes < FREE_BYTES_MIN ? this.#usedBytes : undefined;
+      this.#freeUp(FREE_BYTES_MIN, () =>
+        this.#storage.transactionSync(() => this.#engine.longTexts.deflateAttachment()),
+      );
+      this.#freeUp(FREE_BYTES_MIN, () => deleteRoutineEvents(this.#storage));
+      this.#freeUp(BACKUP_BYTES_MIN, () => deleteFinishedContents(this.#storage));
+    }
     if (!this.#isCompressing) this.#compress();
   }
 
