@@ -98,10 +98,10 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
     matching_seqs.order_by_key(|seq| core::cmp::Reverse(*seq));
     let has_more = matching_seqs.len() > page.limit;
     matching_seqs.truncate(page.limit);
-    let last = matching_seqs.last().copied();
+    let last_listed = matching_seqs.last().copied();
     // The next page continues below the last listed mail if this page overflowed, but never below the point that the
     // scan reached. At 1 or less, no older mails remain.
-    let resume_below = last.filter(|_| has_more).unwrap_or(0).max(filter.before);
+    let resume_below = last_listed.filter(|_| has_more).unwrap_or(0).max(filter.before);
     // Load the matching mails, and the creation time of the oldest mail that this page covered.
     let (rows, oldest) = found(world.database(), &matching_seqs, resume_below).await?;
     // If nothing was found, report a misspelt family (kind of mail) or app in the filter.
@@ -123,10 +123,12 @@ pub(crate) async fn respond<W: World>(context: Context<'_, W>) -> Result<FoundBy
         items: items
             .filter(|mail| filter.state.is_none_or(|state| state == mail.state))
             .collect(),
-        next: (resume_below > 1).then(|| match lowest_listed.or(last).filter(|seq| *seq < resume_below) {
-            Some(lowest_listed) => format!("{resume_below}-{lowest_listed}"),
-            None => resume_below.to_string(),
-        }),
+        next: (resume_below > 1).then(
+            || match lowest_listed.or(last_listed).filter(|seq| *seq < resume_below) {
+                Some(lowest_listed) => format!("{resume_below}-{lowest_listed}"),
+                None => resume_below.to_string(),
+            },
+        ),
         looked_back_to: oldest.map(time),
     })
 }

@@ -68,21 +68,22 @@ pub(crate) fn check(
             continue;
         }
         let language = if key.is_empty() { default_language } else { key };
-        // Set `body` to the name of a file which shows that the body is translated: one in the template's folder, or
+        // Find a file which shows that the body is translated: one in the template's folder, or
         // one that the body imports. Layouts and other shared files do not count, because they may be translated for
         // other templates.
         let is_of_template = |file: &&String| file.starts_with(&format!("{template_name}/"));
-        let body = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);
-        let body = body.or(bodies.iter().flat_map(|body| &body.imports).next());
+        let own_file = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);
+        let translated_file = own_file.or(bodies.iter().flat_map(|body| &body.imports).next());
         let is_untranslated = subject.has_words && subject.translations.is_empty() && !subject.reads_language;
-        if let Some(body) = body.filter(|_| is_untranslated && !is_same_language(language, default_language)) {
+        if let Some(file) = translated_file.filter(|_| is_untranslated && !is_same_language(language, default_language))
+        {
             // Spell the language as the body's file name does: `de-AT` in `body.de-AT.html`.
-            let spelt = body.rsplit('.').nth(1).unwrap_or(language);
+            let spelt = file.rsplit('.').nth(1).unwrap_or(language);
             warnings.insert(format!(
-                "templates/{body}: the body is translated, and the subject is not. Write templates/{template_name}/subject.{spelt}.txt."
+                "templates/{file}: the body is translated, and the subject is not. Write templates/{template_name}/subject.{spelt}.txt."
             ));
         }
-        let file = body.or(parts.iter().flat_map(|part| &part.translations).next());
+        let file = translated_file.or(parts.iter().flat_map(|part| &part.translations).next());
         let place = file.map_or(format!("{FILE}: family {family:?}"), |file| format!("templates/{file}"));
         requirements.push(LocaleRequirement {
             language: language.to_owned(),

@@ -55,13 +55,14 @@ pub struct Change {
     pub template_version: Option<&'static str>,
     /// If set, the mail's stored provider request is discarded for this reason, and a later attempt builds a new one.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub gives_up: Option<DiscardReason>,
+    #[serde(rename = "gives_up")]
+    pub discards_request: Option<DiscardReason>,
     /// For each provider, how often it has refused this mail. Set only if this attempt added a refusal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<Vec<Refusals>>,
     /// The recipients who do not get the mail, as indexes into `to`, `cc` and `bcc` concatenated.
     ///
-    /// If `gives_up` is set, the rebuilt request omits them. Otherwise the list is filled only if the provider refused
+    /// If `discards_request` is set, the rebuilt request omits them. Otherwise the list is filled only if the provider refused
     /// some recipients, and then names everyone who was left out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub leaves_out: Vec<usize>,
@@ -135,7 +136,8 @@ pub(in crate::db) fn add(
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
     }
-    if let Some(partly_refused) = matching(|change| change.gives_up.is_none() && !change.leaves_out.is_empty()) {
+    if let Some(partly_refused) = matching(|change| change.discards_request.is_none() && !change.leaves_out.is_empty())
+    {
         transaction.add(query!("consume/leave_out", changes = partly_refused));
     }
     if let Some(refused) = matching(|change| !change.bounces.is_empty()) {
@@ -148,8 +150,13 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
         transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
-    if let Some(refused) = matching(|change| change.rules_out) {
-        transaction.add(query!("consume/rule_out", changes = refused, token = token, now = now));
+    if let Some(proven_unsent) = matching(|change| change.rules_out) {
+        transaction.add(query!(
+            "consume/rule_out",
+            changes = proven_unsent,
+            token = token,
+            now = now
+        ));
     }
     if let Some(others) = matching(|change| change.outcome != Some(Outcome::Accepted)) {
         // `without_backoff` lists the reasons for waiting that do not lengthen the mail's next backoff.
@@ -161,7 +168,7 @@ pub(in crate::db) fn add(
             now = now
         ));
     }
-    if let Some(given_up) = matching(|change| change.gives_up.is_some()) {
+    if let Some(given_up) = matching(|change| change.discards_request.is_some()) {
         transaction.add(query!("consume/discard_requests", changes = given_up, now = now));
     }
     if let Some(ended) = matching(|change| matches!(change.status, Status::Unknown | Status::Failed)) {

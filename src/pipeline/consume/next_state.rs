@@ -86,9 +86,9 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
         error: None,
         ..with_error(cause, wait)
     };
-    // `gives_up` is the reason for discarding the frozen request, so that the mail is rendered again.
-    let with_new_request = |cause, gives_up| Decision {
-        gives_up: Some(gives_up),
+    // `discards_request` is the reason for discarding the frozen request, so that the mail is rendered again.
+    let with_new_request = |cause, discards_request| Decision {
+        discards_request: Some(discards_request),
         ..waits(cause, SHORT_WAIT)
     };
     let throttled = |until: Millis| history.throttled_wait(until.since(history.now), timing);
@@ -251,7 +251,7 @@ fn case(
 /// A pause may last for weeks, so a wait is cut short when the mail or its idempotency key expires. If the queue will
 /// redeliver the message, the relay is only a backstop and is scheduled one grace period later.
 fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
-    let stays_in_doubt = history.is_in_doubt && decision.gives_up.is_none();
+    let stays_in_doubt = history.is_in_doubt && decision.discards_request.is_none();
     let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.window.usable()));
     let (status, due_at) = match decision.next {
         Next::Ends(status) => (status, None),
@@ -280,13 +280,13 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         relay_at: relay_at.map(Millis::get),
         counts_as_try: decision.counts_as_try,
         template_version: None,
-        gives_up: decision.gives_up,
+        discards_request: decision.discards_request,
         refusals: None,
         // `Copies` means that the retry omits the `cc` and `bcc` recipients.
         leaves_out: Vec::from_iter(
             claimed
                 .copies()
-                .filter(|_| decision.gives_up == Some(DiscardReason::Copies)),
+                .filter(|_| decision.discards_request == Some(DiscardReason::Copies)),
         ),
         bounces: Vec::new(),
         // Whether the response proves that no earlier attempt was accepted.

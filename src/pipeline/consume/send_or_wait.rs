@@ -59,7 +59,7 @@ pub(super) fn release_each(
         };
         Change {
             // Discarding the stored batch request is what splits it up.
-            gives_up: (history.is_a_batch && !history.is_in_doubt).then_some(DiscardReason::Outdated),
+            discards_request: (history.is_a_batch && !history.is_in_doubt).then_some(DiscardReason::Outdated),
             ..not_called(claimed, reason, &history, &config.timing_of(request.provider))
         }
     };

@@ -3,7 +3,7 @@
 //!
 //! The main rule concerns a request that is *in doubt*, meaning that the provider may have accepted an earlier call. It
 //! may only be retried unchanged at the same provider, or the mail could arrive twice. Any other request can be
-//! discarded (`gives_up`), so that the mail is rendered again, possibly for the fallback provider. A *probe* is a mail
+//! discarded (`discards_request`), so that the mail is rendered again, possibly for the fallback provider. A *probe* is a mail
 //! that tests whether a pause can end.
 //!
 //! A mail in doubt that cannot be retried safely ends as `unknown` (possibly sent).
@@ -75,7 +75,7 @@ pub(super) struct Decision {
     /// Whether the attempt counts towards the family's retry limit.
     pub(super) counts_as_try: bool,
     /// Set if the stored request is discarded, with the reason.
-    pub(super) gives_up: Option<DiscardReason>,
+    pub(super) discards_request: Option<DiscardReason>,
     /// The refusal to store with the mail, which affects the choice of provider for its next attempt.
     pub(super) refusal: Option<Refusal>,
     /// Whether the response proves that no earlier call with this request was accepted.
@@ -92,16 +92,16 @@ impl Decision {
             cause: code,
             error: Some(code),
             counts_as_try: false,
-            gives_up: None,
+            discards_request: None,
             refusal: None,
             rules_out: false,
         }
     }
 
     /// A decision to discard the request and retry shortly, with a new choice of provider and a new rendering.
-    const fn with_new_request(gives_up: DiscardReason, outcome: Outcome, code: &'static str) -> Self {
+    const fn with_new_request(discards_request: DiscardReason, outcome: Outcome, code: &'static str) -> Self {
         let mut decision = Self::new(Next::Waits(SHORT_WAIT), outcome, code);
-        decision.gives_up = Some(gives_up);
+        decision.discards_request = Some(discards_request);
         decision
     }
 
@@ -260,7 +260,7 @@ fn unexplained_signal(code: Code, outage: Option<Failure>, case: &Case, timing: 
 /// Decides after a permanent refusal: the provider will never accept this request.
 fn after_permanent_refusal(code: Code, case: &Case) -> Decision {
     let with_new_request =
-        |gives_up, cause: Cause| Decision::with_new_request(gives_up, Outcome::Refused, cause.as_str());
+        |discards_request, cause: Cause| Decision::with_new_request(discards_request, Outcome::Refused, cause.as_str());
     let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counting_as_attempt();
     match (code, case.recipients) {
         // The database stores this as `unknown` (see `Next::Ends`).
@@ -327,7 +327,7 @@ fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timi
         counts_as_try: counts_as_try && !(case.was_refused && matches!(next, Next::Waits(early) if early < wait)),
         // Render the mail again if its next attempt may use another provider, or if the fix may be to configure another
         // sender.
-        gives_up: (case.role.has_fallback() || !counts_as_try).then_some(DiscardReason::Outdated),
+        discards_request: (case.role.has_fallback() || !counts_as_try).then_some(DiscardReason::Outdated),
         ..Decision::new(next, Outcome::Refused, code.as_str()).with_refusal(deferral.unwrap_or(Refusal::ForNow))
     }
 }

@@ -85,7 +85,7 @@ fn describe_decision(response: &ProviderResponse, words: &str) -> String {
         cause,
         error,
         counts_as_try,
-        gives_up,
+        discards_request,
         refusal,
         rules_out,
     } = decision;
@@ -120,7 +120,7 @@ fn describe_decision(response: &ProviderResponse, words: &str) -> String {
     let parts = [
         Some(format!("{}: {next:?} {cause}", outcome.as_str())),
         counts_as_try.then(|| "try".to_owned()),
-        gives_up.map(|why| format!("{why:?}")),
+        discards_request.map(|why| format!("{why:?}")),
         refusal.map(|how| format!("{how:?}")),
         rules_out.then(|| "rules_out".to_owned()),
     ];

@@ -93,10 +93,11 @@ impl File {
             .json
             .as_ref()
             .map(|json| UNDECIDED_BYTES_MAX.saturating_sub(json.len()));
-        let first = bytes_until_decision.filter(|bytes| (1..part.len()).contains(bytes));
-        let (first, second) = part.split_at(first.unwrap_or(part.len()));
+        let boundary = bytes_until_decision.filter(|bytes| (1..part.len()).contains(bytes));
+        let (first, second) = part.split_at(boundary.unwrap_or(part.len()));
         let end = match self.read_piece(first, bytes_max) {
             Some(end) => end,
+            // If the value does not end in the second piece either, `?` returns to wait for more input.
             None => first.len().saturating_add(self.read_piece(second, bytes_max)?),
         };
         // The value has ended. If it was not base64 and its raw string is still there, treat it as plain text.
