@@ -52,7 +52,7 @@ export async function restore(options: Record<string, string>): Promise<void> {
     throw new Refusal(unchangedNotice);
   if (reopen === 'true') {
     await worker.step('reopen');
-    return sayPart('database', `of ${url} is open, and takes mail`);
+    return sayPart('database', `of ${url} is open again`);
   }
   let file: BackupFile;
   try {

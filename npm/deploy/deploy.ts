@@ -120,6 +120,11 @@ function printNextSteps(
       'warning',
       `a name in wrangler.toml has no token (${trouble}). Compare it with \`npx sealpost token list ${envFlag}\``,
     );
+  if (troubles.includes('database_full'))
+    sayPart(
+      'warning',
+      'the database is nearly full, and may refuse or hold mail. See "A full database" in docs/runbook.md',
+    );
   const boundApps = parseSettings(environment.config.vars).boundApps.join(', ');
   const tokens = boundApps ? "Sealpost's own secrets and tokens" : 'The tokens of your app and of its operators';
   // A first deployment that failed here and was finished elsewhere leaves secrets that the Worker never got.
