@@ -96,10 +96,7 @@ impl Oracle {
             }
             if let Some(hash) = &reported.suppresses {
                 state.report.checked(Invariant::I7);
-                let lifted_at = store.one_number(
-                    "SELECT coalesce(max(lifted_at), 0) FROM suppressions WHERE recipient_hash = ?1 AND family = '*'",
-                    hash,
-                );
+                let lifted_at = store.one_number(LIFTED_AT, hash);
                 let stops = |family: &str| state.suppressed.contains_key(&(hash.clone(), family.to_owned()));
                 // A suppression of all families (`*`) is required. Mail that the recipient asked for must be stopped
                 // too, unless the event is a complaint about another kind of mail.
@@ -119,6 +116,11 @@ impl Oracle {
             .push(reported);
     }
 }
+
+/// Selects when a recipient's suppression was last lifted, or 0. It reads the history, because a later event clears
+/// `lifted_at`.
+const LIFTED_AT: &str = "SELECT coalesce(max(at), 0) FROM suppression_history
+  WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'";
 
 /// Selects when an event (in table `receipts`) was matched with its mail: 0 if it has been deleted, `i64::MAX` if it is
 /// unmatched. The parameter is the message id, a space and the event type.
@@ -154,11 +156,7 @@ impl State {
                 .max();
             // Only a new event may restore a lifted suppression. It must be later than all events that had been
             // received and matched before the lift.
-            let lifted_at = store.one_number(
-                "SELECT coalesce(max(at), 0) FROM suppression_history
-                 WHERE recipient_hash = ?1 AND family = '*' AND change = 'lifted'",
-                &suppression.0,
-            );
+            let lifted_at = store.one_number(LIFTED_AT, &suppression.0);
             let received_events = self.acknowledged_events.values().flatten().filter(suppresses_recipient);
             let before_lift = received_events.filter(|reported| {
                 let event_type = format!("{} {}", reported.message_id, reported.event_type);
