@@ -11,13 +11,14 @@ use core::fmt;
 
 use sha2::{Digest, Sha256};
 
+use super::backup::BACKUP_SCHEMA_MIN;
 use super::guard::SCHEMA_VERSION;
 use super::hrana::{Hrana, Transport};
 use crate::db::row::{FromRow, derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::Clock;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat, Statement, Transaction};
 
 /// One step of the schema's history.
 #[derive(Clone, Copy, Debug)]
@@ -294,7 +295,13 @@ pub async fn migrate<T: Transport, C: Clock>(
     for migration in migrations {
         let sha256 = hex::encode(Sha256::digest(migration.script.as_bytes()));
         if !is_applied(database, migration, &sha256).await? {
-            match database.run_script(&script(migration, &sha256, now)).await {
+            // Keeping space for a backup is pointless until the schema allows one.
+            let kind = if i64::from(migration.version) <= BACKUP_SCHEMA_MIN {
+                Kind::Backup
+            } else {
+                Kind::Migration
+            };
+            match database.run_script(&script(migration, &sha256, now), kind).await {
                 Ok(()) => migrated.applied.push(migration.name),
                 // Another runner may have been faster, or only the response was lost, so check `schema_migrations`.
                 Err(error) => {

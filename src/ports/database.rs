@@ -138,8 +138,8 @@ pub enum Kind {
     OpensAttempts(usize),
     /// Changes the schema. It must leave enough space for a backup.
     Migration,
-    /// Takes a backup, or retires or reopens the database. It also runs in a Durable Object that is too full to be
-    /// migrated, and may use the last free page.
+    /// Prepares or takes a backup, or retires or reopens the database. It also runs in a Durable Object that is too full
+    /// to be migrated, and may use the last free page.
     Backup,
     /// Any other transaction, such as storing an outcome. It may use the last free page.
     Other,

@@ -125,17 +125,27 @@ for (const [name, source] of [
   });
 }
 
-test('an object of 0.5.0 that is too full for its migrations is backed up whole, and restored elsewhere', async (context) => {
+/** Migration 23 indexes these 3,000 suppressions, which needs more than 220 kB. */
+const ADD_SUPPRESSIONS = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3000)
+  INSERT INTO suppressions (recipient_hash, family, reason, created_at)
+  SELECT lower(hex(randomblob(32))), '*', 'bounced', i FROM n`;
+
+/** Adds 50 waiting and 150 finished mails, whose contents are too short to be compressed. */
+const ADD_MAILS = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 200)
+  INSERT INTO outbox (id, idempotency_key, status, relay_at, settled_at, family, cause, fingerprint, fingerprint_version,
+    fingerprint_secret_id, recipient_hash, letter_bytes, created_at, updated_at)
+  SELECT 'ntc_mail_' || i, i, iif(i <= 50, 'pending', 'canceled'), iif(i <= 50, i, NULL), iif(i <= 50, NULL, i),
+    'notice', 'recorded', i, 1, 'k1', i, 1800, i, i FROM n;
+  INSERT INTO letters (outbox_id, body) SELECT id, json_object('text', hex(randomblob(900))) FROM outbox`;
+
+/** Starts a stack whose object has an older `schema`, the rows of the `inserts`, and about `freeBytes` of free space. */
+async function startOldObject(context, { schema, inserts, freeBytes }) {
   const { stack, operator } = await start({ TEST_PAGES });
   context.after(() => stack.stop());
-  // The scripts up to schema 21, without the transaction statements that an object forbids.
-  const scripts = (await operator('/v1/backup/state', {})).body.migrations
-    .slice(0, 22)
+  // An object forbids the scripts' transaction statements.
+  const migrations = (await operator('/v1/backup/state', {})).body.migrations
+    .slice(0, schema + 1)
     .map((script) => script.replace(/^BEGIN IMMEDIATE;|\s*COMMIT;\s*$/g, ''));
-  // Migration 23 indexes these suppressions, which needs more than the 220 kB that are left.
-  scripts.push(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 3000)
-    INSERT INTO suppressions (recipient_hash, family, reason, created_at)
-    SELECT lower(hex(randomblob(32))), '*', 'bounced', i FROM n`);
   await deploy(
     stack,
     `import { SealpostDatabase as Current } from './worker.js';
@@ -144,13 +154,30 @@ test('an object of 0.5.0 that is too full for its migrations is backed up whole,
         super(context, env);
         const { sql } = context.storage;
         if (sql.exec("SELECT 1 FROM sqlite_schema WHERE name = 'outbox'").toArray().length > 0) return;
-        for (const script of ${JSON.stringify(scripts)}) sql.exec(script).toArray();
-        sql.exec('CREATE TABLE weight AS SELECT zeroblob(?)', ${TEST_PAGES * 4096 - 220_000} - sql.databaseSize);
+        for (const script of ${JSON.stringify([...migrations, ...inserts])}) sql.exec(script).toArray();
+        sql.exec('CREATE TABLE weight AS SELECT zeroblob(?)', ${TEST_PAGES * 4096 - freeBytes} - sql.databaseSize);
       }
     }`,
   );
   // Another jurisdiction has another object, which the constructor above fills.
   await stack.configure({ DATABASE_JURISDICTION: 'eu' });
+  return { stack, operator };
+}
+
+test('an object that 0.4.0 has filled to its last pages is migrated as far as a backup needs', async (context) => {
+  const inserts = [ADD_SUPPRESSIONS, ADD_MAILS];
+  const { stack } = await startOldObject(context, { schema: 15, inserts, freeBytes: 10_000 });
+  await sealpost(stack, 'backup --close --file old.db');
+  await stack.configure({ AWAITED_BACKUP: new BackupFile(join(stack.home, 'old.db')).info().id });
+  await sealpost(stack, 'restore --file old.db');
+  const counts = `SELECT count(*) AS mails, count(body) FILTER (WHERE settled_at IS NULL) AS waitingContents
+    FROM outbox LEFT JOIN letters ON outbox_id = id`;
+  assert.deepEqual(await stack.sql(counts), [{ mails: 200, waitingContents: 50 }]);
+});
+
+test('an object of 0.5.0 that is too full for its migrations is backed up whole, and restored elsewhere', async (context) => {
+  const inserts = [ADD_SUPPRESSIONS];
+  const { stack, operator } = await startOldObject(context, { schema: 21, inserts, freeBytes: 220_000 });
   // `deploy` and `check` judge the Worker by this function.
   assert.match(faultOf('', await stack.fetch('/health')), /too full to be migrated/);
   await sealpost(stack, 'backup --close --file first.db');

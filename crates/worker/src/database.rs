@@ -58,8 +58,7 @@ impl Transport for DatabaseTransport {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         match self {
             Self::Server(server) => server.post(base_url, path, body).await,
-            // Apart from transactions, the object only gets the scripts of migrations.
-            Self::Object(_) | Self::Unmigrated(_) => self.post_transaction(body, Kind::Migration).await,
+            Self::Object(_) | Self::Unmigrated(_) => self.post_transaction(body, Kind::Other).await,
         }
     }
 
@@ -79,10 +78,12 @@ impl Transport for DatabaseTransport {
                 let mut response_body = object.call(&body, kind, version, offered.as_ref()).await?;
                 // No response means that the schema is too old: migrate, and call again.
                 if response_body.is_none() {
-                    if let Err(reply) = Box::pin(bring_up_to_date(Rc::clone(object))).await {
+                    let migrated = Box::pin(bring_up_to_date(Rc::clone(object))).await;
+                    // Call even after a failure, because a backup needs only the earlier migrations.
+                    response_body = object.call(&body, kind, version, offered.as_ref()).await?;
+                    if let (None, Err(reply)) = (&response_body, migrated) {
                         return Ok(reply);
                     }
-                    response_body = object.call(&body, kind, version, offered.as_ref()).await?;
                 }
                 // An offer applies to one transaction only, so clear it.
                 object.offered.take();

@@ -54,10 +54,9 @@ pub trait Transport {
     /// [`TransportError`] where no whole response arrived.
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError>;
 
-    /// Posts a transaction.
+    /// Posts a transaction or a migration's script.
     ///
-    /// `kind` says whether the transaction leads to sending a mail. A nearly full Durable Object (the alternative to
-    /// Turso) refuses those, since it could not store the outcome. Other transports ignore `kind`.
+    /// `kind` determines how much free space it must leave in a Durable Object. Other transports ignore it.
     ///
     /// # Errors
     /// As [`Transport::post`].
@@ -113,13 +112,13 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
     ///
     /// # Errors
     /// As [`Database::run`]; the script must open and commit its own transaction.
-    pub async fn run_script(&self, script: &str) -> Result<(), DatabaseError> {
+    pub async fn run_script(&self, script: &str, kind: Kind) -> Result<(), DatabaseError> {
         let mut lock_failures = 0u32;
         loop {
             let reply = self
                 .exchange
                 .0
-                .post(None, PIPELINE, sequence_request(script))
+                .post_transaction(sequence_request(script), kind)
                 .await
                 .map_err(|_| DatabaseError::Ambiguous)?;
             if reply.status != 200 {
