@@ -55,6 +55,8 @@ interface Counts {
  * suppression is one that was removed in Sealpost earlier; an import does not restore it.
  */
 interface BatchResponse extends Counts {
+  /** The batch's entries, which `sendBatch` adds. */
+  sent: Entry[];
   lifted: number[];
   invalid: number[];
   /** After an undo: for how many addresses the import was reverted. */
@@ -88,11 +90,8 @@ async function run(options: Options, send: (job: Job) => Promise<Outcome>): Prom
     return EXIT.notConfirmed;
   }
   const { report, lines, code } = await send(job);
-  say(
-    options.json === 'true'
-      ? JSON.stringify(report)
-      : [...lines, ...(job.dryRun ? ['This was a dry run: nothing was changed.'] : [])].join('\n'),
-  );
+  if (job.dryRun) lines.push('This was a dry run: nothing was changed.');
+  say(options.json === 'true' ? JSON.stringify(report) : lines.join('\n'));
   return code;
 }
 
@@ -118,11 +117,7 @@ async function isConfirmed(dryRun: () => Promise<Outcome>): Promise<boolean> {
 }
 
 /** Sends as many of the first entries as one request holds, and takes them out of `waiting`. */
-async function sendBatch(
-  job: Job,
-  waiting: Entry[],
-  { undo }: { undo?: true } = {},
-): Promise<[Entry[], BatchResponse]> {
+async function sendBatch(job: Job, waiting: Entry[], { undo }: { undo?: true } = {}): Promise<BatchResponse> {
   const { worker, options, importId, dryRun } = job;
   let addresses: string[] = [];
   try {
@@ -139,7 +134,7 @@ async function sendBatch(
         dryRun,
       };
     });
-    return [waiting.splice(0, addresses.length), response];
+    return { ...response, sent: waiting.splice(0, addresses.length) };
   } catch (error) {
     // A Worker up to 0.5.0 refuses `importId` with the code `order_invalid`. An import is then repeated without it.
     if (!(error instanceof Failure) || error.cause !== 'order_invalid' || !importId) throw error;
@@ -166,7 +161,7 @@ async function sendUndo(job: Job): Promise<Outcome> {
   const waiting = [...new Map(list.entries.map((entry) => [entry.address, entry])).values()];
   const report = { dryRun, addresses: waiting.length, undone: 0, stillSuppressed: 0 };
   while (waiting.length > 0) {
-    const [, { undone = 0, unchanged }] = await sendBatch(job, waiting, { undo: true }).catch((error) =>
+    const { undone = 0, unchanged } = await sendBatch(job, waiting, { undo: true }).catch((error) =>
       Promise.reject(withResumeAdvice(error, report.undone, job)),
     );
     report.undone += undone;
@@ -201,9 +196,9 @@ async function sendImport(job: Job): Promise<Outcome> {
     const waiting = entries.filter((entry) => entry.reason === reason);
     try {
       while (waiting.length > 0) {
-        const [sent, response] = await sendBatch(job, waiting);
-        addToReport(report, reason, sent, response);
-        done += sent.length;
+        const response = await sendBatch(job, waiting);
+        addToReport(report, reason, response);
+        done += response.sent.length;
         worker.progress(
           dryRun ? 'checked' : 'imported',
           `${formatCount(done)} of ${formatCount(entries.length)} addresses`,
@@ -222,13 +217,9 @@ async function sendImport(job: Job): Promise<Outcome> {
   }
   report.leftOut.sort((one, other) => one.at - other.at);
   report.lifted.sort((one, other) => one - other);
-  const undo =
-    job.importId && !dryRun && done > 0 ? [`To take it back, keep the file and run ${undoCommand(job)}.`] : [];
-  return {
-    report,
-    lines: [...reportLines(report), ...undo],
-    code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done,
-  };
+  const lines = reportLines(report);
+  if (job.importId && !dryRun && done > 0) lines.push(`To take it back, keep the file and run ${undoCommand(job)}.`);
+  return { report, lines, code: report.leftOut.length > 0 ? EXIT.linesLeftOut : EXIT.done };
 }
 
 /** Returns the first addresses, halving their number until they fit into one request. */
@@ -239,14 +230,14 @@ function addressesThatFit(entries: Entry[]): string[] {
     : addressesThatFit(entries.slice(0, entries.length / 2));
 }
 
-function addToReport(report: Report, reason: Reason, sent: Entry[], response: BatchResponse): void {
+function addToReport(report: Report, reason: Reason, response: BatchResponse): void {
   const { suppressed = 0, unchanged = 0 } = report.reasons[reason] ?? {};
   report.reasons[reason] = {
     families: response.families,
     suppressed: suppressed + response.suppressed,
     unchanged: unchanged + response.unchanged,
   };
-  for (const [position, { at }] of sent.entries()) {
+  for (const [position, { at }] of response.sent.entries()) {
     if (response.lifted.includes(position)) report.lifted.push(at);
     if (response.invalid.includes(position)) report.leftOut.push({ at, why: 'its address is not valid' });
   }

@@ -2,22 +2,9 @@
 // be any provider's export or a hand-written list, so columns and values are recognised by the patterns in words.ts. A
 // wrong suppression loses mail, so an ambiguous row is left out and reported.
 import { WrongArguments } from '../lib/say.mjs';
+import { type Field, judgeRow, NO_REASON, REACTIVATED } from './reason.ts';
 import { decodeFile, type LeftOut, type Row, refuseTooMany, rowsOf } from './rows.ts';
-import {
-  COLUMNS,
-  FILES,
-  MENTIONED_REASON,
-  normalise,
-  REASON_WORDS,
-  REASONS,
-  REPLIES,
-  type Reason,
-  WORDS,
-} from './words.ts';
-
-const NO_REASON = 'it gives no reason that Sealpost knows: say which with --reason';
-const NOT_SUPPRESSED = 'it does not say that the address is suppressed';
-const REACTIVATED = 'the file says that the address was reactivated';
+import { COLUMNS, FILES, MENTIONED_REASON, normalise, REASONS, REPLIES, type Reason } from './words.ts';
 
 /** Captures an address, loosely: the Worker validates it. */
 const EMAIL = String.raw`(?:mailto:)?([^\s<>@,;:"]{1,254}@[^\s<>@,;"'’”]{1,254})`;
@@ -66,11 +53,12 @@ export function readList(bytes: Buffer, fileName: string, defaultReason?: Reason
       list.leftOut.push({ at: row.at, why: addresses });
       continue;
     }
-    const reason = reasonOf(row, layout, defaultReason);
-    if (typeof reason !== 'string') list.leftOut.push({ at: row.at, ...reason });
-    for (const address of addresses) {
-      if (typeof reason === 'string') candidateEntries.push({ at: row.at, address, reason });
-      else if (reason.why === REACTIVATED) reactivated.add(address);
+    const verdict = judgeRow(fieldsOf(row, layout), defaultReason ?? layout.reason, layout.isPlain);
+    if ('reason' in verdict) {
+      for (const address of addresses) candidateEntries.push({ at: row.at, address, reason: verdict.reason });
+    } else {
+      list.leftOut.push({ at: row.at, why: verdict.why });
+      if (verdict.why === REACTIVATED) for (const address of addresses) reactivated.add(address);
     }
     refuseTooMany(candidateEntries.length);
   }
@@ -104,7 +92,8 @@ interface Layout {
 
 function layoutOf(names: string[], fileName: string, mentionsReason: boolean): Layout {
   const roles = names.map((name) => Object.entries(COLUMNS).find(([, column]) => column.test(name))?.[0]);
-  const [sortedNames, title] = [names.filter(Boolean).sort().join(' '), fileName.toLowerCase().replace(/[_\d]/g, ' ')];
+  const sortedNames = names.filter(Boolean).sort().join(' ');
+  const title = fileName.toLowerCase().replace(/[_\d]/g, ' ');
   const kinds = FILES.filter(({ name, columns }) => name.test(title) || columns?.test(sortedNames)).map(
     ({ kind }) => kind,
   );
@@ -145,62 +134,9 @@ function mailboxes(cell: string): string[] {
   );
 }
 
-const reasonNamed = (word: string): Reason | undefined => REASONS.find((reason) => REASON_WORDS[reason].test(word));
-
-/**
- * Returns the reason for suppressing a row's addresses, or why the row is left out. For example, `status: Hard Bounce`
- * gives `bounced`, `unsubscribed_at: 2026-01-05` gives `unsubscribed`, and `status: delivered` is left out.
- */
-function reasonOf({ cells }: Row, layout: Layout, defaultReason?: Reason): Reason | { why: string } {
-  // Without a header, every cell that is not an address may state a reason.
-  const fields = layout.names.length
-    ? layout.names.map((name, column) => ({ name, role: layout.roles[column], text: cells[column] ?? '' }))
-    : cells.filter((text) => text && mailboxes(text).length === 0).map((text) => ({ name: '', role: 'reason', text }));
-  const fieldsWithRole = (role: keyof typeof COLUMNS) =>
-    fields.filter((field) => field.role === role).map(({ name, text }) => ({ name, text, word: normalise(text) }));
-  const isYes = ({ word }: { word: string }): boolean => WORDS.yes.test(word);
-  const mayBeYes = ({ word }: { word: string }): boolean => word !== '' && !WORDS.no.test(word);
-  // A `state` column, such as "status", holds one of a fixed set of values. A `reason` column may hold free text.
-  const statedReasons = [...fieldsWithRole('state'), ...fieldsWithRole('reason')];
-
-  // First look for any sign that the address must not be suppressed. The roles of yes/no columns are `inForce` (such as
-  // "suppressed"), `ended` ("reactivated") and `reachable` ("subscribed"). `SuppressSending` is Postmark's column.
-  const isSwitchedOff = fieldsWithRole('inForce').some((field) => field.name === 'suppresssending' && !isYes(field));
-  if (
-    isSwitchedOff ||
-    fieldsWithRole('ended').some(mayBeYes) ||
-    statedReasons.some(({ word }) => WORDS.ended.test(word))
-  )
-    return { why: REACTIVATED };
-  if (statedReasons.some(({ text }) => REPLIES.softBounce.test(text)))
-    return { why: 'it is a soft bounce or a block, so the address may be good' };
-  const harmless = statedReasons.find(({ word }) => WORDS.harmless.test(word));
-  if (harmless) return { why: `"${harmless.word}" is no reason to suppress an address` };
-  const unknownState = fieldsWithRole('state').find(
-    ({ word }) => word && !reasonNamed(word) && !WORDS.neutral.test(word),
-  );
-  if (unknownState)
-    return { why: `its column "${unknownState.name}" names no hard bounce, complaint or unsubscription` };
-  if (!fieldsWithRole('inForce').every(isYes) || fieldsWithRole('reachable').some(mayBeYes))
-    return { why: NOT_SUPPRESSED };
-
-  // Then use the most specific evidence: a named reason, a yes/no column, a mail server's reply, the default.
-  const named = REASONS.find((reason) => statedReasons.some(({ word }) => REASON_WORDS[reason].test(word)));
-  // "Manual" can describe an unsubscription: one may be entered by hand, and Postmark exports each as a manual
-  // suppression whose origin is the recipient.
-  if (
-    named === 'manual' &&
-    ((defaultReason ?? layout.reason) === 'unsubscribed' || statedReasons.some(({ word }) => word === 'recipient'))
-  )
-    return 'unsubscribed';
-  if (named) return named;
-  // In columns such as "is_bounced" or "unsubscribed_at", the name gives the reason. If several are set, the last in
-  // `REASONS` wins: a bounce over a complaint, and a complaint over an unsubscription.
-  const flags = fieldsWithRole('happened');
-  const flaggedReasons = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));
-  if (flags.length > 0) return REASONS.findLast((reason) => flaggedReasons.includes(reason)) ?? { why: NOT_SUPPRESSED };
-  if (statedReasons.some(({ text }) => REPLIES.noSuchAddress.test(text))) return 'bounced';
-  return (
-    defaultReason ?? layout.reason ?? (layout.isPlain && statedReasons.length === 0 ? 'manual' : { why: NO_REASON })
-  );
+/** Labels each cell with its column. Without a header, every cell that is not an address may state a reason. */
+function fieldsOf({ cells }: Row, { names, roles }: Layout): Field[] {
+  const field = (name: string, role?: string, text = ''): Field => ({ name, role, text, word: normalise(text) });
+  if (names.length > 0) return names.map((name, column) => field(name, roles[column], cells[column]));
+  return cells.filter((text) => text && mailboxes(text).length === 0).map((text) => field('', 'reason', text));
 }

@@ -95,7 +95,8 @@ function entriesOf(page: unknown): unknown[] {
 
 /** Counts the records with an address without parsing them, which would take a minute for a million. */
 function recordsWithAddress(lines: string[]): number {
-  let [records, quotedUntil] = [0, -1];
+  let records = 0;
+  let quotedUntil = -1;
   for (const [index, line] of lines.entries()) {
     const isQuoted = index <= quotedUntil;
     if (!isQuoted && line.includes('@')) records += 1;

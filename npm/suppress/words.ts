@@ -20,14 +20,11 @@ export const COLUMNS = {
   state: oneOf('.*status state (last)?event (bounce|event|record|suppression|notification)?type severity kind result'),
   /** Holds a keyword or free text. */
   reason: oneOf('.*reason origin source cause category grund error (error|diagnostic|smtp)?code'),
-  /**
-   * This role and the next three hold yes or no, and a date counts as yes. In order, yes means: the event in the
-   * column's name has happened; the suppression applies; it was lifted; the address may be mailed.
-   */
-  happened: oneOf('(is|has)?(unsubscribed|opt(ed)?out|(hard)?bounced|complained)(at|on)?'),
-  inForce: oneOf('(is)?(suppressed|inactive|blocked) suppresssending'),
-  ended: oneOf('(is)?(reactivated|resubscribed|lifted|removed|deleted)(at|on)?'),
-  reachable: oneOf('(is)?(subscribed|active)'),
+  /** A flag holds yes or no, and a date counts as yes. This one says whether the event in its name has happened. */
+  eventFlag: oneOf('(is|has)?(unsubscribed|opt(ed)?out|(hard)?bounced|complained)(at|on)?'),
+  suppressedFlag: oneOf('(is)?(suppressed|inactive|blocked) suppresssending'),
+  reactivatedFlag: oneOf('(is)?(reactivated|resubscribed|lifted|removed|deleted)(at|on)?'),
+  subscribedFlag: oneOf('(is)?(subscribed|active)'),
   /** Columns that people add to a hand-written list. */
   remark: oneOf('(first|last|full|vor|nach)?name notes? comments? date added datum no nr'),
   /** Other columns of providers' exports. Their values are not used. */
@@ -50,7 +47,7 @@ export const WORDS = {
   yes: oneOf('true yes y t x 1 .*\\d{4}.*'),
   /** States that give no reason, but do not contradict a suppression. The digits match error codes such as 550. */
   neutral: oneOf('suppress(ed|ion) inactive subscriptionchange null 0?[56]\\d*'),
-  ended: oneOf('reactivated resubscribed unsuppressed lifted'),
+  reactivated: oneOf('reactivated resubscribed unsuppressed lifted'),
   /** Values that do not justify a suppression. They exclude a row even if they are in a free-text column. */
   harmless:
     oneOf(`(soft|transient|temporary)(bounce[ds]?|failure)? undetermined block(s|ed)? deferred delayed mailboxfull autoresponder

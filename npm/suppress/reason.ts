@@ -1,0 +1,92 @@
+// Decides whether one row of a file for `sealpost suppress --file` justifies a suppression, and with which reason. For
+// example, `status: Hard Bounce` gives `bounced`, `unsubscribed_at: 2026-01-05` gives `unsubscribed`, and a row with
+// `status: delivered` is left out.
+import { type COLUMNS, REASON_WORDS, REASONS, REPLIES, type Reason, WORDS } from './words.ts';
+
+export const NO_REASON = 'it gives no reason that Sealpost knows: say which with --reason';
+const NOT_SUPPRESSED = 'it does not say that the address is suppressed';
+export const REACTIVATED = 'the file says that the address was reactivated';
+
+/** One cell of the row. */
+export interface Field {
+  /** The column's name, in lower case and without punctuation. */
+  name: string;
+  /** The key of `COLUMNS` that this name matches. */
+  role?: string;
+  text: string;
+  /** The text in lower case, without spaces and punctuation. */
+  word: string;
+}
+
+/** The reason for the suppression, or else `why` the row is left out. */
+type Verdict = { reason: Reason } | { why: string };
+
+const withRole = (fields: Field[], role: keyof typeof COLUMNS) => fields.filter((field) => field.role === role);
+const isYes = ({ word }: Field) => WORDS.yes.test(word);
+const mayBeYes = ({ word }: Field) => word !== '' && !WORDS.no.test(word);
+const reasonNamed = (word: string) => REASONS.find((reason) => REASON_WORDS[reason].test(word));
+
+/**
+ * Uses the most specific evidence that the row has. `fileReason` applies to the whole file, and comes from `--reason`
+ * or from a name such as "bounces.csv". `isPlainList` means that the file has only addresses and remarks.
+ */
+export function judgeRow(fields: Field[], fileReason: Reason | undefined, isPlainList: boolean): Verdict {
+  // The cells that may say what has happened: a fixed value such as a "status", or free text.
+  const statements = [...withRole(fields, 'state'), ...withRole(fields, 'reason')];
+  const why = objectionTo(fields, statements);
+  if (why) return { why };
+
+  const stated = statedReason(statements, fileReason);
+  if (stated) return { reason: stated };
+  const flags = withRole(fields, 'eventFlag');
+  if (flags.length > 0) return judgeFlags(flags);
+  if (statements.some(({ text }) => REPLIES.noSuchAddress.test(text))) return { reason: 'bounced' };
+  if (fileReason) return { reason: fileReason };
+  return isPlainList && statements.length === 0 ? { reason: 'manual' } : { why: NO_REASON };
+}
+
+/** Describes the first sign that the address must not be suppressed, if the row has one. */
+function objectionTo(fields: Field[], statements: Field[]): string | undefined {
+  const isReactivated =
+    // Postmark reports a reactivation as `SuppressSending: false`.
+    fields.some((field) => field.name === 'suppresssending' && !isYes(field)) ||
+    withRole(fields, 'reactivatedFlag').some(mayBeYes) ||
+    statements.some(({ word }) => WORDS.reactivated.test(word));
+  if (isReactivated) return REACTIVATED;
+
+  if (statements.some(({ text }) => REPLIES.softBounce.test(text)))
+    return 'it is a soft bounce or a block, so the address may be good';
+
+  const harmless = statements.find(({ word }) => WORDS.harmless.test(word));
+  if (harmless) return `"${harmless.word}" is no reason to suppress an address`;
+
+  const unknownState = withRole(fields, 'state').find(
+    ({ word }) => word && !reasonNamed(word) && !WORDS.neutral.test(word),
+  );
+  if (unknownState) return `its column "${unknownState.name}" names no hard bounce, complaint or unsubscription`;
+
+  const mayGetMail =
+    !withRole(fields, 'suppressedFlag').every(isYes) || withRole(fields, 'subscribedFlag').some(mayBeYes);
+  return mayGetMail ? NOT_SUPPRESSED : undefined;
+}
+
+/** The reason that a cell names, as "Hard Bounce" does. */
+function statedReason(statements: Field[], fileReason?: Reason): Reason | undefined {
+  const reason = REASONS.find((each) => statements.some(({ word }) => REASON_WORDS[each].test(word)));
+  if (reason !== 'manual') return reason;
+  // "Manual" can describe an unsubscription: one may be entered by hand, and Postmark exports each as a manual
+  // suppression whose origin is the recipient.
+  return fileReason === 'unsubscribed' || statements.some(({ word }) => word === 'recipient')
+    ? 'unsubscribed'
+    : 'manual';
+}
+
+/**
+ * In columns such as "is_bounced" or "unsubscribed_at", the name gives the reason. If several are set, the last in
+ * `REASONS` wins: a bounce over a complaint, and a complaint over an unsubscription.
+ */
+function judgeFlags(flags: Field[]): Verdict {
+  const flagged = flags.filter(isYes).map(({ name }) => reasonNamed(name.replace(/^(is|has)|(at|on)$/g, '')));
+  const reason = REASONS.findLast((each) => flagged.includes(each));
+  return reason ? { reason } : { why: NOT_SUPPRESSED };
+}
