@@ -1,10 +1,14 @@
-// Finds the Vite and wrangler configuration of the user's app, without running any of its code.
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+// Finds the configuration files, the name and the main module of the user's app, without running any of its code.
+import { spawnSync } from 'node:child_process';
+import { hash } from 'node:crypto';
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { firstIn, isApp, viteConfigIn, WRANGLER_CONFIGS } from '../lib/folders.mjs';
-import { textOf } from './changes.ts';
-import { dependenciesIn } from './packages.ts';
+import { Failure } from '../lib/say.mjs';
+import { type RawConfig, readWrangler } from './config.ts';
+import { appsBelow, dependenciesIn } from './packages.ts';
 import { CLOUDFLARE_PLUGIN, configPathIn, hasPlugin } from './source.ts';
+import { pathFrom, textOf } from './text.ts';
 
 export interface App {
   folder: string;
@@ -26,7 +30,7 @@ export function readApp(folder: string): App | undefined {
   const path =
     configuredPath === '' ? firstIn(folder, WRANGLER_CONFIGS) : configuredPath && resolve(folder, configuredPath);
   const hasCloudflarePlugin =
-    Boolean(viteConfig) && [text, dependenciesIn(folder)].some((each) => each.includes(CLOUDFLARE_PLUGIN));
+    Boolean(viteConfig) && (text.includes(CLOUDFLARE_PLUGIN) || dependenciesIn(folder).includes(CLOUDFLARE_PLUGIN));
   return {
     folder,
     viteConfig,
@@ -34,4 +38,57 @@ export function readApp(folder: string): App | undefined {
     hasCloudflarePlugin,
     hasPlugin: hasPlugin(text),
   };
+}
+
+/** The maximum length of an app's name in Sealpost's settings. */
+const NAME_CHARS_MAX = 32;
+const HASH_CHARS = 6;
+
+export interface WorkerApp extends App {
+  config: RawConfig & { name: string };
+  /** Whether `config.name` comes from the wrangler file that the app is known to use. Otherwise it is a guess. */
+  isNamed: boolean;
+  /** The app's main module, unless that belongs to a package or is a build output. */
+  main: string | undefined;
+}
+
+/** Reads the app for `init --in-app`. Throws unless it is a Cloudflare Worker. */
+export function openApp(folder: string): WorkerApp {
+  const app = readApp(folder);
+  if (!app?.wranglerConfig && !app?.hasCloudflarePlugin) {
+    const appLines = appsBelow(folder).map((each) => `\n  ${relative('', each)}`);
+    const next =
+      appLines.length > 0
+        ? `Install the package and run this command in the one that sends mail:${appLines.join('')}`
+        : 'If yours has only an example of that file, copy it first. For an app outside Cloudflare, run `npx sealpost init` in an empty folder.';
+    throw new Failure(`--in-app needs the folder of an app with a wrangler file. Nothing was written. ${next}`);
+  }
+  const path = app.wranglerConfig ?? firstIn(folder, WRANGLER_CONFIGS);
+  const config = path ? readWrangler(path) : {};
+  const main = resolve(dirname(path ?? folder), String(config.main));
+  const name = String(config.name || appName(basename(folder)));
+  return {
+    ...app,
+    config: { ...config, name },
+    isNamed: Boolean(app.wranglerConfig && config.name),
+    main: isSource(folder, main) ? main : undefined,
+  };
+}
+
+/** Makes a Worker's name valid for an app, a queue and a bucket. A changed name gets a hash, to stay unique. */
+export function appName(worker: string): string {
+  const slug = (worker.toLowerCase().match(/[a-z0-9]+/g) ?? ['app']).join('-');
+  if (slug === worker && slug.length <= NAME_CHARS_MAX) return slug;
+  return `${slug.slice(0, NAME_CHARS_MAX - HASH_CHARS - 1)}-${hash('sha256', worker).slice(0, HASH_CHARS)}`;
+}
+
+/** The usual folders of packages and build outputs. This also works for an app without a Git repository. */
+const GENERATED = /(^|\/)(\.[^./][^/]*|node_modules|dist|build|out|_worker\.js)(\/|$)/;
+
+/** Whether a file is hand-written source. An edit of a build output would be lost with the next build. */
+function isSource(app: string, path: string): boolean {
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile() || GENERATED.test(pathFrom(app, path))) return false;
+  const isIgnored = (each: string): boolean => spawnSync('git', ['check-ignore', each], { cwd: app }).status === 0;
+  // If Git ignores the whole app, being ignored does not mark a file as generated.
+  return !isIgnored(path) || isIgnored(join(app, 'package.json'));
 }

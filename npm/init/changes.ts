@@ -4,9 +4,7 @@ import { isUtf8 } from 'node:buffer';
 import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
 import { say, sayPart } from '../lib/say.mjs';
-import { append, pathFrom } from './text.ts';
-
-export const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+import { append, pathFrom, textOf } from './text.ts';
 
 function canRewrite(path: string): boolean {
   try {
@@ -38,12 +36,8 @@ export class Changes {
   ignore(path: string, folder: string): void {
     // Escape the characters that are wildcards in such a file.
     const line = `/${pathFrom(dirname(path), folder).replace(/[[\]*?]/g, '\\$&')}`;
-    if (
-      textOf(path)
-        .split(/[\r\n]/)
-        .some((each) => each.trim() === line)
-    )
-      return;
+    const oldLines = textOf(path).split(/[\r\n]/);
+    if (oldLines.some((each) => each.trim() === line)) return;
     this.add(path, `an exception for ${line.slice(1)}/`, line, (text) => (text ? append(text, line) : `${line}\n`));
   }
 

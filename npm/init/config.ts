@@ -1,8 +1,8 @@
 // Parses a user's configuration file (JSON, JSON with comments or TOML), and adds an item to one of its lists while
-// preserving comments and layout. `sealpost init` uses this to add a service binding, for example.
+// preserving comments and layout. `sealpost init` uses this to add a service binding, for example. The last
+// functions look up the environments and bindings of a parsed wrangler file.
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join, relative } from 'node:path';
+import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import {
   findNodeAtLocation,
@@ -12,9 +12,9 @@ import {
   printParseErrorCode,
   stripComments,
 } from 'jsonc-parser';
-import { programDir } from '../lib/paths.mjs';
+import { program } from '../lib/parser.mjs';
 import { Failure } from '../lib/say.mjs';
-import { append, indentAt, insert } from './text.ts';
+import { append, indentAt, insert, textOf } from './text.ts';
 
 export interface Service {
   binding: string;
@@ -50,7 +50,7 @@ export function parseConfig(path: string, text: string): RawConfig | string {
   if (isToml(path)) {
     try {
       // The TOML parser is in the package's Wasm program, which throws its errors as strings.
-      return JSON.parse(createRequire(import.meta.url)(join(programDir, 'index.js')).tomlToJson(withoutBom(text)));
+      return JSON.parse(program().tomlToJson(withoutBom(text)));
     } catch (error) {
       if (typeof error !== 'string') throw error;
       // The rest of the message quotes the faulty line, which may hold a secret.
@@ -62,6 +62,11 @@ export function parseConfig(path: string, text: string): RawConfig | string {
   const [first] = errors;
   if (first) return `${printParseErrorCode(first.error)} in line ${text.slice(0, first.offset).split('\n').length}`;
   return value?.constructor === Object ? value : 'it is not an object';
+}
+
+/** Reads a file without complaint. All fields are undefined if it is missing or invalid. */
+export function readLeniently<Config = RawConfig>(path: string): Config {
+  return Object(parseConfig(path, textOf(path)));
 }
 
 export function readWrangler(path: string): RawConfig {
@@ -99,14 +104,13 @@ export function withItem(path: string, text: string, keys: string[], item: objec
   const changed = isToml(path) ? append(text, listLines(path, keys, item)) : withJsonItem(text, keys, item);
   // Make the same change to the parsed original: walk down `keys`, creating missing tables and finally the list.
   const expected = parseConfig(path, text);
+  if (changed === text || typeof expected === 'string') return undefined;
   const list = keys.reduce(
     (table: unknown, key, at) => (Object(table)[key] ??= at < keys.length - 1 ? {} : []),
     expected,
   );
   if (Array.isArray(list)) list.push(item);
-  return changed !== text && typeof expected !== 'string' && isDeepStrictEqual(parseConfig(path, changed), expected)
-    ? changed
-    : undefined;
+  return isDeepStrictEqual(parseConfig(path, changed), expected) ? changed : undefined;
 }
 
 /**
@@ -124,7 +128,8 @@ function withJsonItem(text: string, keys: string[], item: object | string): stri
   const added = depth === keys.length ? formatInline(item) : member;
   const last = parent.children?.at(-1);
   if (!last) return insert(text, [[parent.offset + 1, added]]);
-  const [end, indent] = [last.offset + last.length, indentAt(text, last.offset)];
+  const end = last.offset + last.length;
+  const indent = indentAt(text, last.offset);
   // The last item does not begin its line, so continue that line.
   if (indent === undefined) return insert(text, [[end, `, ${added}`]]);
   // The list has one item per line. Insert after any trailing comments, and keep the use of trailing commas.
@@ -135,3 +140,17 @@ function withJsonItem(text: string, keys: string[], item: object | string): stri
     [end + rest.length, `\n${indent}${added}${hasComma ? ',' : ''}`],
   ]);
 }
+
+/** The name of an environment's Worker; '' is the file's top level. */
+export function workerOf(config: RawConfig, env: string): string {
+  return env ? (config.env?.[env]?.name ?? `${config.name}-${env}`) : String(config.name);
+}
+
+/** The name and the table of each environment, beginning with the top level. */
+export const environmentsOf = (config: RawConfig): [string, RawConfig][] => [
+  ['', config],
+  ...Object.entries(config.env ?? {}),
+];
+
+export const bindingIn = (table: RawConfig | undefined, name: string): Service | undefined =>
+  table?.services?.find(({ binding }) => binding === name);

@@ -1,76 +1,27 @@
 // Plans the edits with which `sealpost init --in-app` connects an app to the Sealpost project inside it: the Vite
 // plugin, service bindings, an event handler, types, and exceptions for linters. The names of Workers and apps come
 // from the project's wrangler.toml.
-import { hash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
-import { firstIn, WRANGLER_CONFIGS } from '../lib/folders.mjs';
-import { Failure } from '../lib/say.mjs';
-import { type App, readApp } from './app.ts';
-import { type Changes, textOf } from './changes.ts';
-import { listLines, parseConfig, type RawConfig, readWrangler, type Service, withItem } from './config.ts';
-import { addHandler, isSource } from './handler.ts';
+import { dirname, join, relative, resolve } from 'node:path';
+import type { WorkerApp } from './app.ts';
+import type { Changes } from './changes.ts';
+import {
+  bindingIn,
+  environmentsOf,
+  listLines,
+  type RawConfig,
+  readLeniently,
+  type Service,
+  withItem,
+  workerOf,
+} from './config.ts';
+import { addHandler } from './handler.ts';
 import { excludeProject } from './linters.ts';
-import { appsBelow } from './packages.ts';
 import { pluginCall } from './served.ts';
 import { PLUGIN_IMPORT, withPlugin } from './source.ts';
 import { HANDLER_CLASS } from './template.ts';
 import { bindInTests } from './test-pool.ts';
 import { pathFrom } from './text.ts';
-
-/** The maximum length of an app's name in Sealpost's settings. */
-const NAME_CHARS_MAX = 32;
-const HASH_CHARS = 6;
-
-export interface WorkerApp extends App {
-  config: RawConfig & { name: string };
-  /** Whether `config.name` comes from the wrangler file that the app is known to use. Otherwise it is a guess. */
-  isNamed: boolean;
-  /** The app's main module, unless that belongs to a package or is a build output. */
-  main: string | undefined;
-}
-
-export function openApp(folder: string): WorkerApp {
-  const app = readApp(folder);
-  if (!app?.wranglerConfig && !app?.hasCloudflarePlugin) {
-    const appLines = appsBelow(folder).map((each) => `\n  ${relative('', each)}`);
-    const next =
-      appLines.length > 0
-        ? `Install the package and run this command in the one that sends mail:${appLines.join('')}`
-        : 'If yours has only an example of that file, copy it first. For an app outside Cloudflare, run `npx sealpost init` in an empty folder.';
-    throw new Failure(`--in-app needs the folder of an app with a wrangler file. Nothing was written. ${next}`);
-  }
-  const path = app.wranglerConfig ?? firstIn(folder, WRANGLER_CONFIGS);
-  const config = path ? readWrangler(path) : {};
-  const main = resolve(dirname(path ?? folder), String(config.main));
-  const name = String(config.name || appName(basename(folder)));
-  return {
-    ...app,
-    config: { ...config, name },
-    isNamed: Boolean(app.wranglerConfig && config.name),
-    main: isSource(folder, main) ? main : undefined,
-  };
-}
-
-/** Makes a Worker's name valid for an app, a queue and a bucket. A changed name gets a hash, to stay unique. */
-export function appName(worker: string): string {
-  const slug = (worker.toLowerCase().match(/[a-z0-9]+/g) ?? ['app']).join('-');
-  if (slug === worker && slug.length <= NAME_CHARS_MAX) return slug;
-  return `${slug.slice(0, NAME_CHARS_MAX - HASH_CHARS - 1)}-${hash('sha256', worker).slice(0, HASH_CHARS)}`;
-}
-
-/** The name of an environment's Worker; '' is the file's top level. */
-export function workerOf(config: RawConfig, env: string): string {
-  return env ? (config.env?.[env]?.name ?? `${config.name}-${env}`) : String(config.name);
-}
-
-export const environmentsOf = (config: RawConfig): [string, RawConfig][] => [
-  ['', config],
-  ...Object.entries(config.env ?? {}),
-];
-
-export const bindingIn = (table: RawConfig | undefined, name: string): Service | undefined =>
-  table?.services?.find(({ binding }) => binding === name);
 
 /** Adds to `changes` everything that the app lacks to use the project in `folder`. */
 export function connect(app: WorkerApp, folder: string, project: RawConfig, changes: Changes): void {
@@ -115,7 +66,8 @@ function bind(
   // A binding with an entrypoint is complete. One without it calls Sealpost's HTTP API, with a token.
   if (existingBinding?.entrypoint) return;
   const projectEnv = env ? project.env?.[env] : project;
-  const [prefix, where] = env ? [['env', env], ` in env.${env}`] : [[], ''];
+  const prefix = env ? ['env', env] : [];
+  const where = env && ` in env.${env}`;
   // The binding must identify the app by one of the names in the project's BINDING_APPS.
   const allowedApps: string[] = String((projectEnv ?? project).vars?.BINDING_APPS ?? '').match(/[\w-]+/g) ?? [];
   const name = allowedApps.length > 1 ? `one of ${allowedApps.join(', ')}` : (allowedApps[0] ?? 'app');
@@ -125,8 +77,10 @@ function bind(
     entrypoint: 'SealpostBinding',
     props: { app: name },
   };
-  const [path, keys] = [app.wranglerConfig, [...prefix, 'services']];
-  const [file, lines] = [path ? relative('', path) : "the app's wrangler file", listLines(path ?? '', keys, binding)];
+  const path = app.wranglerConfig;
+  const file = path ? relative('', path) : "the app's wrangler file";
+  const keys = [...prefix, 'services'];
+  const lines = listLines(path ?? '', keys, binding);
 
   // The project may lack this environment. For production, its top level usually serves, so a later branch suggests
   // binding to that. Any other environment should get a separate Sealpost.
@@ -164,11 +118,10 @@ function bind(
  * from a tsconfig that includes all files.
  */
 function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes): void {
-  const read = (path: string): RawConfig => Object(parseConfig(path, textOf(path)));
   const serverFolders = main ? pathFrom(folder, main).split('/', 1) : ['src', 'app', 'functions'];
   for (const name of readdirSync(folder).filter((each) => /^tsconfig(\..+)?\.json$/.test(each))) {
     const path = join(folder, name);
-    const config = read(path);
+    const config = readLeniently(path);
     const add = (key: 'files' | 'include' | 'exclude', what: string, item: string): void => {
       if ([config[key]].flat().some((each) => each === item || each === `./${item}`)) return;
       changes.add(path, what, listLines(path, [key], item), (text) => withItem(path, text, [key], item));
@@ -176,16 +129,19 @@ function includeTypes({ folder, main }: WorkerApp, dir: string, changes: Changes
     const includedFolders = [config.include ?? []]
       .flat()
       .map((pattern) => String(pattern).replace(/^\.\//, '').split('/')[0] ?? '');
-    // If `include` is inherited, adding one here would replace it, so `files` is used. A base in a hidden folder is
-    // generated and may not exist yet, so it is assumed to have an `include`.
-    const inherits =
-      !config.include &&
-      [config.extends ?? []]
-        .flat()
-        .some((base) => /^\.\/\./.test(base) || (base.endsWith('.json') && read(resolve(folder, base)).include));
+    // A new `include` would replace an inherited one, so `files` is used then.
+    const inherits = inheritsInclude(config, folder);
     if (inherits || includedFolders.some((start) => serverFolders.includes(start)))
       add(inherits ? 'files' : 'include', "your families' types", `${dir}/sealpost.d.ts`);
     if (config.exclude && config.include?.includes('**/*'))
       add('exclude', `an exception for ${dir}/build/`, `${dir}/build`);
   }
+}
+
+function inheritsInclude(tsconfig: RawConfig, folder: string): boolean {
+  if (tsconfig.include) return false;
+  // A base in a hidden folder is generated and may not exist yet, so it is assumed to have an `include`.
+  return [tsconfig.extends ?? []]
+    .flat()
+    .some((base) => /^\.\/\./.test(base) || (base.endsWith('.json') && readLeniently(resolve(folder, base)).include));
 }

@@ -1,29 +1,29 @@
 // Parses the `dev` or `start` script in an app's package.json, to find out how the app runs locally.
 import { resolve } from 'node:path';
-import { manifestIn } from './packages.ts';
+import { scriptsIn } from './packages.ts';
 
-export interface DevScript {
-  name: string | undefined;
+interface DevScript {
+  name?: string;
   /** The wrangler environment that the script selects, if any. */
-  env: string | undefined;
+  env?: string;
   /** The wrangler file that the script names, if any. If it names several, the first is the app's. */
-  config: string | undefined;
+  config?: string;
   /** A warning for the user if the script passes `--remote`, which runs the app at Cloudflare. */
-  remote: string | undefined;
+  remoteWarning?: string;
 }
 
 export function devScriptOf(folder: string): DevScript {
-  const { scripts = {} } = manifestIn(folder);
+  const scripts = scriptsIn(folder);
   const name = ['dev', 'start'].find((each) => scripts[each]);
   const line = String(scripts[name ?? ''] ?? '');
   // The `wrangler dev` command within the script, up to the next shell operator.
   const flags = /\bwrangler\b[^&|;]* dev\b[^&|;]*/.exec(line)?.[0] ?? '';
   const config = /\s(?:--config|-c)[= ]['"]?([^\s'"]+)/.exec(flags)?.[1];
-  const remote = `Remove --remote from the script "${name}". With it, the app calls the deployed Sealpost, and sends real mail.`;
+  const warning = `Remove --remote from the script "${name}". With it, the app calls the deployed Sealpost, and sends real mail.`;
   return {
     name,
     env: /(?:CLOUDFLARE_ENV=|\s(?:--env|-e)[= ])['"]?([\w-]+)/.exec(line)?.[1],
     config: config && resolve(folder, config),
-    remote: /\s(--remote|-r)(?![\w-]|[= ]false)/.test(flags) ? remote : undefined,
+    remoteWarning: /\s(--remote|-r)(?![\w-]|[= ]false)/.test(flags) ? warning : undefined,
   };
 }

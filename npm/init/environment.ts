@@ -1,7 +1,7 @@
 // Adds an environment, such as staging, to the text of a Sealpost project's wrangler.toml, for `sealpost init --env`.
 import { Failure } from '../lib/say.mjs';
-import { parseConfig, type RawConfig } from './config.ts';
-import { bindingIn, type WorkerApp, workerOf } from './connect.ts';
+import type { WorkerApp } from './app.ts';
+import { bindingIn, parseConfig, type RawConfig, workerOf } from './config.ts';
 import { type Choices, environmentToml } from './template.ts';
 import { append } from './text.ts';
 
@@ -12,7 +12,8 @@ const WORKER_CHARS_MAX = 50;
 export function withEnvironment(text: string, env: string, given: Choices, app?: WorkerApp): string {
   const topLevel = parseConfig('wrangler.toml', text) as RawConfig;
   if (topLevel.env?.[env]) return text;
-  const [worker, vars] = [workerOf(topLevel, env), topLevel.vars ?? {}];
+  const worker = workerOf(topLevel, env);
+  const { vars = {} } = topLevel;
   const refusal = (why: string): Failure => new Failure(`--env ${env}: ${why}. Nothing was written.`);
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(env) || worker.length > WORKER_CHARS_MAX)
     throw refusal(
@@ -32,15 +33,9 @@ export function withEnvironment(text: string, env: string, given: Choices, app?:
   };
   // If the top level sends events to the app, the new environment sends them to the app's matching environment.
   const appWorker = app && bindingIn(topLevel, 'APP_EVENTS') && workerOf(app.config, env);
-  const changed = append(
-    text,
-    environmentToml(
-      choices,
-      { env, title: env, worker, apps: vars.BINDING_APPS, appWorker },
-      // Declare the Durable Object here only if the top level has no declaration to inherit.
-      !('migrations' in topLevel || 'exports' in topLevel),
-    ),
-  );
+  const names = { env, title: env, worker, apps: vars.BINDING_APPS, appWorker };
+  const inheritsDurableObject = 'migrations' in topLevel || 'exports' in topLevel;
+  const changed = append(text, environmentToml(choices, names, !inheritsDurableObject));
   // A string is a syntax error. TOML does not allow adding sections to an inline table.
   if (typeof parseConfig('wrangler.toml', changed) === 'string')
     throw refusal('wrangler.toml has `env` as an inline table, so write that as sections first');

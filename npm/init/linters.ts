@@ -5,11 +5,11 @@ import { basename, dirname, join } from 'node:path';
 import { firstIn } from '../lib/folders.mjs';
 import { run } from '../lib/run.mjs';
 import { sayPart } from '../lib/say.mjs';
-import { type Changes, textOf } from './changes.ts';
+import type { Changes } from './changes.ts';
 import { listLines, withItem } from './config.ts';
-import { dependsOn, foldersToRoot, installedFor, manifestIn } from './packages.ts';
+import { dependsOn, foldersToRoot, installedFor, manifestIn, scriptsIn } from './packages.ts';
 import { withIgnored } from './source.ts';
-import { pathFrom } from './text.ts';
+import { pathFrom, textOf } from './text.ts';
 
 /** How long one run of a tool may take. ESLint may compile the whole app for one file. */
 const TOOL_MS_MAX = 60_000;
@@ -70,7 +70,7 @@ export function excludeProject(app: string, project: string, changes: Changes): 
       );
     }
 
-    const scripts = Object.values(manifestIn(folder).scripts ?? {}).join('\n');
+    const scripts = Object.values(scriptsIn(folder)).join('\n');
     const hasFormatter =
       dependsOn(folder, 'prettier', 'oxfmt') || /\bprettier\b/.test(scripts) || firstIn(folder, ['.prettierrc']);
     if (hasFormatter && firstIn(folder, ['package.json'])) changes.ignore(join(folder, '.prettierignore'), project);
@@ -97,9 +97,8 @@ export async function writeInStyle(app: string, project: string, changes: Change
     const program = join(folder, (typeof bin === 'string' ? bin : bin?.[basename(name)]) ?? '');
     const exitCode = async (args: string[], path: string): Promise<number> => {
       const cwd = pathFrom(app, path).startsWith('../') ? dirname(path) : app;
-      return (
-        (await run(process.execPath, [program, ...args, path], { cwd, timeoutMs: TOOL_MS_MAX })) as { code: number }
-      ).code;
+      const { code } = await run(process.execPath, [program, ...args, path], { cwd, timeoutMs: TOOL_MS_MAX });
+      return code;
     };
     // ESLint takes seconds for each run, and seldom reads JSON.
     const toolPaths = paths.filter((path) => name !== 'eslint' || !/\.jsonc?$/.test(path));

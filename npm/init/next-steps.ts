@@ -2,13 +2,13 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { readSettings } from '../lib/settings.mjs';
-import { readApp } from './app.ts';
-import { type Changes, textOf } from './changes.ts';
-import type { WorkerApp } from './connect.ts';
+import { readApp, type WorkerApp } from './app.ts';
+import type { Changes } from './changes.ts';
 import { devScriptOf } from './dev-script.ts';
 import { formatCommands } from './linters.ts';
-import { dependenciesIn, installedFor, manifestIn, packageManager } from './packages.ts';
+import { dependenciesIn, installedFor, packageManager, scriptsIn } from './packages.ts';
 import { upgradesFor } from './runtimes.ts';
+import { textOf } from './text.ts';
 
 const WORKERS_TYPES = '@cloudflare/workers-types';
 
@@ -23,7 +23,6 @@ export function devEnvironment({ folder, config }: WorkerApp): string | undefine
 
 /** Adds the steps that `init` cannot do itself, because they need the app's package manager or a decision. */
 export function addSetupSteps({ folder, config, wranglerConfig }: WorkerApp, changes: Changes): void {
-  const { scripts = {} } = manifestIn(folder);
   if (!installedFor(folder, 'sealpost'))
     changes.addManualStep('Install the package sealpost in this app, which imports its client.');
   for (const upgrade of upgradesFor(folder)) changes.addManualStep(upgrade);
@@ -34,8 +33,7 @@ export function addSetupSteps({ folder, config, wranglerConfig }: WorkerApp, cha
     );
   }
   const dev = devScriptOf(folder);
-  // `remote` is a warning, set if the dev script passes `--remote` and so runs the app at Cloudflare.
-  if (dev.remote) changes.addManualStep(dev.remote);
+  if (dev.remoteWarning) changes.addManualStep(dev.remoteWarning);
   if (
     dev.config &&
     dev.config !== wranglerConfig &&
@@ -51,9 +49,13 @@ export function addSetupSteps({ folder, config, wranglerConfig }: WorkerApp, cha
       "Once deployed, Pages may drop the binding's `props`, and Sealpost then refuses the app. Move it to Workers, or give it a token.",
     );
   }
-  if (!wranglerConfig || !changes.files.has(wranglerConfig) || !existsSync(join(folder, 'tsconfig.json'))) return;
-  // The wrangler file has a new binding, so its types must be regenerated. Prefer a script that does only that.
-  const typeScripts = Object.entries(scripts).filter(([, line]) => /wrangler types(?!.*--check)/.test(line));
+  if (wranglerConfig && changes.files.has(wranglerConfig) && existsSync(join(folder, 'tsconfig.json')))
+    addTypesStep(folder, changes);
+}
+
+/** Asks the user to regenerate the types of the app's bindings, preferably with a script that does nothing else. */
+function addTypesStep(folder: string, changes: Changes): void {
+  const typeScripts = Object.entries(scriptsIn(folder)).filter(([, line]) => /wrangler types(?!.*--check)/.test(line));
   const [script, line = ''] = typeScripts.find(([, line]) => !line.includes('&&')) ?? typeScripts[0] ?? [];
   const typesFile = /[\w./-]+\.d\.ts/.exec(line)?.[0] ?? 'worker-configuration.d.ts';
   changes.addManualStep(

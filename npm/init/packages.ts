@@ -3,8 +3,7 @@
 import { existsSync, globSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { firstIn, isProject } from '../lib/folders.mjs';
-import { textOf } from './changes.ts';
-import { parseConfig } from './config.ts';
+import { readLeniently } from './config.ts';
 
 interface Manifest {
   version?: string;
@@ -31,8 +30,10 @@ const INSTALL_RECORDS = { pnpm: ['node_modules/.modules.yaml'], npm: ['node_modu
 
 /** Reads a folder's package.json. All fields are undefined if the file is missing or invalid. */
 export function manifestIn(folder: string): Manifest {
-  return Object(parseConfig('package.json', textOf(join(folder, 'package.json'))));
+  return readLeniently(join(folder, 'package.json'));
 }
+
+export const scriptsIn = (folder: string) => manifestIn(folder).scripts ?? {};
 
 export function dependenciesIn(folder: string): string[] {
   const { dependencies, devDependencies } = manifestIn(folder);
@@ -69,10 +70,13 @@ export function installedFor(folder: string, name: string): string | undefined {
   return path && realpathSync(path);
 }
 
-/** The apps with a wrangler file, up to two folders below `cwd`. A Sealpost project (`isProject`) is not an app. */
-export function appsBelow(cwd: string): string[] {
-  const configs = globSync('{!(node_modules),!(node_modules)/*}/wrangler.{toml,json,jsonc}', { cwd });
-  return [...new Set(configs.map((path) => dirname(join(cwd, path))))].filter((each) => !isProject(each)).sort();
+/** The full paths of the files that match a pattern. */
+export const globIn = (cwd: string, pattern: string) => globSync(pattern, { cwd }).map((path) => join(cwd, path));
+
+/** The apps with a wrangler file, up to two folders below this one. A Sealpost project (`isProject`) is not an app. */
+export function appsBelow(folder: string): string[] {
+  const configs = globIn(folder, '{!(node_modules),!(node_modules)/*}/wrangler.{toml,json,jsonc}');
+  return [...new Set(configs.map(dirname))].filter((each) => !isProject(each)).sort();
 }
 
 export function packageManager(folder: string): string {

@@ -25,38 +25,35 @@ const QUESTIONS = {
 };
 
 export async function promptForChoices(given: Choices): Promise<Choices> {
-  const lines = createInterface({ input: process.stdin, output: process.stdout });
-  const answers = lines[Symbol.asyncIterator]();
-  const ask = async (prompt: string): Promise<string> => {
-    lines.setPrompt(prompt);
-    lines.prompt();
-    const { done, value } = await answers.next();
+  if (!process.stdin.isTTY || !process.stdout.isTTY) return given;
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  const lines = terminal[Symbol.asyncIterator]();
+  const readInput = async (prompt: string): Promise<string> => {
+    terminal.setPrompt(prompt);
+    terminal.prompt();
+    const { done, value } = await lines.next();
     if (done) throw new Failure('Nothing was written.');
     return value.trim();
   };
   const chosen = { ...given };
   for (const name of ['database', 'provider'] as const) {
+    if (chosen[name]) continue;
     const { question, choices } = QUESTIONS[name];
     const words = Object.keys(choices);
-    if (!chosen[name])
-      say(
-        [
-          question,
-          ...Object.entries(choices).map(([word, description], index) => `  ${index + 1}. ${word}: ${description}`),
-        ].join('\n'),
-      );
+    const menu = Object.entries(choices).map(([word, description], index) => `  ${index + 1}. ${word}: ${description}`);
+    say([question, ...menu].join('\n'));
     while (!chosen[name]) {
-      const answer =
-        (await ask(`${words.slice(0, -1).join(', ')} or ${words.at(-1)} [${words[0]}]: `)).toLowerCase() || '1';
-      chosen[name] = words.find((word, index) => word.startsWith(answer) || answer === String(index + 1));
+      const input =
+        (await readInput(`${words.slice(0, -1).join(', ')} or ${words.at(-1)} [${words[0]}]: `)).toLowerCase() || '1';
+      chosen[name] = words.find((word, index) => word.startsWith(input) || input === String(index + 1));
     }
   }
   while (chosen.from === undefined) {
-    const answer = await ask('Who are they from, such as Acme <mail@acme.example>? [decide later]: ');
-    const fault = answer && senderFault(answer);
+    const input = await readInput('Who are they from, such as Acme <mail@acme.example>? [decide later]: ');
+    const fault = input && senderFault(input);
     if (fault) say(`The sender ${fault}.`);
-    else chosen.from = answer;
+    else chosen.from = input;
   }
-  lines.close();
+  terminal.close();
   return chosen;
 }

@@ -1,15 +1,13 @@
 // Warns if an app's dev server would serve Sealpost's secrets or backups. Vite serves any file in an app or its
 // workspace, unless Sealpost's plugin denies it.
-import { globSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { appAround, MAIL_FOLDER } from '../lib/folders.mjs';
 import { hasOuterHome, homeOf } from '../lib/home.mjs';
 import { project, stackHome } from '../lib/paths.mjs';
 import { readApp } from './app.ts';
-import { textOf } from './changes.ts';
-import { appsBelow, dependenciesIn, installedFor, manifestIn, workspaceAround } from './packages.ts';
+import { appsBelow, dependenciesIn, globIn, installedFor, manifestIn, workspaceAround } from './packages.ts';
 import { hasPlugin, PLUGIN_IMPORT } from './source.ts';
-import { pathFrom } from './text.ts';
+import { pathFrom, textOf } from './text.ts';
 
 /** Returns the plugin call for the app's Vite configuration, such as `sealpost({ dir: 'outbox' })`. */
 export function pluginCall(app: string, folder: string): string {
@@ -21,13 +19,11 @@ export function pluginCall(app: string, folder: string): string {
  * Returns a warning, with the fix, for each app that lacks the plugin and serves `folder` (the Sealpost project) or
  * `home` (the folder that holds the project's secrets).
  */
-export function servedWarnings(folder: string = project, home: string = stackHome): string[] {
+export function servedWarnings(folder = project, home = stackHome): string[] {
   // If the secrets are kept outside the app, only stray files in the project's folder are at risk.
   if (hasOuterHome(folder) && home === homeOf(folder)) {
-    const strayFiles = globSync('{.sealpost/deployed*.json,*.db}', { cwd: folder }).map((path) =>
-      relative('', join(folder, path)),
-    );
-    return strayFiles.map((path) => `your app's dev server may hand out ${path}. Move it to ${home}.`);
+    const strayFiles = globIn(folder, '{.sealpost/deployed*.json,*.db}');
+    return strayFiles.map((path) => `your app's dev server may hand out ${relative('', path)}. Move it to ${home}.`);
   }
   const servingHome = appsServing(home);
   return [...new Set([...servingHome, ...appsServing(folder)])].flatMap((each) => {
@@ -55,7 +51,7 @@ The app's dev server then runs Sealpost too. Tokens and addresses stay as they a
 function configLackingPlugin(folder: string): string | undefined {
   const app = readApp(folder);
   if (app?.viteConfig) return app.hasPlugin ? undefined : relative('', app.viteConfig);
-  const configs = globSync('*.config.*', { cwd: folder }).map((name) => join(folder, name));
+  const configs = globIn(folder, '*.config.*');
   // Without a Vite configuration, look for a framework: a dependency, other than Vitest, that depends on Vite.
   const bringsVite = (name: string) =>
     name !== 'vitest' && manifestIn(installedFor(folder, name) ?? folder).dependencies?.vite;

@@ -2,11 +2,11 @@
 // ESLint configurations. Babel finds the place, and an edit only inserts text, so comments and layout are preserved.
 // Each `with…` function returns the new text, or undefined if it cannot make the edit safely.
 import { parse } from '@babel/parser';
-import type { CallExpression, Node, Program } from '@babel/types';
-import { append, indentAt, insert } from './text.ts';
+import type { CallExpression, Node, ObjectExpression, Program } from '@babel/types';
+import { append, type Insertion, indentAt, insert } from './text.ts';
 
 export const CLOUDFLARE_PLUGIN = '@cloudflare/vite-plugin';
-const OWN_PLUGIN = 'sealpost/vite';
+const SEALPOST_PLUGIN = 'sealpost/vite';
 
 /** Parses a module. Returns undefined on a syntax error. */
 function programOf(text: string): Program | undefined {
@@ -30,21 +30,32 @@ function parentsIn(node: Node, found = new Map<Node, Node>()): Map<Node, Node> {
   return found;
 }
 
-const nameOf = (node?: Node | null): string | undefined =>
-  node?.type === 'Identifier' ? node.name : node?.type === 'StringLiteral' ? node.value : undefined;
+const nodesIn = (program?: Program): Node[] => (program ? [...parentsIn(program).keys()] : []);
+
+function nameOf(node?: Node | null): string | undefined {
+  if (node?.type === 'Identifier') return node.name;
+  return node?.type === 'StringLiteral' ? node.value : undefined;
+}
+
+/** Returns "f" for both `f()` and `object.f()`. */
+const calledName = ({ callee }: CallExpression) =>
+  nameOf(callee.type === 'MemberExpression' ? callee.property : callee);
+
+/** Whether this is an object literal without a spread, so that all its properties are visible. */
+const isPlainObject = (node: Node): node is ObjectExpression =>
+  node.type === 'ObjectExpression' && node.properties.every(({ type }) => type !== 'SpreadElement');
 
 const importsOf = (program: Program) => program.body.filter((node) => node.type === 'ImportDeclaration');
 
 /** The calls of a package's function, under whatever name it was imported. */
-function callsOf(program: Program, from: string, name: string): CallExpression[] {
-  const nodes = [...parentsIn(program).keys()];
+function callsOf(program: Program | undefined, from: string, name: string): CallExpression[] {
+  const nodes = nodesIn(program);
   if (!nodes.some((node) => nameOf(node) === from)) return [];
-  const localName =
-    nodes.filter((node) => node.type === 'ImportSpecifier').find(({ imported }) => nameOf(imported) === name)?.local
-      .name ?? name;
-  return nodes
-    .filter((node) => node.type === 'CallExpression')
-    .filter(({ callee }) => nameOf(callee.type === 'MemberExpression' ? callee.property : callee) === localName);
+  const specifier = nodes
+    .filter((node) => node.type === 'ImportSpecifier')
+    .find(({ imported }) => nameOf(imported) === name);
+  const localName = specifier?.local.name ?? name;
+  return nodes.filter((node) => node.type === 'CallExpression').filter((call) => calledName(call) === localName);
 }
 
 function property(object: Node | undefined, name: string): Node | undefined {
@@ -54,8 +65,7 @@ function property(object: Node | undefined, name: string): Node | undefined {
 }
 
 export function hasPlugin(text: string): boolean {
-  const program = programOf(text);
-  return program !== undefined && callsOf(program, OWN_PLUGIN, 'sealpost').length > 0;
+  return callsOf(programOf(text), SEALPOST_PLUGIN, 'sealpost').length > 0;
 }
 
 /**
@@ -65,14 +75,10 @@ export function hasPlugin(text: string): boolean {
 export function configPathIn(text: string): string | undefined {
   const program = programOf(text);
   // The path is relative to Vite's `root`, so give up if the configuration sets one.
-  if (!program || [...parentsIn(program).keys()].some((node) => property(node, 'plugins') && property(node, 'root')))
+  if (!program || nodesIn(program).some((node) => property(node, 'plugins') && property(node, 'root')))
     return undefined;
   const paths = callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare').map(({ arguments: [options] }) => {
-    if (
-      options &&
-      (options.type !== 'ObjectExpression' || options.properties.some(({ type }) => type === 'SpreadElement'))
-    )
-      return undefined;
+    if (options && !isPlainObject(options)) return undefined;
     const path = property(options, 'configPath');
     if (!path) return '';
     return path.type === 'StringLiteral' ? path.value : undefined;
@@ -85,15 +91,13 @@ export function configPathIn(text: string): string | undefined {
 export function inStyleOf(text: string, code: string): string {
   const step = /\{\r?\n(\t| +)/.exec(text)?.[1] ?? '  ';
   const indented = code.replace(/^( {2})+/gm, (spaces) => step.repeat(spaces.length / 2));
-  const program = programOf(text);
-  const nodes = program ? [...parentsIn(program).keys()] : [];
+  const nodes = nodesIn(programOf(text));
   const string = nodes.find(({ type }) => type === 'StringLiteral');
   const statement = nodes.find(({ type }) => /^(ImportDeclaration|ReturnStatement|ExpressionStatement)$/.test(type));
   const semicolon = statement && text[(statement.end ?? 0) - 1] !== ';' ? '' : ';';
-  return indented.replaceAll("'", text[string?.start ?? -1] ?? "'").replace(/;$/gm, semicolon);
+  const quote = text[string?.start ?? -1] ?? "'";
+  return indented.replaceAll("'", quote).replace(/;$/gm, semicolon);
 }
-
-type Insertion = [offset: number, piece: string];
 
 /** Inserts `line` after the import `last`, and after any comment on the same line. */
 function importAfter(last: Node, line: string, text: string): Insertion {
@@ -111,7 +115,7 @@ function itemBefore(item: Node, code: string, text: string): Insertion {
 }
 
 export const TEST_IMPORT = "import { testBinding } from 'sealpost/testing';";
-export const PLUGIN_IMPORT = `import { sealpost } from '${OWN_PLUGIN}';`;
+export const PLUGIN_IMPORT = `import { sealpost } from '${SEALPOST_PLUGIN}';`;
 
 /**
  * Returns the element of the outermost array that contains a plugin call. For `[a, isDev && [cloudflare()]]`, this is
@@ -122,7 +126,7 @@ function outermostItem(node: Node, parents: Map<Node, Node>): Node | undefined {
   if (
     parent?.type === 'CallExpression' &&
     parent.callee.type === 'MemberExpression' &&
-    /^(push|unshift)$/.test(nameOf(parent.callee.property) ?? '')
+    /^(push|unshift)$/.test(calledName(parent) ?? '')
   )
     return node;
   if (!parent || !/^(SpreadElement|(Array|Logical|Conditional|Parenthesized|TSAs)Expression)$/.test(parent.type))
@@ -136,12 +140,12 @@ function outermostItem(node: Node, parents: Map<Node, Node>): Node | undefined {
  */
 export function withPlugin(text: string, call: string): string | undefined {
   const program = programOf(text);
-  const last = program && importsOf(program).at(-1);
-  if (!last) return undefined;
+  const lastImport = program && importsOf(program).at(-1);
+  if (!lastImport) return undefined;
   const parents = parentsIn(program);
   // The new import would clash with an existing name `sealpost`.
-  if ([...parents.keys()].some((node) => node.type === 'Identifier' && node.name === 'sealpost')) return undefined;
-  const insertions = [importAfter(last, PLUGIN_IMPORT, text)];
+  if (nodesIn(program).some((node) => node.type === 'Identifier' && node.name === 'sealpost')) return undefined;
+  const insertions = [importAfter(lastImport, PLUGIN_IMPORT, text)];
   const items = callsOf(program, CLOUDFLARE_PLUGIN, 'cloudflare').map((found) => outermostItem(found, parents));
   // Group by list, so that a list with several of Cloudflare's calls gets only one insertion.
   for (const [item] of Map.groupBy(items, (each) => each && parents.get(each)).values()) {
@@ -182,8 +186,7 @@ export function withExport(text: string, name: string, path: string, defaultExte
  * could override the value.
  */
 function propertyAt(object: Node, [key = '', ...rest]: string[], value: string, text: string): Insertion | undefined {
-  if (object.type !== 'ObjectExpression' || object.properties.some(({ type }) => type === 'SpreadElement'))
-    return undefined;
+  if (!isPlainObject(object)) return undefined;
   const existingValue = property(object, key);
   if (existingValue) return rest.length > 0 ? propertyAt(existingValue, rest, value, text) : undefined;
   const code = `${key}: ${rest.reduceRight((inner, name) => `{ ${name}: ${inner} }`, value)}`;
@@ -197,12 +200,12 @@ function propertyAt(object: Node, [key = '', ...rest]: string[], value: string, 
  */
 export function withTestBinding(text: string, call: string): string | undefined {
   const program = programOf(text);
-  const last = program && importsOf(program).at(-1);
-  if (!last || /\btestBinding\b/.test(text)) return undefined;
-  const options = [...parentsIn(program).keys()].filter((node) => property(node, 'wrangler'));
+  const lastImport = program && importsOf(program).at(-1);
+  if (!lastImport || /\btestBinding\b/.test(text)) return undefined;
+  const options = nodesIn(program).filter((node) => property(node, 'wrangler'));
   const insertions = options.map((node) => propertyAt(node, ['miniflare', 'serviceBindings', 'SEALPOST'], call, text));
   if (options.length === 0 || !insertions.every((each) => each !== undefined)) return undefined;
-  return insert(text, [importAfter(last, TEST_IMPORT, text), ...insertions]);
+  return insert(text, [importAfter(lastImport, TEST_IMPORT, text), ...insertions]);
 }
 
 /** The first entry of an ESLint configuration: of a list, or of a call that is known to take entries. */
@@ -211,7 +214,7 @@ function firstEntry(node: Node | null | undefined): Node | undefined {
   // Look inside parentheses, `as` and `satisfies`.
   if (node && 'expression' in node && typeof node.expression === 'object') return firstEntry(node.expression);
   if (node?.type !== 'CallExpression') return undefined;
-  const name = nameOf(node.callee.type === 'MemberExpression' ? node.callee.property : node.callee);
+  const name = calledName(node);
   const [first] = name === 'config' || name === 'defineConfig' ? node.arguments : [];
   return firstEntry(first) ?? first;
 }

@@ -20,8 +20,6 @@ export interface Names {
 
 export const HANDLER_CLASS = 'MailEvents';
 
-const eventsBinding = (service: string) => ({ binding: 'APP_EVENTS', service, entrypoint: HANDLER_CLASS });
-
 /**
  * Derives a rate limiter's `namespace_id` from the Worker's name, because Workers of one account would share their
  * counters if they had the same id. The two default names have fixed ids. The shift limits the others to 31 bits.
@@ -100,9 +98,11 @@ export function environmentToml(
   { env, title, worker, apps, appWorker }: Names,
   declaresObject: boolean,
 ): string {
-  const [prefix, suffix] = env ? [`env.${env}.`, `-${env}`] : ['', ''];
-  const [placeholder, usesDurableObject] = [`"https://change-me${suffix}.invalid"`, database === 'cloudflare'];
-  const [outboxQueue, deadLetterQueue] = [`"${worker}-outbox"`, `"${worker}-outbox-dead"`];
+  const prefix = env ? `env.${env}.` : '';
+  const placeholder = `"https://change-me${env ? `-${env}` : ''}.invalid"`;
+  const usesDurableObject = database === 'cloudflare';
+  const outboxQueue = `"${worker}-outbox"`;
+  const deadLetterQueue = `"${worker}-outbox-dead"`;
   /** Only the top level has the comments. */
   const withComment = (comment: string, ...rest: Line[]): string => lines(!env && comment && `# ${comment}`, ...rest);
   const table = (name: string, comment: string, ...keys: Line[]): string =>
@@ -147,7 +147,9 @@ export function environmentToml(
       table(
         'services',
         'Tells the app what became of its mails.',
-        ...Object.entries(eventsBinding(appWorker)).map(([key, value]) => `${key} = ${quoted(value)}`),
+        'binding = "APP_EVENTS"',
+        `service = ${quoted(appWorker)}`,
+        `entrypoint = "${HANDLER_CLASS}"`,
       ),
     table(
       'ratelimits',

@@ -1,11 +1,17 @@
 // Text helpers with which `sealpost init` inserts lines into a user's files, keeping their line ends and indentation.
+import { existsSync, readFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
+
+/** Reads a file. A missing one counts as empty. */
+export const textOf = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 
 /** Returns a relative path with forward slashes, as configuration files use on every system. */
 export const pathFrom = (folder: string, path: string): string => relative(folder, path).replaceAll(sep, '/');
 
+export type Insertion = [offset: number, piece: string];
+
 /** Puts each piece at its offset, with the line ends that the text has. Pieces at one offset keep their order. */
-export function insert(text: string, insertions: [offset: number, piece: string][]): string {
+export function insert(text: string, insertions: Insertion[]): string {
   const lineEnd = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
   // Insert from the end, so that the earlier offsets stay valid.
   return insertions

@@ -24,7 +24,8 @@ import { programDir } from './paths.mjs';
  * @property {Fault[]} faults The invalid settings.
  */
 
-const program = () => createRequire(import.meta.url)(join(programDir, 'index.js'));
+/** Loads the package's Wasm program. */
+export const program = () => createRequire(import.meta.url)(join(programDir, 'index.js'));
 
 /**
  * Serialises the settings with every value as a string, which is how the Worker reads them.

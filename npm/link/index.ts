@@ -3,32 +3,27 @@
 // Worker. This file locates the registries that the app may use, and registry.ts keeps them in sync.
 //
 // `project` is the folder with Sealpost's wrangler.toml, and `app` is the app's folder, which may contain it.
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { readApp } from '../init/app.ts';
-import { textOf } from '../init/changes.ts';
-import { parseConfig, type RawConfig, readWrangler, type Service } from '../init/config.ts';
-import { environmentsOf } from '../init/connect.ts';
+import { environmentsOf, type RawConfig, readLeniently, readWrangler, type Service } from '../init/config.ts';
 import { devScriptOf } from '../init/dev-script.ts';
 import { defaultRegistryOf, runtimesOf, upgradesFor } from '../init/runtimes.ts';
 import { appAround, firstIn, WRANGLER_CONFIGS } from '../lib/folders.mjs';
 import { root } from '../lib/paths.mjs';
 import { sayPart } from '../lib/say.mjs';
 import { registryOf } from '../lib/wrangler.mjs';
+import { stampOf } from '../local/stamp.ts';
 import { Registries, workersOf } from './registry.ts';
 
 /** How often the registries are synchronised. */
 export const POLL_MS = 100;
 
+const READY = 'sealpost ready';
+
 /** Which of these a dev server reads depends on its tool and version. */
 const REGISTRY_VARIABLES = ['CLOUDFLARE_DEV_REGISTRY_PATH', 'WRANGLER_REGISTRY_PATH', 'MINIFLARE_REGISTRY_PATH'];
-
-/** Returns a string that changes whenever the file does. */
-export function stampOf(path: string): string {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  return `${path} ${stats?.ctimeMs} ${stats?.size}`;
-}
 
 let lastRead = { stamp: '', config: {} as RawConfig };
 
@@ -71,12 +66,20 @@ export function registriesOf(app: string): Registries[] {
   return [...new Set(paths.map((path) => resolve(path)))].map((path) => new Registries(path));
 }
 
+/**
+ * Links the stack whose data is in `home` with each of these registries. Returns the conflicts: a warning for each
+ * binding that misses its target, as when it reaches another stack.
+ */
+export function syncAll(registries: Registries[], home: string): string[] {
+  return registries.flatMap((each) => each.sync(registryOf(home), configIn(home)));
+}
+
 /** Returns the app's bindings to Sealpost in all environments, since `vite preview` runs whichever was built. */
 function bindingsTo(project: string, app: string): (Service & { file: string })[] {
   const path = readApp(app)?.wranglerConfig ?? firstIn(app, WRANGLER_CONFIGS);
   if (!path) return [];
   const workers = workersOf(configIn(project));
-  return environmentsOf(Object(parseConfig(path, textOf(path))))
+  return environmentsOf(readLeniently(path))
     .flatMap(([, table]) => table.services ?? [])
     .filter(({ service, entrypoint }) => workers.includes(service) || entrypoint === 'SealpostBinding')
     .map((service) => ({ ...service, file: relative('', path) }));
@@ -93,17 +96,13 @@ export function remoteBinding(project: string, app: string): string | undefined 
 
 /**
  * Returns the final message of the start-up: "sealpost ready", or the reasons why the app's binding cannot reach this
- * stack. `conflicts` are the warnings of `Registries.join`.
+ * stack. `conflicts` are the warnings of `syncAll`.
  */
 export function readiness(project: string, app: string, conflicts: string[] = []): string {
-  const isBound = bindingsTo(project, app).length > 0;
-  // The obstacles are tools that need an upgrade, a binding or dev script in remote mode, and the conflicts.
-  const obstacles = new Set(
-    isBound ? [upgradesFor(app), remoteBinding(project, app) ?? devScriptOf(app).remote ?? [], conflicts].flat() : [],
-  );
-  return obstacles.size === 0
-    ? 'sealpost ready'
-    : ['Sealpost runs, but the app cannot send through it.', ...obstacles].join('\n');
+  if (bindingsTo(project, app).length === 0) return READY;
+  const remoteWarning = remoteBinding(project, app) ?? devScriptOf(app).remoteWarning;
+  const obstacles = new Set([upgradesFor(app), remoteWarning ?? [], conflicts].flat());
+  return obstacles.size === 0 ? READY : ['Sealpost runs, but the app cannot send through it.', ...obstacles].join('\n');
 }
 
 /**
@@ -115,20 +114,17 @@ export function linkStack(project: string, home: string): string {
   const app = enclosingApp ?? project;
   // Outside an app's folder, linking is needed only if `BINDING_APPS` lets some app call through a service binding.
   const registries = enclosingApp || configIn(project).vars?.BINDING_APPS ? registriesOf(app) : [];
-  // `join` copies the entries between the stack's registry and another, and `part` removes the copies again. `join`
-  // returns a warning (a conflict) for each binding that misses its target, as when it reaches another stack.
-  const joinAll = (): string[] => registries.flatMap((each) => each.join(registryOf(home), configIn(home)));
-  let conflicts = joinAll();
+  let conflicts = syncAll(registries, home);
   // Inside an app, `readiness` reports the conflicts instead.
   if (!enclosingApp) for (const warning of new Set(conflicts)) sayPart('warning', warning);
   setInterval(() => {
     const before = conflicts;
-    conflicts = joinAll();
+    conflicts = syncAll(registries, home);
     if (conflicts[0] !== before[0])
       sayPart('binding', conflicts[0] ?? 'the other stack has ended, and the app now reaches this one');
   }, POLL_MS).unref();
   process.once('exit', () => {
-    for (const each of registries) each.part();
+    for (const each of registries) each.removeCopies();
   });
   return readiness(project, app, conflicts);
 }

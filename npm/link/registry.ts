@@ -7,8 +7,7 @@
 // - A private registry that the Vite plugin gives the app, so that two checkouts can run at once.
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { RawConfig } from '../init/config.ts';
-import { bindingIn, environmentsOf, workerOf } from '../init/connect.ts';
+import { bindingIn, environmentsOf, type RawConfig, workerOf } from '../init/config.ts';
 
 /** Miniflare regularly updates the modification time of its entries, and drops entries that are older than this. */
 const STALE_MS = 90_000;
@@ -44,7 +43,7 @@ export class Registries {
    * Brings the copies up to date. `stack` is the registry of the stack that runs `project`. Returns a warning for each
    * binding that does not reach its target.
    */
-  join(stack: string, project: RawConfig): string[] {
+  sync(stack: string, project: RawConfig): string[] {
     const appEntries = this.#originals(this.#appRegistry);
     const machine = this.#originals(this.#machineRegistry);
     const sealpostNames = workersOf(project);
@@ -53,7 +52,7 @@ export class Registries {
       (name) => machine.has(name) && machine.get(name)?.owner?.stack !== stack,
     );
     if (conflictingName && !this.#appRegistry) {
-      this.part();
+      this.removeCopies();
       const pid = machine.get(conflictingName)?.owner?.pid;
       return [
         `Another ${conflictingName} runs on this machine${pid ? ` (process ${pid})` : ''}, and gets the app's mails. End it, and this stack takes over.`,
@@ -80,9 +79,8 @@ export class Registries {
       // The stack runs the top level of wrangler.toml, but the app may run under any environment's name. Use the
       // first such Worker that runs, and prefer the app's own registry.
       const targets = environmentsOf(project).map(([, table]) => bindingIn(table, binding)?.service ?? '');
-      const entry = [appEntries, unrelatedEntries].flatMap((entries) =>
-        targets.flatMap((name) => entries.get(name) ?? []),
-      )[0];
+      const firstTargetIn = (entries: Map<string, Entry>) => targets.map((name) => entries.get(name)).find(Boolean);
+      const entry = firstTargetIn(appEntries) ?? firstTargetIn(unrelatedEntries);
       if (entry) wantedCopies.set(join(stack, String(service)), entry);
       else if (/^APP_EVENTS/.test(binding) && appEntries.size > 0) {
         warnings.push(
@@ -95,7 +93,7 @@ export class Registries {
   }
 
   /** Removes the copies. If the process is killed instead, they expire after `STALE_MS`. */
-  part(): void {
+  removeCopies(): void {
     this.#writeCopies(new Map());
   }
 
@@ -122,7 +120,8 @@ export class Registries {
       this.#copies.delete(path);
     }
     for (const [path, entry] of wantedCopies) {
-      const [onDisk, lastWritten] = [entryAt(path), this.#copies.get(path)];
+      const onDisk = entryAt(path);
+      const lastWritten = this.#copies.get(path);
       // Skip a copy that is current, or that another process has overwritten. So if two dev servers share a stack, the
       // one that started later keeps receiving the events.
       if (onDisk && lastWritten?.text === entry.text) {
@@ -153,18 +152,18 @@ export class Registries {
 
 /** Reads an entry. Returns undefined if it is stale, half written, or left by a stack that was killed. */
 function entryAt(path: string): Entry | undefined {
-  const entry = ignoringErrors((): Entry => {
-    const [modifiedAt, text] = [statSync(path).mtime, readFileSync(path, 'utf8')];
-    return { modifiedAt, text, owner: JSON.parse(text).sealpost };
+  return ignoringErrors(() => {
+    const modifiedAt = statSync(path).mtime;
+    const text = readFileSync(path, 'utf8');
+    const owner = JSON.parse(text).sealpost;
+    const isAlive = Date.now() - +modifiedAt < STALE_MS && (!owner || isRunning(owner.pid));
+    return isAlive ? { modifiedAt, text, owner } : undefined;
   });
-  return entry && Date.now() - +entry.modifiedAt < STALE_MS && (!entry.owner || isRunning(entry.owner.pid))
-    ? entry
-    : undefined;
 }
 
 export const isRunning = (pid: number): boolean => ignoringErrors(() => process.kill(pid, 0)) ?? false;
 
-/** Ignores errors, because other processes change these folders at any time. The next `join` sees the new state. */
+/** Ignores errors, because other processes change these folders at any time. The next `sync` sees the new state. */
 function ignoringErrors<Value>(step: () => Value): Value | undefined {
   try {
     return step();

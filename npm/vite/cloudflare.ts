@@ -10,9 +10,8 @@ import type { Config } from './vite.ts';
  * the app's version of Cloudflare's plugin, or undefined without that plugin.
  */
 export function redirectRegistry({ root, plugins }: Config, folder: string): string | undefined {
-  const plugin = plugins.some(({ name }) => name === 'vite-plugin-cloudflare')
-    ? installedFor(root, CLOUDFLARE_PLUGIN)
-    : undefined;
+  if (!plugins.some(({ name }) => name === 'vite-plugin-cloudflare')) return undefined;
+  const plugin = installedFor(root, CLOUDFLARE_PLUGIN);
   const defaultRegistry = plugin && defaultRegistryOf(plugin);
   // Miniflare 5 reads the first variable, and Miniflare 4 the second.
   if (defaultRegistry)

@@ -21,7 +21,7 @@ const SQLITE_HEADER = Buffer.from('SQLite format 3\0');
 const GZIP_HEADER = Buffer.of(0x1f, 0x8b);
 
 /** A Sealpost database is recognised by the name of this column of its first table. */
-const OWN_COLUMN = 'serves_from';
+const MARKER_COLUMN = 'serves_from';
 /** How much of a file is searched for that name. */
 const SCHEMA_BYTES = 2 ** 20;
 /** How much of a gzip file is unpacked for the search. */
@@ -56,7 +56,7 @@ export class Guard {
   checkFolder(folder: string, seen = new Set<string>()): void {
     if (seen.has(realPath(folder)) || !statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
     seen.add(realPath(folder));
-    const paths = readdirSync(folder).map((name) => join(folder, name));
+    const paths = pathsIn(folder);
     throwIfFound(this.#findPrivate(paths), 'Move it out of the public folder.');
     for (const path of paths) this.checkFolder(path, seen);
   }
@@ -67,7 +67,8 @@ export class Guard {
    */
   checkBundle(bundle: Record<string, Output>): void {
     const secrets = [this.#folders.home, this.#folders.project]
-      .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : []))
+      .filter(existsSync)
+      .flatMap(pathsIn)
       .filter((path) => this.#findPrivate([path]))
       .map((path) => ({ path, stats: statSync(path, { throwIfNoEntry: false }) }))
       .filter(({ stats }) => stats?.isFile() && stats.size > 0);
@@ -88,7 +89,8 @@ export class Guard {
 
   /** Returns the first private path. Symbolic links are followed, and case is ignored. */
   #findPrivate(paths: string[]): string | undefined {
-    const [home, project] = [realPath(this.#folders.home), realPath(this.#folders.project)];
+    const home = realPath(this.#folders.home);
+    const project = realPath(this.#folders.project);
     const isIn = (folder: string, path: string): boolean =>
       (path + sep).toLowerCase().startsWith((folder + sep).toLowerCase());
     const isPrivateByName = (path: string): boolean =>
@@ -119,11 +121,7 @@ function throwIfFound(path: string | undefined, advice: string): void {
  */
 function filesOf(url: string, folders: string[]): string[] {
   const parsed = URL.parse(url, 'http://localhost')?.pathname ?? url;
-  const decoded = [url, parsed].flatMap((each) => [
-    withoutQuery(each),
-    decode(withoutQuery(each)),
-    decode(decode(withoutQuery(each))),
-  ]);
+  const decoded = [url, parsed].map(withoutQuery).flatMap((each) => [each, decode(each), decode(decode(each))]);
   const paths = decoded
     .flatMap((each) => [each, withoutQuery(each)])
     .map((each) => each.replaceAll('\\', '/'))
@@ -140,6 +138,8 @@ function filesOf(url: string, folders: string[]): string[] {
 
 const withoutQuery = (url: string): string => url.replace(/[?#].*/s, '');
 
+const pathsIn = (folder: string) => readdirSync(folder).map((name) => join(folder, name));
+
 const realPath = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
 
 /** Recognises a Sealpost database by its bytes, since a backup may have any name. Other SQLite files do not match. */
@@ -149,7 +149,7 @@ function isDatabase(bytes: Buffer): boolean {
     const plain = hasHeader(bytes, GZIP_HEADER)
       ? gunzipSync(bytes.subarray(0, PACKED_SCHEMA_BYTES), { finishFlush: constants.Z_SYNC_FLUSH })
       : bytes;
-    return hasHeader(plain, SQLITE_HEADER) && plain.includes(OWN_COLUMN);
+    return hasHeader(plain, SQLITE_HEADER) && plain.includes(MARKER_COLUMN);
   } catch {
     return false;
   }
@@ -169,7 +169,8 @@ function isDatabaseFile(path: string): boolean {
 }
 
 function headOf(path: string, length: number): Buffer {
-  const [file, bytes] = [openSync(path, 'r'), Buffer.alloc(length)];
+  const file = openSync(path, 'r');
+  const bytes = Buffer.alloc(length);
   try {
     return bytes.subarray(0, readSync(file, bytes));
   } finally {

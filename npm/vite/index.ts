@@ -3,8 +3,9 @@
 import { join, resolve, sep } from 'node:path';
 import { isProject, MAIL_FOLDER } from '../lib/folders.mjs';
 import { homeOf } from '../lib/home.mjs';
+import { SOURCES } from '../local/stamp.ts';
 import { Guard } from './guard.ts';
-import { type Folders, SOURCES, Stack } from './stack.ts';
+import { type Folders, Stack } from './stack.ts';
 import type { Config, Output, Server } from './vite.ts';
 
 export interface Options {
@@ -28,21 +29,16 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
   const guardHooks = {
     name: 'sealpost',
     enforce: 'pre',
-    load: earlyHook((id: string) => guard.checkModule(id)),
-    transform: {
-      order: 'post',
-      handler: (code: string, id: string) =>
-        code.includes(';base64,') ? guard.checkBundle({ [id]: { code } }) : undefined,
-    },
-    generateBundle: {
-      order: 'post',
-      handler: (_: unknown, bundle: Record<string, Output>) => guard.checkBundle(bundle),
-    },
+    load: hook('pre', (id: string) => guard.checkModule(id)),
+    transform: hook('post', (code: string, id: string) => {
+      if (code.includes(';base64,')) guard.checkBundle({ [id]: { code } });
+    }),
+    generateBundle: hook('post', (_: unknown, bundle: Record<string, Output>) => guard.checkBundle(bundle)),
   };
 
   // This hook must run before that of Cloudflare's plugin, which opens the dev registry and handles requests.
   const serverHook = ({ isPreview }: { isPreview: boolean }) =>
-    earlyHook((server: Server) => {
+    hook('pre', (server: Server) => {
       server.middlewares.use(guard.middleware(server.config));
       const isTest = server.config.plugins.some(({ name }) => /^vitest\b/.test(name));
       // Do not start Sealpost in middleware mode, in tests, or for the preview server in which a build prerenders.
@@ -79,4 +75,5 @@ export function sealpost({ dir = MAIL_FOLDER }: Options = {}): { name: string } 
   return plugin;
 }
 
-const earlyHook = <Handler>(handler: Handler) => ({ order: 'pre', handler });
+/** A hook that runs before or after those of other plugins. */
+const hook = (order: 'pre' | 'post', handler: unknown) => ({ order, handler });

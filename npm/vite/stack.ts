@@ -12,12 +12,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { isProject } from '../lib/folders.mjs';
 import { pinnedNode, sealpostCommand } from '../lib/paths.mjs';
-import { filesIn } from '../lib/project.mjs';
 import { clearStaleRecord, isUp, readRecord } from '../lib/record.mjs';
 import { addressLines } from '../lib/welcome.mjs';
-import { registryOf } from '../lib/wrangler.mjs';
-import { configIn, POLL_MS, readiness, registriesOf, remoteBinding, stampOf } from '../link/index.ts';
+import { POLL_MS, readiness, registriesOf, remoteBinding, syncAll } from '../link/index.ts';
 import { isRunning, Registries } from '../link/registry.ts';
+import { sourcesStamp } from '../local/stamp.ts';
 import { redirectRegistry } from './cloudflare.ts';
 import type { Config, Server } from './vite.ts';
 
@@ -31,9 +30,6 @@ export interface Folders {
 interface Target extends Folders {
   appPort: number;
 }
-
-/** The files of a project that its user edits. */
-export const SOURCES = ['wrangler.toml', 'families.toml', 'templates'];
 
 /** How long an exiting Vite waits for the stack to stop. */
 const END_MS = 10_000;
@@ -60,8 +56,7 @@ export class Stack {
     this.#root = config.root;
     setInterval(() => this.#syncRegistries(), POLL_MS).unref();
     process.once('exit', () => {
-      // `part` removes the registry entries that this process has written.
-      for (const each of this.#registries) each.part();
+      for (const each of this.#registries) each.removeCopies();
       rmSync(registry, { recursive: true, force: true });
       this.#endNow();
     });
@@ -89,7 +84,8 @@ export class Stack {
   /** Starts or restarts the stack with these options, or stops it if they are undefined. */
   #setTarget(target: Target | undefined): void {
     if (this.#child?.connected && isDeepStrictEqual(target, this.#target)) return;
-    [this.#target, this.#isStarting] = [target, Boolean(target)];
+    this.#target = target;
+    this.#isStarting = Boolean(target);
     // Closing the IPC channel makes the child stop.
     if (this.#child?.connected) this.#child.disconnect();
     if (!target) return;
@@ -185,13 +181,12 @@ export class Stack {
   }
 
   /**
-   * Copies the stack's registry entries to the app's registries (`join`), or removes them if no stack is wanted
-   * (`part`). Returns a warning for each service binding that does not reach its target.
+   * Copies the stack's registry entries to the app's registries, or removes them if no stack is wanted.
+   * Returns a warning for each service binding that does not reach its target.
    */
   #syncRegistries(): string[] {
-    const home = this.#target?.home;
-    if (home) return this.#registries.flatMap((each) => each.join(registryOf(home), configIn(home)));
-    for (const each of this.#registries) each.part();
+    if (this.#target) return syncAll(this.#registries, this.#target.home);
+    for (const each of this.#registries) each.removeCopies();
     return [];
   }
 
@@ -200,7 +195,8 @@ export class Stack {
    * shell's prompt returns.
    */
   #endNow(): void {
-    const [child, deadline] = [this.#child, Date.now() + END_MS];
+    const child = this.#child;
+    const deadline = Date.now() + END_MS;
     // On Windows, a signal would kill the child before it could stop its servers.
     if (process.platform === 'win32' || !child?.kill()) return;
     // `Atomics.wait` sleeps synchronously, since an exit handler cannot await.
@@ -211,14 +207,6 @@ export class Stack {
 
 /** The process id of the `sealpost dev` that has written the record in `home`. */
 const stackPidOf = (home: string): number | undefined => readRecord(home)?.pids?.supervisor;
-
-/** Returns a string that changes whenever one of the project's `SOURCES` does. */
-function sourcesStamp(project: string): string {
-  const templates: string[] = filesIn(join(project, 'templates'));
-  return [...SOURCES, ...templates.map((file) => `templates/${file}`)]
-    .map((name) => stampOf(join(project, name)))
-    .join();
-}
 
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await sleep(POLL_MS, undefined, { ref: false });

@@ -2,9 +2,14 @@
 // files. In the fixtures, « and » enclose the text that an edit must insert. An edit returns undefined if it cannot
 // change a file safely.
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { appName } from '../../npm/init/app.ts';
+import { Changes } from '../../npm/init/changes.ts';
 import { parseConfig, withItem } from '../../npm/init/config.ts';
-import { appName } from '../../npm/init/connect.ts';
+import { addHandler } from '../../npm/init/handler.ts';
 import {
   configPathIn,
   hasExport,
@@ -77,6 +82,26 @@ test("the event handler's export follows the code style of the main module", () 
     texts.map((text) => hasExport(text, 'Events')),
     [true, true, true, false],
   );
+});
+
+test("the handler's import has a file extension only under Node's module resolution", (context) => {
+  const app = mkdtempSync(join(tmpdir(), 'sealpost-handler-'));
+  context.after(() => rmSync(app, { recursive: true }));
+  const main = join(app, 'index.ts');
+  writeFileSync(main, 'export default {};\n');
+  for (const [option, expectedPath] of [
+    ['"module": "NodeNext"', './mail-events.js'],
+    ['"moduleResolution": "node16"', './mail-events.js'],
+    ['"module": "node20"', './mail-events.js'],
+    ['"moduleResolution": "node10"', './mail-events'],
+    ['"moduleResolution": "bundler"', './mail-events'],
+    ['// "module": "nodenext"', './mail-events'],
+  ]) {
+    writeFileSync(join(app, 'tsconfig.json'), `{ "compilerOptions": {\n  ${option}\n} }`);
+    const changes = new Changes();
+    addHandler(app, main, changes);
+    assert.equal(/from '(.*)'/.exec(changes.files.get(main).text)[1], expectedPath, option);
+  }
 });
 
 test('the tests in workerd get a binding, unless their options are computed', () => {

@@ -41,13 +41,13 @@ async function newApp(context, config = {}) {
     JSON.stringify({ name: 'shop', main: 'src/index.js', compatibility_date: '2026-11-01', ...config }),
   );
   write('src/index.js', 'export default { fetch: (request, env) => env.SEALPOST.fetch(request) };\n');
-  const all = () =>
+  const snapshot = () =>
     readdirSync(home, { recursive: true }).map((file) => [file, statSync(at(file)).isFile() && read(file)]);
   /** Like `says`, but also asserts that the command changes no file. */
   const changesNothing = async (...args) => {
-    const before = all();
+    const before = snapshot();
     await says(...args);
-    assert.deepEqual(all(), before);
+    assert.deepEqual(snapshot(), before);
   };
   return { at, read, write, says, changesNothing };
 }
@@ -170,10 +170,10 @@ test('init keeps the configuration of an app that already uses Sealpost with a t
   await changesNothing(INIT, 1, /SEALPOST leads to sealpost/);
   // Add the project that release 0.4.0 generated.
   cpSync(join(import.meta.dirname, 'released-12fdd94'), at('mail'), { recursive: true });
-  const kept = () => ['wrangler.json', 'mail/wrangler.toml', 'src/index.js'].map(read);
-  const before = kept();
+  const readUserFiles = () => ['wrangler.json', 'mail/wrangler.toml', 'src/index.js'].map(read);
+  const before = readUserFiles();
   await says(INIT, 0, /vite\.config\.mts: the plugin/, /BINDING_APPS = "app"/, /"service": "sealpost", .*"app": "app"/);
-  assert.deepEqual(kept(), before);
+  assert.deepEqual(readUserFiles(), before);
 });
 
 test('init leaves conflicting or unrecognised files unchanged, and prints what to do by hand', async (context) => {
@@ -186,8 +186,8 @@ test('init leaves conflicting or unrecognised files unchanged, and prints what t
   await changesNothing(`cd src; ${INIT}`, 1, /needs the folder of an app/);
   write('vite.config.mts', viteConfig('{ configPath }'));
   write('src/mail-events.js', '// Ours.');
-  const kept = () => ['wrangler.json', 'src/mail-events.js', 'src/index.js'].map(read);
-  const before = kept();
+  const readUserFiles = () => ['wrangler.json', 'src/mail-events.js', 'src/index.js'].map(read);
+  const before = readUserFiles();
   await says(
     `SEALPOST_PROJECT=outbox ${INIT}`,
     0,
@@ -195,7 +195,7 @@ test('init leaves conflicting or unrecognised files unchanged, and prints what t
     /needs this binding:\n {2}"services"/,
     /mail-events\.js cannot be edited/,
   );
-  assert.deepEqual(kept(), before);
+  assert.deepEqual(readUserFiles(), before);
   await says('npx sealpost build', 0, /families/);
 });
 

@@ -58,18 +58,17 @@ test('a plain Worker sends and gets events, with no secret in its folder', async
 });
 
 test("a second stack warns that its Worker's name is in use, and takes it over once the first has ended", () => {
-  // Each stack has a private registry. `join` copies its entry into the machine's registry, and `part` removes the
-  // copy.
+  // Each stack has a private registry. `sync` copies its entry into the machine's registry.
   const [first, second] = [new Registries(app.path('../machine')), new Registries(app.path('../machine'))];
   /** Registers a stack's Worker as "mail". Returns the stack that then owns this name, followed by any warnings. */
   const link = (registries, stack) => {
     app.write(`../${stack}/mail`, JSON.stringify({ address: stack }));
-    const warnings = registries.join(app.path(`../${stack}`), { name: 'mail' });
+    const warnings = registries.sync(app.path(`../${stack}`), { name: 'mail' });
     return [JSON.parse(app.read('../machine/mail')).address, ...warnings];
   };
   assert.deepEqual(link(first, 'one'), ['one']);
   assert.match(link(second, 'two').join(), /^one,Another mail runs/);
-  first.part();
+  first.removeCopies();
   assert.deepEqual(link(second, 'two'), ['two']);
   // Simulate a killed stack by giving its entry the id of a process that has exited.
   app.edit('../machine/mail', `"pid":${process.pid}`, `"pid":${spawnSync(pinnedNode, ['--version']).pid}`);

@@ -1,0 +1,196 @@
+// Creates the folder of a new Sealpost project for `sealpost init`, either on its own or inside an app.
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { giveOuterHome, hasOuterHome, homeOf } from '../lib/home.mjs';
+import { dist, sealpostCommand, stackHome } from '../lib/paths.mjs';
+import { run } from '../lib/run.mjs';
+import { Failure, say, sayPart } from '../lib/say.mjs';
+import { loadSecrets } from '../lib/secrets.mjs';
+import { readSettings, SES_EVENTS, workerVariables } from '../lib/settings.mjs';
+import { withVariables } from '../lib/shell.mjs';
+import { writeEnvFile } from '../lib/wrangler.mjs';
+import { appName, type WorkerApp } from './app.ts';
+import type { Changes } from './changes.ts';
+import { bindingIn, environmentsOf, parseConfig, type RawConfig, workerOf } from './config.ts';
+import { connect } from './connect.ts';
+import { withEnvironment } from './environment.ts';
+import { whyNoHandler } from './handler.ts';
+import { devEnvironment } from './next-steps.ts';
+import { workspaceAround } from './packages.ts';
+import { promptForChoices } from './questions.ts';
+import { type Choices, type Names, wranglerToml } from './template.ts';
+import { textOf } from './text.ts';
+
+/** The project's .gitignore: generated files, secrets, and backups with the files that SQLite keeps beside them. */
+const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars', '.env*', '*.db', '*.db-*'];
+
+/** The files in which an app keeps its variables. */
+const SETTINGS_FILE = /^(\.dev\.vars|\.env|wrangler\.)/;
+
+/** `env` is the environment that `--env` asks for. */
+export async function createStandalone(folder: string, env: string | undefined, flagChoices: Choices): Promise<void> {
+  checkFolder(folder);
+  const choices = await promptForChoices(flagChoices);
+  writeProject(folder, projectToml(choices, { worker: 'sealpost' }, [env]), choices);
+  say('wrote wrangler.toml, families.toml and templates/.');
+}
+
+/** Writes the project into `folder`. Edits of the app's files are only planned, in `changes`. */
+export async function createInApp(
+  folder: string,
+  env: string | undefined,
+  flagChoices: Choices,
+  app: WorkerApp,
+  changes: Changes,
+): Promise<void> {
+  const name = appName(app.config.name);
+  const worker = `${name}-mail`;
+  checkApp(app, folder, worker);
+  const choices = await promptForChoices({ database: 'cloudflare', ...flagChoices });
+
+  // Mirror the app's env.production and the environment of its dev script.
+  const environments = [app.config.env?.production && 'production', devEnvironment(app), env];
+  // The handler is the app's entrypoint for mail events. If none can be added, Sealpost gets no binding to the app.
+  const noHandlerReason = whyNoHandler(app);
+  const appWorker = noHandlerReason ? undefined : app.config.name;
+  const text = projectToml(choices, { worker, apps: name, appWorker }, environments, app);
+  const path = join(folder, 'wrangler.toml');
+  mkdirSync(folder, { recursive: true });
+  connect(app, folder, parseConfig(path, text) as RawConfig, changes);
+  if (!app.isNamed)
+    changes.addManualStep(
+      `Check that the app's Worker is called ${app.config.name}. If not, change that name in ${relative('', path)}.`,
+    );
+
+  // An app's dev server may serve any file in the app, so the secrets get an "outer home" in ~/.local/state/sealpost/.
+  // They stay in the project only if the app uses Cloudflare's Vite plugin, and has or is about to get Sealpost's
+  // (`isGuarded`), which hides them. In a monorepo that is not enough: every Vite server serves the whole workspace.
+  const isGuarded = app.hasPlugin || changes.files.has(app.viteConfig ?? '');
+  if (!app.hasCloudflarePlugin || !isGuarded || workspaceAround(app.folder)) giveOuterHome(folder);
+  writeProject(folder, text, choices);
+  sayPart('wrote', `${relative('', folder)}/: wrangler.toml for the Worker ${worker}, families.toml and templates/`);
+  if (hasOuterHome(folder) && !process.env.SEALPOST_HOME)
+    sayPart('secrets', `will be in ${homeOf(folder)}, where no dev server serves them`);
+  if (noHandlerReason)
+    sayPart(
+      'events',
+      `the app can send, but gets no handler for them, since ${noHandlerReason}. To add one, see node_modules/sealpost/docs/events.md.`,
+    );
+  const { code } = await run(process.execPath, [sealpostCommand, 'build'], { cwd: folder });
+  if (code !== 0) changes.addManualStep("Write your families' types:", 'npx sealpost build');
+}
+
+/** Generates wrangler.toml. Its top level is for production, unless that is one of the `environments`. */
+function projectToml(
+  choices: Choices,
+  names: Omit<Names, 'title'>,
+  environments: (string | undefined)[],
+  app?: WorkerApp,
+): string {
+  const title = environments.includes('production') ? 'development' : 'production';
+  let text = wranglerToml(choices, { ...names, title });
+  for (const env of environments) if (env !== undefined) text = withEnvironment(text, env, {}, app);
+  return text;
+}
+
+function writeProject(folder: string, toml: string, choices: Choices): void {
+  updateGitignore(folder);
+  cpSync(join(dist, 'starter'), folder, { recursive: true });
+  writeFileSync(join(folder, 'wrangler.toml'), toml);
+  if (choices.database === 'cloudflare') writeDevVariables(folder);
+  if (choices.jurisdiction) printJurisdiction(choices);
+}
+
+function checkFolder(folder: string): void {
+  const jsonConfig = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(folder, name)));
+  const inApp = 'In an app, run `npx sealpost init --in-app`.';
+  if (jsonConfig) {
+    throw new Failure(
+      `${jsonConfig} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. ${inApp} Otherwise use a folder of its own: mkdir mail && cd mail && npx sealpost init`,
+    );
+  }
+  const existingNames = ['wrangler.toml', 'families.toml', 'templates'].filter((name) =>
+    existsSync(join(folder, name)),
+  );
+  if (existingNames.length > 0)
+    throw new Failure(
+      `${existingNames.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there. ${inApp}`,
+    );
+}
+
+/** Throws if the project's folder is in use, or if the app seems to use another Sealpost already. */
+function checkApp(app: WorkerApp, folder: string, worker: string): void {
+  const isFree =
+    !existsSync(folder) ||
+    (statSync(folder).isDirectory() && readdirSync(folder).every((name) => name.startsWith('.')));
+  if (!isFree) {
+    throw new Failure(
+      `${relative('', folder)} exists, and is not a Sealpost project. Nothing was written. Move it away, or choose another folder: ${withVariables({ SEALPOST_PROJECT: 'outbox' }, 'npx sealpost init --in-app')}`,
+    );
+  }
+  const settings = readdirSync(app.folder, { withFileTypes: true }).filter(
+    (entry) => entry.isFile() && SETTINGS_FILE.test(entry.name),
+  );
+  const fileWithSetting = settings.find(({ name }) =>
+    /\b(SEALPOST_URL|SEALPOST_TOKEN|RESEND_BASE_URL)\b/.test(textOf(join(app.folder, name))),
+  );
+  if (fileWithSetting) {
+    throw new Failure(
+      `${fileWithSetting.name} has SEALPOST_URL, SEALPOST_TOKEN or RESEND_BASE_URL. If that leads to a Sealpost, a new project would not know its mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or else take the setting out while you run this command.`,
+    );
+  }
+  for (const [env, table] of environmentsOf(app.config)) {
+    const binding = bindingIn(table, 'SEALPOST');
+    if (!binding || binding.service === workerOf({ name: worker }, env)) continue;
+    throw new Failure(
+      `The app's binding SEALPOST leads to ${binding.service}, and a new project would not know that Worker's mails and suppressions. Nothing was written. Move its project to ${relative('', folder)}/, or remove the binding.`,
+    );
+  }
+}
+
+function printJurisdiction({ jurisdiction, database, provider }: Choices): void {
+  const hasObject = database === 'cloudflare';
+  const covered = [
+    hasObject ? 'the database' : [],
+    'the bucket of large files',
+    provider === 'cloudflare' ? "the queue of Cloudflare's mail events" : [],
+  ];
+  say(
+    `The jurisdiction ${jurisdiction} holds for ${new Intl.ListFormat('en-GB').format(covered.flat())}, also in staging. It does not cover:`,
+  );
+  if (!hasObject) say('  the database with your mails: choose its location when you create it at Turso');
+  say(`  the provider, which gets every mail
+  the Worker, which handles mails wherever Cloudflare runs it
+  the log and the outbox's queues, which hold ids and codes
+  your backups`);
+}
+
+/** Writes the `.dev.vars` that a plain `wrangler dev` needs: the local stack's secrets and local URLs. */
+export function writeDevVariables(folder: string): void {
+  const path = join(folder, '.dev.vars');
+  const home = process.env.SEALPOST_HOME ? stackHome : join(folder, '.sealpost');
+  // If the secrets are kept outside the app, write no copy that its dev server would serve.
+  if (existsSync(path) || hasOuterHome(folder)) return;
+  mkdirSync(home, { recursive: true, mode: 0o700 });
+  // The three named variables are dropped: the database is the Durable Object, and wrangler.toml has the sender.
+  const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(
+    readSettings({}),
+    loadSecrets(home),
+  );
+  // `SES_EVENTS` lets the Worker accept the events of the simulated Amazon SES.
+  writeEnvFile(path, { ...variables, ...SES_EVENTS });
+  appendFileSync(
+    path,
+    '# For a plain `wrangler dev`; no deployment gets these. The tokens are in .sealpost/secrets.json.\n',
+  );
+}
+
+/** Adds the missing lines of `IGNORED` to .gitignore. An existing `build` or `build/` counts as `/build`. */
+function updateGitignore(folder: string): void {
+  const path = join(folder, '.gitignore');
+  const oldText = textOf(path);
+  const lines = IGNORED.filter(
+    (line) => !oldText.split(/\r?\n/).some((each) => each === line || `/${each.replaceAll('/', '')}` === line),
+  );
+  if (lines.length > 0) appendFileSync(path, `${oldText && !oldText.endsWith('\n') ? '\n' : ''}${lines.join('\n')}\n`);
+}
