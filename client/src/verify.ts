@@ -61,8 +61,8 @@ export async function verifyEvent(
   if (!(Math.abs(Date.now() - Number(timestamp) * 1_000) <= TOLERANCE_MS)) throw new EventError('timestamp_invalid');
   const event = (await new Response(body).json().catch(() => null)) as Partial<MailEvent> | null;
   // Sealpost's own events always name a mail. An event forwarded from Resend only has to have `data`.
-  if (typeof event?.type !== 'string' || !(options?.forwarded ? event.data : typeof event.data?.email_id === 'string'))
-    throw new EventError('body_invalid');
+  const hasData = options?.forwarded ? event?.data : typeof event?.data?.email_id === 'string';
+  if (typeof event?.type !== 'string' || !hasData) throw new EventError('body_invalid');
   // Only Sealpost's own events have the member `data.sealpost`.
   if (options?.forwarded && !event.data?.sealpost)
     return { id, ...event, forwarded: true } as unknown as ForwardedEvent;

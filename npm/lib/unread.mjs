@@ -61,21 +61,20 @@ export function unreadFiles(env) {
     const unused = Object.entries(readEnvFiles([file])).flatMap(([name, value]) =>
       value && value !== process.env[name] ? name : [],
     );
-    /** @type {[string, (name: string) => boolean][]} */
-    const hints = [
-      [
-        'secrets and SEALPOST_ variables come from the environment of the command',
-        (name) => settingName(name).isSecret || name.startsWith('SEALPOST_'),
-      ],
-      ['settings belong in wrangler.toml', (name) => settingName(name).isKnown && !settingName(name).isSecret],
-      [
-        'for the top level of wrangler.toml, wrangler reads only .env and .env.local',
-        (name) => OF_WRANGLER.test(name) && !envFiles(env).includes(file),
-      ],
-    ];
-    for (const [hint, applies] of hints)
-      if (unused.some(applies))
-        warnings.push(`Sealpost does not use ${unused.filter(applies).join(', ')} of ${file}: ${hint}`);
+    /** @param {string} hint @param {(name: string) => boolean} applies */
+    const warn = (hint, applies) => {
+      const names = unused.filter(applies);
+      if (names.length > 0) warnings.push(`Sealpost does not use ${names.join(', ')} of ${file}: ${hint}`);
+    };
+    warn(
+      'secrets and SEALPOST_ variables come from the environment of the command',
+      (name) => settingName(name).isSecret || name.startsWith('SEALPOST_'),
+    );
+    warn('settings belong in wrangler.toml', (name) => settingName(name).isKnown && !settingName(name).isSecret);
+    warn(
+      'for the top level of wrangler.toml, wrangler reads only .env and .env.local',
+      (name) => OF_WRANGLER.test(name) && !envFiles(env).includes(file),
+    );
   }
   return warnings;
 }

@@ -58,10 +58,10 @@ export function localEndpoints(config, appPort, overrideUrl, apps = []) {
       'SEALPOST_WEBHOOK_URL must be one address on this machine, such as http://localhost:3000/webhooks/sealpost.',
     );
   }
-  const keptEndpoints = endpointsOf(config).filter(({ name }) => ['', 'app', ...apps].includes(name));
+  const endpoints = endpointsOf(config).filter(({ name }) => ['', 'app', ...apps].includes(name));
   if (overrideUrl)
-    return (keptEndpoints.length > 0 ? keptEndpoints : [{ name: '' }]).map(({ name }) => ({ name, url: overrideUrl }));
-  return keptEndpoints.map(({ name, url = BOUND_URL }) => {
+    return (endpoints.length > 0 ? endpoints : [{ name: '' }]).map(({ name }) => ({ name, url: overrideUrl }));
+  return endpoints.map(({ name, url = BOUND_URL }) => {
     if (isOnThisMachine(url)) return { name, url };
     if (!URL.canParse(url))
       throw new Failure(

@@ -1,10 +1,8 @@
 // Serves `/preview` on the local stack: each mail template of a project, rendered with its sample data in each
 // language. The templates are recompiled whenever their files change.
-import { createHash } from 'node:crypto';
-import { statSync } from 'node:fs';
-import { join } from 'node:path';
-import { compileProject, filesIn } from '../lib/project.mjs';
-import { type Content, html, json, type Markup, type Reply, withQuery } from './pages/html.ts';
+import { hash } from 'node:crypto';
+import { compileProject } from '../lib/project.mjs';
+import { type Content, errorReply, html, type Markup, type Reply, withQuery } from './pages/html.ts';
 import { link, type Page } from './pages/shell.ts';
 import {
   clippingWarning,
@@ -16,6 +14,7 @@ import {
   textWithLinks,
   viewSwitches,
 } from './pages/viewer.ts';
+import { sourcesStamp } from './stamp.ts';
 
 /** A sandbox that lets the page measure a frame's height. The HTML is the project's own, and still runs no script. */
 const MEASURABLE_SANDBOX = `${SANDBOX} allow-same-origin`;
@@ -64,10 +63,10 @@ export class Preview {
     if (part)
       return mail && part === 'html'
         ? frameReply(url, mail.html, { key: PICTURES, sandbox: MEASURABLE_SANDBOX })
-        : json({ error: 'there is no such preview' }, 404);
+        : errorReply(404, 'there is no such preview');
 
-    const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, all]) => {
-      const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${selectVariant(url, all)?.subject}</span>`;
+    const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, variants]) => {
+      const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${selectVariant(url, variants)?.subject}</span>`;
       return html`<li>${link(withQuery(url, { sample: undefined }, `/preview/${name}`), line, name === family)}</li>`;
     });
     const errors = html`<div class="sheet bad" role="alert" tabindex="0"><p><strong>The templates do not build.</strong>
@@ -88,7 +87,13 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#errors}</pre></
 
   /** Recompiles if a file has changed. An open page polls the server, so no file watcher is needed. */
   #compile(): void {
-    const stamp = stampOf(this.#folder);
+    let stamp: string;
+    try {
+      stamp = sourcesStamp(this.#folder);
+    } catch (error) {
+      // The compiler will report the same problem to the user.
+      stamp = String(error);
+    }
     if (stamp === this.#stamp) return;
     this.#stamp = stamp;
     try {
@@ -100,53 +105,34 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#errors}</pre></
   }
 }
 
-/** Returns a string that changes whenever families.toml or a template does. */
-function stampOf(folder: string): string {
-  try {
-    const paths = [
-      'families.toml',
-      ...filesIn(join(folder, 'templates')).map((name: string) => join('templates', name)),
-    ];
-    const stamps = paths.map((path) => {
-      const stats = statSync(join(folder, path), { throwIfNoEntry: false });
-      return [path, stats?.ino, stats?.size, stats?.ctimeMs];
-    });
-    return JSON.stringify(stamps);
-  } catch (error) {
-    // The compiler will report the same problem to the user.
-    return (error as Error).message;
-  }
-}
-
 /** Selects the sample and the language that the URL names, or else the family's first. */
-function selectVariant(url: URL, all: Rendered[]): Rendered | undefined {
-  const [sample, lang] = (['sample', 'lang'] as const).map((name) =>
-    selectedValue(url, name, distinctValues(all, name)),
-  );
-  return all.find((each) => each.sample === sample && each.lang === lang);
+function selectVariant(url: URL, variants: Rendered[]): Rendered | undefined {
+  const sample = selectedValue(url, 'sample', distinctValues(variants, 'sample'));
+  const lang = selectedValue(url, 'lang', distinctValues(variants, 'lang'));
+  return variants.find((each) => each.sample === sample && each.lang === lang);
 }
 
-function distinctValues(all: Rendered[], name: 'sample' | 'lang'): string[] {
-  return [...new Set(all.map((each) => each[name]))];
+function distinctValues(variants: Rendered[], name: 'sample' | 'lang'): string[] {
+  return [...new Set(variants.map((each) => each[name]))];
 }
 
-function renderPreview(url: URL, mail: Rendered, all: Rendered[]): Markup {
+function renderPreview(url: URL, mail: Rendered, variants: Rendered[]): Markup {
   const folder = `templates/${mail.template}/`;
-  // The selectors for the language and the sample. Each is left out if it would have only one option.
-  const [languageTabs, sampleSelector] = (['lang', 'sample'] as const).map((name) => {
-    const labels = distinctValues(all, name).map((value): [string, string] => [value, value]);
-    return labels.length > 1 && selectorLinks(url, name, labels, name === 'lang' ? 'tabs' : 'choice');
-  });
+  // A selector is left out if it would have only one option.
+  const selector = (name: 'sample' | 'lang', style?: string) => {
+    const labels = distinctValues(variants, name).map((value): [string, string] => [value, value]);
+    return labels.length > 1 && selectorLinks(url, name, labels, style);
+  };
   const placeholder = html`<p class="note">${mail.error ?? 'The data are placeholders.'} Write your own into <code>${folder}sample.json</code>: <code>{ "data": { … } }</code></p>`;
   return html`<div class="head"><h1 dir="${mail.dir}" lang="${mail.lang}">${mail.subject || mail.family}</h1><p class="soft">${folder}</p></div>
-<div class="tools">${languageTabs || html`<span class="tabs"></span>`}${sampleSelector}${mail.html && viewSwitches(url, mail.html, PICTURES)}</div>
+<div class="tools">${selector('lang', 'tabs') || html`<span class="tabs"></span>`}${selector('sample')}${mail.html && viewSwitches(url, mail.html, PICTURES)}</div>
 ${mail.isPlaceholder && placeholder}${mail.html && frames(url, mail)}
 ${mail.text && html`<section class="part"><h2>Text</h2>${textWithLinks(mail.text)}</section>`}`;
 }
 
 function frames(url: URL, mail: Rendered): Content {
   // The hash changes the page's markup whenever the mail's HTML changes, which makes the frames reload.
-  const version = createHash('sha256').update(mail.html).digest('base64url');
+  const version = hash('sha256', mail.html, 'base64url');
   const source = withQuery(url, { version }, `/preview/${mail.family}/html`);
   const frame = (width: string, style: string) =>
     html`<h2>${width}</h2><iframe class="whole ${style} ${schemeOf(url)}" title="${width}" sandbox="${MEASURABLE_SANDBOX}" src="${source}"></iframe>`;

@@ -137,6 +137,10 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
     }
   }
 
+  function throwHandlerError(): void {
+    if (handlerErrors.length > 0) throw handlerErrors.shift();
+  }
+
   function fetchAs(app: string | undefined): TestClient['fetch'] {
     return async (input, init) => {
       const response = await withLock(async () => {
@@ -185,7 +189,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
         host.nowMs(),
       ),
     );
-    if (handlerErrors.length > 0) throw handlerErrors.shift();
+    throwHandlerError();
     for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
     throw new Error(`Sealpost created no event "${type}" from this report: ${await response.text()}`);
   }
@@ -196,9 +200,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
       host.pass(ms);
       return deliver();
     });
-    return delivered.then(handleEvents).then(() => {
-      if (handlerErrors.length > 0) throw handlerErrors.shift();
-    });
+    return delivered.then(handleEvents).then(throwHandlerError);
   }
 
   return { ...client, mails, secret, token, binding, fetch, advance, report, sign };
@@ -260,7 +262,8 @@ function webhookBody({ id, ...rest }: MailEvent): object {
 
 /** Builds a webhook request with a signature in the format of Svix, which both Resend and Sealpost use. */
 function signedRequest(url: string, id: string, event: object, secret: string, nowMs: number): Request {
-  const [timestamp, body] = [String(Math.floor(nowMs / 1_000)), JSON.stringify(event)];
+  const timestamp = String(Math.floor(nowMs / 1_000));
+  const body = JSON.stringify(event);
   const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
   const signature = createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64');
   const headers = new Headers({ 'content-type': 'application/json' });

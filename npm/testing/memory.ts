@@ -1,10 +1,10 @@
 // Runs the Worker's Rust core as Wasm in this process, for `sealpost/testing`. `Host` supplies it with an in-memory
 // database, a manual clock, and a fake Resend that accepts every mail.
-import { createHash, randomFillSync, randomUUID } from 'node:crypto';
+import { randomFillSync, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join, resolve } from 'node:path';
-import { programDir } from '../lib/paths.mjs';
+import { resolve } from 'node:path';
+import type { RawConfig } from '../init/config.ts';
+import { program as loadProgram } from '../lib/parser.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { newSecrets } from '../lib/secrets.mjs';
 import { projectVariables, readSettings } from '../lib/settings.mjs';
@@ -62,8 +62,8 @@ const IN_MEMORY = {
   EMAIL: 'binding',
 };
 
-/** The hash of the families and templates that are loaded into the Wasm, which accepts only one project. */
-let installedHash: string | undefined;
+/** The JSON of the families and templates that are loaded into the Wasm, which accepts only one project. */
+let installedProject: string | undefined;
 
 /** The functions that the Wasm calls in place of Cloudflare's platform. */
 export class Host {
@@ -132,28 +132,24 @@ export async function openMemory(
   nowMs: number,
 ): Promise<{ core: Core; host: Host }> {
   const configPath = resolve(folder, 'wrangler.toml');
-  if (!existsSync(join(folder, 'families.toml')) || !existsSync(configPath)) {
+  if (!existsSync(resolve(folder, 'families.toml')) || !existsSync(configPath)) {
     throw new Error(
       `${resolve(folder)} is not a Sealpost project. Name the folder with wrangler.toml and families.toml in the settings: { project: 'mail' }.`,
     );
   }
-  const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
+  const program: Program = loadProgram();
   if (!program.Memory)
     throw new Error('The build of `npm start` lacks sealpost/testing: run `npm run build` in the clone.');
   const { families, templates } = compileProject(folder);
   const texts = [JSON.stringify(families), JSON.stringify(templates)] as const;
-  const hash = createHash('sha256').update(texts.join()).digest('hex');
-  if (installedHash && installedHash !== hash)
+  if (installedProject && installedProject !== texts.join())
     throw new Error(
       'This process has other families or templates already. Restart the tests after changing them, and test each project in a process of its own.',
     );
-  if (!installedHash) program.installProject(...texts);
-  installedHash = hash;
+  if (!installedProject) program.installProject(...texts);
+  installedProject = texts.join();
   try {
-    const config = JSON.parse(program.tomlToJson(readFileSync(configPath, 'utf8'))) as {
-      vars?: object;
-      r2_buckets?: { binding: string }[];
-    };
+    const config: RawConfig = JSON.parse(program.tomlToJson(readFileSync(configPath, 'utf8')));
     // The core only needs to know whether the bucket for large attachments is bound, so it is passed as a setting.
     const bucket = config.r2_buckets?.find(({ binding }) => binding === 'FILES');
     const host = new Host({ FILES: bucket?.binding, ...config.vars, ...vars }, nowMs);

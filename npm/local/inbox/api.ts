@@ -1,11 +1,12 @@
 // Serves `/_/mails`: the local inbox as JSON, with which an app's end-to-end tests read, await and delete mails.
 import { linksOf } from '../../testing/links.ts';
-import { json, type Reply } from '../pages/html.ts';
+import { errorReply, json, type Reply } from '../pages/html.ts';
 import { filesPath } from './files.ts';
 import type { Inbox } from './index.ts';
 import type { Filter, Mail, Store } from './store.ts';
 
-const LIMIT_MAILS = { usual: 50, most: 1_000 };
+const LIMIT_DEFAULT = 50;
+const LIMIT_MAX = 1_000;
 const WAIT_MS_MAX = 120_000;
 
 const FILTERS = ['to', 'subject', 'search', 'since'];
@@ -13,35 +14,25 @@ const LIST_PARAMETERS = ['before', 'limit', 'waitMs'];
 
 class InvalidQuery extends Error {}
 
-/** Resolves when the inbox has changed, or when the signal is aborted. */
-export type UntilChanged = (signal: AbortSignal) => Promise<unknown>;
-
 /** Handles `GET` and `DELETE`, either for the mail with this `id` or for the mails that match the query. */
-export async function handleJson(
-  store: Store,
-  untilChanged: UntilChanged,
-  remove: Inbox['delete'],
-  method: string,
-  url: URL,
-  id?: string,
-): Promise<Reply> {
-  if (method !== 'GET' && method !== 'DELETE') return json({ error: 'use GET or DELETE' }, 405);
+export async function handleJson(inbox: Inbox, store: Store, method: string, url: URL, id?: string): Promise<Reply> {
+  if (method !== 'GET' && method !== 'DELETE') return errorReply(405, 'use GET or DELETE');
   if (id !== undefined) {
     const mail = store.find(id);
-    if (!mail) return json({ error: 'the inbox has no mail with this id; GET /_/mails lists its mails' }, 404);
+    if (!mail) return errorReply(404, 'the inbox has no mail with this id; GET /_/mails lists its mails');
     return json(method === 'GET' ? fullMail(store, url, mail) : { deleted: store.delete({ id }) });
   }
   try {
-    if (method === 'DELETE') return json({ deleted: await remove(filterOf(url, FILTERS)) });
+    if (method === 'DELETE') return json({ deleted: await inbox.delete(filterOf(url, FILTERS)) });
     const filter = filterOf(url, [...FILTERS, ...LIST_PARAMETERS]);
-    const limit = integerParameter(url, 'limit', 1, LIMIT_MAILS.most) ?? LIMIT_MAILS.usual;
+    const limit = integerParameter(url, 'limit', 1, LIMIT_MAX) ?? LIMIT_DEFAULT;
     const waitMs = integerParameter(url, 'waitMs', 0, WAIT_MS_MAX);
     // Long polling: wait until a mail matches. Without `waitMs`, the deadline has already passed.
     const deadline = waitMs ? AbortSignal.timeout(waitMs) : AbortSignal.abort();
-    while (!deadline.aborted && store.list(filter, 1).length === 0) await untilChanged(deadline);
+    while (!deadline.aborted && store.list(filter, 1).length === 0) await inbox.untilChanged(deadline);
     return json(store.list(filter, limit).map((mail) => fullMail(store, url, mail)));
   } catch (error) {
-    if (error instanceof InvalidQuery) return json({ error: error.message }, 400);
+    if (error instanceof InvalidQuery) return errorReply(400, error.message);
     throw error;
   }
 }
@@ -68,11 +59,15 @@ function filterOf({ searchParams }: URL, allowedNames: string[]): Filter {
     throw new InvalidQuery(`the query takes ${allowedNames.join(', ')}, each with a value`);
   }
   const { to, subject, search, since, before } = Object.fromEntries(searchParams);
-  const sinceMs = since === undefined ? undefined : /^\d+$/.test(since) ? Number(since) : Date.parse(since);
-  if (Number.isNaN(sinceMs))
-    throw new InvalidQuery('since is a time such as 2027-01-08T09:30:00Z, or Unix milliseconds');
+  const sinceMs = since ? parseSince(since) : undefined;
   // A bare address cannot contain a space, so a space is an unencoded plus, as in ada+one@example.com.
   return { to: to?.includes('<') ? to : to?.trim().replaceAll(' ', '+'), subject, search, sinceMs, before };
+}
+
+function parseSince(text: string): number {
+  const ms = /^\d+$/.test(text) ? Number(text) : Date.parse(text);
+  if (Number.isNaN(ms)) throw new InvalidQuery('since is a time such as 2027-01-08T09:30:00Z, or Unix milliseconds');
+  return ms;
 }
 
 function integerParameter({ searchParams }: URL, name: string, least: number, most: number): number | undefined {

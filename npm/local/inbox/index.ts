@@ -4,7 +4,7 @@ import { EventEmitter, once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { Failure } from '../../lib/say.mjs';
-import { json, pluralise, type Reply, withQuery } from '../pages/html.ts';
+import { errorReply, pluralise, type Reply, withQuery } from '../pages/html.ts';
 import type { Page } from '../pages/shell.ts';
 import { frameReply } from '../pages/viewer.ts';
 import { handleJson } from './api.ts';
@@ -78,34 +78,33 @@ export class Inbox {
   async handle(method: string, url: URL): Promise<Reply | Page> {
     this.#isUsed = true;
     this.keepUp();
-    const store = this.#store;
-    const [, section, idOrAction, ...rest] = url.pathname.split('/');
-    if (section === '_') {
-      const untilChanged = (signal: AbortSignal) => once(this.#changes, 'change', { signal }).catch(() => {});
-      return handleJson(
-        store,
-        untilChanged,
-        (filter) => this.delete(filter),
-        method,
-        url,
-        rest.length > 0 ? rest.join('/') : undefined,
-      );
-    }
-    // The remaining paths are /inbox/delete and /inbox/{id}, which /delete, /html or /files/{index} may follow.
+    const [, section, id, ...rest] = url.pathname.split('/');
     const subpath = rest.join('/');
-    if (method === 'POST' && (subpath || idOrAction) === 'delete') {
-      // /inbox/{id}/delete deletes one mail, and /inbox/delete all that match the search.
-      await this.delete(subpath ? { id: idOrAction } : { search: url.searchParams.get('search')?.trim() || undefined });
-      return {
-        status: 303,
-        headers: { location: withQuery(url, subpath ? {} : { search: undefined }, '/') },
-        body: '',
-      };
+    if (section === '_') return handleJson(this, this.#store, method, url, rest.length > 0 ? subpath : undefined);
+    // /inbox/{id}/delete deletes one mail.
+    if (method === 'POST' && subpath === 'delete') {
+      await this.delete({ id });
+      return redirect(withQuery(url, {}, '/'));
     }
-    if (method !== 'GET') return json({ error: 'use GET' }, 405);
-    if (!subpath) return inboxPage(store, url, await this.#notes(), this.#limits?.notes ?? [], idOrAction || undefined);
+    // /inbox/delete deletes all mails that match the search.
+    if (method === 'POST' && id === 'delete' && !subpath) {
+      await this.delete({ search: url.searchParams.get('search')?.trim() || undefined });
+      return redirect(withQuery(url, { search: undefined }, '/'));
+    }
+    if (method !== 'GET') return errorReply(405, 'use GET');
+    if (subpath) return this.#mailPart(url, subpath, id);
+    return inboxPage(this.#store, url, await this.#notes(), this.#limits?.notes ?? [], id || undefined);
+  }
 
-    const mail = store.find(idOrAction ?? '');
+  /** Resolves when the inbox has changed, or when the signal is aborted. */
+  untilChanged(signal: AbortSignal): Promise<unknown> {
+    return once(this.#changes, 'change', { signal }).catch(() => {});
+  }
+
+  /** Serves /inbox/{id}/html and /inbox/{id}/files/{index}. */
+  #mailPart(url: URL, subpath: string, id = ''): Reply {
+    const store = this.#store;
+    const mail = store.find(id);
     const body = mail && subpath === 'html' && store.body(mail).html;
     // The HTML may load the mail's own images (`sources`), and remote ones only if `?pictures=` equals `key`.
     if (body)
@@ -115,26 +114,26 @@ export class Inbox {
     const content = file && store.file(mail, index);
     return content
       ? fileReply(file, content, url.searchParams.has('download'))
-      : json({ error: 'the inbox has no such mail, or the mail no such part' }, 404);
+      : errorReply(404, 'the inbox has no such mail, or the mail no such part');
   }
 
   /** Returns notices about injected faults and undelivered events, which explain why something may be missing. */
   async #notes(): Promise<string[]> {
     const { rules } = (await this.#model.get('/_/faults')) as { rules: { count: number; hits: number }[] };
-    const { news } = (await this.#model.get('/_/state')) as { news: { givenUp: number } };
+    const { news: events } = (await this.#model.get('/_/state')) as { news: { givenUp: number } };
     // A rule fails `count` requests, or all if that is negative, and has failed `hits` so far.
     const active = rules.filter(({ count, hits }) => count < 0 || hits < count).length;
-    return [
-      ...(active > 0
-        ? [
-            `${pluralise(active, 'fault rule')} ${active === 1 ? 'is' : 'are'} active: some requests will fail on purpose.`,
-          ]
-        : []),
-      ...(news.givenUp > 0
-        ? [
-            `The provider gave up on ${pluralise(news.givenUp, 'event')}: the receiver of the webhook did not respond with 2xx.`,
-          ]
-        : []),
-    ];
+    const notes = [];
+    if (active > 0)
+      notes.push(
+        `${pluralise(active, 'fault rule')} ${active === 1 ? 'is' : 'are'} active: some requests will fail on purpose.`,
+      );
+    if (events.givenUp > 0)
+      notes.push(
+        `The provider gave up on ${pluralise(events.givenUp, 'event')}: the receiver of the webhook did not respond with 2xx.`,
+      );
+    return notes;
   }
 }
+
+const redirect = (location: string): Reply => ({ status: 303, headers: { location }, body: '' });

@@ -97,9 +97,8 @@ export class Limits {
     const record = readRecord(this.#home);
     // The inbox runs in the process of the stack's fake mail provider.
     if (record?.pids?.provider !== process.pid) return undefined;
-    return /^[^#\n]*max_per_recipient/m.test(readFileSync(join(this.#project, 'families.toml'), 'utf8'))
-      ? record
-      : undefined;
+    const families = readFileSync(join(this.#project, 'families.toml'), 'utf8');
+    return /^[^#\n]*max_per_recipient/m.test(families) ? record : undefined;
   }
 
   /**

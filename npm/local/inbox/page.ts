@@ -40,18 +40,26 @@ export function inboxPage(store: Store, url: URL, notes: string[], stopped: stri
   const mails = found.slice(0, PAGE_MAILS);
   const mail = id === undefined ? mails[0] : store.find(id);
   const count = store.count({ search });
-  const [deleteLabel, question] = search.trim()
+  const isSearch = search.trim() !== '';
+  const [deleteLabel, question] = isSearch
     ? ['Delete these', 'Delete the mails that were found?']
     : ['Delete all', 'Delete all mails?'];
+  const deleteForm = html`<form method="post" action="${withQuery(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${deleteLabel}</button></form>`;
+  // "Delete all" also resets the counters of `max_per_recipient`, so even an empty inbox may need it.
+  const canDelete = count > 0 || (stopped.length > 0 && !isSearch);
+  const items = mails.map(
+    (each) =>
+      html`<li>${link(withQuery(url, {}, `/inbox/${each.id}`), listItem(each), each.id === mail?.id, `m-${each.id}`)}</li>`,
+  );
   const side = html`<form class="pad" role="search" action="/">
 <input id="search" type="search" name="search" value="${search}" aria-label="Search" placeholder="Search" title="${SEARCH_HELP}" autocomplete="off">
 </form>
 <div id="mails" data-live>
-<div class="row pad"><h1 class="soft">${pluralise(count, 'mail')}${search.trim() && ' found'}</h1>
-${(count > 0 || (stopped.length > 0 && !search.trim())) && html`<form method="post" action="${withQuery(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${deleteLabel}</button></form>`}</div>
+<div class="row pad"><h1 class="soft">${pluralise(count, 'mail')}${isSearch && ' found'}</h1>
+${canDelete && deleteForm}</div>
 ${[...notes, ...stopped].map((note) => html`<p class="note">${note}</p>`)}
-${stopped.length > 0 && html`<p class="note">To reset the count, ${search.trim() && 'clear the search and '}choose <strong>Delete all</strong>. Then ask for a new mail.</p>`}
-<ol class="list">${mails.map((each) => html`<li>${link(withQuery(url, {}, `/inbox/${each.id}`), listItem(each), each.id === mail?.id, `m-${each.id}`)}</li>`)}</ol>
+${stopped.length > 0 && html`<p class="note">To reset the count, ${isSearch && 'clear the search and '}choose <strong>Delete all</strong>. Then ask for a new mail.</p>`}
+<ol class="list">${items}</ol>
 <p class="row pad">${before && html`<a href="${withQuery(url, { before: undefined }, '/')}">Newest mails</a>`}
 ${found.length > PAGE_MAILS && html`<a href="${withQuery(url, { before: mails.at(-1)?.id }, '/')}">Older mails</a>`}</p>
 </div>`;
@@ -60,7 +68,7 @@ ${found.length > PAGE_MAILS && html`<a href="${withQuery(url, { before: mails.at
       title: `Inbox (${count})`,
       kind: 'listing',
       side,
-      main: mail ? mailView(store, url, mail) : emptyView(url, search),
+      main: mail ? mailView(store, url, mail) : emptyView(url, isSearch),
     };
   if (mail) return { title: mail.subject, kind: 'reading', side, main: mailView(store, url, mail) };
   const notFoundNotice = html`<div class="sheet"><h1>No such mail</h1><p>It was deleted, or it never was in this <a href="/">inbox</a>.</p></div>`;
@@ -165,8 +173,8 @@ function details(mail: Mail, body: string | null, text: string | null): Markup {
   ])}</div>`;
 }
 
-function emptyView({ origin }: URL, search: string): Markup {
-  if (search.trim())
+function emptyView({ origin }: URL, isSearch: boolean): Markup {
+  if (isSearch)
     return html`<div class="sheet first"><h1>No mail was found</h1><p>A search takes: ${SEARCH_HELP}</p></div>`;
   const mail = {
     from: 'Shop <shop@mail.example.com>',

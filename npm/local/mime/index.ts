@@ -48,14 +48,10 @@ export class MimeProviders {
       const body =
         provider === 'ses' &&
         this.#topic?.notification(event as ResendEvent, new Headers(init?.headers).get('svix-id') ?? '');
+      if (!body) return new Response();
       // The Worker's webhook for SES is beside that for Resend: the URL's last segment becomes "ses".
-      return body
-        ? realFetch(new URL('ses', String(url)), {
-            ...init,
-            headers: { 'x-amz-sns-message-type': 'Notification' },
-            body,
-          })
-        : new Response();
+      const sesUrl = new URL('ses', String(url));
+      return realFetch(sesUrl, { ...init, headers: { 'x-amz-sns-message-type': 'Notification' }, body });
     };
   }
 

@@ -3,7 +3,7 @@
 import PostalMime, { type Address, decodeWords, type Mailbox } from 'postal-mime';
 
 /** Headers that are not copied, because the request has fields for them or they only describe the MIME encoding. */
-const OWN_HEADERS = /^(from|to|cc|reply-to|subject|date|mime-version|content-(type|transfer-encoding))$/;
+const STANDARD_HEADERS = /^(from|to|cc|reply-to|subject|date|mime-version|content-(type|transfer-encoding))$/;
 
 export type Recipients = Record<'to' | 'cc' | 'bcc', string[]>;
 
@@ -32,7 +32,7 @@ export async function requestOf(mime: Buffer, envelope: string[]): Promise<Recip
     attachments,
   } = await PostalMime.parse(mime, { forceRfc822Attachments: true });
   const visibleAddresses = mailboxes([...to, ...cc]).map(({ address }) => address.toLowerCase());
-  const customHeaders = headers.filter(({ key }) => !OWN_HEADERS.test(key));
+  const customHeaders = headers.filter(({ key }) => !STANDARD_HEADERS.test(key));
   return {
     from: formatAddresses(from ? [from] : [])[0],
     to: formatAddresses(to),

@@ -12,9 +12,10 @@ export interface SesCall {
 export function respondAsSes({ status, id, name, message = '' }: Outcome, response: ServerResponse): unknown {
   // The model is simulating a lost response, so drop the connection.
   if (status === undefined) return response.destroy();
-  const [code, type, text = message] = status < 300 ? [200] : errorOf(status, name, message);
-  response.writeHead(code, { 'content-type': 'application/json', ...(type && { 'x-amzn-errortype': type }) });
-  return response.end(JSON.stringify(type ? { message: text } : { MessageId: id }));
+  response.setHeader('content-type', 'application/json');
+  if (status < 300) return response.writeHead(200).end(JSON.stringify({ MessageId: id }));
+  const [code, type, text = message] = errorOf(status, name, message);
+  return response.writeHead(code, { 'x-amzn-errortype': type }).end(JSON.stringify({ message: text }));
 }
 
 /** Maps a Resend error to SES's [status, error type, message]. Without a message, Resend's is used. */

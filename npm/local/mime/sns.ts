@@ -86,12 +86,10 @@ function selfSigned({ publicKey, privateKey }: Record<'publicKey' | 'privateKey'
   // DER tags: 0x30 SEQUENCE, 0x31 SET, 0x0c UTF8String, 0x17 UTCTime, 0x18 GeneralizedTime, 0x03 BIT STRING.
   const hex = (text: string) => Buffer.from(text, 'hex');
   const sequence = (...parts: Buffer[]) => der(0x30, ...parts);
-  const [version3, serial1, sha256WithRsa, commonName] = [
-    hex('a003020102'),
-    hex('020101'),
-    hex('300d06092a864886f70d01010b0500'),
-    hex('0603550403'),
-  ];
+  const version3 = hex('a003020102');
+  const serial1 = hex('020101');
+  const sha256WithRsa = hex('300d06092a864886f70d01010b0500');
+  const commonName = hex('0603550403');
   const name = sequence(der(0x31, sequence(commonName, der(0x0c, Buffer.from('localhost')))));
   const validity = sequence(der(0x17, Buffer.from('700101000000Z')), der(0x18, Buffer.from('99991231235959Z')));
   const signed = sequence(

@@ -33,6 +33,10 @@ export function json(value: unknown, status = 200): Reply {
   return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(value) };
 }
 
+export function errorReply(status: number, error: string): Reply {
+  return json({ error }, status);
+}
+
 /** Returns the URL's path and query with these parameters set. A parameter without a value is removed. */
 export function withQuery(url: URL, parameters: Record<string, string | undefined>, path = url.pathname): string {
   const query = new URLSearchParams(url.search);
