@@ -46,13 +46,30 @@ pub fn keys(tag: &str, IsDefaultLanguage(is_default_language): IsDefaultLanguage
         .find(|(language, _)| keys.iter().any(|key| key == language));
     let related = row.into_iter().flat_map(|(_, related)| *related);
     // Default files in the recipient's own language (the empty key) rank above related languages.
-    keys.extend(is_default_language.then(String::new));
+    if is_default_language {
+        keys.push(String::new());
+    }
     keys.extend(related.map(|key| (*key).to_owned()));
     // The bare language is a last resort, even in the wrong script: a reader of traditional Chinese gets `zh` before
     // default files in another language.
     keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
     keys.push(String::new());
     keys
+}
+
+/// Returns the key of the files that serve a template's default language, among the keys for which `has_files` holds.
+pub fn default_key(default_language: &str, has_files: impl Fn(&String) -> bool) -> Option<String> {
+    keys(default_language, IsDefaultLanguage(true))
+        .into_iter()
+        .find(has_files)
+}
+
+/// Names the compiled table that maps files to their translations, such as `layout.html` to `layout.de.html`.
+///
+/// A language can need two tables. For Bokmål (`nb`), an English template falls back to Nynorsk's `layout.nn.html`,
+/// whereas one whose default files are in Bokmål keeps `layout.html`.
+pub fn table_name(key: &str, is_default_language: bool) -> String {
+    format!("{key}{}", if is_default_language { " own" } else { "" })
 }
 
 /// Whether two tags name the same language, in whatever region. Simplified and traditional Chinese count as two.
@@ -76,16 +93,12 @@ fn keys_of_language(tag: &str) -> Vec<String> {
         if is_other { other } else { usual }
     });
     let script = script.or(likely_script);
-    let equivalent_codes = EQUIVALENT_CODES
-        .iter()
-        .filter(|codes| codes.contains(&language))
-        .flatten()
-        .copied();
+    let codes = match EQUIVALENT_CODES.into_iter().find(|pair| pair.contains(&language)) {
+        Some([one, other]) => vec![language, if language == one { other } else { one }],
+        None => vec![language],
+    };
     let mut keys = Vec::new();
-    for code in [language]
-        .into_iter()
-        .chain(equivalent_codes.filter(|code| *code != language))
-    {
+    for code in codes {
         // Drop the subtags after the script one by one from the end. Each step gives a key with and without the script.
         for subtags in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
             let key = |start: &[&str]| [start, subtags].concat().join("-");
@@ -96,7 +109,9 @@ fn keys_of_language(tag: &str) -> Vec<String> {
                 [] => code != "zh" || script == Some("hans"),
                 _ => likely_script.is_none() || script == likely_script,
             };
-            keys.extend(is_script_implied.then(|| key(&[code])));
+            if is_script_implied {
+                keys.push(key(&[code]));
+            }
         }
     }
     keys

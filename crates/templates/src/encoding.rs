@@ -36,11 +36,10 @@ pub(super) fn normalise(name: &str, text: &str) -> Result<String, String> {
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
     let (pairs, rest) = bytes.as_chunks();
-    let text: Option<String> = char::decode_utf16(pairs.iter().copied().map(unit))
-        .map(Result::ok)
-        .collect();
-    text.filter(|_| rest.is_empty())
-        .ok_or_else(|| "this file begins in the encoding UTF-16, and not all of it is".to_owned())
+    match char::decode_utf16(pairs.iter().copied().map(unit)).collect() {
+        Ok(text) if rest.is_empty() => Ok(text),
+        _ => Err("this file begins in the encoding UTF-16, and not all of it is".to_owned()),
+    }
 }
 
 /// In UTF-16, every second byte of Latin, Greek, Cyrillic, Hebrew or Arabic text is below 9 (tab). UTF-8 text has no

@@ -39,16 +39,15 @@ impl Files {
             let path = format!("templates/{name}");
             let bytes = (folder.read)(&path).map_err(|error| format!("{path} cannot be read: {error}"))?;
             let saved = encoding::decode(&path, &bytes)?;
-            let text = encoding::normalise(&path, &saved)?;
-            let is_data = name.ends_with(".json") || name.ends_with(".toml");
+            let mut text = encoding::normalise(&path, &saved)?;
             // Whitespace around a subject is not part of the subject.
-            let text = if name.contains("/subject.") {
-                text.trim_end().trim_start_matches([' ', '\t']).to_owned()
-            } else {
-                text
-            };
+            if name.contains("/subject.") {
+                text = text.trim_end().trim_start_matches([' ', '\t']).to_owned();
+            }
             // `protect_css` stops Jinja from reading the `{#` of minified CSS as a comment.
-            let text = if is_data { text } else { rewrite::protect_css(&text) };
+            if !name.ends_with(".json") && !name.ends_with(".toml") {
+                text = rewrite::protect_css(&text);
+            }
             Ok(File { saved, text })
         };
         Self(folder.templates.iter().map(|name| (name.clone(), read(name))).collect())
@@ -65,9 +64,12 @@ impl Files {
     pub(crate) fn parse(&self) -> Parsed<'_> {
         let mut parsed = Parsed::new();
         for (name, file) in &self.0 {
-            let statements = file.as_ref().map_err(|mistake| vec![mistake.clone()]).and_then(|file| {
-                parse(&file.text, name, SyntaxConfig::default()).map_err(|_| syntax_mistakes(name, &file.text))
-            });
+            let statements = match file {
+                Ok(File { text, .. }) => {
+                    parse(text, name, SyntaxConfig::default()).map_err(|_| syntax_mistakes(name, text))
+                }
+                Err(mistake) => Err(vec![mistake.clone()]),
+            };
             parsed.insert(name, statements);
         }
         parsed
@@ -89,7 +91,7 @@ impl Files {
                     _ => steps.push(step),
                 }
             }
-            self.0.get_key_value(&steps.join("/")).map(|(name, _)| name.as_str())
+            self.exact_translation(&steps.join("/"), "")
         })
     }
 
@@ -102,7 +104,7 @@ impl Files {
             .find_map(|key| self.exact_translation(name, key))
     }
 
-    /// Returns the file's translation into exactly this language, without a fallback.
+    /// Returns the file's translation into exactly this language, without a fallback. For "", that is the file itself.
     pub(crate) fn exact_translation(&self, name: &str, language: &str) -> Option<&str> {
         if language.is_empty() {
             return self.0.get_key_value(name).map(|(name, _)| name.as_str());

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use sealpost_languages::{IsDefaultLanguage, is_same_language, keys};
+use sealpost_languages::{default_key, is_same_language};
 
 use crate::Compiled;
 use crate::families::FILE;
 use crate::template::Template;
 
 /// The language-dependent features found in one part of a mail (subject, HTML body or text body).
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub(crate) struct LanguageFeatures {
     /// The translated files that the part uses.
     pub(crate) translations: Vec<String>,
@@ -28,7 +28,8 @@ pub(crate) struct LanguageFeatures {
 /// One use of the filter `plural`.
 #[derive(Clone)]
 pub(crate) struct Plural {
-    /// A prepared warning with the file and line, and a placeholder where the description goes.
+    /// A warning that points to this use. Its text is still `DESCRIPTION_PLACEHOLDER`, because the forms that a
+    /// language needs are known only later, in `warn_of_languages`.
     pub(crate) warning: String,
     /// The plural forms that the template supplies, such as `one` and `other`.
     pub(crate) forms: Vec<String>,
@@ -38,60 +39,66 @@ pub(crate) struct Plural {
 pub(crate) const DESCRIPTION_PLACEHOLDER: &str = "\0";
 
 /// The formats and plural forms that a family's template uses in one language.
-pub(crate) struct LocaleRequirement {
+pub(crate) struct LanguageUse {
     language: String,
-    /// If the template formats values: the file or family that introduces this language, to name in a warning.
-    formats: Option<String>,
+    /// The file or family that introduces this language, to name in a warning.
+    origin: String,
+    has_formats: bool,
     plurals: Vec<Plural>,
 }
 
-/// Collects the formats and plurals used in each language, and warns of untranslated subjects.
-///
-/// `family` is the kind of mail, from `families.toml`, that uses the template.
-pub(crate) fn check(
+/// Warns of untranslated subjects in the template of a family (a kind of mail). Returns what the template uses in each
+/// language, for `warn_of_languages`.
+pub(crate) fn check_translations(
     family: &str,
     default_language: &str,
-    template_name: &str,
     template: &Template<'_>,
     warnings: &mut BTreeSet<String>,
-) -> Vec<LocaleRequirement> {
-    let mut requirements = Vec::new();
-    // `part_features` has an entry for each translation. Its key is a language tag, or "" for the untranslated files.
-    // Find the entry that serves the default language: `keys` lists the candidates, best first, such as `de-at`, `de`
-    // and "".
-    let default = keys(default_language, IsDefaultLanguage(true))
-        .into_iter()
-        .find(|key| template.part_features.contains_key(key));
-    for (key, parts @ [subject, bodies @ ..]) in &template.part_features {
-        // Skip the untranslated files if a translation replaces them even in the family's default language.
-        if key.is_empty() && default.as_ref() != Some(key) {
-            continue;
-        }
-        let language = if key.is_empty() { default_language } else { key };
-        // Find a file which shows that the body is translated: one in the template's folder, or
-        // one that the body imports. Layouts and other shared files do not count, because they may be translated for
-        // other templates.
-        let is_of_template = |file: &&String| file.starts_with(&format!("{template_name}/"));
-        let own_file = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);
-        let translated_file = own_file.or(bodies.iter().flat_map(|body| &body.imports).next());
-        let is_untranslated = subject.has_words && subject.translations.is_empty() && !subject.reads_language;
-        if let Some(file) = translated_file.filter(|_| is_untranslated && !is_same_language(language, default_language))
+) -> Vec<LanguageUse> {
+    let folder = format!("{}/", template.name);
+    // A key is a language tag, or "" for the untranslated files. Those are never used if the template has a translation
+    // into the default language.
+    let key_of_default_language = default_key(default_language, |key| template.languages.contains_key(key));
+    let mut language_uses = Vec::new();
+    for (key, parts) in &template.part_features {
+        let language = match key.as_str() {
+            "" if key_of_default_language.as_deref() == Some("") => default_language,
+            "" => continue,
+            tag => tag,
+        };
+        let [subject, bodies @ ..] = parts;
+        let body_file = translated_body_file(bodies, &folder);
+        let is_subject_untranslated = subject.has_words && subject.translations.is_empty() && !subject.reads_language;
+        if let Some(file) = body_file
+            && is_subject_untranslated
+            && !is_same_language(language, default_language)
         {
             // Spell the language as the body's file name does: `de-AT` in `body.de-AT.html`.
-            let spelt = file.rsplit('.').nth(1).unwrap_or(language);
+            let tag = file.rsplit('.').nth(1).unwrap_or(language);
             warnings.insert(format!(
-                "templates/{file}: the body is translated, and the subject is not. Write templates/{template_name}/subject.{spelt}.txt."
+                "templates/{file}: the body is translated, and the subject is not. Write templates/{folder}subject.{tag}.txt."
             ));
         }
-        let file = translated_file.or(parts.iter().flat_map(|part| &part.translations).next());
-        let place = file.map_or(format!("{FILE}: family {family:?}"), |file| format!("templates/{file}"));
-        requirements.push(LocaleRequirement {
+        let any_translated_file = parts.iter().find_map(|part| part.translations.first());
+        language_uses.push(LanguageUse {
             language: language.to_owned(),
-            formats: parts.iter().any(|part| part.has_formats).then_some(place),
+            origin: match body_file.or(any_translated_file) {
+                Some(file) => format!("templates/{file}"),
+                None => format!("{FILE}: family {family:?}"),
+            },
+            has_formats: parts.iter().any(|part| part.has_formats),
             plurals: parts.iter().flat_map(|part| part.plurals.clone()).collect(),
         });
     }
-    requirements
+    language_uses
+}
+
+/// Finds a file which shows that a body is translated: one in the template's `folder`, or one that a body imports.
+/// Layouts and other shared files do not count, because they may be translated for other templates.
+fn translated_body_file<'a>(bodies: &'a [LanguageFeatures], folder: &str) -> Option<&'a String> {
+    let mut translations = bodies.iter().flat_map(|body| &body.translations);
+    let imported = bodies.iter().find_map(|body| body.imports.first());
+    translations.find(|file| file.starts_with(folder)).or(imported)
 }
 
 impl Compiled {
@@ -105,15 +112,22 @@ impl Compiled {
         forms: &dyn Fn(&str) -> Vec<String>,
     ) {
         let mut warnings = BTreeSet::new();
-        for requirement in &self.requirements {
-            let language = &requirement.language;
-            if let Some((place, other)) = requirement.formats.as_ref().zip(substitute(language)) {
+        for LanguageUse {
+            language,
+            origin,
+            has_formats,
+            plurals,
+        } in &self.language_uses
+        {
+            if let Some(other) = substitute(language)
+                && *has_formats
+            {
                 warnings.insert(format!(
-                    "{place}: Cloudflare Workers have no formats for {language}, so times, numbers and amounts are written in \
+                    "{origin}: Cloudflare Workers have no formats for {language}, so times, numbers and amounts are written in \
                      {other}. To avoid that, have the app send them as ready texts, and print those without a filter."
                 ));
             }
-            for plural in &requirement.plurals {
+            for plural in plurals {
                 let mut lacking = forms(language);
                 lacking.retain(|form| !plural.forms.contains(form));
                 if !lacking.is_empty() {

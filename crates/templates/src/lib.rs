@@ -18,7 +18,7 @@ mod usage;
 use std::collections::{BTreeMap, BTreeSet};
 use std::{fs, path::Path};
 
-use families::{FILE, FileFamily, FileMode};
+use families::{FILE, FileFamily};
 use files::{Files, language_key};
 use serde_json::{Value as Json, json};
 use template::Template;
@@ -61,7 +61,7 @@ pub struct Compiled {
     /// Likely mistakes that do not fail the build.
     pub warnings: Vec<String>,
     /// The formats and plurals used in each language, for `warn_of_languages`.
-    requirements: Vec<languages::LocaleRequirement>,
+    language_uses: Vec<languages::LanguageUse>,
 }
 
 /// The data that a template is previewed with.
@@ -84,7 +84,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
     let files = Files::read(folder);
     let parsed = files.parse();
     let (mut findings, mut mistakes) = (Findings::default(), Vec::new());
-    let (mut templates, mut requirements) = (BTreeMap::new(), Vec::new());
+    let (mut templates, mut language_uses) = (BTreeMap::new(), Vec::new());
     for (family_name, family) in &families {
         let Some(name) = family.template.as_deref() else {
             continue;
@@ -102,14 +102,13 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             )
         });
         let family_language = default_language(family);
-        requirements.extend(languages::check(
+        language_uses.extend(languages::check_translations(
             family_name,
             &family_language,
-            name,
             template,
             &mut findings.warnings,
         ));
-        let file_errors = template.file_errors(name, &files, &family_language);
+        let file_errors = template.file_errors(&files, &family_language);
         // If the template is usable in no language, its name may be misspelt, so point to the family's entry.
         let with_location = |file_error: String| match template.languages.is_empty() {
             true => format!("{FILE}: family {family_name:?}: {file_error}"),
@@ -119,11 +118,13 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
     }
     // The texts of the unsubscribe page, by language.
     let page = page::read(&files, &mut mistakes);
-    let samples = templates.iter().map(|(name, template)| {
-        let samples = samples(name, template, &files).map_err(|mistake| mistakes.push(mistake));
-        Some(((*name).to_owned(), samples.ok()?))
-    });
-    let samples = samples.flatten().collect();
+    let mut samples = BTreeMap::new();
+    for (name, template) in &templates {
+        match read_samples(template, &files) {
+            Ok(found) => drop(samples.insert(name.to_string(), found)),
+            Err(mistake) => mistakes.push(mistake),
+        }
+    }
     mistakes.extend(findings.mistakes);
     if !mistakes.is_empty() {
         return Err(mistakes.join("\n"));
@@ -132,16 +133,12 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
     let sources: BTreeMap<&String, String> = (findings.edits.iter())
         .map(|(name, edits)| (name, rewrite::apply(files.text(name), edits.clone())))
         .collect();
-    let compiled: Vec<Json> = templates
-        .iter()
-        .map(|(name, template)| template.to_json(name, &files))
-        .collect();
     Ok(Compiled {
-        families: Json::from_iter(families.iter().map(family)).to_string(),
+        families: Json::from_iter(families.iter().map(|(name, family)| family.to_json(name))).to_string(),
         templates: json!({
             "files": sources,
             "translations": translations(&templates, &files),
-            "templates": compiled,
+            "templates": Json::from_iter(templates.values().map(|template| template.to_json(&files))),
             "unsubscribe_page": page,
             "has_own_page": files.get(page::FILE).is_some(),
         })
@@ -152,7 +149,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             .collect(),
         samples,
         warnings: findings.warnings.into_iter().collect(),
-        requirements,
+        language_uses,
     })
 }
 
@@ -189,35 +186,25 @@ fn default_language(family: &FileFamily) -> String {
 }
 
 /// Maps each language to its file replacements, such as `layout.html` to `layout.de.html`.
-///
-/// The choice can differ if a template's untranslated files are already in that language: a Bokmål (`nb`) template
-/// keeps `layout.html`, where an English one falls back to Nynorsk's `layout.nn.html`. The map for the first case is
-/// stored under a key with the suffix ` own`, such as `nb own`.
 fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json {
-    let used: BTreeSet<&str> = templates
-        .values()
-        .flat_map(|template| &template.used)
-        .copied()
-        .collect();
-    let languages = templates.values().flat_map(|template| {
-        let all = template.languages.keys();
-        all.map(|language| (language.clone(), template.own_languages.contains(language)))
-    });
-    let replacements_for = |(language, is_default_language): (String, bool)| {
-        let chosen = used
-            .iter()
-            .filter_map(|name| Some((*name, files.in_language(name, &language, is_default_language)?)));
-        (
-            format!("{language}{}", if is_default_language { " own" } else { "" }),
-            chosen.filter(|(name, file)| name != file).collect::<Json>(),
-        )
-    };
-    languages.map(replacements_for).collect()
+    let used = BTreeSet::from_iter(templates.values().flat_map(|template| &template.used));
+    let mut tables = BTreeMap::new();
+    for template in templates.values() {
+        for language in template.languages.keys() {
+            let is_default = template.default_languages.contains(language);
+            let chosen = used
+                .iter()
+                .filter_map(|&&name| Some((name, files.in_language(name, language, is_default)?)));
+            let table: Json = chosen.filter(|(name, file)| name != file).collect();
+            tables.insert(sealpost_languages::table_name(language, is_default), table);
+        }
+    }
+    json!(tables)
 }
 
 /// Reads a template's `sample.json`, or generates placeholder data if there is none.
-fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples, String> {
-    let sample_path = format!("{name}/{SAMPLE_FILE}");
+fn read_samples(template: &Template<'_>, files: &Files) -> Result<Samples, String> {
+    let sample_path = format!("{}/{SAMPLE_FILE}", template.name);
     let file = format!("templates/{sample_path}");
     let samples = match files.0.get(&sample_path) {
         Some(Ok(saved)) => {
@@ -260,41 +247,4 @@ fn types(name: &str, family: &FileFamily, templates: &BTreeMap<&str, Template<'_
     lines.extend(family.attachments.then(|| "attachments: true".to_owned()));
     let lines: String = lines.iter().map(|line| format!("    {line};\n")).collect();
     format!("  {name}: {{\n{lines}  }};\n")
-}
-
-/// Converts a family's settings to the JSON that the Worker reads.
-fn family((name, family): &(String, FileFamily)) -> Json {
-    json!({
-        "name": name,
-        "prefix": family.prefix,
-        "template": family.template,
-        "key_fields": family.key,
-        "retry_limit": family.retry_limit,
-        "priority": if family.urgent { 0 } else { family.priority },
-        "bulk": family.bulk,
-        "mode": match family.mode {
-            FileMode::Live => "live",
-            FileMode::Shadow => "shadow",
-            FileMode::Hold => "hold",
-        },
-        "unsubscribe": family.unsubscribe,
-        "quiet_hours": family.quiet_hours.map(|hours| [hours.from, hours.until]),
-        "time_zone": family.time_zone.as_deref().unwrap_or("UTC"),
-        "window_hours": family.window_hours,
-        "expires_after_s": family.expires_after.map(|lifetime| lifetime.0),
-        "pace_per_minute": family.rate_per_minute.unwrap_or(0),
-        "max_per_recipient": family.max_per_recipient,
-        "pause_on_bounces": family.pause_on_bounces,
-        "batch": family.batch,
-        "attachments": family.attachments,
-        "from": family.from,
-        "reply_to": family.reply_to.as_slice(),
-        "requested": family.requested,
-        "urgent": family.urgent,
-        "at_least_once": family.at_least_once,
-        "sensitive": family.sensitive,
-        "locale": family.locale,
-        "title": family.title,
-        "link_schemes": family.link_schemes,
-    })
 }

@@ -1,8 +1,6 @@
 //! Formats build errors for template authors. Each message has the file, the line, the problem, how to fix it, and an
 //! excerpt of the offending text.
 
-use core::ops::Range;
-
 use minijinja::Error;
 
 use crate::rewrite::SEPARATOR;
@@ -55,10 +53,10 @@ const HINTS: [(&[&str], &str); 9] = [
     ),
 ];
 
-/// Describes a mistake at these bytes of a file below `templates/`.
-pub(crate) fn at(file: &str, source: &str, range: Range<usize>, what: &str) -> String {
-    let line = source.get(..range.start).unwrap_or(source).matches('\n').count() + 1;
-    format!("templates/{file}: line {line}: {what}\n    {}", excerpt(source, range))
+/// Describes a mistake at this byte offset of a file below `templates/`.
+pub(crate) fn at(file: &str, source: &str, offset: usize, what: &str) -> String {
+    let line = source.get(..offset).unwrap_or(source).matches('\n').count() + 1;
+    format!("templates/{file}: line {line}: {what}\n    {}", excerpt(source, offset))
 }
 
 /// Describes an error in TOML, and names a character in its line that an editor does not show.
@@ -93,21 +91,21 @@ pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
     let end = source.trim_end().len();
     let detail = error.detail().unwrap_or("this is not valid Jinja");
     // Point at the start of an unclosed comment, and never into the whitespace at the end of the file.
-    let range = match source.rfind("{#") {
-        Some(start) if detail.contains("end of comment") => start..start,
-        _ => error.range().filter(|range| range.start < end).unwrap_or(end..end),
+    let offset = match source.rfind("{#") {
+        Some(start) if detail.contains("end of comment") => start,
+        _ => error.range().map_or(end, |range| range.start.min(end)),
     };
-    let text = excerpt(source, range.clone());
+    let text = excerpt(source, offset);
     let mut hints = HINTS.iter();
     let hint = hints.find(|(signs, _)| signs.iter().any(|sign| text.contains(sign)));
     let hint = hint.map_or("", |(_, hint)| hint);
-    at(file, source, range, &format!("{detail}. {hint}."))
+    at(file, source, offset, &format!("{detail}. {hint}."))
 }
 
-/// Returns the part of the line around the start of `range`, without the marker that the compiler inserts into a
+/// Returns the part of the line around `offset`, without the marker that the compiler inserts into a
 /// literal `{#` (`SEPARATOR`).
-fn excerpt(source: &str, range: Range<usize>) -> String {
-    let (before, after) = source.split_at_checked(range.start).unwrap_or((source, ""));
+fn excerpt(source: &str, offset: usize) -> String {
+    let (before, after) = source.split_at_checked(offset).unwrap_or((source, ""));
     let before = before.rsplit('\n').next().unwrap_or_default();
     let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
     let after = after.chars().take_while(|c| *c != '\n').take(CONTEXT_CHARS);

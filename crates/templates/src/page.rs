@@ -12,9 +12,12 @@ const ENGLISH: &str = include_str!("unsubscribe.toml");
 /// The TOML table that gives each family (a kind of mail, such as a newsletter) a title to show on the page.
 const TITLES: &str = "titles";
 
+/// Texts by their names.
+type Texts = BTreeMap<String, String>;
+
 /// Returns the page's texts by language, then by name. The default texts are under the language `""`. Entries of
 /// [`TITLES`] are named `titles.<family>`.
-pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String, BTreeMap<String, String>> {
+pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String, Texts> {
     let mut default = parse(ENGLISH).unwrap_or_default();
     let mut languages = BTreeMap::new();
     // Read the project's untranslated file first, because the translations fall back to its texts.
@@ -22,7 +25,7 @@ pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String
     for (language, file) in untranslated_file.into_iter().chain(files.translations(FILE)) {
         let texts = match files.0.get(file) {
             Some(Err(mistake)) => Err(mistake.clone()),
-            Some(Ok(_)) | None => parse(files.text(file)).map_err(|error| format!("templates/{file}: {error}")),
+            _ => parse(files.text(file)).map_err(|error| format!("templates/{file}: {error}")),
         };
         let texts = texts.map_err(|mistake| mistakes.push(mistake)).unwrap_or_default();
         for name in texts
@@ -44,14 +47,12 @@ pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String
     languages
 }
 
-fn parse(text: &str) -> Result<BTreeMap<String, String>, String> {
+fn parse(text: &str) -> Result<Texts, String> {
     let mut table: toml::Table = toml::from_str(text).map_err(|error| crate::mistake::of_toml(text, &error))?;
     if let Some(toml::Value::Table(titles)) = table.remove(TITLES) {
-        table.extend(
-            titles
-                .into_iter()
-                .map(|(family, title)| (format!("{TITLES}.{family}"), title)),
-        );
+        for (family, title) in titles {
+            table.insert(format!("{TITLES}.{family}"), title);
+        }
     }
     let text = |(name, value): (String, toml::Value)| match value.as_str() {
         Some(text) => Ok((name, text.to_owned())),

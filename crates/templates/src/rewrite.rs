@@ -19,23 +19,41 @@ const AT_RULES: [&str; 4] = ["@media", "@supports", "@container", "@layer"];
 /// Tags that print text from elsewhere, which may or may not end in a line break.
 const PRINTING_TAGS: [&str; 4] = ["include", "endcall", "endfilter", "block"];
 
+/// The order of edits that have the same place in the source.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Rank {
+    /// Directly after the preceding text, as for a filter that checks a value.
+    First,
+    /// Ends the preceding expression, as `)` does.
+    Closing,
+    /// Begins the following expression, as `(` does.
+    Opening,
+    /// Directly before the following text.
+    Last,
+}
+
 /// Replaces the bytes from `start` until `end`. Edits at one place apply in the order of their ranks.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Edit {
-    pub(crate) start: usize,
-    pub(crate) end: usize,
-    pub(crate) rank: u8,
+    start: usize,
+    end: usize,
+    rank: Rank,
     pub(crate) text: String,
 }
 
 impl Edit {
-    pub(crate) fn insert(at: usize, rank: u8, text: impl Into<String>) -> Self {
+    pub(crate) fn insert(at: usize, rank: Rank, text: impl Into<String>) -> Self {
         Self {
             start: at,
             end: at,
             rank,
             text: text.into(),
         }
+    }
+
+    /// Makes the inserted text replace the source up to `end`.
+    pub(crate) fn replacing_until(self, end: usize) -> Self {
+        Self { end, ..self }
     }
 }
 
@@ -56,22 +74,25 @@ pub(crate) fn protect_css(source: &str) -> String {
     let mut pieces = source.split("{#");
     let mut text = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
-        // `piece` follows a `{#`. It looks like CSS if it has an id, and then a `{` that opens no Jinja tag.
-        let rule = piece
-            .split_once('{')
-            .filter(|(_, block)| !block.starts_with(['{', '%']));
-        let is_selector = |(selector, _): (&str, &str)| {
-            selector.starts_with(|c: char| c.is_alphabetic() || c == '_') && !selector.contains(['}', '<'])
-        };
         // In CSS, only the block of an at-rule can begin with a selector.
         let line = text.rsplit(['\n', '<']).next().unwrap_or_default();
         let is_at_rule = AT_RULES.iter().any(|name| line.contains(name));
         text.push('{');
-        text.extend((is_at_rule && rule.is_some_and(is_selector)).then_some(SEPARATOR));
+        if is_at_rule && begins_with_id_selector(piece) {
+            text.push(SEPARATOR);
+        }
         text.push('#');
         text.push_str(piece);
     }
     text
+}
+
+/// Whether the text after a `{#` looks like CSS: an id, and then a `{` that opens no Jinja tag.
+fn begins_with_id_selector(text: &str) -> bool {
+    let (selector, block) = text.split_once('{').unwrap_or_default();
+    selector.starts_with(|c: char| c.is_alphabetic() || c == '_')
+        && !selector.contains(['}', '<'])
+        && !block.starts_with(['{', '%'])
 }
 
 /// The Worker's engine drops the line break after every `{% … %}` tag and comment. These edits preserve the break on
@@ -82,7 +103,7 @@ fn line_breaks(source: &str) -> Vec<Edit> {
     let (mut has_text, mut is_tag_name) = (false, false);
     let mut tags: Vec<&str> = Vec::new();
     for (token, span) in tokenize(source, false, SyntaxConfig::default()).map_while(Result::ok) {
-        if let (Token::Ident(name), true) = (&token, is_tag_name) {
+        if is_tag_name && let Token::Ident(name) = &token {
             tags.push(name);
         }
         is_tag_name = matches!(token, Token::BlockStart);
@@ -97,11 +118,10 @@ fn line_breaks(source: &str) -> Vec<Edit> {
             // A block that only opens here has its text on the lines below.
             let prints = |name: &&str| PRINTING_TAGS.contains(name) && (*name != "block" || tags.contains(&"endblock"));
             if has_text {
-                // The highest rank puts the `+` after any other insertion, directly before `%}`.
-                edits.push(Edit::insert(tag.len(), u8::MAX, "+"));
+                edits.push(Edit::insert(tag.len(), Rank::Last, "+"));
             } else if tags.iter().any(prints) {
                 // The empty comment makes the engine drop the real line break, so only the marker remains.
-                edits.push(Edit::insert(at, 0, format!("{SOFT_BREAK}{{# #}}")));
+                edits.push(Edit::insert(at, Rank::First, format!("{SOFT_BREAK}{{# #}}")));
             }
         }
         if text.contains('\n') {

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::{Value as Json, json};
+use serde_json::{Map, Value as Json, json};
 
 /// The step of a path that leads from a list to any of its items.
 pub(crate) const ITEM: &str = "[]";
@@ -12,7 +12,7 @@ pub(crate) const ITEM: &str = "[]";
 pub(crate) type Path = Vec<String>;
 
 /// A value's type, as inferred from one use. If a value has several uses, the variant that is declared last wins.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
     /// The value is only tested, as in `{% if value %}`.
     #[default]
@@ -38,7 +38,7 @@ pub(crate) enum Kind {
 }
 
 /// The inferred type of one value and its members.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(crate) struct Shape {
     pub(crate) kind: Kind,
     /// Whether the value must be present whenever its parent is.
@@ -84,8 +84,7 @@ impl Shape {
     /// The type of a direct member of `data`. For compatibility with existing apps, it never includes null, and an
     /// object may have any members.
     pub(crate) fn top_type(&self) -> String {
-        // `< Kind::List` excludes `List` and `Map`, the last two variants.
-        let is_object = self.kind < Kind::List && !self.members.is_empty() && !self.members.contains_key(ITEM);
+        let is_object = self.kind != Kind::Map && !self.is_list() && !self.members.is_empty();
         let any_object = if is_object { " | Record<string, unknown>" } else { "" };
         self.base_type() + any_object
     }
@@ -138,20 +137,16 @@ impl Shape {
 
     /// A value of this shape for a template without samples.
     pub(crate) fn placeholder(&self, name: &str) -> Json {
-        if self.kind != Kind::Map && self.is_list() {
-            let item = self
-                .members
-                .get(ITEM)
-                .map_or(json!(name), |item| item.placeholder(name));
-            return json!([item, item]);
-        }
         match (self.kind, self.choices.first()) {
-            (kind, _) if kind == Kind::Map || !self.members.is_empty() => {
-                let members = self.members.iter();
-                members
-                    .map(|(name, member)| (name.clone(), member.placeholder(name)))
-                    .collect()
+            (Kind::Map, _) => self.member_placeholders().into(),
+            _ if self.is_list() => {
+                let item = self
+                    .members
+                    .get(ITEM)
+                    .map_or(json!(name), |item| item.placeholder(name));
+                json!([item, item])
             }
+            _ if !self.members.is_empty() => self.member_placeholders().into(),
             (_, Some(choice)) => json!(choice),
             (Kind::Summand | Kind::Amount | Kind::Number, None) => json!(2),
             (Kind::Time, None) => json!("2030-01-08T09:30:00Z"),
@@ -159,6 +154,13 @@ impl Shape {
             (Kind::Link, None) => json!(format!("https://example.com/{name}")),
             (_, None) => json!(format!("[{name}]")),
         }
+    }
+
+    pub(crate) fn member_placeholders(&self) -> Map<String, Json> {
+        self.members
+            .iter()
+            .map(|(name, member)| (name.clone(), member.placeholder(name)))
+            .collect()
     }
 }
 

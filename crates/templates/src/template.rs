@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sealpost_languages::{IsDefaultLanguage, is_same_language, keys};
+use sealpost_languages::{IsDefaultLanguage, default_key, is_same_language, keys};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
@@ -33,10 +33,12 @@ const UNSUBSCRIBE_URL: &str = "unsubscribe_url";
 
 /// One compiled template.
 pub(crate) struct Template<'a> {
+    /// Its folder below `templates/`.
+    pub(crate) name: &'a str,
     /// The files of [`PARTS`] in each language. The empty key stands for the untranslated files.
     pub(crate) languages: BTreeMap<String, [Option<&'a str>; 3]>,
     /// The languages that are the default `locale` of a family which uses this template.
-    pub(crate) own_languages: BTreeSet<String>,
+    pub(crate) default_languages: BTreeSet<String>,
     /// The language-dependent features of each part, by language, for warnings about translations.
     pub(crate) part_features: BTreeMap<String, [LanguageFeatures; 3]>,
     /// The files in use, by their names without a language.
@@ -60,56 +62,61 @@ fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
     languages
 }
 
+/// Chooses the files of [`PARTS`] for a language; `None` if it has no subject or no body.
+fn choose_parts<'a>(
+    files: &'a Files,
+    [subject, html, text]: &[String; 3],
+    language: &str,
+    is_default_language: bool,
+) -> Option<[Option<&'a str>; 3]> {
+    let subject = files.in_language(subject, language, is_default_language)?;
+    // Both bodies come from one language. A missing text part is made from the HTML, not taken from another language.
+    for key in keys(language, IsDefaultLanguage(is_default_language)) {
+        let [html, text] = [html, text].map(|body| files.exact_translation(body, &key));
+        if html.is_some() || text.is_some() {
+            return Some([Some(subject), html, text]);
+        }
+    }
+    None
+}
+
 impl<'a> Template<'a> {
     /// Analyses the template in each language that any of its files is translated into. `locales` are the default
     /// languages of the families that use it. `usage` visits the files, and collects the values and files that they
     /// use.
-    pub(crate) fn compile(name: &str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
+    pub(crate) fn compile(name: &'a str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
         let part_files = PARTS.map(|part| format!("{name}/{part}"));
         let (mut languages, mut part_features, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
-        let mut own_languages = BTreeSet::new();
-        let mut needs: Option<Needs> = None;
+        let mut default_languages = BTreeSet::new();
+        let mut needs_by_language = Vec::new();
         // Analysing one language can reveal more included files, whose translations add more languages.
         loop {
             let names = part_files.iter().map(String::as_str).chain(usage.used.iter().copied());
-            let mut all = [String::new()]
-                .into_iter()
-                .chain(with_traditional(files.languages(names)));
-            let Some(language) = all.find(|language| !seen.contains(language)) else {
+            let mut all = with_traditional(files.languages(names));
+            all.insert(String::new());
+            let Some(language) = all.difference(&seen).next().cloned() else {
                 break;
             };
             seen.insert(language.clone());
             let is_default_language = locales.iter().any(|locale| is_same_language(locale, &language));
-            let [subject, html, text] = &part_files;
-            // Both bodies come from one language: a missing text part is made from the HTML, not taken from another language.
-            let mut bodies = keys(&language, IsDefaultLanguage(is_default_language))
-                .into_iter()
-                .map(|key| [html, text].map(|body| files.exact_translation(body, &key)));
-            let bodies = bodies.find(|bodies| bodies.iter().any(Option::is_some));
-            if let (Some(subject), Some([html, text])) =
-                (files.in_language(subject, &language, is_default_language), bodies)
-            {
-                let parts = [Some(subject), html, text];
-                let (language_needs, features) = usage.visit_mail(parts, &language, is_default_language);
-                own_languages.extend(is_default_language.then(|| language.clone()));
-                part_features.insert(language.clone(), features);
-                // A mail is rendered in one language only, so the languages' required values merge like the branches of
-                // an `if`.
-                needs = Some(if let Some(needs) = needs {
-                    needs.either(language_needs)
-                } else {
-                    language_needs
-                });
-                languages.insert(language.clone(), parts);
+            let Some(parts) = choose_parts(files, &part_files, &language, is_default_language) else {
+                continue;
+            };
+            let (needs, features) = usage.visit_mail(parts, &language, is_default_language);
+            needs_by_language.push(needs);
+            if is_default_language {
+                default_languages.insert(language.clone());
             }
+            part_features.insert(language.clone(), features);
+            languages.insert(language, parts);
         }
+        // A mail is rendered in one language only, so the languages' required values merge like the branches of an `if`.
+        let needs = needs_by_language.into_iter().reduce(Needs::either).unwrap_or_default();
         let mut data = usage.shape;
-        // Mark the values that the template needs as required. With 0, each path is marked from its first step.
-        needs
-            .unwrap_or_default()
-            .paths
-            .iter()
-            .for_each(|path| data.require(path, 0));
+        for path in &needs.paths {
+            // With a depth of 0, the path is required from its first step.
+            data.require(path, 0);
+        }
         let mut secret = data.members.remove(SECRET).unwrap_or_default();
         // Keep the secrets that may be printed. `Kind::Tested` means that a value appears only in conditions.
         secret.members.retain(|_, member| member.kind != Kind::Tested);
@@ -117,8 +124,9 @@ impl<'a> Template<'a> {
             member.is_required &= name != COMPANY && !LANGUAGE_VALUES.contains(&name.as_str());
         }
         Self {
+            name,
             languages,
-            own_languages,
+            default_languages,
             part_features,
             used: usage.used,
             data,
@@ -128,16 +136,14 @@ impl<'a> Template<'a> {
     }
 
     /// Returns an error for each empty file, and one if the subject or body is missing in a family's default language.
-    pub(crate) fn file_errors(&self, name: &str, files: &Files, language: &str) -> Vec<String> {
+    pub(crate) fn file_errors(&self, files: &Files, language: &str) -> Vec<String> {
+        let name = self.name;
         let is_empty = |file: &&str| files.get(file).is_some_and(|file| file.text.trim().is_empty());
         let empty = self.languages.values().flatten().flatten().copied().filter(is_empty);
         let mut file_errors: Vec<String> = empty
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
-        if !keys(language, IsDefaultLanguage(true))
-            .iter()
-            .any(|key| self.languages.contains_key(key))
-        {
+        if default_key(language, |key| self.languages.contains_key(key)).is_none() {
             let has_subject = files
                 .in_language(&format!("{name}/subject.txt"), language, true)
                 .is_some();
@@ -154,19 +160,19 @@ impl<'a> Template<'a> {
     }
 
     /// Serialises the template for the Worker.
-    pub(crate) fn to_json(&self, name: &str, files: &Files) -> Json {
+    pub(crate) fn to_json(&self, files: &Files) -> Json {
         // List the secrets that the template prints. A kind other than `Tested` means that it uses `secret` as a whole,
         // and may print any, so there is no list.
         let secrets = (self.secret.kind == Kind::Tested).then(|| Vec::from_iter(self.secret.members.keys()));
-        let mut placeholder = self.data.placeholder(name);
+        let mut placeholder = self.data.placeholder(self.name);
         if let Some(members) = placeholder.as_object_mut() {
             members.insert(SECRET.to_owned(), self.secret.placeholder(SECRET));
         }
         json!({
-            "name": name,
-            "version": self.version(name, files),
+            "name": self.name,
+            "version": self.version(files),
             "languages": self.languages,
-            "own_languages": self.own_languages,
+            "own_languages": self.default_languages,
             "secrets": secrets,
             "tests_language": self.tests_language,
             "placeholder": placeholder,
@@ -174,19 +180,15 @@ impl<'a> Template<'a> {
     }
 
     /// A hash of all files in use, with their translations.
-    fn version(&self, name: &str, files: &Files) -> String {
-        let first = PARTS
-            .map(|part| format!("{name}/{part}"))
-            .into_iter()
-            .chain(LAYOUTS.map(str::to_owned));
-        let mut names: Vec<String> = first.collect();
+    fn version(&self, files: &Files) -> String {
+        let parts = PARTS.map(|part| format!("{}/{part}", self.name));
+        let mut names = Vec::from_iter(parts.iter().map(String::as_str).chain(LAYOUTS));
         for used in &self.used {
-            let all = files.translations(used).map(|(_, file)| file).chain([*used]);
-            names.extend(
-                all.filter(|file| !names.iter().any(|name| name == file))
-                    .map(str::to_owned)
-                    .collect::<Vec<_>>(),
-            );
+            for file in files.translations(used).map(|(_, file)| file).chain([*used]) {
+                if !names.contains(&file) {
+                    names.push(file);
+                }
+            }
         }
         let mut hash = Sha256::new();
         for (path, file) in names.iter().filter_map(|name| Some((name, files.get(name)?))) {
@@ -217,15 +219,11 @@ impl<'a> Template<'a> {
 
     /// A sample for a template that has none.
     pub(crate) fn placeholder(&self) -> Json {
-        let placeholders_for = |shape: &Shape| -> Json {
-            let data_members = shape
-                .members
-                .iter()
-                .filter(|(name, _)| !LANGUAGE_VALUES.contains(&name.as_str()));
-            data_members
-                .map(|(name, member)| (name.clone(), member.placeholder(name)))
-                .collect()
-        };
-        json!({ "data": placeholders_for(&self.data), "secret": placeholders_for(&self.secret) })
+        let [data, secret] = [&self.data, &self.secret].map(|shape| {
+            let mut members = shape.member_placeholders();
+            members.retain(|name, _| !LANGUAGE_VALUES.contains(&name.as_str()));
+            members
+        });
+        json!({ "data": data, "secret": secret })
     }
 }

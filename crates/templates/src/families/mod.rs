@@ -7,7 +7,8 @@ mod times;
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
 use self::times::{Lifetime, QuietHours, RecipientLimit};
@@ -40,7 +41,7 @@ const WINDOW_HOURS_MAX: i32 = 366 * 24;
 const RATE_PER_MINUTE_MAX: u32 = 60_000;
 
 /// What a family does with a mail that is due.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Default, PartialEq, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum FileMode {
     /// The mail is sent.
@@ -53,7 +54,7 @@ pub enum FileMode {
 }
 
 /// The settings of one family: a `[family.NAME]` table of the file.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct FileFamily {
     /// First part of the ids of this family's mails. Left out, it is made from the name.
@@ -62,6 +63,7 @@ pub struct FileFamily {
     /// The folder under `templates/`, or `None` if apps supply the finished content.
     pub template: Option<String>,
     /// The names of the key's fields, in order. Their values, such as an order's id, identify a repeated request.
+    #[serde(rename(serialize = "key_fields"))]
     pub key: Vec<String>,
     /// The number of attempts before a mail is given up and becomes a dead letter.
     #[serde(default = "default_retry_limit")]
@@ -86,6 +88,7 @@ pub struct FileFamily {
     /// renewal date). Negative is before that time.
     pub window_hours: Option<[i32; 2]>,
     /// How long a mail without a deadline of its own may still go out once it is due.
+    #[serde(rename(serialize = "expires_after_s"))]
     pub expires_after: Option<Lifetime>,
     /// The family's rate limit in mails a minute. Without it, only the provider's rate limit applies.
     #[serde(rename = "pace_per_minute")]
@@ -104,8 +107,7 @@ pub struct FileFamily {
     /// The sender of mails that name none.
     pub from: Option<String>,
     /// The reply addresses of mails that name none.
-    #[serde(default)]
-    pub reply_to: Addresses,
+    reply_to: Option<Addresses>,
     /// Recipients request these mails, so a spam complaint about another family does not block them.
     #[serde(default)]
     pub requested: bool,
@@ -136,30 +138,37 @@ const fn default_priority() -> u8 {
 }
 
 /// One address or a list of them.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Deserialize, Serialize)]
 #[serde(
     untagged,
     expecting = "reply_to must be an address in quotation marks, or a list of them"
 )]
-pub enum Addresses {
-    /// A text.
+enum Addresses {
     One(String),
-    /// A list of texts.
     Several(Vec<String>),
 }
 
-impl Default for Addresses {
-    fn default() -> Self {
-        Self::Several(Vec::new())
+impl FileFamily {
+    /// Converts the settings to the JSON that the Worker reads. Each field is written as it is, except those below.
+    pub(crate) fn to_json(&self, name: &str) -> Json {
+        let mut members = json!(self).as_object().cloned().unwrap_or_default();
+        for (member, value) in [
+            ("name", json!(name)),
+            ("priority", json!(if self.urgent { 0 } else { self.priority })),
+            ("time_zone", json!(self.time_zone.as_deref().unwrap_or("UTC"))),
+            ("pace_per_minute", json!(self.rate_per_minute.unwrap_or(0))),
+            ("reply_to", json!(self.reply_addresses())),
+        ] {
+            members.insert(member.to_owned(), value);
+        }
+        members.into()
     }
-}
 
-impl Addresses {
-    /// The addresses as a list.
-    pub fn as_slice(&self) -> &[String] {
-        match self {
-            Self::One(one) => core::slice::from_ref(one),
-            Self::Several(list) => list,
+    fn reply_addresses(&self) -> &[String] {
+        match &self.reply_to {
+            None => &[],
+            Some(Addresses::One(address)) => core::slice::from_ref(address),
+            Some(Addresses::Several(addresses)) => addresses,
         }
     }
 }
@@ -181,10 +190,10 @@ pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
     if file.family.is_empty() || file.family.len() > FAMILIES_MAX {
         return Err(format!("{FILE}: there must be 1 to {FAMILIES_MAX} families"));
     }
-    let mut families: Vec<(String, FileFamily)> = Vec::with_capacity(file.family.len());
+    let mut families = Vec::new();
     let mut mistakes = Vec::new();
     for (name, table) in file.family {
-        match family_of(&name, table, &families) {
+        match read_family(&name, table, &families) {
             Ok(family) => families.push((name, family)),
             Err(rule) => mistakes.push(format!("{FILE}: family {name:?}: {}", rule.trim_end())),
         }
@@ -196,13 +205,13 @@ pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
     }
 }
 
-fn family_of(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]) -> Result<FileFamily, String> {
+fn read_family(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]) -> Result<FileFamily, String> {
     let has_prefix = table.get("prefix").is_some();
     // The Resend-compatible API (`/emails`) has a built-in family, whose settings `[family.emails]` without a `key`
     // overrides. That family allows batches and attachments by default. It has no key fields, which `check` would
     // refuse, so a dummy field is added here and removed afterwards.
     let is_built_in = name == "emails" && table.get("key").is_none();
-    if let Some(table) = table.as_table_mut().filter(|_| is_built_in) {
+    if is_built_in && let Some(table) = table.as_table_mut() {
         table.insert("key".to_owned(), vec!["none"].into());
         for setting in ["batch", "attachments"] {
             table.entry(setting).or_insert(true.into());
@@ -232,14 +241,14 @@ fn family_of(name: &str, mut table: toml::Value, others: &[(String, FileFamily)]
 /// Derives the default id prefix: the family's name if that is one short word, or else its first four letters and four
 /// from its hash. It depends only on the name, so it never changes.
 fn prefix_of(name: &str) -> String {
-    let letters: String = name.chars().filter(char::is_ascii_lowercase).collect();
-    if letters == name && (PREFIX_CHARS_MIN..=PREFIX_CHARS_MAX).contains(&name.len()) {
-        return letters;
+    if is_prefix(name) {
+        return name.to_owned();
     }
     let hashed = Sha256::digest(name)
         .into_iter()
         .map(|byte| char::from(b'a' + byte % 26));
-    letters.chars().take(4).chain(hashed.take(4)).collect()
+    let letters = name.chars().filter(char::is_ascii_lowercase);
+    letters.take(4).chain(hashed.take(4)).collect()
 }
 
 /// Validates one family, and returns the first broken rule as the error.
@@ -250,9 +259,7 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
              underscores, at most {NAME_CHARS_MAX} characters"
         ));
     }
-    let prefix = &family.prefix;
-    if !(PREFIX_CHARS_MIN..=PREFIX_CHARS_MAX).contains(&prefix.len()) || !prefix.bytes().all(|b| b.is_ascii_lowercase())
-    {
+    if !is_prefix(&family.prefix) {
         return Err(format!(
             "prefix must be {PREFIX_CHARS_MIN} to {PREFIX_CHARS_MAX} lower-case letters"
         ));
@@ -301,24 +308,21 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
             "pace_per_minute must be 1 to {RATE_PER_MINUTE_MAX}; left out, the provider's rate limit counts alone"
         ));
     }
-    if family.reply_to.as_slice().len() > REPLY_TO_MAX {
+    if family.reply_addresses().len() > REPLY_TO_MAX {
         return Err(format!("reply_to may have up to {REPLY_TO_MAX} addresses"));
     }
-    if family.requested && family.unsubscribe {
-        return Err("requested and unsubscribe exclude each other: people ask for each of these mails".to_owned());
-    }
-    if family.expires_after.is_some() && family.window_hours.is_some() {
-        return Err("expires_after and window_hours exclude each other: the window's end is the deadline".to_owned());
-    }
-    if family.urgent && family.bulk {
-        return Err("urgent and bulk exclude each other: bulk mails wait until the relay admits them".to_owned());
-    }
-    if family.batch && family.bulk && family.attachments {
-        return Err(
-            "batch and attachments exclude each other in a bulk family: the provider's batch endpoint takes no attachments".to_owned(),
-        );
-    }
-    Ok(())
+    let conflict = if family.requested && family.unsubscribe {
+        "requested and unsubscribe exclude each other: people ask for each of these mails"
+    } else if family.expires_after.is_some() && family.window_hours.is_some() {
+        "expires_after and window_hours exclude each other: the window's end is the deadline"
+    } else if family.urgent && family.bulk {
+        "urgent and bulk exclude each other: bulk mails wait until the relay admits them"
+    } else if family.batch && family.bulk && family.attachments {
+        "batch and attachments exclude each other in a bulk family: the provider's batch endpoint takes no attachments"
+    } else {
+        return Ok(());
+    };
+    Err(conflict.to_owned())
 }
 
 /// A template's folder, such as `account/password-reset`.
@@ -326,6 +330,10 @@ fn is_folder(path: &str) -> bool {
     let is_name =
         |name: &str| !name.is_empty() && name.bytes().all(|b| b.is_ascii_alphanumeric() || b"_-".contains(&b));
     path.len() <= FOLDER_CHARS_MAX && path.split('/').all(is_name)
+}
+
+fn is_prefix(text: &str) -> bool {
+    (PREFIX_CHARS_MIN..=PREFIX_CHARS_MAX).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_lowercase())
 }
 
 fn is_link_scheme(scheme: &str) -> bool {

@@ -9,32 +9,29 @@ const LIFETIME_DAYS_MAX: u32 = 366;
 /// periods before and after the new mail's sending time.
 const RECIPIENT_MAILS_MAX: u32 = 1_000;
 
-/// Quiet hours as minutes since midnight: from (included) until (excluded).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+/// The start (included) and the end (excluded) of the quiet hours, in minutes since midnight.
+#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
 #[serde(try_from = "String")]
-pub struct QuietHours {
-    /// The first quiet minute since midnight.
-    pub from: u16,
-    /// The first minute that is not quiet any more.
-    pub until: u16,
+pub struct QuietHours(u16, u16);
+
+/// Parses `HH:MM` into minutes since midnight.
+fn minute_of_day(time: &str) -> Option<u16> {
+    let two_digits = |text: &str| match text.as_bytes() {
+        [b'0'..=b'9', b'0'..=b'9'] => text.parse::<u16>().ok(),
+        _ => None,
+    };
+    let (hour, minute) = time.split_once(':')?;
+    let (hour, minute) = (two_digits(hour)?, two_digits(minute)?);
+    (hour < 24 && minute < 60).then_some(hour * 60 + minute)
 }
 
 impl TryFrom<String> for QuietHours {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        let minutes = |part: &str| {
-            let (hour, minute) = part.split_once(':')?;
-            let digits = |part: &str| part.len() == 2 && part.bytes().all(|byte| byte.is_ascii_digit());
-            let two_digits = |part: &str| digits(part).then(|| part.parse::<u16>().ok())?;
-            let (hour, minute) = (two_digits(hour)?, two_digits(minute)?);
-            (hour < 24 && minute < 60).then_some(hour * 60 + minute)
-        };
-        let ends = text
-            .split_once('-')
-            .and_then(|(from, until)| Some((minutes(from)?, minutes(until)?)));
-        match ends {
-            Some((from, until)) if from != until => Ok(Self { from, until }),
+        let (from, until) = text.split_once('-').unwrap_or_default();
+        match minute_of_day(from).zip(minute_of_day(until)) {
+            Some((from, until)) if from != until => Ok(Self(from, until)),
             Some(_) => Err(
                 "quiet_hours must not begin and end at the same time: leave them out, or hold the family".to_owned(),
             ),
@@ -44,7 +41,7 @@ impl TryFrom<String> for QuietHours {
 }
 
 /// A duration in seconds, written as on the command line (`10m`) or in ISO 8601 (`PT10M`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Deserialize, Serialize)]
 #[serde(try_from = "toml::Value")]
 pub struct Lifetime(pub u32);
 
@@ -52,23 +49,25 @@ impl TryFrom<toml::Value> for Lifetime {
     type Error = String;
 
     fn try_from(value: toml::Value) -> Result<Self, String> {
-        let seconds = || {
-            // Reject colons: `16:00:00` parses as a duration, but may be meant as a time of day.
-            let span: Span = value.as_str().filter(|text| !text.contains(':'))?.trim().parse().ok()?;
-            let seconds = span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.as_secs();
-            u32::try_from(seconds).ok()
-        };
-        match seconds() {
-            Some(seconds) if (1..=LIFETIME_DAYS_MAX * 86_400).contains(&seconds) => Ok(Self(seconds)),
-            Some(_) | None => Err(format!(
-                "expires_after must be a duration such as \"90s\", \"10m\", \"2h\" or \"3d\", from a second to {LIFETIME_DAYS_MAX} days"
-            )),
-        }
+        value.as_str().and_then(duration_in_seconds).map(Self).ok_or_else(|| format!(
+            "expires_after must be a duration such as \"90s\", \"10m\", \"2h\" or \"3d\", from a second to {LIFETIME_DAYS_MAX} days"
+        ))
     }
 }
 
+fn duration_in_seconds(text: &str) -> Option<u32> {
+    // `16:00:00` parses as a duration, but may be meant as a time of day.
+    if text.contains(':') {
+        return None;
+    }
+    let span: Span = text.trim().parse().ok()?;
+    let duration = span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?;
+    let seconds = duration.as_secs().try_into().ok()?;
+    (1..=LIFETIME_DAYS_MAX * 86_400).contains(&seconds).then_some(seconds)
+}
+
 /// The maximum number of mails to one recipient in a period, written as `10/hour` or `3/15m`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[derive(Debug, Deserialize, Serialize)]
 #[serde(try_from = "toml::Value")]
 pub struct RecipientLimit {
     /// The maximum number of mails.
@@ -87,7 +86,7 @@ impl TryFrom<toml::Value> for RecipientLimit {
             // A bare unit means one of it: `10/hour` is `10/1hour`.
             let is_unit = time.chars().all(char::is_alphabetic);
             let time = if is_unit { format!("1{time}") } else { time.to_owned() };
-            let Lifetime(window_s) = Lifetime::try_from(toml::Value::String(time)).ok()?;
+            let window_s = duration_in_seconds(&time)?;
             (1..=RECIPIENT_MAILS_MAX)
                 .contains(&mails)
                 .then_some(Self { mails, window_s })

@@ -16,10 +16,10 @@ use minijinja::machinery::Span;
 use minijinja::machinery::ast::{Call, CallArg, Expr, Macro};
 use serde_json::json;
 
-use super::expressions::{Use, items_of, name_of, value_of};
+use super::expressions::{Use, items_of, literal_text, name_of, value_of};
 use super::{Referent, Scope, Usage};
 use crate::Callable;
-use crate::rewrite::Edit;
+use crate::rewrite::{Edit, Rank};
 use crate::shape::Kind;
 
 impl<'a> Usage<'a, '_> {
@@ -48,8 +48,7 @@ impl<'a> Usage<'a, '_> {
                 // The Worker registers functions with a leading `_`, so rewrite the call. Otherwise `{{ range }}` would
                 // find the function when the data has no `range`.
                 _ if (self.is_known)(Callable::Function, name) => {
-                    // Rank 2 puts the `_` after lower-ranked insertions at this offset, next to the name.
-                    self.edit(Edit::insert(span.start_offset as usize, 2, "_"));
+                    self.edit(Edit::insert(span.start_offset as usize, Rank::Opening, "_"));
                 }
                 _ => self.report_error(
                     span,
@@ -82,17 +81,17 @@ impl<'a> Usage<'a, '_> {
             self.report_error(span, &format!("there is no method {name}. {hint}."));
         }
         let is_of_map = ["get", "items", "keys", "values"].contains(&name);
-        // The receiver is required (`true`). The arguments and result of `get` may be missing.
-        self.record_use(receiver, true, if is_of_map { Kind::Map } else { Kind::Forwarded });
-        let usage = if name == "get" { Use::Forwarded } else { Use::Required };
+        let kind = if is_of_map { Kind::Map } else { Kind::Forwarded };
+        self.record_use(receiver, Use::Required, kind);
+        let (usage, result) = match name {
+            // The arguments and the result of `get` may be missing.
+            "get" => (Use::Forwarded, Referent::Unknown),
+            _ => (Use::Required, Referent::Computed),
+        };
         for argument in &call.args {
             self.expression(value_of(argument), usage, Kind::Forwarded);
         }
-        if name == "get" {
-            Referent::Unknown
-        } else {
-            Referent::Computed
-        }
+        result
     }
 
     /// Analyses a macro's body with its parameters bound to the arguments of this call.
@@ -101,10 +100,9 @@ impl<'a> Usage<'a, '_> {
         let first_default = names.len().saturating_sub(definition.defaults.len());
         let mut scope: Scope<'a> = names
             .iter()
-            .chain(&["varargs", "kwargs"])
+            .chain(&["varargs", "kwargs", "caller"])
             .map(|name| (*name, Referent::Computed))
             .collect();
-        scope.insert("caller", Referent::Computed);
         for (position, argument) in arguments.iter().enumerate() {
             let position = match argument {
                 CallArg::Pos(_) => Some(position),
@@ -114,31 +112,24 @@ impl<'a> Usage<'a, '_> {
             // An argument for a parameter with a default may be missing, so its uses inside the macro are not tracked.
             let is_followed = position.is_some_and(|position| position < first_default);
             let kind = if is_followed { Kind::Tested } else { Kind::Forwarded };
-            let referent = self.expression(value_of(argument), Use::Forwarded, kind);
+            let referent = match self.expression(value_of(argument), Use::Forwarded, kind) {
+                Referent::Data(_) if !is_followed => Referent::Unknown,
+                referent => referent,
+            };
             if let Some(name) = position.and_then(|position| names.get(position)) {
-                let is_data = matches!(referent, Referent::Data(_));
-                scope.insert(
-                    name,
-                    if is_data && !is_followed {
-                        Referent::Unknown
-                    } else {
-                        referent
-                    },
-                );
+                scope.insert(name, referent);
             }
         }
         // An imported macro sees the top-level names of its own file. Any other macro sees the current scopes.
-        let macro_scopes = self
-            .modules
-            .get(file)
-            .cloned()
-            .map_or_else(|| self.scopes.clone(), |top| vec![top]);
+        let macro_scopes = match self.modules.get(file) {
+            Some(top_level) => vec![top_level.clone()],
+            None => self.scopes.clone(),
+        };
         let outer = replace(&mut self.scopes, macro_scopes);
         self.enter(file, definition.name, |walk| {
-            definition
-                .defaults
-                .iter()
-                .for_each(|default| walk.visit_optional(default, Use::Forwarded, Kind::Tested));
+            for default in &definition.defaults {
+                walk.expression(default, Use::Tested, Kind::Forwarded);
+            }
             // `visit_captured` turns off the warning about text outside a block, since a macro's text may be printed
             // later.
             walk.visit_captured(|walk| walk.with_scope(scope, |walk| walk.statements(&definition.body)));
@@ -157,29 +148,15 @@ impl<'a> Usage<'a, '_> {
             let names = core::iter::once(&choice.true_expr).chain(&choice.false_expr);
             return names.flat_map(|name| self.files_named(name, may_be_missing)).collect();
         }
-        let text = |name: &Expr<'_>| Some(name.as_const()?.as_str()?.to_owned());
-        let (Expr::Const(_), Some(written)) = (name, text(name)) else {
-            // The name is computed, as in `"parts/" ~ name`, so every file with that literal prefix is a candidate.
-            self.expression(name, Use::Required, Kind::Printable);
-            let mut first = name;
-            while let Expr::BinOp(joined) = first {
-                first = &joined.left;
-            }
-            let folder = text(first).unwrap_or_default();
-            let is_candidate = |file: &&str| file.starts_with(&folder) && !file.ends_with(".json");
-            // Without a prefix every file is a candidate, so skip those that do not parse: they may not be templates.
-            let readable = self
-                .parsed
-                .iter()
-                .filter(|(_, parsed)| parsed.is_ok() || !folder.is_empty());
-            return readable.map(|(file, _)| *file).filter(is_candidate).collect();
+        let (Expr::Const(_), Some(written)) = (name, literal_text(name)) else {
+            return self.candidate_files(name);
         };
         let (span, found) = (name.span(), self.files.resolve(&written, self.file));
         match found {
-            Some(file) => self.edit(Edit {
-                end: span.end_offset as usize,
-                ..Edit::insert(span.start_offset as usize, 0, json!(file).to_string())
-            }),
+            Some(file) => self.edit(
+                Edit::insert(span.start_offset as usize, Rank::First, json!(file).to_string())
+                    .replacing_until(span.end_offset as usize),
+            ),
             None if may_be_missing => {}
             None => self.report_error(
                 span,
@@ -187,5 +164,22 @@ impl<'a> Usage<'a, '_> {
             ),
         }
         Vec::from_iter(found)
+    }
+
+    /// The files that a computed name such as `"parts/" ~ name` may mean: all that begin with its literal prefix.
+    fn candidate_files(&mut self, name: &'a Expr<'a>) -> Vec<&'a str> {
+        self.expression(name, Use::Required, Kind::Printable);
+        let mut first = name;
+        while let Expr::BinOp(joined) = first {
+            first = &joined.left;
+        }
+        let prefix = literal_text(first).unwrap_or_default();
+        let is_candidate = |file: &&str| file.starts_with(&prefix) && !file.ends_with(".json");
+        // Without a prefix every file is a candidate, so skip those that do not parse: they may not be templates.
+        let readable = self
+            .parsed
+            .iter()
+            .filter(|(_, parsed)| parsed.is_ok() || !prefix.is_empty());
+        readable.map(|(file, _)| *file).filter(is_candidate).collect()
     }
 }

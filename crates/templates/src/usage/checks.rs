@@ -5,7 +5,7 @@ use minijinja::machinery::ast::Expr;
 
 use super::expressions::name_of;
 use super::{Referent, Usage};
-use crate::rewrite::Edit;
+use crate::rewrite::{Edit, Rank};
 use crate::shape::{ITEM, Kind};
 
 impl<'a> Usage<'a, '_> {
@@ -16,7 +16,14 @@ impl<'a> Usage<'a, '_> {
     /// - `#` is the expected type, and `120` is the check's byte offset in the file.
     /// - `cents` is the value's name in the data. There can be several, as when a macro is called with different
     ///   arguments.
-    pub(super) fn check(&mut self, filter: &str, value: &Expr<'_>, referent: &Referent<'a>, kind: Kind, after: &str) {
+    pub(super) fn insert_check(
+        &mut self,
+        filter: &str,
+        value: &Expr<'_>,
+        referent: &Referent<'a>,
+        kind: Kind,
+        after: &str,
+    ) {
         // `#` is a number, `$` a number or numeric string, and `?` any type. `!` leaves the type check to the filter
         // that formats the value.
         let sign = match kind {
@@ -25,14 +32,15 @@ impl<'a> Usage<'a, '_> {
             Kind::Time | Kind::Currency | Kind::Link => '!',
             _ => '?',
         };
-        let (at, written) = (value.span().end_offset as usize, written(value));
-        let (head, tail) = (format!("|{filter}(\"{written} {sign}{at}"), format!("\"){after}"));
+        let (at, dotted_name) = (value.span().end_offset as usize, dotted_name(value));
+        let (head, tail) = (format!("|{filter}(\"{dotted_name} {sign}{at}"), format!("\"){after}"));
         let edits = self.findings.edits.entry(self.file.to_owned()).or_default();
         // An expression can be analysed more than once, as in a macro with several calls. If it already has a check,
-        // remove that and extend its list of names. Edits are sorted by offset and then by rank (the second argument),
-        // and checks have rank 0, so this range covers the checks at this offset.
-        let here = Edit::insert(at, 0, "")..Edit::insert(at, 1, "");
-        let existing = edits.extract_if(here, |edit| edit.text.starts_with(&head)).next();
+        // remove that and extend its list of names. Edits are sorted by offset and then by rank.
+        let checks_at_offset = Edit::insert(at, Rank::First, "")..Edit::insert(at, Rank::Closing, "");
+        let existing = edits
+            .extract_if(checks_at_offset, |edit| edit.text.starts_with(&head))
+            .next();
         let mut text = existing
             .and_then(|edit| Some(edit.text.strip_suffix(&tail)?.to_owned()))
             .unwrap_or(head);
@@ -46,14 +54,14 @@ impl<'a> Usage<'a, '_> {
         {
             text = format!("{text} {name}");
         }
-        edits.insert(Edit::insert(at, 0, text + &tail));
+        edits.insert(Edit::insert(at, Rank::First, text + &tail));
     }
 }
 
 /// Returns the dotted names at the end of an expression, such as `offer.name`, for the path in an error message.
-fn written(expression: &Expr<'_>) -> String {
+fn dotted_name(expression: &Expr<'_>) -> String {
     match expression {
-        Expr::GetAttr(member) => format!("{}.{}", written(&member.expr), member.name),
+        Expr::GetAttr(member) => format!("{}.{}", dotted_name(&member.expr), member.name),
         other => name_of(other).unwrap_or_default().to_owned(),
     }
 }

@@ -8,15 +8,12 @@
 //!
 //! A `Referent` is what an expression stands for, such as a path in the mail's data (`Data`), data whose path cannot be
 //! determined (`Unknown`), or a value that the template made itself (`Computed`).
-//!
-//! `Edit::insert(offset, rank, text)` adds to the source, lower ranks first where offsets are equal.
 
 use minijinja::machinery::Span;
-use minijinja::machinery::ast::{BinOp, BinOpKind, CallArg, Expr, UnaryOpKind};
+use minijinja::machinery::ast::{CallArg, Expr, GetItem, IfExpr, Spanned, Test, UnaryOpKind};
 
-use super::{Referent, Usage};
+use super::{Needs, Referent, Usage};
 use crate::Callable;
-use crate::rewrite::Edit;
 use crate::shape::{ITEM, Kind};
 
 /// How a template uses a value, which decides whether the value may be missing.
@@ -35,6 +32,10 @@ pub(super) enum Use {
 }
 
 impl Use {
+    fn is_required(self) -> bool {
+        !matches!(self, Self::Tested | Self::Forwarded)
+    }
+
     /// Returns how the operands of a computed value are used.
     pub(super) fn for_operands(self) -> Self {
         if self == Self::Tested { self } else { Self::Required }
@@ -51,176 +52,163 @@ impl<'a> Usage<'a, '_> {
     /// check.
     pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         let referent = self.referent(expression, usage, kind);
-        let is_needed = matches!(usage, Use::Required | Use::Looped | Use::MoneyOperand);
-        self.record_use(&referent, is_needed, kind);
+        self.record_use(&referent, usage, kind);
         // The operands of these expressions get their own checks.
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
         // Testing a value or converting it to a string cannot fail.
-        let may_fail = is_needed || !matches!(kind, Kind::Tested | Kind::Printable);
+        let may_fail = usage.is_required() || !matches!(kind, Kind::Tested | Kind::Printable);
         if may_fail && !is_checked_within && matches!(referent, Referent::Data(_) | Referent::Unknown) {
-            // The checks are filters in the Worker. `_seen` rejects nothing, and only records the value for error
-            // reports.
-            let check = match (usage, kind) {
+            // The Worker defines these filters. `_seen` rejects nothing, and only records the value for error reports.
+            let filter = match (usage, kind) {
                 (Use::Tested | Use::Forwarded, _) => "_seen",
                 (Use::Looped, _) => "_looped",
                 (Use::MoneyOperand, _) | (_, Kind::Number) => "_number",
                 _ => "_needed",
             };
-            // Append the filter to the expression. The last argument is text to insert after the filter.
-            self.check(check, expression, &referent, kind, "");
+            // This writes `expression|filter(…)`, with no further text after it.
+            self.insert_check(filter, expression, &referent, kind, "");
         }
         referent
     }
 
-    /// Records a data value's type. With `is_needed`, the current branch also requires the value, unless a `break` or
-    /// `continue` may skip this statement.
-    pub(super) fn record_use(&mut self, referent: &Referent<'a>, is_needed: bool, kind: Kind) {
+    /// Records a data value's type, and whether the current branch requires the value. A statement that a `break` or
+    /// `continue` may skip requires nothing.
+    pub(super) fn record_use(&mut self, referent: &Referent<'a>, usage: Use, kind: Kind) {
         if let Referent::Data(path) = referent {
             let shape = self.shape.at(path);
             shape.kind = shape.kind.max(kind);
-            if is_needed && !self.may_be_skipped {
+            if usage.is_required() && !self.may_be_skipped {
                 self.needs.paths.insert(path.clone());
             }
         }
     }
 
-    /// Analyses an expression's operands, and returns what the expression refers to.
+    /// Analyses an expression's operands, and returns what the expression refers to. Unlike `expression`, it neither
+    /// records nor checks the resulting value.
     pub(super) fn referent(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
         match expression {
-            Expr::Const(_) => {
-                // Note a literal with words that may be printed, for the warning about untranslated subjects.
-                self.features.has_words |=
-                    usage != Use::Tested && kind <= Kind::Printable && has_alphabetic_text(expression)
-            }
-            Expr::Var(name) => {
-                self.features.reads_language |= matches!(name.id, "lang" | "locale");
-                return match self.look_up(name.id) {
-                    // Importing a name that its file does not define is an error only here, where the name is used.
-                    Some(Referent::MissingImport(module, member)) => self.look_up_export(module, member, name.span()),
-                    referent => referent.unwrap_or(Referent::Data(vec![name.id.to_owned()])),
-                };
-            }
+            Expr::Var(name) => return self.variable(name.id, name.span()),
             Expr::GetAttr(member) => {
                 let parent = self.referent(&member.expr, usage, Kind::Tested);
                 return self.member(parent, member.name, member.span());
             }
-            Expr::GetItem(item) => {
-                let parent = self.referent(&item.expr, usage, Kind::Tested);
-                match item.subscript_expr.as_const() {
-                    // `a["b"]` is the member `b`. An index, as in `a[0]`, becomes `ITEM`, which stands for any item.
-                    Some(key) => return self.member(parent, key.as_str().unwrap_or(ITEM), item.span()),
-                    // A computed key implies a map, but does not make the map required (`false`).
-                    None => self.record_use(&parent, false, Kind::Map),
-                }
-                // Check the key too, so that a failed look-up in a map literal is attributed to the key.
-                self.expression(&item.subscript_expr, usage.for_operands(), Kind::Printable);
-                return Referent::Unknown;
-            }
-            Expr::Slice(slice) => {
-                let whole = match start_of_path(&slice.expr).filter(|_| usage != Use::Tested) {
-                    // `a|check[1:]` is not valid Jinja, so write `(a|check)[1:]`.
-                    Some(start) => {
-                        self.edit(Edit::insert(start, 2, "("));
-                        self.edit(Edit::insert(slice.expr.span().end_offset as usize, 1, ")"));
-                        self.expression(&slice.expr, Use::Required, Kind::Forwarded)
-                    }
-                    None => self.referent(&slice.expr, usage, Kind::Forwarded),
-                };
-                let bounds = [&slice.start, &slice.stop, &slice.step];
-                bounds
-                    .into_iter()
-                    .flatten()
-                    .for_each(|bound| self.visit_condition(bound));
-                return whole;
+            Expr::GetItem(item) => return self.subscript(item, usage),
+            Expr::Slice(slice) => return self.slice(slice, usage),
+            Expr::BinOp(operation) => return self.binary_operation(operation, usage, kind),
+            Expr::IfExpr(choice) => return self.conditional(choice, usage, kind),
+            Expr::Filter(filter) => return self.filter(filter, usage, kind),
+            Expr::Call(call) => return self.call(call),
+            // The remaining expressions always make a new value.
+            Expr::Const(_) => {
+                // Printed words matter for the warning about untranslated subjects.
+                let may_be_printed = usage != Use::Tested && kind <= Kind::Printable;
+                let has_words = literal_text(expression).is_some_and(|text| text.contains(char::is_alphabetic));
+                self.features.has_words |= may_be_printed && has_words;
             }
             Expr::UnaryOp(operation) => match operation.op {
                 UnaryOpKind::Not => self.visit_condition(&operation.expr),
-                UnaryOpKind::Neg => {
-                    let number = self.referent(&operation.expr, usage, Kind::Number);
-                    self.record_use(&number, true, Kind::Number);
-                    // `-a|check` would negate before checking, so write `-(a|check)`.
-                    if let Some(start) = start_of_path(&operation.expr) {
-                        self.edit(Edit::insert(start, 2, "("));
-                        self.check("_seen", &operation.expr, &number, Kind::Number, ")");
-                    }
-                }
+                UnaryOpKind::Neg => self.negation(&operation.expr, usage),
             },
-            Expr::BinOp(operation) => return self.operation(operation, operation.span(), usage, kind),
             Expr::Compare(chain) => {
                 self.visit_condition(&chain.expr);
-                chain.ops.iter().for_each(|next| self.visit_condition(&next.expr));
-            }
-            Expr::IfExpr(choice) => {
-                self.visit_condition(&choice.test_expr);
-                let then = self.visit_branch(|walk| walk.visit_alternative(&choice.true_expr, usage, kind));
-                let rest = choice.false_expr.iter();
-                let otherwise =
-                    self.visit_branch(|walk| rest.for_each(|rest| walk.visit_alternative(rest, usage, kind)));
-                // A value is required if both branches need it, or if either does and one always rejects the mail.
-                self.add_needs(then.either(otherwise));
-                // Without `else`, the result is meant to be empty, so it needs no check.
-                if choice.false_expr.is_some() {
-                    return Referent::Unknown;
+                for next in &chain.ops {
+                    self.visit_condition(&next.expr);
                 }
             }
-            Expr::Filter(filter) => return self.filter(filter, filter.span(), usage, kind),
-            Expr::Test(test) => {
-                if !(self.is_known)(Callable::Test, test.name) {
-                    self.report_error(
-                        test.span(),
-                        &format!("there is no test {}. Correct its name.", test.name),
-                    );
-                }
-                if let (Some(name), "defined" | "undefined") = (name_of(&test.expr), test.name) {
-                    self.tested.insert(name.to_owned());
-                }
-                self.visit_condition(&test.expr);
-                test.args
-                    .iter()
-                    .for_each(|argument| self.visit_condition(value_of(argument)));
-            }
-            Expr::Call(call) => return self.call(call),
-            Expr::List(_) | Expr::Tuple(_) | Expr::Map(_) => {
-                let keys = if let Expr::Map(map) = expression {
-                    &map.keys[..]
-                } else {
-                    &[]
-                };
-                let usage = if usage == Use::Tested { usage } else { Use::Forwarded };
-                for item in items_of(expression).unwrap_or_default().iter().chain(keys) {
-                    self.expression(item, usage, Kind::Forwarded);
-                }
+            Expr::Test(test) => self.test(test),
+            Expr::List(list) => self.visit_items(&list.items, usage),
+            Expr::Tuple(tuple) => self.visit_items(&tuple.items, usage),
+            Expr::Map(map) => {
+                self.visit_items(&map.values, usage);
+                self.visit_items(&map.keys, usage);
             }
         }
         Referent::Computed
     }
 
-    /// Analyses one of an expression's possible results, such as a branch of `a if x else b`.
-    pub(super) fn visit_alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
-        // Later uses cannot be traced back through a choice, so record that the value is more than just tested.
-        let kind = if usage == Use::Forwarded {
-            kind.max(Kind::Forwarded)
-        } else {
-            kind
+    /// Resolves a name. One that the template has not defined is a member of the mail's data.
+    fn variable(&mut self, name: &str, span: Span) -> Referent<'a> {
+        self.features.reads_language |= matches!(name, "lang" | "locale");
+        match self.look_up(name) {
+            // Importing a name that its file does not define is an error only here, where the name is used.
+            Some(Referent::MissingImport(module, member)) => self.look_up_export(module, member, span),
+            Some(referent) => referent,
+            None => Referent::Data(vec![name.to_owned()]),
+        }
+    }
+
+    /// Analyses `parent[key]`.
+    fn subscript(&mut self, item: &'a Spanned<GetItem<'a>>, usage: Use) -> Referent<'a> {
+        let parent = self.referent(&item.expr, usage, Kind::Tested);
+        if let Some(key) = item.subscript_expr.as_const() {
+            // `a["b"]` is the member `b`. An index, as in `a[0]`, becomes `ITEM`, which stands for any item.
+            return self.member(parent, key.as_str().unwrap_or(ITEM), item.span());
+        }
+        // A computed key implies a map. The key is checked, so that a failed look-up can be attributed to it.
+        self.record_use(&parent, Use::Tested, Kind::Map);
+        self.expression(&item.subscript_expr, usage.for_operands(), Kind::Printable);
+        Referent::Unknown
+    }
+
+    /// Analyses `a if condition else b`.
+    fn conditional(&mut self, choice: &'a IfExpr<'a>, usage: Use, kind: Kind) -> Referent<'a> {
+        self.visit_condition(&choice.test_expr);
+        let then = self.visit_alternative(&choice.true_expr, usage, kind);
+        let (otherwise, result) = match &choice.false_expr {
+            Some(value) => (self.visit_alternative(value, usage, kind), Referent::Unknown),
+            // Without `else`, the result is meant to be empty, so it needs no check.
+            None => (Needs::default(), Referent::Computed),
         };
-        self.expression(expression, usage, kind);
+        self.add_needs(then.either(otherwise));
+        result
+    }
+
+    /// Analyses `value is name(arguments)`.
+    fn test(&mut self, test: &'a Spanned<Test<'a>>) {
+        if !(self.is_known)(Callable::Test, test.name) {
+            self.report_error(
+                test.span(),
+                &format!("there is no test {}. Correct its name.", test.name),
+            );
+        }
+        if matches!(test.name, "defined" | "undefined")
+            && let Some(name) = name_of(&test.expr)
+        {
+            self.tested.insert(name.to_owned());
+        }
+        self.visit_condition(&test.expr);
+        for argument in &test.args {
+            self.visit_condition(value_of(argument));
+        }
+    }
+
+    /// Analyses the items of a list, tuple or map literal.
+    fn visit_items(&mut self, items: &'a [Expr<'a>], usage: Use) {
+        let usage = if usage == Use::Tested { usage } else { Use::Forwarded };
+        for item in items {
+            self.expression(item, usage, Kind::Forwarded);
+        }
+    }
+
+    /// Analyses a result that is not always evaluated, such as `b` in `a or b`. The values that it requires are
+    /// returned, and stay optional unless the caller adds them.
+    pub(super) fn visit_alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Needs {
+        self.visit_branch(|walk| {
+            walk.expression(expression, usage, kind_within_choice(usage, kind));
+        })
     }
 
     /// Analyses a value that has a fallback, such as `a` in `a or b`.
     pub(super) fn visit_optional(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
-        let kind = if usage == Use::Forwarded {
-            kind.max(Kind::Forwarded)
-        } else {
-            kind
-        };
-        self.expression(expression, Use::Tested, kind);
+        self.expression(expression, Use::Tested, kind_within_choice(usage, kind));
     }
 
     pub(super) fn look_up(&self, name: &str) -> Option<Referent<'a>> {
         self.scopes.iter().rev().find_map(|scope| scope.get(name)).cloned()
     }
 
-    pub(super) fn member(&mut self, parent: Referent<'a>, name: &str, span: Span) -> Referent<'a> {
+    /// Resolves `parent.name`.
+    fn member(&mut self, parent: Referent<'a>, name: &str, span: Span) -> Referent<'a> {
         match parent {
             Referent::Data(path) => Referent::Data([path, vec![name.to_owned()]].concat()),
             Referent::Module(module) => self.look_up_export(module, name, span),
@@ -228,74 +216,15 @@ impl<'a> Usage<'a, '_> {
             Referent::Unknown | Referent::Computed => Referent::Unknown,
         }
     }
+}
 
-    fn operation(&mut self, operation: &'a BinOp<'a>, span: Span, usage: Use, kind: Kind) -> Referent<'a> {
-        let (left, right) = (&operation.left, &operation.right);
-        let is_text = |side: &Expr<'_>| side.as_const().is_some_and(|value| value.as_str().is_some());
-        let (uses, kind) = match operation.op {
-            BinOpKind::ScOr | BinOpKind::ScAnd => {
-                let is_or = matches!(operation.op, BinOpKind::ScOr);
-                self.visit_optional(left, usage, if is_or { kind } else { Kind::Tested });
-                // The right side may not be evaluated, so its required values are discarded.
-                self.visit_branch(|walk| walk.visit_alternative(right, usage, kind));
-                return if is_or { Referent::Unknown } else { Referent::Computed };
-            }
-            BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
-                // Record the strings that a value is compared with, as in `plan == "pro"`, for its TypeScript type.
-                for (side, other) in [(left, right), (right, left)] {
-                    if let Referent::Data(path) = self.expression(side, Use::Tested, Kind::Tested) {
-                        let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
-                        let texts = choices.iter().filter_map(Expr::as_const);
-                        let texts = texts.filter_map(|text| text.as_str().map(str::to_owned));
-                        self.shape.at(&path).choices.extend(texts);
-                    }
-                }
-                return Referent::Computed;
-            }
-            // A missing value sorts before all others, so the side on which it would make the comparison true is
-            // required.
-            BinOpKind::Lt | BinOpKind::Lte => ([Use::Required, Use::Tested], Kind::Printable),
-            BinOpKind::Gt | BinOpKind::Gte => ([Use::Tested, Use::Required], Kind::Printable),
-            BinOpKind::Rem if is_text(left) => {
-                self.format_with_filter(operation, span);
-                let items = items_of(right).filter(|_| !matches!(right, Expr::Map(_)));
-                for item in items.unwrap_or(core::slice::from_ref(right)) {
-                    self.expression(item, usage.for_operands(), Kind::Printable);
-                }
-                return Referent::Computed;
-            }
-            BinOpKind::Concat => ([usage.for_operands(); 2], Kind::Printable),
-            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Required; 2], Kind::Forwarded),
-            BinOpKind::Add if usage == Use::MoneyOperand => ([usage; 2], Kind::Summand),
-            BinOpKind::Add => ([Use::Required; 2], Kind::Summand),
-            BinOpKind::Sub
-            | BinOpKind::Mul
-            | BinOpKind::Div
-            | BinOpKind::FloorDiv
-            | BinOpKind::Rem
-            | BinOpKind::Pow => ([Use::Required; 2], Kind::Number),
-        };
-        for (side, usage) in [left, right].into_iter().zip(uses) {
-            self.expression(side, usage, kind);
-        }
-        Referent::Computed
-    }
-
-    /// Rewrites Python's `"%.2f" % price`, which the engine lacks, to the filter `format`.
-    fn format_with_filter(&mut self, operation: &BinOp<'_>, span: Span) {
-        let after = operation.left.span().end_offset as usize;
-        let sign = self.files.text(self.file).get(after..).and_then(|rest| rest.find('%'));
-        let start = after + sign.unwrap_or_default();
-        let splat = if matches!(operation.right, Expr::Tuple(_)) {
-            "*"
-        } else {
-            ""
-        };
-        self.edit(Edit {
-            end: start + 1,
-            ..Edit::insert(start, 1, format!("|format({splat}"))
-        });
-        self.edit(Edit::insert(span.end_offset as usize, 1, ")"));
+/// In `{% set c = a or b %}`, later uses of `c` cannot be traced back to `a` and `b`. They may be printed, so they must
+/// not count as only tested.
+fn kind_within_choice(usage: Use, kind: Kind) -> Kind {
+    if usage == Use::Forwarded {
+        kind.max(Kind::Forwarded)
+    } else {
+        kind
     }
 }
 
@@ -323,25 +252,7 @@ pub(super) fn value_of<'a>(argument: &'a CallArg<'a>) -> &'a Expr<'a> {
     value
 }
 
-/// Whether an expression is a string literal, or has one as an operand.
-fn has_text(expression: &Expr<'_>) -> bool {
-    match expression {
-        Expr::BinOp(operation) => has_text(&operation.left) || has_text(&operation.right),
-        other => other.as_const().is_some_and(|value| value.as_str().is_some()),
-    }
-}
-
-fn has_alphabetic_text(constant: &Expr<'_>) -> bool {
-    let value = constant.as_const().unwrap_or_default();
-    value.as_str().is_some_and(|text| text.contains(char::is_alphabetic))
-}
-
-/// Where a name with its members, such as `offer.name`, begins.
-fn start_of_path(expression: &Expr<'_>) -> Option<usize> {
-    match expression {
-        Expr::Var(name) => Some(name.span().start_offset as usize),
-        Expr::GetAttr(member) => start_of_path(&member.expr),
-        Expr::GetItem(item) => start_of_path(&item.expr),
-        _ => None,
-    }
+/// Returns the string that a constant expression evaluates to.
+pub(super) fn literal_text(expression: &Expr<'_>) -> Option<String> {
+    Some(expression.as_const()?.as_str()?.to_owned())
 }

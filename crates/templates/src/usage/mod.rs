@@ -14,13 +14,14 @@ mod calls;
 mod checks;
 mod expressions;
 mod filters;
+mod operators;
 mod statements;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::{replace, take};
 
 use minijinja::machinery::Span;
-use minijinja::machinery::ast::{Block, Expr, Macro, Stmt};
+use minijinja::machinery::ast::{Block, Expr, Macro, Spanned, Stmt};
 
 use crate::files::{Files, Parsed};
 use crate::languages::LanguageFeatures;
@@ -114,8 +115,8 @@ pub(crate) struct Usage<'a, 'f> {
     may_be_skipped: bool,
     /// The stack of (file, macro) being analysed, to stop recursion. The macro is empty at a file's top level.
     visit_stack: Vec<(&'a str, &'a str)>,
-    /// Each block's versions, from the template's own to that of the outermost layout.
-    blocks: BTreeMap<&'a str, Vec<(&'a str, &'a Block<'a>, Span)>>,
+    /// Each block's versions with their files, from the template's own to that of the outermost layout.
+    blocks: BTreeMap<&'a str, Vec<(&'a str, &'a Spanned<Block<'a>>)>>,
     printed_blocks: BTreeSet<&'a str>,
     /// The current block's name, and the index of its version in `blocks`.
     block: Option<(&'a str, usize)>,
@@ -162,10 +163,12 @@ impl<'a, 'f> Usage<'a, 'f> {
         is_default_language: bool,
     ) -> (Needs, [LanguageFeatures; 3]) {
         self.is_default_language = is_default_language;
-        language.clone_into(&mut self.language);
+        self.language = language.to_owned();
         let part_features = parts.map(|part| {
             self.scopes = vec![Scope::new()];
-            part.into_iter().for_each(|part| self.include(part));
+            if let Some(file) = part {
+                self.include(file);
+            }
             take(&mut self.features)
         });
         (take(&mut self.needs), part_features)
@@ -182,12 +185,12 @@ impl<'a, 'f> Usage<'a, 'f> {
         self.visit_file(name);
         for (name, versions) in take(&mut self.blocks) {
             // Warn only of a block that no layout defines, and only if there was no error that could explain it.
-            if let [(file, _, span)] = versions.as_slice()
+            if let [(file, block)] = versions.as_slice()
                 && !self.printed_blocks.contains(name)
                 && self.findings.mistakes.len() == mistakes
             {
                 let what = format!("the layout has no block {name:?}, so this is never printed. Correct its name.");
-                self.findings.warnings.insert(self.describe(file, *span, &what));
+                self.findings.warnings.insert(self.describe(file, block.span(), &what));
             }
         }
         (self.blocks, self.printed_blocks, self.layouts) = outer;
@@ -196,15 +199,13 @@ impl<'a, 'f> Usage<'a, 'f> {
     /// Analyses a file's translation for the current language, and then the layouts that it extends.
     fn visit_file(&mut self, name: &'a str) {
         self.used.insert(name);
-        let file = self
-            .files
-            .in_language(name, &self.language, self.is_default_language)
-            .unwrap_or(name);
+        let file = self.translated(name);
         let statements = match self.parsed.get(file) {
             Some(Ok(Stmt::Template(template))) => &template.children,
             Some(Err(mistakes)) => return self.findings.mistakes.extend(mistakes.iter().cloned()),
             Some(Ok(_)) | None => return,
         };
+        // The Worker gets exactly the files that have an entry here.
         self.findings.edits.entry(file.to_owned()).or_default();
         if self.files.is_translation(file) {
             self.features.translations.push(file.to_owned());
@@ -222,6 +223,13 @@ impl<'a, 'f> Usage<'a, 'f> {
                 }
             }
         });
+    }
+
+    /// Returns the file's best translation for the current language, or else the file itself.
+    fn translated(&self, name: &'a str) -> &'a str {
+        self.files
+            .in_language(name, &self.language, self.is_default_language)
+            .unwrap_or(name)
     }
 
     /// Runs `walk` in a file or one of its macros, unless that would recurse or nest too deeply.
@@ -244,14 +252,14 @@ impl<'a, 'f> Usage<'a, 'f> {
     /// Defines the target's name. In an unpacking such as `a, b = pair`, the names' paths in the data are unknown.
     fn bind(&mut self, target: &'a Expr<'a>, referent: Referent<'a>) {
         if let Expr::Var(name) = target {
-            return self.name(name.id, referent);
+            return self.define(name.id, referent);
         }
         let names = expressions::items_of(target).unwrap_or_default();
         names.iter().for_each(|name| self.bind(name, Referent::Unknown));
     }
 
     /// Defines a name in the innermost scope.
-    fn name(&mut self, name: &'a str, referent: Referent<'a>) {
+    fn define(&mut self, name: &'a str, referent: Referent<'a>) {
         if let Some(scope) = self.scopes.last_mut() {
             scope.insert(name, referent);
         }
@@ -304,7 +312,6 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     fn describe(&self, file: &str, span: Span, what: &str) -> String {
-        let range = span.start_offset as usize..span.end_offset as usize;
-        mistake::at(file, self.files.text(file), range, what)
+        mistake::at(file, self.files.text(file), span.start_offset as usize, what)
     }
 }

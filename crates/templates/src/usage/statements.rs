@@ -8,7 +8,7 @@
 use std::mem::{replace, take};
 
 use minijinja::machinery::Span;
-use minijinja::machinery::ast::{BinOpKind, Expr, Stmt};
+use minijinja::machinery::ast::{BinOpKind, Expr, ForLoop, IfCond, Stmt};
 
 use super::expressions::{self, Use};
 use super::{Referent, Scope, Usage};
@@ -20,7 +20,7 @@ impl<'a> Usage<'a, '_> {
         for statement in statements {
             if let Stmt::Block(block) = statement {
                 let versions = self.blocks.entry(block.name).or_default();
-                versions.push((self.file, block, block.span()));
+                versions.push((self.file, block));
             }
             bodies(statement).into_iter().for_each(|body| self.collect_blocks(body));
         }
@@ -30,12 +30,12 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn print_block(&mut self, name: &'a str, version: usize) {
         self.printed_blocks.insert(name);
         let found = self.blocks.get(name).and_then(|versions| versions.get(version));
-        if let Some(&(file, block, _)) = found {
+        if let Some(&(file, block)) = found {
             // `layouts` has the files named by `{% extends %}`, and output counts as lost while it has any. Clear it
             // meanwhile, so that the block's body counts as printed.
             let outer = (self.block.replace((name, version)), take(&mut self.layouts));
-            self.enter(file, name, |usage| {
-                usage.with_scope(Scope::new(), |usage| usage.statements(&block.body))
+            self.enter(file, name, |walk| {
+                walk.with_scope(Scope::new(), |walk| walk.statements(&block.body))
             });
             (self.block, self.layouts) = outer;
         }
@@ -61,58 +61,18 @@ impl<'a> Usage<'a, '_> {
             // Literal words matter for the warning about untranslated subjects.
             Stmt::EmitRaw(text) => self.features.has_words |= text.raw.contains(char::is_alphabetic),
             Stmt::Block(_) | Stmt::Template(_) => {}
-            Stmt::IfCond(choice) => {
-                self.expression(&choice.expr, Use::Tested, Kind::Tested);
-                let then = self.visit_branch(|usage| {
-                    // Inside `{% if a == "x" %}` or `{% if a in list %}`, `a` is known to be present. The `true` below
-                    // records it as required by this branch.
-                    if let Expr::BinOp(test) = &choice.expr
-                        && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
-                    {
-                        let compared = usage.referent(&test.left, Use::Tested, Kind::Tested);
-                        usage.record_use(&compared, true, Kind::Tested);
-                    }
-                    usage.statements(&choice.true_body);
-                });
-                let otherwise = self.visit_branch(|usage| usage.statements(&choice.false_body));
-                // A value is required if both branches need it or, when one rejects the mail, if either does.
-                self.add_needs(then.either(otherwise));
-            }
-            Stmt::ForLoop(each) => {
-                self.expression(&each.iter, Use::Looped, Kind::List);
-                let (list, is_filtered) = list_of(&each.iter);
-                // The loop variable's path in the data, such as `items.[]`.
-                let item = match self.referent(list, Use::Tested, Kind::Tested) {
-                    Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
-                    _ => None,
-                };
-                // A filtered loop may skip items, so its body makes none of their members required.
-                let was_skipped = replace(&mut self.may_be_skipped, is_filtered || each.filter_expr.is_some());
-                let needs = self.visit_branch(|usage| {
-                    usage.with_scope(Scope::from([("loop", Referent::Loop)]), |usage| {
-                        usage.bind(&each.target, item.clone().map_or(Referent::Unknown, Referent::Data));
-                        each.filter_expr.iter().for_each(|test| usage.visit_condition(test));
-                        usage.statements(&each.body);
-                    });
-                });
-                self.may_be_skipped = was_skipped;
-                // The list may be empty, so the body makes only members of the items required, and no outside value.
-                if let Some(item) = item {
-                    let within_item = needs.paths.iter().filter(|path| path.starts_with(&item));
-                    within_item.for_each(|path| self.shape.require(path, item.len()));
-                }
-                self.visit_branch(|usage| usage.statements(&each.else_body));
-            }
+            Stmt::IfCond(choice) => self.if_statement(choice),
+            Stmt::ForLoop(for_loop) => self.for_loop(for_loop),
             Stmt::Continue(_) | Stmt::Break(_) => self.may_be_skipped = true,
             Stmt::Set(set) => self.assign(&set.target, &set.expr),
-            Stmt::WithBlock(with) => self.with_scope(Scope::new(), |usage| {
-                with.assignments
-                    .iter()
-                    .for_each(|(target, value)| usage.assign(target, value));
-                usage.statements(&with.body);
+            Stmt::WithBlock(with) => self.with_scope(Scope::new(), |walk| {
+                for (target, value) in &with.assignments {
+                    walk.assign(target, value);
+                }
+                walk.statements(&with.body);
             }),
             Stmt::SetBlock(set) => {
-                self.visit_captured(|usage| usage.statements(&set.body));
+                self.visit_captured(|walk| walk.statements(&set.body));
                 set.filter.iter().for_each(|filter| self.visit_condition(filter));
                 self.bind(&set.target, Referent::Computed);
             }
@@ -121,13 +81,13 @@ impl<'a> Usage<'a, '_> {
                 self.statements(&filtered.body);
             }
             Stmt::AutoEscape(escaped) => self.statements(&escaped.body),
-            Stmt::Macro(definition) => self.name(definition.name, Referent::Macro(self.file, definition)),
+            Stmt::Macro(definition) => self.define(definition.name, Referent::Macro(self.file, definition)),
             Stmt::Do(action) => drop(self.call(&action.call)),
             Stmt::CallBlock(call) => {
                 self.call(&call.call);
                 let names = call.macro_decl.args.iter().filter_map(expressions::name_of);
                 let scope = names.map(|name| (name, Referent::Unknown)).collect();
-                self.visit_branch(|usage| usage.with_scope(scope, |usage| usage.statements(&call.macro_decl.body)));
+                self.visit_branch(|walk| walk.with_scope(scope, |walk| walk.statements(&call.macro_decl.body)));
             }
             Stmt::Extends(extends) => {
                 // `false`: the layout must exist.
@@ -137,9 +97,11 @@ impl<'a> Usage<'a, '_> {
             Stmt::Include(include) => match self.files_named(&include.name, include.ignore_missing).as_slice() {
                 // A fixed name is always included. Otherwise each possible file counts as conditional code.
                 [one] if matches!(include.name, Expr::Const(_)) => self.include(one),
-                several => several
-                    .iter()
-                    .for_each(|file| drop(self.visit_branch(|usage| usage.include(file)))),
+                several => {
+                    for file in several {
+                        self.visit_branch(|walk| walk.include(file));
+                    }
+                }
             },
             Stmt::Import(import) => {
                 let module = self.import(&import.expr);
@@ -159,26 +121,68 @@ impl<'a> Usage<'a, '_> {
         }
     }
 
+    fn if_statement(&mut self, choice: &'a IfCond<'a>) {
+        self.visit_condition(&choice.expr);
+        let then = self.visit_branch(|walk| {
+            // Inside `{% if a == "x" %}` or `{% if a in list %}`, `a` is known to be present.
+            if let Expr::BinOp(test) = &choice.expr
+                && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
+            {
+                let compared = walk.referent(&test.left, Use::Tested, Kind::Tested);
+                walk.record_use(&compared, Use::Required, Kind::Tested);
+            }
+            walk.statements(&choice.true_body);
+        });
+        let otherwise = self.visit_branch(|walk| walk.statements(&choice.false_body));
+        // A value is required if both branches need it or, when one rejects the mail, if either does.
+        self.add_needs(then.either(otherwise));
+    }
+
+    fn for_loop(&mut self, for_loop: &'a ForLoop<'a>) {
+        self.expression(&for_loop.iter, Use::Looped, Kind::List);
+        let (list, is_filtered) = list_of(&for_loop.iter);
+        // The loop variable's path in the data, such as `items.[]`.
+        let item = match self.referent(list, Use::Tested, Kind::Tested) {
+            Referent::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
+            _ => None,
+        };
+        // A filtered loop may skip items, so its body makes none of their members required.
+        let was_skipped = replace(&mut self.may_be_skipped, is_filtered || for_loop.filter_expr.is_some());
+        let needs = self.visit_branch(|walk| {
+            walk.with_scope(Scope::from([("loop", Referent::Loop)]), |walk| {
+                walk.bind(&for_loop.target, item.clone().map_or(Referent::Unknown, Referent::Data));
+                for_loop.filter_expr.iter().for_each(|test| walk.visit_condition(test));
+                walk.statements(&for_loop.body);
+            });
+        });
+        self.may_be_skipped = was_skipped;
+        // The list may be empty, so the body makes only members of the items required, and no outside value.
+        if let Some(item) = item {
+            let within_item = needs.paths.iter().filter(|path| path.starts_with(&item));
+            within_item.for_each(|path| self.shape.require(path, item.len()));
+        }
+        self.visit_branch(|walk| walk.statements(&for_loop.else_body));
+    }
+
     /// Analyses an imported file. Returns its name, unless it has errors or the data chooses among several files.
     fn import(&mut self, name: &'a Expr<'a>) -> Option<&'a str> {
         let files = self.files_named(name, false);
         let mut module = None;
         for name in &files {
             self.scopes.push(Scope::new());
-            self.visit_captured(|usage| usage.include(name));
-            let file = self
-                .files
-                .in_language(name, &self.language, self.is_default_language)
-                .unwrap_or(name);
+            self.visit_captured(|walk| walk.include(name));
+            let file = self.translated(name);
             // Record a translated file that the subject or body (the bottom of the stack) imports directly.
             // `languages.rs` uses these to check whether the template is translated.
             if self.files.is_translation(file) && self.visit_stack.first().is_some_and(|(part, _)| *part == self.file) {
                 self.features.imports.push(file.to_owned());
             }
             self.modules.insert(file, self.scopes.pop().unwrap_or_default());
-            module = self.parsed.get(file).is_some_and(Result::is_ok).then_some(file);
+            if files.len() == 1 && self.parsed.get(file).is_some_and(Result::is_ok) {
+                module = Some(file);
+            }
         }
-        module.filter(|_| files.len() == 1)
+        module
     }
 
     /// Looks up a name that an imported file defines. A missing name, as in an incomplete translation, is a build
@@ -198,7 +202,7 @@ impl<'a> Usage<'a, '_> {
 /// The statements within a statement that may hold blocks.
 fn bodies<'a>(statement: &'a Stmt<'a>) -> Vec<&'a [Stmt<'a>]> {
     match statement {
-        Stmt::ForLoop(each) => vec![&each.body, &each.else_body],
+        Stmt::ForLoop(for_loop) => vec![&for_loop.body, &for_loop.else_body],
         Stmt::IfCond(choice) => vec![&choice.true_body, &choice.false_body],
         Stmt::WithBlock(with) => vec![&with.body],
         Stmt::SetBlock(set) => vec![&set.body],

@@ -1,0 +1,134 @@
+//! The part of the build-time template analysis that handles operators. An operator decides whether its operands are
+//! required (`Use`) and which type they must have (`Kind`): `{{ price * 2 }}` makes `price` a required number.
+//!
+//! `expression` records that for an operand, and inserts a run-time *check* after it: a filter such as `|_needed`. The
+//! returned `Referent` is a path in the mail's `Data`, data at an `Unknown` path, or a `Computed` value.
+
+use minijinja::machinery::ast::{BinOp, BinOpKind, Expr, Slice, Spanned};
+
+use super::expressions::{Use, items_of, literal_text};
+use super::{Referent, Usage};
+use crate::rewrite::{Edit, Rank};
+use crate::shape::Kind;
+
+impl<'a> Usage<'a, '_> {
+    /// Analyses `whole[start:stop:step]`, whose items are those of `whole`.
+    pub(super) fn slice(&mut self, slice: &'a Slice<'a>, usage: Use) -> Referent<'a> {
+        let whole = match start_of_path(&slice.expr) {
+            // `a|check[1:]` is not valid Jinja, so write `(a|check)[1:]`.
+            Some(start) if usage != Use::Tested => {
+                self.edit(Edit::insert(start, Rank::Opening, "("));
+                self.edit(Edit::insert(slice.expr.span().end_offset as usize, Rank::Closing, ")"));
+                self.expression(&slice.expr, Use::Required, Kind::Forwarded)
+            }
+            _ => self.referent(&slice.expr, usage, Kind::Forwarded),
+        };
+        for bound in [&slice.start, &slice.stop, &slice.step].into_iter().flatten() {
+            self.visit_condition(bound);
+        }
+        whole
+    }
+
+    /// Analyses `-operand`.
+    pub(super) fn negation(&mut self, operand: &'a Expr<'a>, usage: Use) {
+        let number = self.referent(operand, usage, Kind::Number);
+        self.record_use(&number, Use::Required, Kind::Number);
+        // `-a|check` would negate before checking, so write `-(a|check)`.
+        if let Some(start) = start_of_path(operand) {
+            self.edit(Edit::insert(start, Rank::Opening, "("));
+            self.insert_check("_seen", operand, &number, Kind::Number, ")");
+        }
+    }
+
+    /// Analyses `left OPERATOR right`. `usage` and `kind` describe how the result is used.
+    pub(super) fn binary_operation(
+        &mut self,
+        operation: &'a Spanned<BinOp<'a>>,
+        usage: Use,
+        kind: Kind,
+    ) -> Referent<'a> {
+        let (left, right) = (&operation.left, &operation.right);
+        let ([left_use, right_use], kind) = match operation.op {
+            BinOpKind::ScOr | BinOpKind::ScAnd => {
+                let is_or = matches!(operation.op, BinOpKind::ScOr);
+                self.visit_optional(left, usage, if is_or { kind } else { Kind::Tested });
+                // The right side may not be evaluated, so its required values are discarded.
+                self.visit_alternative(right, usage, kind);
+                return if is_or { Referent::Unknown } else { Referent::Computed };
+            }
+            BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
+                // Record the strings that a value is compared with, as in `plan == "pro"`, for its TypeScript type.
+                for (side, other) in [(left, right), (right, left)] {
+                    if let Referent::Data(path) = self.expression(side, Use::Tested, Kind::Tested) {
+                        let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
+                        self.shape
+                            .at(&path)
+                            .choices
+                            .extend(choices.iter().filter_map(literal_text));
+                    }
+                }
+                return Referent::Computed;
+            }
+            // A missing value sorts before all others, so the side on which it would make the comparison true is
+            // required.
+            BinOpKind::Lt | BinOpKind::Lte => ([Use::Required, Use::Tested], Kind::Printable),
+            BinOpKind::Gt | BinOpKind::Gte => ([Use::Tested, Use::Required], Kind::Printable),
+            BinOpKind::Rem if literal_text(left).is_some() => {
+                self.format_with_filter(operation);
+                let items = match right {
+                    Expr::Map(_) => None,
+                    _ => items_of(right),
+                };
+                for item in items.unwrap_or(core::slice::from_ref(right)) {
+                    self.expression(item, usage.for_operands(), Kind::Printable);
+                }
+                return Referent::Computed;
+            }
+            BinOpKind::Concat => ([usage.for_operands(); 2], Kind::Printable),
+            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Required; 2], Kind::Forwarded),
+            BinOpKind::Add if usage == Use::MoneyOperand => ([usage; 2], Kind::Summand),
+            BinOpKind::Add => ([Use::Required; 2], Kind::Summand),
+            BinOpKind::Sub
+            | BinOpKind::Mul
+            | BinOpKind::Div
+            | BinOpKind::FloorDiv
+            | BinOpKind::Rem
+            | BinOpKind::Pow => ([Use::Required; 2], Kind::Number),
+        };
+        self.expression(left, left_use, kind);
+        self.expression(right, right_use, kind);
+        Referent::Computed
+    }
+
+    /// Rewrites Python's `"%.2f" % price`, which the engine lacks, to the filter `format`.
+    fn format_with_filter(&mut self, operation: &Spanned<BinOp<'_>>) {
+        let after = operation.left.span().end_offset as usize;
+        let sign = self.files.text(self.file).get(after..).and_then(|rest| rest.find('%'));
+        let start = after + sign.unwrap_or_default();
+        let splat = if matches!(operation.right, Expr::Tuple(_)) {
+            "*"
+        } else {
+            ""
+        };
+        self.edit(Edit::insert(start, Rank::Closing, format!("|format({splat}")).replacing_until(start + 1));
+        self.edit(Edit::insert(operation.span().end_offset as usize, Rank::Closing, ")"));
+    }
+}
+
+/// Whether an expression is a string literal, or has one as an operand.
+fn has_text(expression: &Expr<'_>) -> bool {
+    match expression {
+        Expr::BinOp(operation) => has_text(&operation.left) || has_text(&operation.right),
+        other => literal_text(other).is_some(),
+    }
+}
+
+/// Where a name with its members, such as `offer.name`, begins.
+fn start_of_path(expression: &Expr<'_>) -> Option<usize> {
+    match expression {
+        Expr::Var(name) => Some(name.span().start_offset as usize),
+        Expr::GetAttr(member) => start_of_path(&member.expr),
+        Expr::GetItem(item) => start_of_path(&item.expr),
+        _ => None,
+    }
+}
