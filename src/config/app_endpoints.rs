@@ -4,12 +4,15 @@
 //! a name to the shared endpoint, which serves the apps that have none of their own. An endpoint is either a webhook or
 //! a handler, which is an app's method `onEvent` behind a service binding.
 
-use super::app_handlers;
+use super::app_handlers::{self, Handler};
 use super::apps::App;
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
 use crate::mail::app_event::AppEventType;
 use crate::provider::webhook_secrets::{SigningKeys, WebhookSecrets};
+
+/// The name of the shared endpoint.
+pub(super) const SHARED: &str = "";
 
 const URLS: &str = "APP_WEBHOOK_URL";
 const SECRETS: &str = "APP_WEBHOOK_SECRETS";
@@ -32,7 +35,7 @@ const BINDING: &str = "APP_WEBHOOK";
 const BINDING_URL: &str = "https://app.internal/";
 
 /// An endpoint for events. `Debug` shows neither its address, which may hold a token, nor its secrets.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct AppEndpoint {
     /// The app whose events it gets; empty for the shared endpoint.
     pub name: String,
@@ -58,8 +61,10 @@ impl AppEndpoint {
 }
 
 fn matches_pattern(wanted: &str, event_type: &str) -> bool {
-    let group = wanted.strip_suffix('*').filter(|group| group.ends_with('.'));
-    group.map_or(wanted == event_type, |group| event_type.starts_with(group))
+    match wanted.strip_suffix('*') {
+        Some(prefix) if prefix.ends_with('.') => event_type.starts_with(prefix),
+        _ => wanted == event_type,
+    }
 }
 
 impl core::fmt::Debug for AppEndpoint {
@@ -82,8 +87,8 @@ pub(super) struct WebhookSetting {
 pub(super) fn webhook_settings(lookup: &dyn Lookup) -> Vec<WebhookSetting> {
     let [urls, types] = [URLS, EVENTS].map(|name| read::list(lookup, name).unwrap_or_default());
     let mut urls: Vec<_> = entries(&urls).map(|(name, url)| (name, Some(url))).collect();
-    if read::optional(lookup, BINDING).is_some() && !urls.iter().any(|(name, _)| name.is_empty()) {
-        urls.push(("", None));
+    if read::optional(lookup, BINDING).is_some() && !urls.iter().any(|(name, _)| *name == SHARED) {
+        urls.push((SHARED, None));
     }
     let endpoint = |(name, url): (&str, Option<&str>)| WebhookSetting {
         name: name.to_owned(),
@@ -103,55 +108,24 @@ pub(super) fn names_with_secret(lookup: &dyn Lookup) -> Vec<String> {
 ///
 /// An endpoint may name an app that has no token, because that app's earlier mails can still cause events.
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> Result<Vec<AppEndpoint>, SettingError> {
-    let types = read::list(lookup, EVENTS).unwrap_or_default();
-    let secrets = read::list(lookup, SECRETS);
-    let mut endpoints: Vec<AppEndpoint> = Vec::new();
+    let type_list = read::list(lookup, EVENTS).unwrap_or_default();
     let webhooks = webhook_settings(lookup);
     let handlers = app_handlers::read(lookup, &producers.bound, apps, &webhooks)?;
-    for candidate in webhooks {
-        let (name, url) = (candidate.name.as_str(), candidate.url.as_deref().unwrap_or(BINDING_URL));
-        // Validate the URL. `read::hook` reads a setting, so it gets a lookup that returns just this URL. Its
-        // normalised result is discarded, because a trailing slash matters to many apps.
-        read::hook(&|_: &str| Some(url.to_owned()), URLS)?.ok_or(SettingError::Missing(URLS))?;
-        if !(name.is_empty() || is_name(name)) || endpoints.iter().any(|other| other.name == name) {
-            return Err(SettingError::invalid(
-                URLS,
-                "must have one common address, and one name:address for each app",
-            ));
-        }
-        let binding = binding_of(BINDING, name).trim_end_matches('_').to_owned();
-        endpoints.push(AppEndpoint {
-            name: name.to_owned(),
-            url: url.to_owned(),
-            // An app called url, secrets, events or forward can have no binding, since those names are settings.
-            binding: Some(binding).filter(|binding| {
-                ![URLS, SECRETS, EVENTS, FORWARD].contains(&binding.as_str())
-                    && lookup.get(binding).is_some_and(|value| !value.trim().is_empty())
-            }),
-            is_handler: false,
-            keys: keys(secrets.as_deref().unwrap_or_default(), name)?,
-            types: validate_types(candidate.types)?,
-            gets_forwarded: false,
-        });
-    }
-    for handler in &handlers {
-        let own_types = types_of(&types, &handler.name);
-        // If an app's handler also serves the shared endpoint, it defaults to that endpoint's event types.
-        let is_shared = handlers
+    let mut endpoints = webhook_endpoints(lookup, webhooks)?;
+    for Handler { name, binding } in &handlers {
+        let mut types = types_of(&type_list, name);
+        let also_serves_shared = handlers
             .iter()
-            .any(|candidate| candidate.name.is_empty() && candidate.binding == handler.binding);
+            .any(|other| other.name == SHARED && other.binding == *binding);
+        if types.is_empty() && also_serves_shared {
+            types = types_of(&type_list, SHARED);
+        }
         endpoints.push(AppEndpoint {
-            name: handler.name.clone(),
-            url: String::new(),
-            binding: Some(handler.binding.clone()),
+            name: name.clone(),
+            binding: Some(binding.clone()),
             is_handler: true,
-            keys: None,
-            types: validate_types(if own_types.is_empty() && is_shared {
-                types_of(&types, "")
-            } else {
-                own_types
-            })?,
-            gets_forwarded: false,
+            types: validate_types(types)?,
+            ..AppEndpoint::default()
         });
     }
     let forwards = read::switch(lookup, FORWARD)? == Some(true);
@@ -159,33 +133,58 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     if endpoints.is_empty() {
         return Ok(endpoints);
     }
-    // Every name in `APP_WEBHOOK_EVENTS` must be an endpoint's. An unnamed entry refers to the shared endpoint only if
-    // it comes first; later ones continue the previous name's list.
-    let entries_naming_an_endpoint = entries(&types)
-        .enumerate()
-        .filter(|(at, (name, _))| *at == 0 || !name.is_empty());
-    if entries_naming_an_endpoint
-        .map(|(_, entry)| entry)
-        .any(|(name, _)| endpoints.iter().all(|endpoint| endpoint.name != name))
-    {
+    let is_endpoint = |name: &str| endpoints.iter().any(|endpoint| endpoint.name == name);
+    if !subscriptions(&type_list).all(|(name, _)| is_endpoint(name)) {
         let rule = "has an entry for no endpoint of APP_WEBHOOK_URL; that of an app's own endpoint is name:type, type";
         return Err(SettingError::invalid(EVENTS, rule));
     }
     if forwards {
-        // Forwarded events go to the shared endpoint, or else to the only endpoint. They belong to no app, so they must
-        // not reach an isolated app, which may see only its own mails (`mails=own`).
-        let is_isolated = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
-        let has_one_endpoint = endpoints.len() == 1;
-        let can_get_forwarded = |candidate: &&mut AppEndpoint| {
-            candidate.name.is_empty() || (has_one_endpoint && !is_isolated(&candidate.name))
-        };
         let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
-        let endpoint = endpoints.iter_mut().find(can_get_forwarded);
-        let endpoint = endpoint.ok_or(SettingError::invalid(FORWARD, rule))?;
-        // If no app has the endpoint's name, it may be a misspelling of an isolated app's, so nothing is forwarded.
-        endpoint.gets_forwarded = endpoint.name.is_empty() || producers.has_name(&endpoint.name);
+        let target = forwarding_target(&mut endpoints, apps).ok_or(SettingError::invalid(FORWARD, rule))?;
+        // A name that no app has may be a misspelling of an isolated app's, so nothing is forwarded to it.
+        target.gets_forwarded = target.name == SHARED || producers.has_name(&target.name);
     }
     Ok(endpoints)
+}
+
+/// Validates the webhooks, and adds their bindings and signing keys.
+fn webhook_endpoints(lookup: &dyn Lookup, webhooks: Vec<WebhookSetting>) -> Result<Vec<AppEndpoint>, SettingError> {
+    let secrets = read::list(lookup, SECRETS).unwrap_or_default();
+    let mut endpoints: Vec<AppEndpoint> = Vec::new();
+    for WebhookSetting { name, url, types } in webhooks {
+        let url = url.unwrap_or(BINDING_URL.to_owned());
+        // The URL is validated but kept as written, because a trailing slash matters to many apps.
+        read::webhook_url(URLS, &url)?;
+        let has_valid_name = name == SHARED || is_name(&name);
+        if !has_valid_name || endpoints.iter().any(|other| other.name == name) {
+            return Err(SettingError::invalid(
+                URLS,
+                "must have one common address, and one name:address for each app",
+            ));
+        }
+        let binding = binding_of(BINDING, &name).trim_end_matches('_').to_owned();
+        // An app called url, secrets, events or forward can have no binding, since those names are settings.
+        let is_setting = [URLS, SECRETS, EVENTS, FORWARD].contains(&binding.as_str());
+        endpoints.push(AppEndpoint {
+            binding: (!is_setting && read::has_binding(lookup, &binding)).then_some(binding),
+            keys: signing_keys(&secrets, &name)?,
+            types: validate_types(types)?,
+            name,
+            url,
+            ..AppEndpoint::default()
+        });
+    }
+    Ok(endpoints)
+}
+
+/// Chooses where forwarded events go: to the only endpoint, or else to the shared one. They belong to no app, so they
+/// must not reach an *isolated* app, which may see only its own mails (`mails=own`).
+fn forwarding_target<'a>(endpoints: &'a mut [AppEndpoint], apps: &[App]) -> Option<&'a mut AppEndpoint> {
+    let is_isolated = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
+    let is_only_endpoint = endpoints.len() == 1;
+    endpoints
+        .iter_mut()
+        .find(|endpoint| endpoint.name == SHARED || (is_only_endpoint && !is_isolated(&endpoint.name)))
 }
 
 /// The name of an app's own binding, such as `APP_EVENTS_MY_SHOP` for `my-shop`.
@@ -193,15 +192,22 @@ pub(super) fn binding_of(stem: &str, app: &str) -> String {
     format!("{stem}_{app}").to_ascii_uppercase().replace('-', "_")
 }
 
-/// The types that the list has for an endpoint.
+/// Splits `APP_WEBHOOK_EVENTS` into `(endpoint's name, types)` pairs. A name applies until the next one, so
+/// `a, shop:b, c` gives `a` to the shared endpoint, and both `b` and `c` to `shop`.
+fn subscriptions(list: &str) -> impl Iterator<Item = (&str, &str)> {
+    let mut current_name = SHARED;
+    entries(list).map(move |(name, types)| {
+        if !name.is_empty() {
+            current_name = name;
+        }
+        (current_name, types)
+    })
+}
+
+/// The event types to which the named endpoint subscribes.
 fn types_of(list: &str, name: &str) -> Vec<String> {
-    // A name applies until the next one, so `shop:a, b` gives both types to `shop`.
-    let mut current_name = "";
-    let own_entries = entries(list).filter(|(app, _)| {
-        current_name = if app.is_empty() { current_name } else { app };
-        current_name == name
-    });
-    own_entries
+    subscriptions(list)
+        .filter(|(subscriber, _)| *subscriber == name)
         .flat_map(|(_, types)| types.split_whitespace())
         .map(str::to_owned)
         .collect()
@@ -224,13 +230,13 @@ fn validate_types(types: Vec<String>) -> Result<Vec<String>, SettingError> {
 }
 
 /// Returns the named endpoint's signing keys from the list `secrets`; `None` if it has none.
-fn keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> {
-    let own_secrets = entries(secrets)
+fn signing_keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> {
+    let matching = entries(secrets)
         .filter(|(app, _)| *app == name)
         .map(|(_, secret)| secret);
-    let own_secrets = own_secrets.collect::<Vec<_>>().join(",");
+    let matching = matching.collect::<Vec<_>>().join(",");
     // `Open` means that there are valid secrets, and `Closed` that there are none.
-    match WebhookSecrets::parse(Some(own_secrets.as_str()).filter(|own_secrets| !own_secrets.is_empty())) {
+    match WebhookSecrets::parse(Some(matching.as_str()).filter(|matching| !matching.is_empty())) {
         WebhookSecrets::Open(keys) => Ok(Some(keys)),
         WebhookSecrets::Closed => Ok(None),
         WebhookSecrets::Malformed => Err(SettingError::invalid(
@@ -245,7 +251,7 @@ fn entries(list: &str) -> impl Iterator<Item = (&str, &str)> {
     let entries = list.split([',', '\n']).map(str::trim).filter(|entry| !entry.is_empty());
     entries.map(|entry| match entry.split_once(':') {
         Some((name, value)) if !value.starts_with("//") => (name.trim(), value.trim()),
-        _ => ("", entry),
+        _ => (SHARED, entry),
     })
 }
 

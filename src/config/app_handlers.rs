@@ -12,9 +12,9 @@
 //!
 //! An endpoint that has a webhook URL never uses a handler.
 
-use super::app_endpoints::{WebhookSetting, binding_of};
+use super::app_endpoints::{SHARED, WebhookSetting, binding_of};
 use super::apps::App;
-use super::read::{Lookup, SettingError};
+use super::read::{self, Lookup, SettingError};
 
 const BINDING: &str = "APP_EVENTS";
 
@@ -36,15 +36,13 @@ pub(super) fn read(
     webhooks: &[WebhookSetting],
 ) -> Result<Vec<Handler>, SettingError> {
     let handler_if_set = |name: &str, binding: &str| {
-        lookup
-            .get(binding)
-            .filter(|value| !value.trim().is_empty())
-            .map(|_| Handler {
-                name: name.to_owned(),
-                binding: binding.to_owned(),
-            })
+        read::has_binding(lookup, binding).then(|| Handler {
+            name: name.to_owned(),
+            binding: binding.to_owned(),
+        })
     };
-    let has_binding = |list: &[Handler], handler: &Handler| list.iter().any(|other| other.binding == handler.binding);
+    let shares_binding =
+        |list: &[Handler], handler: &Handler| list.iter().any(|other| other.binding == handler.binding);
 
     // First, the apps that have a binding of their own.
     let mut configured = Vec::new();
@@ -52,25 +50,29 @@ pub(super) fn read(
         .iter()
         .filter_map(|app| handler_if_set(app, &binding_of(BINDING, app)))
     {
-        if has_binding(&configured, &app_handler) {
+        if shares_binding(&configured, &app_handler) {
             let rule = "has names that differ only in case, - and _, whose events would reach one handler";
             return Err(SettingError::invalid("BINDING_APPS", rule));
         }
         configured.push(app_handler);
     }
 
-    // Then the default handler: for the only bound app, and for the shared endpoint, whose name is empty.
-    let only_app = bound.first().filter(|_| bound.len() == 1 && configured.is_empty());
-    configured.extend(only_app.and_then(|app| handler_if_set(app, BINDING)));
-    let is_isolated = apps.iter().any(|app| Some(&app.name) == only_app && app.has_own_mails);
-    if !is_isolated {
-        configured.extend(handler_if_set("", BINDING));
+    // Then the default handler: for the only bound app, and for the shared endpoint.
+    let mut serves_isolated_app = false;
+    if let [only_app] = bound
+        && configured.is_empty()
+    {
+        configured.extend(handler_if_set(only_app, BINDING));
+        serves_isolated_app = apps.iter().any(|app| app.name == *only_app && app.has_own_mails);
+    }
+    if !serves_isolated_app {
+        configured.extend(handler_if_set(SHARED, BINDING));
     }
 
     // A webhook URL takes precedence over a handler. If that leaves a binding unused, the settings are a mistake.
     let mut handlers = configured.clone();
     handlers.retain(|handler| webhooks.iter().all(|webhook| webhook.name != handler.name));
-    if !configured.iter().all(|handler| has_binding(&handlers, handler)) {
+    if !configured.iter().all(|handler| shares_binding(&handlers, handler)) {
         let rule = "would get no event, because APP_WEBHOOK_URL or APP_WEBHOOK takes them. Remove one of the two, or give an app of BINDING_APPS a binding of its own, such as APP_EVENTS_SHOP";
         return Err(SettingError::invalid(BINDING, rule));
     }

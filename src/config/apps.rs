@@ -2,8 +2,9 @@
 //! families=receipt per_day=5000` limits the app `shop` to one family (kind of mail) and a daily quota.
 //!
 //! An app is identified by the name of its token or service binding. Its rules can also be stored in the secret that
-//! holds its token.
+//! holds its token. The methods of `Config` that apply an app's rules are here too.
 
+use super::Config;
 use super::read::{self, Lookup, SettingError};
 use super::tokens::{TokenList, is_name};
 use crate::config::policy::Policy;
@@ -51,26 +52,26 @@ impl App {
 
     /// Returns the restrictions of this app that `other` removes or loosens.
     pub(super) fn dropped_by(&self, other: &Self) -> Vec<String> {
-        // An allow-list is loosened if `other` has no such list, or allows an entry that this app does not.
-        let loosened_list = |rule: &str, limit: Option<&[String]>, other_limit: Option<&[String]>| {
-            let limit = limit?;
-            let is_as_strict =
-                other_limit.is_some_and(|other_limit| other_limit.iter().all(|entry| limit.contains(entry)));
-            (!is_as_strict).then(|| format!("{rule}={}", limit.join(",")))
-        };
-        let dropped = [
-            (self.has_own_mails && !other.has_own_mails).then(|| "mails=own".to_owned()),
-            loosened_list("families", self.families(), other.families()),
-            loosened_list(
-                "senders",
-                self.sender_domains.as_deref(),
-                other.sender_domains.as_deref(),
-            ),
-            self.per_day
-                .filter(|limit| other.per_day.is_none_or(|other_limit| other_limit > *limit))
-                .map(|limit| format!("per_day={limit}")),
-        ];
-        dropped.into_iter().flatten().collect()
+        let mut dropped = Vec::new();
+        if self.has_own_mails && !other.has_own_mails {
+            dropped.push("mails=own".to_owned());
+        }
+        for (rule, allowed, other_allowed) in [
+            ("families", &self.families, &other.families),
+            ("senders", &self.sender_domains, &other.sender_domains),
+        ] {
+            let Some(allowed) = allowed else { continue };
+            let allows_more = |list: &Vec<String>| list.iter().any(|entry| !allowed.contains(entry));
+            if other_allowed.as_ref().is_none_or(allows_more) {
+                dropped.push(format!("{rule}={}", allowed.join(",")));
+            }
+        }
+        if let Some(limit) = self.per_day
+            && other.per_day.is_none_or(|other_limit| other_limit > limit)
+        {
+            dropped.push(format!("per_day={limit}"));
+        }
+        dropped
     }
 
     /// Whether it may use this family.
@@ -86,6 +87,48 @@ impl App {
         self.sender_domains
             .as_ref()
             .is_none_or(|domains| domains.iter().any(|allowed| allowed == domain))
+    }
+}
+
+impl Config {
+    /// Returns the configuration for a request from the named app, with that app and its rules as the `caller`.
+    pub fn for_app(&self, name: &str) -> Self {
+        let app_with_rules = self.apps.iter().find(|app| app.name == name).cloned();
+        let mut app = app_with_rules.unwrap_or_default();
+        app.name = name.to_owned();
+        app.tokens = self.producers.token_ids_of(name);
+        Self {
+            caller: Some(app),
+            ..self.clone()
+        }
+    }
+
+    /// Whether `PRODUCER_RULES` or `APP_WEBHOOK_URL` mentions an app that has neither a token nor a service binding.
+    pub fn names_an_app_without_token(&self) -> bool {
+        let with_endpoint = self.app_endpoints.iter().map(|endpoint| &endpoint.name);
+        let mut names = self.apps.iter().map(|app| &app.name).chain(with_endpoint);
+        // The empty name belongs to the endpoint that all apps share.
+        names.any(|name| !name.is_empty() && !self.producers.has_name(name))
+    }
+
+    /// If the caller is restricted to its own mails (`mails=own`), the names under which they may be recorded.
+    pub fn owner(&self) -> Option<Vec<String>> {
+        let app = self.caller.as_ref()?;
+        app.has_own_mails.then(|| app.names())
+    }
+
+    /// The ids (hash prefixes) of the calling app's API tokens.
+    ///
+    /// If the settings give a token no app name, its mails are recorded under its id. These ids therefore find the
+    /// mails from before the app was named.
+    pub fn caller_tokens(&self) -> Vec<String> {
+        self.caller.as_ref().map(|app| app.tokens.clone()).unwrap_or_default()
+    }
+
+    /// All [names](App::names) of the apps with `mails=own`. No other app receives events about their mails.
+    pub fn isolated_app_names(&self) -> Vec<String> {
+        let isolated_apps = self.apps.iter().filter(|app| app.has_own_mails);
+        isolated_apps.flat_map(App::names).collect()
     }
 }
 
@@ -148,12 +191,8 @@ pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy)
     let limit = |app: &App| {
         let per_day = app.per_day?;
         let has_token = producers.usable_names().contains(&app.name);
-        let may_send = |name: &&str| {
-            app.families()
-                .is_none_or(|allowed| allowed.iter().any(|allowed| allowed == name))
-        };
         Some(DailyLimit {
-            urgent: policy.urgent_families().filter(may_send).collect(),
+            urgent: policy.urgent_families().filter(|family| app.may_use(family)).collect(),
             names: app.names(),
             per_day: if has_token { per_day } else { 0 },
         })
@@ -165,17 +204,7 @@ pub(super) fn daily_limits(apps: &[App], producers: &TokenList, policy: &Policy)
 /// outlive a family.
 pub(super) fn check_families(apps: &[App], policy: &Policy) -> Result<(), SettingError> {
     let apps_in_settings = apps.iter().filter(|app| app.is_in_settings);
-    if apps_in_settings
-        .filter_map(App::families)
-        .flatten()
-        .any(|name| policy.family(name).is_none())
-    {
-        return Err(SettingError::invalid(
-            NAME,
-            "names a family that families.toml does not have",
-        ));
-    }
-    Ok(())
+    policy.check_family_names(NAME, apps_in_settings.filter_map(App::families).flatten())
 }
 
 /// Parses the rules of one app. The caller fills in the name.
@@ -192,17 +221,17 @@ pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
             }
             Some(("senders", list)) if app.sender_domains.is_none() => {
                 let domains: Option<_> = list.split(',').map(read::domain).collect();
-                app.sender_domains = Some(domains.ok_or_else(|| invalid_rule("has a sender that is no domain"))?);
+                app.sender_domains = Some(domains.ok_or(invalid_rule("has a sender that is no domain"))?);
             }
             Some(("per_day", number)) if app.per_day.is_none() => {
                 let mails = number.parse().ok().filter(|mails| *mails <= PER_DAY_MAX);
-                app.per_day = Some(mails.ok_or_else(|| {
-                    invalid_rule("must have after per_day= a number from 0 to 1000000000, in digits alone")
-                })?);
+                app.per_day = Some(mails.ok_or(invalid_rule(
+                    "must have after per_day= a number from 0 to 1000000000, in digits alone",
+                ))?);
             }
             Some(("resend", list)) if app.resend_areas.is_empty() => {
                 let known: Option<_> = list.split(',').map(areas::named).collect();
-                app.resend_areas = known.ok_or_else(|| invalid_rule(areas::RULE))?;
+                app.resend_areas = known.ok_or(invalid_rule(areas::RULE))?;
             }
             _ => return Err(invalid_rule(RULES)),
         }

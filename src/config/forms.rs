@@ -38,10 +38,7 @@ impl Forms {
             origins: Self::origins(lookup)?,
             team: read::mailbox(lookup, "TEAM_MAIL")?.unwrap_or_else(|| reply_address.clone()),
             turnstile_secret: read::optional(lookup, "TURNSTILE_SECRET"),
-            turnstile_url: match read::optional(lookup, "TURNSTILE_URL") {
-                Some(_) => read::address(lookup, "TURNSTILE_URL")?,
-                None => TURNSTILE_URL.to_owned(),
-            },
+            turnstile_url: read::address_or(lookup, "TURNSTILE_URL", TURNSTILE_URL)?,
         })
     }
 
@@ -53,11 +50,7 @@ impl Forms {
         let mut origins = Vec::new();
         for origin in text.split(',').map(str::trim).filter(|origin| !origin.is_empty()) {
             let origin = normalise_origin(origin);
-            // `read::address` validates a URL setting, and allows `http://` only for a local host. The closure passes
-            // it this entry as the setting's value. The only slashes allowed are the two in `://`, since an origin has
-            // no path.
-            let is_origin = read::address(&|_: &str| Some(origin.clone()), NAME).is_ok_and(|read| read == origin)
-                && origin.matches('/').count() == 2;
+            let is_origin = read::origin(&origin).as_ref() == Some(&origin);
             if !is_origin || origins.len() >= ORIGINS_MAX {
                 return Err(SettingError::invalid(NAME, RULE));
             }

@@ -65,11 +65,9 @@ fn validate(given: &ToolSettings) -> Result<Value, SettingError> {
             "must be the webhook's signing secret: whsec_ and base64",
         ));
     }
-    let (policy, providers, sender) = (
-        Policy::built_in(),
-        providers::read_assignment(given)?,
-        super::sender(given)?,
-    );
+    let policy = Policy::built_in();
+    let providers = providers::read_assignment(given)?;
+    let sender = super::sender(given)?;
     let provider_of = policy
         .families()
         .map(|family| (family.name, providers.of_family(family.name)));

@@ -27,7 +27,7 @@ pub use apps::App;
 pub use forms::Forms;
 pub use operators::{AccessApplication, Operators, Role};
 pub use owners::{KeySpaces, Owners};
-pub use read::{Lookup, SettingError, TimingError};
+pub use read::{Lookup, SettingError};
 pub use resend_api::ResendApi;
 pub use timing::Timing;
 pub use tokens::{Token, TokenList, is_name};
@@ -41,14 +41,12 @@ use sha2::{Digest as _, Sha256};
 use crate::config::policy::Policy;
 use crate::mail::daily::DailyLimit;
 use crate::mail::facts::Program;
-use crate::mail::family::Family;
 use crate::mail::message::recipients::AllowList;
 use crate::mail::message::secrets::Secrets;
 use crate::mail::proof::keys::{KeyRing, Secret};
 use crate::mail::providers::Providers;
-use crate::provider::webhook::EventChannels;
+use crate::provider::Access;
 use crate::provider::webhook_secrets::WebhookSecrets;
-use crate::provider::{self, Access};
 use crate::render::Sender;
 
 /// The whole configuration. `Debug` shows no secret.
@@ -65,10 +63,8 @@ pub struct Config {
     /// `AWAITED_BACKUP`: during a move to this database, the backup that must be restored before the Worker does any
     /// other work.
     pub awaited_backup: Option<String>,
-    /// The value of `AWAITED_BACKUP` if it begins with `none_`, and so names no backup.
-    ///
-    /// `sealpost deploy --leave-mails` sets such a value when it switches databases without moving the mails. No
-    /// earlier backup then counts as complete.
+    /// Set if `sealpost deploy --leave-mails` switched to this database without moving the mails, after which no
+    /// earlier backup counts as complete. It is the marker `none_…` that the command wrote into `AWAITED_BACKUP`.
     pub left_behind: Option<String>,
     /// `DEPLOYMENT_ID`: uniquely identifies this upload of the Worker.
     pub deployment: Option<String>,
@@ -180,7 +176,10 @@ impl Config {
         let producers = apps::producers(lookup)?;
         let apps = apps::read(lookup, &producers)?;
         apps::check_families(&apps, policy)?;
-        let backup = read::optional(lookup, "AWAITED_BACKUP");
+        let (awaited_backup, left_behind) = match read::optional(lookup, "AWAITED_BACKUP") {
+            Some(marker) if marker.starts_with(LEFT_BEHIND) => (None, Some(marker)),
+            backup => (backup, None),
+        };
         let (keys, recipient_secret) = (keys(lookup)?, recipient_secret(lookup)?);
         let (database_limit_mb, database_alarm_mb) = database::sizes_mb(lookup)?;
         Ok(Self {
@@ -190,8 +189,8 @@ impl Config {
             database_url,
             database_limit_mb,
             database_alarm_mb,
-            awaited_backup: backup.clone().filter(|id| !id.starts_with(LEFT_BEHIND)),
-            left_behind: backup.filter(|id| id.starts_with(LEFT_BEHIND)),
+            awaited_backup,
+            left_behind,
             deployment: read::optional(lookup, "DEPLOYMENT_ID"),
             database_epoch: read::number(lookup, "DATABASE_EPOCH", 0, (0, EPOCH_MS_MAX))?.saturating_as(),
             app_webhook_sha256: read::optional(lookup, "APP_WEBHOOK_SECRETS")
@@ -211,7 +210,7 @@ impl Config {
             operators: Operators::read(lookup)?,
             webhooks: WebhookSecrets::parse(read::list(lookup, "WEBHOOK_SECRETS").as_deref()),
             quarantined_alarm_at: read::number(lookup, "PARKED_ALARM_AT", 1, (0, QUARANTINED_ALARM_AT_MAX))?
-                .saturating_as::<u32>(),
+                .saturating_as(),
             alarm_url: read::hook(lookup, "ALARM_URL")?,
             timing,
             policy,
@@ -226,47 +225,7 @@ impl Config {
         })
     }
 
-    /// Returns the configuration for a request from the named app, with that app and its rules as the `caller`.
-    pub fn for_app(&self, name: &str) -> Self {
-        let app_with_rules = self.apps.iter().find(|app| app.name == name).cloned();
-        let mut app = app_with_rules.unwrap_or_default();
-        name.clone_into(&mut app.name);
-        app.tokens = self.producers.token_ids_of(name);
-        Self {
-            caller: Some(app),
-            ..self.clone()
-        }
-    }
-
-    /// Whether `PRODUCER_RULES` or `APP_WEBHOOK_URL` mentions an app that has neither a token nor a service binding.
-    pub fn names_an_app_without_token(&self) -> bool {
-        let with_endpoint = self.app_endpoints.iter().map(|endpoint| &endpoint.name);
-        let mut names = self.apps.iter().map(|app| &app.name).chain(with_endpoint);
-        // The empty name belongs to the endpoint that all apps share.
-        names.any(|name| !name.is_empty() && !self.producers.has_name(name))
-    }
-
-    /// If the caller is restricted to its own mails (`mails=own`), the names under which they may be recorded.
-    pub fn owner(&self) -> Option<Vec<String>> {
-        let app = self.caller.as_ref()?;
-        app.has_own_mails.then(|| app.names())
-    }
-
-    /// The ids (hash prefixes) of the calling app's API tokens.
-    ///
-    /// If the settings give a token no app name, its mails are recorded under its id. These ids therefore find the
-    /// mails from before the app was named.
-    pub fn caller_tokens(&self) -> Vec<String> {
-        self.caller.as_ref().map(|app| app.tokens.clone()).unwrap_or_default()
-    }
-
-    /// All [names](App::names) of the apps with `mails=own`. No other app receives events about their mails.
-    pub fn isolated_app_names(&self) -> Vec<String> {
-        let isolated_apps = self.apps.iter().filter(|app| app.has_own_mails);
-        isolated_apps.flat_map(App::names).collect()
-    }
-
-    /// Returns the settings that `next_step` needs to decide whether a mail is sent, delayed or stopped.
+    /// Returns the settings that decide whether a mail is sent, delayed or stopped.
     pub fn program(&self) -> Program<'_> {
         Program {
             kinds: self.policy.kinds(),
@@ -275,68 +234,6 @@ impl Config {
             pause: self.timing.pause,
             isolated_crashes_max: self.timing.isolated_crashes_max,
         }
-    }
-
-    /// The timing settings, with this provider's own rate limit and idempotency key lifetime.
-    pub fn timing_of(&self, provider: &str) -> Timing {
-        let timing = Timing {
-            window: self.providers.window(provider),
-            ..self.timing
-        };
-        match self
-            .providers
-            .account(provider)
-            .and_then(|account| account.calls_per_second)
-        {
-            // `for_families` recomputes the share of the new rate limit that is reserved for urgent mails.
-            Some(calls_per_second) => Timing {
-                calls_per_second,
-                ..timing
-            }
-            .for_families(self.policy),
-            None => timing,
-        }
-    }
-
-    /// Returns which mail to pause when this provider fails: `*` (all mail) if it sends every family, and otherwise the
-    /// names of the families that it sends.
-    pub fn scopes_to_pause_for(&self, provider: &str) -> Vec<String> {
-        let uses_provider = |family: &&Family| self.providers.of_family(family.name) == provider;
-        if self.policy.families().all(|family| uses_provider(&family)) {
-            return vec!["*".to_owned()];
-        }
-        let families = self.policy.families().filter(uses_provider);
-        families.map(|family| family.name.to_owned()).collect()
-    }
-
-    /// Whether delivery and bounce events can arrive from every provider in use, by webhook or through the events
-    /// queue.
-    pub fn gets_events(&self) -> bool {
-        let channels = EventChannels {
-            has_webhook_secrets: !matches!(self.webhooks, WebhookSecrets::Closed),
-            has_queue: self.events_queue_name.is_some(),
-        };
-        let has_events_configured = |name| {
-            let provider = provider::named(name).zip(self.credentials.providers.get(name));
-            provider.is_some_and(|(provider, access)| provider.has_events_configured(access, channels))
-        };
-        let mut families = self.policy.families();
-        families.all(|family| self.providers.candidates_for(family.name).all(has_events_configured))
-    }
-
-    /// JSON array of the families whose mails go out in batch calls.
-    pub fn batch_families(&self) -> String {
-        // An `at_least_once` family prefers a duplicate to a lost mail. One of its mails may have to be sent again
-        // through the fallback provider by itself, so it is never batched.
-        let goes_in_batch_calls =
-            |family: &&Family| family.batch && !family.at_least_once && self.providers.takes_batches_of(family.name);
-        let names: Vec<&str> = self
-            .policy
-            .families()
-            .filter(goes_in_batch_calls)
-            .map(|family| family.name)
-            .collect();
-        serde_json::Value::from(names).to_string()
     }
 }
 

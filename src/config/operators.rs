@@ -125,18 +125,16 @@ impl Operators {
         // Refuse an address that normalisation changes beyond its case: a lookalike may be another person's account.
         let email = normalised(email).filter(|normalised| normalised.eq_ignore_ascii_case(email))?;
         let domain = email.get(email.rfind('@')?..)?;
+        if let Some(role) = self.rule_of(&email) {
+            return Some(role);
+        }
+        let domain_role = self.rule_of(domain)?;
         // `counted_as` removes the `+tag` and dots, so that all variants of an address compare equal.
         let mailbox = |email: &str| Some(address::from_parts(email, None).ok()?.counted_as());
         let base_address = mailbox(&email);
         let rules_of_variants = self.rules.iter().filter(|(name, _)| mailbox(name) == base_address);
         // Without a rule of its own, the address gets the lowest of its domain's role and its variants' roles.
-        self.rule_of(&email).or_else(|| {
-            Some(
-                rules_of_variants
-                    .map(|(_, role)| *role)
-                    .fold(self.rule_of(domain)?, Role::min),
-            )
-        })
+        Some(rules_of_variants.map(|(_, role)| *role).fold(domain_role, Role::min))
     }
 }
 
@@ -161,8 +159,10 @@ pub(super) fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingE
             None if is_name(name) => name.to_owned(),
             None => return Err(MALFORMED),
         };
-        let is_new = rules.iter().all(|(other, _)| *other != name);
-        rules.push((name, Role::of_rule(rule).filter(|_| is_new).ok_or(MALFORMED)?));
+        if rules.iter().any(|(other, _)| *other == name) {
+            return Err(MALFORMED);
+        }
+        rules.push((name, Role::of_rule(rule).ok_or(MALFORMED)?));
     }
     Ok(rules)
 }
@@ -170,17 +170,17 @@ pub(super) fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingE
 /// Reads the two Cloudflare Access settings, which must be set together; `None` if neither is set.
 fn access(lookup: &dyn Lookup) -> Result<Option<AccessApplication>, SettingError> {
     let Some(domain) = read::optional(lookup, TEAM_DOMAIN).map(|domain| domain.to_ascii_lowercase()) else {
-        let lacks_domain = SettingError::invalid(AUDIENCE, "needs ACCESS_TEAM_DOMAIN");
-        return read::optional(lookup, AUDIENCE).map_or(Ok(None), |_| Err(lacks_domain));
+        return match read::optional(lookup, AUDIENCE) {
+            Some(_) => Err(SettingError::invalid(AUDIENCE, "needs ACCESS_TEAM_DOMAIN")),
+            None => Ok(None),
+        };
     };
     let url = if domain.contains("://") {
         domain
     } else {
         format!("https://{domain}")
     };
-    // The closure passes the URL to the validator as a setting's value. More than the two slashes of `://` mean a path.
-    let issuer = read::address(&|_: &str| Some(url.clone()), TEAM_DOMAIN).ok();
-    let issuer = issuer.filter(|url| url.contains('.') && url.matches('/').count() == 2);
+    let issuer = read::origin(&url).filter(|origin| origin.contains('.'));
     Ok(Some(AccessApplication {
         issuer: issuer.ok_or(SettingError::invalid(
             TEAM_DOMAIN,

@@ -8,11 +8,11 @@ use std::sync::OnceLock;
 
 use serde_json::json;
 
+use crate::config::SettingError;
 use crate::config::timing::interval_ms;
 pub use crate::mail::family::FamilyVersion;
 use crate::mail::family::{Family, Mode, families};
 use crate::mail::message::content::MailContent;
-use crate::mail::sorting::Gather;
 use crate::render::template;
 
 /// The families that this deployment can send. They never change while a Worker runs, but during a rollout two
@@ -46,27 +46,19 @@ impl Policy {
 
     /// Builds the policy of a deployment that has exactly these families.
     pub fn of(kinds: Vec<FamilyVersion>) -> Self {
-        let known: Vec<_> = kinds
-            .iter()
-            .filter(|kind| kind.can_be_rendered())
-            .map(|kind| {
-                json!({
-                    "family": kind.family.name,
-                    "template": kind.family.template,
-                    "version": kind.version,
-                })
-            })
-            .collect();
-        // Shadow counts as held: another system sends such a family, so mails recorded while it was live must not go out as well.
-        let held: serde_json::Map<_, _> = kinds
-            .iter()
-            .map(|kind| {
-                (
-                    kind.family.name.to_owned(),
-                    json!(u8::from(kind.family.mode != Mode::Live)),
-                )
-            })
-            .gather();
+        let mut known = Vec::new();
+        let mut held = serde_json::Map::new();
+        for kind in &kinds {
+            let Family {
+                name, template, mode, ..
+            } = kind.family;
+            if kind.can_be_rendered() {
+                known.push(json!({ "family": name, "template": template, "version": kind.version }));
+            }
+            // Shadow counts as held: another system sends such a family, so mails recorded while it was live must not
+            // go out as well.
+            held.insert(name.to_owned(), json!(u8::from(mode != Mode::Live)));
+        }
         Self {
             known_templates: json!(known).to_string(),
             held_families: serde_json::Value::Object(held).to_string(),
@@ -92,6 +84,21 @@ impl Policy {
     /// The family of this name.
     pub fn family(&self, name: &str) -> Option<&Family> {
         self.families().find(|family| family.name == name)
+    }
+
+    /// Fails if one of the `names` that a setting lists is not a family's.
+    pub(super) fn check_family_names<'a>(
+        &self,
+        setting: &'static str,
+        mut names: impl Iterator<Item = &'a String>,
+    ) -> Result<(), SettingError> {
+        if names.any(|name| self.family(name).is_none()) {
+            return Err(SettingError::invalid(
+                setting,
+                "names a family that families.toml does not have",
+            ));
+        }
+        Ok(())
     }
 
     /// Whether the entire content of this family's mails is secret. An unknown family counts as sensitive, because it

@@ -1,13 +1,16 @@
 //! Reads which provider sends each family of mails (`PROVIDER`, such as `resend,newsletter:ses`), the
-//! `FALLBACK_PROVIDER`, and each provider's credentials and rate limit.
+//! `FALLBACK_PROVIDER`, and each provider's credentials and rate limit. The methods of `Config` that depend on a
+//! provider are here too.
 
 use std::collections::BTreeMap;
 
 use super::policy::Policy;
 use super::read::{self, Lookup, SettingError};
 use super::timing::{CALLS_PER_SECOND_MAX, Timing};
+use super::{Config, WebhookSecrets};
 use crate::mail::providers::{Account, Providers};
 use crate::provider::settings::{BadSetting, Settings};
+use crate::provider::webhook::EventChannels;
 use crate::provider::{self, Access, Provider};
 
 const NAME: &str = "PROVIDER";
@@ -18,21 +21,17 @@ const DEFAULT: &str = "resend";
 /// Reads which provider sends which family (kind of mail). The first entry is the default provider (`usual`). The
 /// result's `accounts` is left empty for the function `read` to fill.
 pub(super) fn read_assignment(lookup: &dyn Lookup) -> Result<Providers, SettingError> {
-    let invalid_list = || {
-        let rule = "must name a provider (resend, cloudflare, ses or smtp), and may go on with family:provider for families that go out through another, comma separated";
-        SettingError::invalid(NAME, rule)
-    };
+    const INVALID_LIST: SettingError = SettingError::invalid(
+        NAME,
+        "must name a provider (resend, cloudflare, ses or smtp), and may go on with family:provider for families that go out through another, comma separated",
+    );
     let text = read::list(lookup, NAME).unwrap_or_else(|| DEFAULT.to_owned());
-    let named = |name: &str| {
-        provider::named(name.trim())
-            .map(Provider::name)
-            .ok_or_else(invalid_list)
-    };
+    let named = |name: &str| provider::named(name.trim()).map(Provider::name).ok_or(INVALID_LIST);
     let mut entries = text.split(',');
     let usual = named(entries.next().unwrap_or_default())?;
     let mut of_families = BTreeMap::new();
     for entry in entries {
-        let (family, provider) = entry.split_once(':').ok_or_else(invalid_list)?;
+        let (family, provider) = entry.split_once(':').ok_or(INVALID_LIST)?;
         of_families.insert(family.trim().to_owned(), named(provider)?);
     }
     let fallback = read::optional(lookup, FALLBACK).map(|name| {
@@ -62,12 +61,7 @@ pub(super) fn read(
     timing: &Timing,
 ) -> Result<(Providers, BTreeMap<&'static str, Access>), SettingError> {
     let mut providers = read_assignment(lookup)?;
-    if providers.of_families.keys().any(|name| policy.family(name).is_none()) {
-        return Err(SettingError::invalid(
-            NAME,
-            "names a family that families.toml does not have",
-        ));
-    }
+    policy.check_family_names(NAME, providers.of_families.keys())?;
     let mut credentials = BTreeMap::new();
     for provider in provider::ALL {
         let name = provider.name();
@@ -100,6 +94,60 @@ pub(super) fn read(
         credentials.extend(access.map(|access| (name, access)));
     }
     Ok((providers, credentials))
+}
+
+impl Config {
+    /// The timing settings, with this provider's own rate limit and idempotency key lifetime.
+    pub fn timing_of(&self, provider: &str) -> Timing {
+        let mut timing = self.timing;
+        timing.window = self.providers.window(provider);
+        if let Some(account) = self.providers.account(provider)
+            && let Some(calls_per_second) = account.calls_per_second
+        {
+            timing.calls_per_second = calls_per_second;
+            // This recomputes the share of the rate limit that is reserved for urgent mails.
+            timing = timing.for_families(self.policy);
+        }
+        timing
+    }
+
+    /// Returns which mail to pause when this provider fails: `*` (all mail) if it sends every family, and otherwise the
+    /// names of the families that it sends.
+    pub fn scopes_to_pause_for(&self, provider: &str) -> Vec<String> {
+        let names = self.policy.families().map(|family| family.name.to_owned());
+        let (affected, unaffected): (Vec<_>, _) = names.partition(|name| self.providers.of_family(name) == provider);
+        if unaffected.is_empty() {
+            vec!["*".to_owned()]
+        } else {
+            affected
+        }
+    }
+
+    /// Whether delivery and bounce events can arrive from every provider in use, by webhook or through the events
+    /// queue.
+    pub fn gets_events(&self) -> bool {
+        let channels = EventChannels {
+            has_webhook_secrets: !matches!(self.webhooks, WebhookSecrets::Closed),
+            has_queue: self.events_queue_name.is_some(),
+        };
+        let has_events_configured = |name| {
+            let provider = provider::named(name).zip(self.credentials.providers.get(name));
+            provider.is_some_and(|(provider, access)| provider.has_events_configured(access, channels))
+        };
+        let mut families = self.policy.families();
+        families.all(|family| self.providers.candidates_for(family.name).all(has_events_configured))
+    }
+
+    /// JSON array of the families whose mails go out in batch calls.
+    pub fn batch_families(&self) -> String {
+        // An `at_least_once` family prefers a duplicate to a lost mail. One of its mails may have to be sent again
+        // through the fallback provider by itself, so it is never batched.
+        let batched = self
+            .policy
+            .families()
+            .filter(|family| family.batch && !family.at_least_once && self.providers.takes_batches_of(family.name));
+        serde_json::Value::from_iter(batched.map(|family| family.name)).to_string()
+    }
 }
 
 /// Lets a provider's module read its settings without depending on `config`.

@@ -51,14 +51,6 @@ pub enum SettingError {
         /// The largest value.
         most: u64,
     },
-    /// Two settings contradict each other.
-    #[error(transparent)]
-    Timing(#[from] TimingError),
-}
-
-/// Two settings that contradict each other.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum TimingError {
     /// `LEASE_MS`, the time for which a queue consumer reserves mails, is shorter than it may need to send them (a
     /// *claim*).
     #[error("LEASE_MS must be at least {needed_ms}, the length of a claim; or leave it unset")]
@@ -86,8 +78,8 @@ impl SettingError {
     pub const fn setting(&self) -> &'static str {
         match self {
             Self::Missing(name) | Self::Invalid { name, .. } | Self::OutOfBounds { name, .. } => name,
-            Self::Timing(TimingError::LeaseTooShort { .. }) => "LEASE_MS",
-            Self::Timing(TimingError::MarginTooShort { .. }) => "PROVIDER_WINDOW_MARGIN_MS",
+            Self::LeaseTooShort { .. } => "LEASE_MS",
+            Self::MarginTooShort { .. } => "PROVIDER_WINDOW_MARGIN_MS",
         }
     }
 
@@ -97,7 +89,7 @@ impl SettingError {
             Self::Missing(_) => RefusalCode::SettingMissing,
             Self::Invalid { .. } => RefusalCode::SettingInvalid,
             Self::OutOfBounds { .. } => RefusalCode::SettingOutOfBounds,
-            Self::Timing(_) => RefusalCode::SettingsContradict,
+            Self::LeaseTooShort { .. } | Self::MarginTooShort { .. } => RefusalCode::SettingsContradict,
         }
     }
 
@@ -114,6 +106,11 @@ pub(super) fn optional(lookup: &dyn Lookup, name: &str) -> Option<String> {
         .get(name)
         .map(|value| value.trim().to_owned())
         .filter(|value| !value.is_empty())
+}
+
+/// Whether the Worker has a service binding of this name.
+pub(super) fn has_binding(lookup: &dyn Lookup, name: &str) -> bool {
+    lookup.get(name).is_some_and(|value| !value.trim().is_empty())
 }
 
 /// Reads a comma-separated list, ignoring a trailing comma.
@@ -138,30 +135,48 @@ pub(super) fn required(lookup: &dyn Lookup, name: &'static str) -> Result<String
 
 pub(super) const ADDRESS_RULE: &str = "must be an https:// (locally http://) address";
 
-/// Reads a base URL, without its trailing slash. `libsql://` means `https://`.
+/// Reads a required base URL.
 pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String, SettingError> {
-    let text = required(lookup, name)?;
-    let text = text
-        .strip_prefix("libsql://")
-        .map_or_else(|| text.clone(), |rest| format!("https://{rest}"));
-    let host = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
-    match host {
-        // Tokens and mail content are sent there, so plain HTTP is allowed only on this machine.
-        Some(host) if is_unambiguous_url(host) && (text.starts_with("https://") || is_loopback(&text)) => {
-            Ok(text.trim_end_matches('/').to_owned())
-        }
-        _ => Err(SettingError::invalid(name, ADDRESS_RULE)),
+    base_url(&required(lookup, name)?).ok_or(SettingError::invalid(name, ADDRESS_RULE))
+}
+
+/// Reads a base URL that has a default.
+pub(super) fn address_or(lookup: &dyn Lookup, name: &'static str, default: &str) -> Result<String, SettingError> {
+    match optional(lookup, name) {
+        Some(_) => address(lookup, name),
+        None => Ok(default.to_owned()),
     }
 }
 
-/// Reads a webhook URL, which may have a query, as those of chat services do.
-pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<String>, SettingError> {
-    let Some(text) = optional(lookup, name) else {
-        return Ok(None);
+/// Validates a base URL, and removes its trailing slash. `libsql://` means `https://`.
+fn base_url(text: &str) -> Option<String> {
+    let (scheme, rest) = text.split_once("://")?;
+    let scheme = match scheme {
+        "https" | "libsql" => "https",
+        // Tokens and mail content are sent there, so plain HTTP is allowed only on this machine.
+        "http" if is_loopback(text) => "http",
+        _ => return None,
     };
-    let (before, query) = text.split_once('?').unwrap_or((&text, ""));
-    // Validate the part before the query as a base URL, by passing it as the setting's value.
-    let checked = address(&|_: &str| Some(before.to_owned()), name)?;
+    is_unambiguous_url(rest).then(|| format!("{scheme}://{}", rest.trim_end_matches('/')))
+}
+
+/// Validates a base URL that must have no path, so that its only slashes are those of `://`.
+pub(super) fn origin(text: &str) -> Option<String> {
+    base_url(text).filter(|url| url.matches('/').count() == 2)
+}
+
+/// Reads an optional webhook URL.
+pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<String>, SettingError> {
+    optional(lookup, name).map(|text| webhook_url(name, &text)).transpose()
+}
+
+/// Validates a webhook URL from the setting `name`. It may have a query, as those of chat services do.
+pub(super) fn webhook_url(name: &'static str, text: &str) -> Result<String, SettingError> {
+    let (base, query) = text.split_once('?').unwrap_or((text, ""));
+    if base.is_empty() {
+        return Err(SettingError::Missing(name));
+    }
+    let base = base_url(base.trim()).ok_or(SettingError::invalid(name, ADDRESS_RULE))?;
     // The dummy host `x/` lets the same check of characters apply to the query, where further `?` are allowed.
     if !is_unambiguous_url(&format!("x/{}", query.replace('?', ""))) {
         return Err(SettingError::invalid(
@@ -170,7 +185,7 @@ pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<Str
         ));
     }
     // Without a query, the trailing slash is removed. With one, the URL is kept as written.
-    Ok(Some(if query.is_empty() { checked } else { text }))
+    Ok(if query.is_empty() { base } else { text.to_owned() })
 }
 
 /// Whether the part of a URL after `//` begins with a host that every URL parser reads the same way.

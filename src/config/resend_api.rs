@@ -21,16 +21,13 @@ pub(super) fn read(lookup: &dyn Lookup) -> Result<ResendApi, SettingError> {
         Some("uuid") => true,
         Some(_) => return Err(SettingError::invalid("RESEND_IDS", "must be uuid or prefixed")),
     };
-    let account = read::optional(lookup, "RESEND_ACCOUNT_KEY").map(|key| {
-        let url = read::optional(lookup, "PROVIDER_URL").map(|_| read::address(lookup, "PROVIDER_URL"));
-        Ok::<_, SettingError>(Access {
-            url: url.transpose()?.unwrap_or_else(|| URL_DEFAULT.to_owned()),
+    let account = match read::optional(lookup, "RESEND_ACCOUNT_KEY") {
+        Some(key) => Some(Access {
+            url: read::address_or(lookup, "PROVIDER_URL", URL_DEFAULT)?,
             key,
             ..Access::default()
-        })
-    });
-    Ok(ResendApi {
-        has_uuids,
-        account: account.transpose()?,
-    })
+        }),
+        None => None,
+    };
+    Ok(ResendApi { has_uuids, account })
 }

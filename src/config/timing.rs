@@ -9,7 +9,7 @@ use core::time::Duration;
 use az::SaturatingAs;
 
 use super::policy::Policy;
-use super::read::{Lookup, SettingError, TimingError, number};
+use super::read::{Lookup, SettingError, number};
 use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::window::ProviderWindow;
 use crate::ports::subrequests::{CONSUMER, Subrequests};
@@ -103,8 +103,7 @@ impl Timing {
     pub(super) fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
         // Both helpers take a setting's name, its default and its `(minimum, maximum)`.
         let ms = |name, default, bounds| number(lookup, name, default, bounds).map(Duration::from_millis);
-        let count =
-            |name, default, bounds| number(lookup, name, default, bounds).map(|value| value.saturating_as::<u32>());
+        let count = |name, default, bounds| number(lookup, name, default, bounds).map(u64::saturating_as::<u32>);
         let mut timing = Self {
             provider_timeout: ms("PROVIDER_TIMEOUT_MS", 10_000, (100, 60_000))?,
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
@@ -164,15 +163,15 @@ impl Timing {
     }
 
     /// Checks that the settings do not contradict each other.
-    pub fn check(&self) -> Result<(), TimingError> {
+    pub fn check(&self) -> Result<(), SettingError> {
         let needed_ms = whole_ms(self.claim_time);
         if whole_ms(self.lease) < needed_ms {
-            return Err(TimingError::LeaseTooShort { needed_ms });
+            return Err(SettingError::LeaseTooShort { needed_ms });
         }
         let needed = self.margin_min();
         if !self.window.length.is_zero() && self.window.margin < needed {
             let needed_ms = whole_ms(needed);
-            return Err(TimingError::MarginTooShort { needed_ms });
+            return Err(SettingError::MarginTooShort { needed_ms });
         }
         Ok(())
     }
@@ -247,7 +246,7 @@ impl Timing {
 }
 
 fn whole_ms(duration: Duration) -> u64 {
-    duration.as_millis().saturating_as::<u64>()
+    duration.as_millis().saturating_as()
 }
 
 /// Returns the interval in ms for `count` events in `within_ms`, rounded up so that the rate is never exceeded; 0 for

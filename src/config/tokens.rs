@@ -84,12 +84,10 @@ impl TokenList {
         for secret in secrets {
             let text = read::optional(lookup, &secret).unwrap_or_default();
             let (entry, rules) = text.split_once(char::is_whitespace).unwrap_or((&text, ""));
-            match token(entry, &secret).filter(|_| are_valid_rules(rules.trim())) {
-                Some(token) => list.tokens.push(Token {
-                    rules: rules.trim().to_owned(),
-                    ..token
-                }),
-                None => list.broken.push(secret),
+            let rules = rules.trim().to_owned();
+            match token(entry, &secret) {
+                Some(token) if are_valid_rules(&rules) => list.tokens.push(Token { rules, ..token }),
+                _ => list.broken.push(secret),
             }
         }
         Ok(list)
@@ -125,8 +123,8 @@ impl TokenList {
     /// The ids of the tokens with this name, except ids that are themselves in use as a name.
     pub fn token_ids_of(&self, name: &str) -> Vec<String> {
         let named_tokens = self.tokens.iter().filter(|token| token.name == name);
-        let token_id = named_tokens.map(|token| token_id(&token.hash));
-        token_id.filter(|id| self.names().all(|taken| taken != id)).collect()
+        let ids = named_tokens.map(|token| token_id(&token.hash));
+        ids.filter(|id| !self.has_name(id)).collect()
     }
 
     /// This name, followed by the ids of its tokens. An app's mails may be stored under any of them.
@@ -161,7 +159,7 @@ impl TokenList {
 
     /// Finds the entry for a presented token. Hashes are compared in constant time.
     pub fn find(&self, token: &str) -> Option<&Token> {
-        let hash: [u8; 32] = Sha256::digest(token.as_bytes()).into();
+        let hash: [u8; 32] = Sha256::digest(token).into();
         self.tokens.iter().find(|known| bool::from(known.hash.ct_eq(&hash)))
     }
 
@@ -186,13 +184,11 @@ pub fn is_name(name: &str) -> bool {
 /// Parses an entry of the form `hash` or `name:hash`. `secret` names the Worker secret that it came from.
 fn token(entry: &str, secret: &str) -> Option<Token> {
     let (name, hash) = match entry.split_once(':') {
-        Some((name, hash)) => (Some(name.trim()), hash),
+        Some((name, hash)) if is_name(name.trim()) => (Some(name.trim()), hash),
+        Some(_) => return None,
         None => (None, entry),
     };
-    if name.is_some_and(|name| !is_name(name)) {
-        return None;
-    }
-    let hash = unhex(hash.trim())?;
+    let hash = hex::FromHex::from_hex(hash.trim()).ok()?;
     Some(Token {
         name: name.map_or_else(|| token_id(&hash), str::to_owned),
         hash,
@@ -204,11 +200,6 @@ fn token(entry: &str, secret: &str) -> Option<Token> {
 /// The token's id: the first eight hex digits of its hash.
 fn token_id(hash: &[u8; 32]) -> String {
     hex::encode(hash.get(..4).unwrap_or_default())
-}
-
-fn unhex(text: &str) -> Option<[u8; 32]> {
-    let mut bytes = [0; 32];
-    hex::decode_to_slice(text, &mut bytes).ok().map(|()| bytes)
 }
 
 #[cfg(test)]
