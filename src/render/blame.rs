@@ -11,8 +11,9 @@ use std::error::Error as _;
 use minijinja::value::ValueKind;
 use minijinja::{Error, ErrorKind, Value};
 
+use crate::mail::message::address::breaks_a_header;
 use crate::render::data::{LookUp, Operand, Refusal, Trace, place_of_object};
-use crate::render::error::{InvalidData, RenderError, breaks_line};
+use crate::render::error::{InvalidData, RenderError};
 
 /// A value's path in the data.
 type Place = Vec<String>;
@@ -28,31 +29,29 @@ pub(super) fn blame(trace: &Trace, error: &Error, traced_error: Option<&Error>) 
     let refusal = traced_error.map_or(error, innermost).source();
     let refusal = refusal.and_then(|source| source.downcast_ref::<Refusal>());
     // The engine writes "`offer.name` is undefined".
-    let missing = error.detail().filter(|detail| detail.contains("` is undefined"));
-    let missing = missing.and_then(|detail| detail.split('`').nth(1));
-    let code = refusal.map_or_else(|| code_of(error.kind(), missing), |refusal| refusal.error);
-    let site = refusal.map_or("", |refusal| &refusal.site);
-    let expression = expression_of(error).unwrap_or_default();
-    let place = match refusal.map(|refusal| &refusal.value) {
+    let detail = error.detail().filter(|detail| detail.contains("` is undefined"));
+    let missing_name = detail.and_then(|detail| detail.split('`').nth(1));
+    let code = refusal.map_or_else(|| code_of(error.kind(), missing_name), |refusal| refusal.error);
+    let search = Search {
+        trace,
+        code,
+        expression: expression_of(error).unwrap_or_default(),
+    };
+    let place = match (refusal, missing_name) {
+        // No single value causes these errors.
         _ if matches!(code, RenderError::ContentTooLarge | RenderError::TemplateFailed) => None,
-        // A value was rejected. Find it in the data, or else the values that it was computed from.
-        Some(value) if !value.is_undefined() => {
-            path_of_value(trace, value, if site.is_empty() { expression } else { site })
-                .or_else(|| faulty_operand_path(trace, expression, code))
-                .or_else(|| source_string_path(trace, value.as_str()?))
+        (Some(refusal), _) if !refusal.value.is_undefined() => search.rejected_value(refusal),
+        // A check found a value missing. Its site names the value, unless the engine names a different one.
+        (Some(refusal), _) => {
+            let checked_name = refusal.site.split(' ').next().unwrap_or_default();
+            let different_name = missing_name.filter(|name| !checked_name.contains(name));
+            search.missing_value(different_name.unwrap_or(checked_name))
         }
         // `{% for a, b in list %}` failed on the item that was read last.
-        None if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::place),
+        (None, _) if error.kind() == ErrorKind::CannotUnpack => trace.look_ups.last().map(LookUp::place),
+        (None, Some(name)) => search.missing_value(name),
         // The engine failed on an operation, such as `"a" - 1`.
-        None if missing.is_none() => faulty_operand_path(trace, expression, code),
-        // A value is missing. Use its name from the site, unless the engine names a different value.
-        _ => {
-            let source_name = site.split(' ').next().unwrap_or_default();
-            let source_name = missing
-                .filter(|missing| !source_name.contains(missing))
-                .unwrap_or(source_name);
-            missing_value_path(trace, source_name).or_else(|| faulty_operand_path(trace, expression, code))
-        }
+        (None, None) => search.faulty_operands(),
     };
     InvalidData {
         error: code,
@@ -108,114 +107,165 @@ fn is_named(look_up: &LookUp, text: &str) -> bool {
     }
 }
 
-/// Returns the path of a missing value. If the template prints `offer.name` and `offer` is missing, the path is still
-/// `offer.name`.
-fn missing_value_path(trace: &Trace, source_name: &str) -> Option<Place> {
-    let recent = || trace.look_ups.iter().rev();
-    let absent = recent().find(|look_up| look_up.found.is_undefined() && is_named(look_up, source_name));
-    // Otherwise, the parent may be a string, number or null where the template expects an object.
-    let (parent_names, _) = source_name.rsplit_once('.').unwrap_or_default();
-    let non_object_parent = || {
-        let holder = recent().find(|look_up| look_up.key.is_number() || is_named(look_up, parent_names));
-        holder.filter(|look_up| !parent_names.is_empty() && look_up.found.kind() != ValueKind::Map)
-    };
-    let look_up = absent.or_else(non_object_parent)?;
-    // Append the parts of the name that follow the failed look-up, such as `name` after `offer`.
-    let key = look_up.key.as_str();
-    let rest = source_name.split('.').skip_while(|name| Some(*name) != key).skip(1);
-    Some(look_up.place().into_iter().chain(rest.map(str::to_owned)).collect())
+/// The evidence about one failure. Each method looks for a path in it, and returns `None` if it finds none.
+struct Search<'a> {
+    trace: &'a Trace,
+    code: RenderError,
+    /// The source of the failed expression, including its checks.
+    expression: &'a str,
 }
 
-/// Returns a value's path in the data, or `None` if the template computed it.
-///
-/// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest look-up
-/// whose key occurs in `names`.
-fn path_of_value(trace: &Trace, value: &Value, names: &str) -> Option<Place> {
-    if value.as_object().is_some() {
-        return place_of_object(value);
+impl Search<'_> {
+    /// Finds a rejected value in the data, or else the values that it was computed from.
+    fn rejected_value(&self, Refusal { value, site, .. }: &Refusal) -> Option<Place> {
+        self.locate(value, if site.is_empty() { self.expression } else { site })
+            .or_else(|| self.faulty_operands())
+            .or_else(|| self.source_of_string(value.as_str()?))
     }
-    let is_same_value = |look_up: &&LookUp| match value.as_str().zip(look_up.found.as_str()) {
-        Some((text, found)) => core::ptr::eq(text, found),
-        None => look_up.found.kind() == value.kind() && look_up.found == *value,
-    };
-    let equal = || trace.look_ups.iter().rev().filter(is_same_value);
-    let named = equal().find(|look_up| is_named(look_up, names));
-    named
-        .map(LookUp::place)
-        .or_else(|| common_prefix(equal().map(LookUp::place)))
+
+    /// Finds the missing value that the template calls `name`. For `offer.name`, the path ends in `offer.name` even if
+    /// `offer` itself is missing.
+    fn missing_value(&self, name: &str) -> Option<Place> {
+        let look_ups = &self.trace.look_ups;
+        let absent = look_ups
+            .iter()
+            .rfind(|look_up| look_up.found.is_undefined() && is_named(look_up, name));
+        // Otherwise, the parent may be a string, number or null where the template expects an object.
+        let (parent_name, _) = name.rsplit_once('.').unwrap_or_default();
+        let non_object_parent = look_ups
+            .iter()
+            .rfind(|look_up| look_up.key.is_number() || is_named(look_up, parent_name))
+            .filter(|parent| !parent_name.is_empty() && parent.found.kind() != ValueKind::Map);
+        let Some(failed) = absent.or(non_object_parent) else {
+            return self.faulty_operands();
+        };
+        let steps_after_failure = name
+            .split('.')
+            .skip_while(|step| Some(*step) != failed.key.as_str())
+            .skip(1);
+        let mut place = failed.place();
+        place.extend(steps_after_failure.map(str::to_owned));
+        Some(place)
+    }
+
+    /// Finds a value in the data, unless the template computed it.
+    ///
+    /// Strings, lists and maps are matched by identity. Other values are matched by equality, preferring the latest
+    /// look-up whose key occurs in `source`.
+    fn locate(&self, value: &Value, source: &str) -> Option<Place> {
+        if value.as_object().is_some() {
+            return place_of_object(value);
+        }
+        let is_same_value = |look_up: &&LookUp| match value.as_str().zip(look_up.found.as_str()) {
+            Some((text, found)) => core::ptr::eq(text, found),
+            None => look_up.found.kind() == value.kind() && look_up.found == *value,
+        };
+        let candidates = self.trace.look_ups.iter().filter(is_same_value);
+        match candidates.clone().rfind(|look_up| is_named(look_up, source)) {
+            Some(look_up) => Some(look_up.place()),
+            None => common_prefix(candidates.map(LookUp::place)),
+        }
+    }
+
+    /// Finds the common path of the operands that may have made the expression fail.
+    fn faulty_operands(&self) -> Option<Place> {
+        let mut suspects = checked_operands(self.trace, self.expression);
+        let Some(&latest) = suspects.first() else {
+            let last_look_up = self.trace.look_ups.last()?;
+            return is_named(last_look_up, self.expression).then(|| last_look_up.place());
+        };
+        let verdict = if self.code == RenderError::SubjectInvalid {
+            subject_verdict
+        } else {
+            type_verdict
+        };
+        // Blame the invalid operands, or else those that may be invalid, or else a zero divisor.
+        let has_invalid = suspects.iter().any(|operand| verdict(operand) == Verdict::Invalid);
+        let blamed = if has_invalid {
+            Verdict::Invalid
+        } else {
+            Verdict::Unknown
+        };
+        suspects.retain(|operand| verdict(operand) == blamed);
+        if suspects.is_empty() && latest.value == Value::from(0) && self.expression.contains(['/', '%']) {
+            suspects.push(latest);
+        }
+        suspects.retain(|operand| !operand.value.is_undefined());
+        common_prefix(
+            suspects
+                .iter()
+                .filter_map(|operand| self.locate(&operand.value, &operand.site)),
+        )
+    }
+
+    /// Finds the string from which an earlier tag made `derived`, by arithmetic, trimming or changing case.
+    fn source_of_string(&self, derived: &str) -> Option<Place> {
+        self.trace.operands.iter().rev().find_map(|operand| {
+            let text = operand.value.as_str()?;
+            let is_source = if type_verdict(operand) == Verdict::Invalid {
+                // A string was used as a number: `"a" * 2` contains it, and `"a" * 0` is empty.
+                derived.contains(text) || derived.is_empty()
+            } else {
+                derived.trim().eq_ignore_ascii_case(text.trim())
+            };
+            if is_source {
+                self.locate(&operand.value, "")
+            } else {
+                None
+            }
+        })
+    }
 }
 
-/// Returns the common path of the operands that may have made an expression fail.
-fn faulty_operand_path(trace: &Trace, expression: &str, code: RenderError) -> Option<Place> {
+/// Returns the operands that passed a check in the last evaluation of the expression, the latest first.
+fn checked_operands<'a>(trace: &'a Trace, expression: &str) -> Vec<&'a Operand> {
     let mut operands: Vec<&Operand> = Vec::new();
     for operand in trace.operands.iter().rev() {
-        // Older operands belong to another expression, or to an earlier iteration of a loop.
-        let is_repeated = operands.iter().any(|later| later.site == operand.site);
-        if is_repeated || !expression.contains(&format!("\"{}\"", operand.site)) {
+        let is_of_earlier_iteration = operands.iter().any(|later| later.site == operand.site);
+        let is_in_expression = expression.contains(&format!("\"{}\"", operand.site));
+        if is_of_earlier_iteration || !is_in_expression {
             break;
         }
         operands.push(operand);
     }
-    let Some(last) = operands.first().copied() else {
-        // The expression has no checked operand. Use the last look-up, if the expression mentions its key.
-        let last = trace.look_ups.last().filter(|look_up| is_named(look_up, expression));
-        return last.map(LookUp::place);
-    };
-    // For an invalid subject, the faulty operand is the one with a line break.
-    let has_expected_type = |operand: &Operand| match code == RenderError::SubjectInvalid {
-        true => Some(!operand.value.as_str().is_some_and(|text| text.contains(breaks_line))),
-        false => has_expected_type(operand),
-    };
-    // Blame the operands of the wrong type; failing that, those whose expected type is unknown; failing that, a zero
-    // divisor.
-    let has_wrong_type = operands.iter().any(|operand| has_expected_type(operand) == Some(false));
-    // Keep `Some(false)` (wrong type) if there is any, and otherwise `None` (unknown).
-    operands.retain(|operand| has_expected_type(operand) == has_wrong_type.then_some(false));
-    if operands.is_empty() && last.value == Value::from(0) && expression.contains(['/', '%']) {
-        operands.push(last);
-    }
-    let places = operands.iter().filter(|operand| !operand.value.is_undefined());
-    common_prefix(places.filter_map(|operand| path_of_value(trace, &operand.value, &operand.site)))
+    operands
 }
 
-/// Whether an operand has its expected type, or `None` if that is unknown. `#` means a number, `$` a number or numeric
-/// string, and `!` a value that its own filter validates.
-fn has_expected_type(operand: &Operand) -> Option<bool> {
-    let is_number = operand.value.is_number();
-    match operand.site.split(' ').nth(1)?.chars().next()? {
-        '#' => Some(is_number),
-        '$' => Some(is_number || operand.value.as_str().is_some_and(|text| text.parse::<f64>().is_ok())),
-        '!' => Some(true),
-        _ => None,
+/// Whether an operand suits its use.
+#[derive(PartialEq)]
+enum Verdict {
+    Valid,
+    Invalid,
+    Unknown,
+}
+
+/// Judges an operand by the sign in its site: `#` expects a number, `$` a number or numeric string, and `!` a value that
+/// its own filter validates.
+fn type_verdict(Operand { value, site }: &Operand) -> Verdict {
+    let (_name, rest) = site.split_once(' ').unwrap_or_default();
+    match rest.chars().next() {
+        Some('#' | '$') if value.is_number() => Verdict::Valid,
+        Some('$') if value.as_str().is_some_and(|text| text.parse::<f64>().is_ok()) => Verdict::Valid,
+        Some('#' | '$') => Verdict::Invalid,
+        Some('!') => Verdict::Valid,
+        _ => Verdict::Unknown,
     }
 }
 
-/// Returns the path of the string from which an earlier tag derived `made`, by arithmetic, trimming or changing case.
-fn source_string_path(trace: &Trace, made: &str) -> Option<Place> {
-    let is_source = |operand: &&Operand| {
-        operand
-            .value
-            .as_str()
-            .is_some_and(|text| match has_expected_type(operand) {
-                // A string was used as a number: `"a" * 2` contains it, and `"a" * 0` is empty.
-                Some(false) => made.contains(text) || made.is_empty(),
-                Some(true) | None => made.trim().eq_ignore_ascii_case(text.trim()),
-            })
-    };
-    let mut sources = trace.operands.iter().rev().filter(is_source);
-    sources.find_map(|operand| path_of_value(trace, &operand.value, ""))
+/// Judges an operand of a subject, which must stay on one line.
+fn subject_verdict(operand: &Operand) -> Verdict {
+    match operand.value.as_str() {
+        Some(text) if text.contains(breaks_a_header) => Verdict::Invalid,
+        _ => Verdict::Valid,
+    }
 }
 
 /// Returns the longest common prefix of the paths.
 fn common_prefix(places: impl Iterator<Item = Place>) -> Option<Place> {
     places.reduce(|mut common, place| {
-        common.truncate(
-            common
-                .iter()
-                .zip(&place)
-                .take_while(|(one, other)| one == other)
-                .count(),
-        );
+        while !place.starts_with(&common) {
+            common.pop();
+        }
         common
     })
 }

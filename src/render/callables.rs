@@ -33,13 +33,13 @@ pub fn has_method(name: &str) -> bool {
 }
 
 fn passes(test: &str) -> bool {
-    evaluate(test).is_ok_and(|response| response.is_true())
+    evaluate(test).is_ok_and(|result| result.is_true())
 }
 
 fn evaluate(expression: &str) -> Result<Value, minijinja::Error> {
-    static LANGUAGE: OnceLock<Environment<'static>> = OnceLock::new();
-    LANGUAGE
-        .get_or_init(engine::language)
+    static ENGINE: OnceLock<Environment<'static>> = OnceLock::new();
+    ENGINE
+        .get_or_init(engine::base)
         .compile_expression_owned(expression.to_owned())?
         .eval(())
 }

@@ -74,10 +74,13 @@ pub(super) struct Refusal {
 pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
     let is_missing = (value.is_undefined() || value.is_none()) && error != RenderError::TemplateFailed;
     // Provoke the engine's own error for a missing value, because that error names the expression.
-    let cause = Some(value)
-        .filter(|value| value.is_undefined())
-        .and_then(|value| value.get_attr("").err())
-        .unwrap_or_else(|| ErrorKind::InvalidOperation.into());
+    let cause = if value.is_undefined()
+        && let Err(cause) = value.get_attr("")
+    {
+        cause
+    } else {
+        ErrorKind::InvalidOperation.into()
+    };
     cause.with_source(Refusal {
         error: if is_missing { RenderError::DataIncomplete } else { error },
         value: value.clone(),
@@ -85,11 +88,21 @@ pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
     })
 }
 
-/// Builds the error of the filter `refuse`, with which a template itself rejects a value. Unlike in the function above,
+/// Builds the error for a value that a filter cannot use, or that cannot be printed.
+pub(super) fn invalid(value: &Value) -> Error {
+    refuse(RenderError::DataInvalid, value, "")
+}
+
+/// Builds the error for a failure in which no value is at fault.
+pub(super) fn template_failed() -> Error {
+    refuse(RenderError::TemplateFailed, &Value::from(()), "")
+}
+
+/// Builds the error of the filter `refuse`, with which a template itself rejects a value. Unlike in [`invalid`],
 /// null counts as invalid rather than missing.
 pub(super) fn refuse_any(value: &Value) -> Error {
     if !value.is_none() {
-        return refuse(RenderError::DataInvalid, value, "");
+        return invalid(value);
     }
     invalid_as(ErrorKind::InvalidOperation.into(), value)
 }
@@ -151,14 +164,11 @@ impl Object for Traced {
     }
 
     fn enumerate(self: &Arc<Self>) -> Enumerator {
-        self.value
-            .as_object()
-            .map_or(Enumerator::Empty, |object| match object.repr() {
-                ObjectRepr::Seq => Enumerator::Seq(object.enumerator_len().unwrap_or_default()),
-                ObjectRepr::Map | ObjectRepr::Plain | ObjectRepr::Iterable | _ => {
-                    Enumerator::Values(object.try_iter().into_iter().flatten().collect())
-                }
-            })
+        match self.value.as_object() {
+            Some(list) if list.repr() == ObjectRepr::Seq => Enumerator::Seq(list.enumerator_len().unwrap_or_default()),
+            Some(map) => Enumerator::Values(map.try_iter().into_iter().flatten().collect()),
+            None => Enumerator::Empty,
+        }
     }
 
     fn get_value(self: &Arc<Self>, key: &Value) -> Option<Value> {

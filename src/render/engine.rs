@@ -9,9 +9,10 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Object, ObjectRepr, ValueKind};
 use minijinja::{AutoEscape, Environment, Error, Output, State, UndefinedBehavior, Value};
 
+use crate::mail::message::address::breaks_a_header;
 use crate::ports::intl::Intl;
-use crate::render::data::refuse;
-use crate::render::error::{RenderError, breaks_line};
+use crate::render::data::{invalid, refuse, template_failed};
+use crate::render::error::RenderError;
 use crate::render::{filters, formats, jinja, marks, times};
 
 /// The work limit for one part.
@@ -57,16 +58,13 @@ impl Object for FilterContext {
 
 impl FilterContext {
     pub(super) fn of(state: &State<'_, '_>) -> Result<Arc<Self>, Error> {
-        let filter_context = state
-            .lookup(FILTER_CONTEXT)
-            .and_then(|filter_context| filter_context.downcast_object());
-        // `refuse` builds an error from a code, the faulty value and its name. No value is at fault here.
-        filter_context.ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))
+        let variable = state.lookup(FILTER_CONTEXT).unwrap_or_default();
+        variable.downcast_object().ok_or_else(template_failed)
     }
 }
 
 /// Builds the base engine, which defines the template language: syntax, limits and filters, but no template files.
-pub(super) fn language() -> Environment<'static> {
+pub(super) fn base() -> Environment<'static> {
     let mut engine = Environment::new();
     // Drop the line break after each tag. The template compiler has marked the ones to keep.
     engine.set_syntax(
@@ -115,22 +113,16 @@ pub(super) fn for_part(
 /// code.
 fn print(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value, part: Part) -> Result<(), Error> {
     let Some(text) = value.as_str() else {
-        return match value.kind() {
-            // The result of `{{ "a" if b }}` when `b` is false.
-            ValueKind::Undefined => Ok(()),
-            ValueKind::Number | ValueKind::Bool => Ok(write!(out, "{value}")?),
-            ValueKind::None
-            | ValueKind::String
-            | ValueKind::Bytes
-            | ValueKind::Seq
-            | ValueKind::Map
-            | ValueKind::Iterable
-            | ValueKind::Plain
-            | ValueKind::Invalid
-            | _ => Err(refuse(RenderError::DataInvalid, value, "")),
-        };
+        // An undefined value is the result of `{{ "a" if b }}` when `b` is false.
+        if value.is_undefined() {
+            return Ok(());
+        }
+        if matches!(value.kind(), ValueKind::Number | ValueKind::Bool) {
+            return Ok(write!(out, "{value}")?);
+        }
+        return Err(invalid(value));
     };
-    if part == Part::Subject && text.contains(breaks_line) {
+    if part == Part::Subject && text.contains(breaks_a_header) {
         return Err(refuse(RenderError::SubjectInvalid, value, ""));
     }
     if value.is_safe() || !filters::is_html(state) {

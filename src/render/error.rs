@@ -1,5 +1,7 @@
 //! The size limits for a rendered mail, and the errors that rendering can return.
 
+use crate::mail::message::address::breaks_a_header;
+
 /// The maximum size of a rendered subject, HTML and text together: twice the limit on template data. Whole batches of
 /// bodies are held in memory and in the database at once.
 pub const CONTENT_BYTES_MAX: usize = 512 * 1000;
@@ -75,14 +77,9 @@ impl From<RenderError> for InvalidData {
 /// Checks that a subject is one line and not blank. It runs after rendering, so that no value can add a second line.
 pub fn check_subject(subject: &str) -> Result<(), RenderError> {
     let fits = subject.len() <= SUBJECT_BYTES_MAX && !subject.trim().is_empty();
-    if fits && !subject.contains(breaks_line) {
+    if fits && !subject.contains(breaks_a_header) {
         Ok(())
     } else {
         Err(RenderError::SubjectInvalid)
     }
-}
-
-/// Control characters (CR and LF among them) and Unicode's two separators, which some programs turn into line breaks.
-pub(crate) fn breaks_line(character: char) -> bool {
-    character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
 }

@@ -7,7 +7,7 @@ use minijinja::{AutoEscape, Environment, Error, State, Value};
 use url::Url;
 
 use crate::mail::message::invisible::{is_direction_control, is_direction_mark, is_right_to_left};
-use crate::render::data::{refuse, refuse_any};
+use crate::render::data::{invalid, refuse, refuse_any};
 use crate::render::engine::FilterContext;
 use crate::render::error::RenderError;
 use crate::render::marks::{CLOSE, OPEN};
@@ -71,7 +71,10 @@ pub(super) fn is_html(state: &State<'_, '_>) -> bool {
 fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
     let text = value.as_str().unwrap_or_default().trim();
     let non_web_url = || {
-        let url = Url::parse(text).ok().filter(|_| !text.contains(char::is_control))?;
+        if text.contains(char::is_control) {
+            return None;
+        }
+        let url = Url::parse(text).ok()?;
         let is_allowed =
             LINK_SCHEMES.contains(&url.scheme()) || FilterContext::of(state).ok()?.link_schemes.contains(&url.scheme());
         // A phone number is written with spaces, and dialled without.
@@ -82,14 +85,12 @@ fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
         (is_allowed && has_target && url.len() <= LINK_BYTES_MAX && url.bytes().all(is_legal_in_link)).then_some(url)
     };
     let url = normalise_web_url(text).map(Cow::into_owned).or_else(non_web_url);
-    url.ok_or_else(|| refuse(RenderError::DataInvalid, value, ""))
+    url.ok_or_else(|| invalid(value))
 }
 
 /// Prints multi-line text, such as a user's message. In HTML, each line break becomes `<br>`.
 fn paragraph(state: &State<'_, '_>, value: &Value) -> Result<Value, Error> {
-    let text = value
-        .as_str()
-        .ok_or_else(|| refuse(RenderError::DataInvalid, value, ""))?;
+    let text = value.as_str().ok_or_else(|| invalid(value))?;
     if !is_html(state) {
         return Ok(text.replace("\r\n", "\n").into());
     }
@@ -106,7 +107,12 @@ fn isolate(value: &Value) -> Value {
     // `OPEN` and `CLOSE` are markers that become a `<span>` or Unicode isolates after rendering. Direction controls in
     // the text are removed, because they could end the isolation early.
     let text = format!("{OPEN}{}{CLOSE}", text.replace(is_direction_control, ""));
-    if value.is_safe() {
+    with_safety_of(value, text)
+}
+
+/// Wraps a text that was derived from `original`. It counts as escaped HTML if `original` does.
+pub(super) fn with_safety_of(original: &Value, text: String) -> Value {
+    if original.is_safe() {
         Value::from_safe_string(text)
     } else {
         text.into()

@@ -6,11 +6,10 @@ use minijinja::{Environment, Error, ErrorKind, State, Value};
 use serde_json::{Map, Value as Json, json};
 
 use crate::mail::money::fraction_digits;
-use crate::mail::sorting::Gather;
 use crate::ports::intl::Formatter;
-use crate::render::data::refuse;
+use crate::render::data::{invalid, template_failed};
 use crate::render::engine::FilterContext;
-use crate::render::error::RenderError;
+use crate::render::filters::with_safety_of;
 
 /// The engine limits a template's work by charging *fuel* for each step. One call of `Intl` takes about as long as this
 /// many steps.
@@ -66,12 +65,11 @@ fn money(state: &State<'_, '_>, value: &Value, currency: &Value, kwargs: Kwargs)
 /// `count|number`, `weight|number(2)`, or `rate|number(style="percent")`.
 fn number(state: &State<'_, '_>, value: &Value, decimals: Option<u8>, kwargs: Kwargs) -> Result<String, Error> {
     let mut options = options_of(&kwargs)?;
-    let bounds = ["minimumFractionDigits", "maximumFractionDigits"];
-    options.extend(
-        decimals
-            .iter()
-            .flat_map(|decimals| bounds.map(|name| (name.to_owned(), json!(decimals)))),
-    );
+    if let Some(decimals) = decimals {
+        for name in ["minimumFractionDigits", "maximumFractionDigits"] {
+            options.insert(name.to_owned(), json!(decimals));
+        }
+    }
     call_intl(state, Formatter::Number, &options.into(), &digits(value)?.into())
 }
 
@@ -85,12 +83,7 @@ fn plural(state: &State<'_, '_>, value: &Value, forms: Kwargs) -> Result<Value, 
     };
     let form: &Value = forms.get(if forms.has(&category) { &category } else { "other" })?;
     let count = call_intl(state, Formatter::Number, &json!({}), &json!(amount))?;
-    let text = form.to_string().replacen('#', &count, 1);
-    Ok(if form.is_safe() {
-        Value::from_safe_string(text)
-    } else {
-        text.into()
-    })
+    Ok(with_safety_of(form, form.to_string().replacen('#', &count, 1)))
 }
 
 /// Returns a number as a decimal string. A numeric string such as `"19.99"` is passed through, so it loses no
@@ -108,16 +101,17 @@ fn digits(value: &Value) -> Result<String, Error> {
 
 /// Converts a filter's named arguments into options for `Intl`. Anything but a string or integer becomes a boolean.
 pub(super) fn options_of(kwargs: &Kwargs) -> Result<Map<String, Json>, Error> {
-    let option = |name: &str| {
+    let mut options = Map::new();
+    for name in kwargs.args() {
         let value: &Value = kwargs.get(name)?;
-        let json = value
-            .as_str()
-            .map(Json::from)
-            .or(value.as_i64().filter(|_| value.is_number()).map(Json::from));
-        Ok((name.to_owned(), json.unwrap_or(Json::Bool(value.is_true()))))
-    };
-    let options: Result<Vec<_>, Error> = kwargs.args().map(option).collect();
-    Ok(options?.into_iter().gather())
+        let option = match (value.as_str(), value.as_i64()) {
+            (Some(text), _) => json!(text),
+            (_, Some(integer)) if value.is_number() => json!(integer),
+            _ => json!(value.is_true()),
+        };
+        options.insert(name.to_owned(), option);
+    }
+    Ok(options)
 }
 
 /// Calls `Intl` in the mail's language. A failure means that an option is invalid.
@@ -129,16 +123,7 @@ pub(super) fn call_intl(
 ) -> Result<String, Error> {
     state.consume_fuel(FUEL_PER_CALL)?;
     let filter_context = FilterContext::of(state)?;
-    // Without `Intl`, rendering fails through no fault of the data, so the error has no value and no location.
-    let intl = filter_context
-        .intl
-        .ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))?;
+    let intl = filter_context.intl.ok_or_else(template_failed)?;
     intl.format(formatter, &filter_context.lang, options, value)
         .ok_or_else(|| ErrorKind::InvalidOperation.into())
-}
-
-/// The error for a value that a filter cannot format. Its location is empty, because a filter does not know where in
-/// the template it is used.
-pub(super) fn invalid(value: &Value) -> Error {
-    refuse(RenderError::DataInvalid, value, "")
 }

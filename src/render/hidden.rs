@@ -101,7 +101,11 @@ impl Style {
     /// Takes over the declarations of `other`. Where both styles declare a property, `replaces(old, new)` decides.
     fn merge(&mut self, other: Self, replaces: fn(Declaration, Declaration) -> bool) {
         for (old, new) in self.0.iter_mut().zip(other.0) {
-            *old = new.filter(|new| old.is_none_or(|old| replaces(old, *new))).or(*old);
+            if let Some(new) = new
+                && old.is_none_or(|old| replaces(old, new))
+            {
+                *old = Some(new);
+            }
         }
     }
 

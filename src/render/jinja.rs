@@ -55,8 +55,13 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
     });
     engine.add_filter("urlize", urlize);
     engine.add_filter("xmlattr", xmlattr);
-    // Jinja accepts these filters' arguments by position, and minijinja only by name.
-    let by_position: [(&str, Value, &'static [&'static str]); 4] = [
+    add_positional_filters(engine);
+    add_checked_aggregates(engine);
+}
+
+/// Jinja accepts these filters' arguments by position, and minijinja only by name.
+fn add_positional_filters(engine: &mut Environment<'static>) {
+    let by_position: [(_, _, &[&str]); 4] = [
         (
             "truncate",
             Value::from_function(contributed::truncate),
@@ -90,19 +95,24 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
             },
         );
     }
-    // minijinja skips a missing item, which would give a wrong total, so check the items first. The number is the
-    // position of the `attribute` argument.
+}
+
+/// Makes `sum` and `join` check their items first. minijinja skips a missing item, which would give a wrong total.
+fn add_checked_aggregates(engine: &mut Environment<'static>) {
     let aggregates = [
         ("sum", Value::from_function(built_in::sum), 0),
         ("join", Value::from_function(built_in::join), 1),
     ];
-    for (name, filter, position) in aggregates {
+    for (name, filter, attribute_position) in aggregates {
         engine.add_filter(
             name,
             move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
                 let arguments = arguments.into_values();
                 let (list, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
-                let attribute = rest.get(position).and_then(Value::as_str).or(named.peek("attribute")?);
+                let attribute = rest
+                    .get(attribute_position)
+                    .and_then(Value::as_str)
+                    .or(named.peek("attribute")?);
                 // `sum(attribute, start)` adds numbers, unless `start` is something else, such as a list.
                 let start: Option<&Value> = rest.get(1).or(named.peek("start")?);
                 let takes_numbers = name == "sum" && start.is_none_or(Value::is_number);
@@ -146,13 +156,8 @@ fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Val
     match (value.as_str(), name) {
         (Some(text), "ljust" | "rjust" | "center" | "zfill") => {
             let (width, fill): (usize, Option<char>) = from_args(arguments)?;
-            Ok(pad(
-                text,
-                name,
-                width,
-                fill.unwrap_or(if name == "zfill" { '0' } else { ' ' }),
-            )
-            .into())
+            let default_fill = if name == "zfill" { '0' } else { ' ' };
+            Ok(pad(text, name, width, fill.unwrap_or(default_fill)).into())
         }
         (Some(text), "removeprefix" | "removesuffix") => {
             let (part,): (&str,) = from_args(arguments)?;

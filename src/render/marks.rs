@@ -53,7 +53,9 @@ pub(super) fn resolve(part: String, kind: Part) -> String {
                 // The text that follows the value's `CLOSE` marker.
                 let next = after.split(MARKS).nth(1).unwrap_or_default();
                 // U+200E is the left-to-right mark. U+2068 and U+2069 open and close an isolate.
-                text.extend(starts_left_to_right_line(&text, next).then_some('\u{200e}'));
+                if starts_left_to_right_line(&text, next) {
+                    text.push('\u{200e}');
+                }
                 text.push('\u{2068}');
                 closing = "\u{2069}";
             }

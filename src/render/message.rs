@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::mail::family::Family;
-use crate::mail::message::address::{self, Address};
+use crate::mail::message::address::{self, Address, breaks_a_header};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::{Body, MailContent};
 use crate::mail::message::head::Head;
@@ -14,7 +14,7 @@ use crate::mail::message::ready_content::{PART_BYTES_MAX, ReadyContent};
 use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
 use crate::mail::time::Millis;
-use crate::render::error::{RenderError, breaks_line};
+use crate::render::error::RenderError;
 use crate::render::{Context, plain_text, template};
 
 /// The maximum size of a provider request, which is stored as one database value of at most 5 MB. Files in R2 do not
@@ -167,11 +167,10 @@ impl Message<'_> {
     /// Returns a copy with a text part generated from the HTML. Returns `None` if there already is a text part, or the
     /// HTML has no text.
     pub fn with_text_part(&self) -> Option<Self> {
-        let text = plain_text::of_html(
-            self.html
-                .as_deref()
-                .filter(|_| self.text.as_deref().is_none_or(|text| text.trim().is_empty()))?,
-        );
+        if self.text.as_deref().is_some_and(|text| !text.trim().is_empty()) {
+            return None;
+        }
+        let text = plain_text::of_html(self.html.as_deref()?);
         (!text.trim().is_empty()).then(|| Self {
             text: Some(text.into()),
             ..self.clone()
@@ -202,11 +201,10 @@ impl Sender {
 /// Puts the unsubscribe link into a part of ready content.
 fn with_link<'a>(part: &'a str, link: Option<&str>) -> Cow<'a, str> {
     let mut part = Cow::Borrowed(part);
-    for (placeholder, link) in UNSUBSCRIBE_PLACEHOLDERS
-        .into_iter()
-        .filter_map(|name| Some((name, link?)))
-    {
-        if part.contains(placeholder) {
+    for placeholder in UNSUBSCRIBE_PLACEHOLDERS {
+        if let Some(link) = link
+            && part.contains(placeholder)
+        {
             part = part.replace(placeholder, link).into();
         }
     }
@@ -230,11 +228,9 @@ fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Resul
 /// `unsubscribe` after the mail was recorded.
 fn headers<'a>(custom_headers: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMap<&'a str, Cow<'a, str>> {
     let mut all = BTreeMap::new();
-    all.extend(
-        custom_headers
-            .iter()
-            .map(|(name, value)| (name.as_str(), Cow::from(value))),
-    );
+    for (name, value) in custom_headers {
+        all.insert(name.as_str(), Cow::from(value));
+    }
     if let Some(link) = link {
         all.retain(|name: &&str, _| !UNSUBSCRIBE_HEADERS.iter().any(|ours| ours.eq_ignore_ascii_case(name)));
         // RFC 8058, section 3.1: with both headers, mail clients show a one-click unsubscribe button.
@@ -279,7 +275,7 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
         .chain(addresses.flatten().chain(reply_to).map(String::as_str))
         .chain(message_id.as_deref())
         .chain(named)
-        .any(|line| line.contains(breaks_line));
+        .any(|line| line.contains(breaks_a_header));
     // A header's name ends at its colon: one inside would make the rest of the name its value.
     let is_name = |name: &&str| !name.is_empty() && !name.contains(':');
     if has_line_break || from.is_empty() || recipients.first().email.is_empty() || !headers.keys().all(is_name) {
@@ -290,19 +286,20 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
 
 /// Checks the attachments' names and types a last time, as [`check_headers`] does for headers.
 fn check_attachments(attachments: &[Attachment]) -> Result<(), RenderError> {
-    let mut lines = attachments
-        .iter()
-        .flat_map(|file| {
-            [
-                Some(file.file_name.as_str()),
-                file.content_type.as_deref(),
-                file.content_id.as_deref(),
-                file.content.url(),
-            ]
-        })
-        .flatten();
-    if lines.any(|line| line.is_empty() || line.contains(breaks_line)) {
-        return Err(RenderError::HeaderInvalid);
+    for file in attachments {
+        let lines = [
+            Some(file.file_name.as_str()),
+            file.content_type.as_deref(),
+            file.content_id.as_deref(),
+            file.content.url(),
+        ];
+        if lines
+            .iter()
+            .flatten()
+            .any(|line| line.is_empty() || line.contains(breaks_a_header))
+        {
+            return Err(RenderError::HeaderInvalid);
+        }
     }
     Ok(())
 }

@@ -27,14 +27,12 @@ fn tokens(html: &str) -> impl Iterator<Item = Token> {
 
 /// The words of some HTML on one line, as Jinja's `striptags` gives them.
 pub(super) fn without_tags(html: &str) -> String {
-    let texts = tokens(html).filter_map(|token| {
+    let mut bytes = Vec::new();
+    for token in tokens(html) {
         if let Token::String(text) = token {
-            Some(text.value.0)
-        } else {
-            None
+            bytes.extend(text.value.0);
         }
-    });
-    let bytes: Vec<u8> = texts.flatten().collect();
+    }
     Vec::from_iter(String::from_utf8_lossy(&bytes).split_ascii_whitespace()).join(" ")
 }
 
@@ -108,8 +106,11 @@ struct Element {
 
 impl Element {
     fn new(name: &[u8]) -> Self {
-        let (name, open, tables) = (name.to_vec(), 1, 0);
-        Self { name, open, tables }
+        Self {
+            name: name.to_vec(),
+            open: 1,
+            tables: 0,
+        }
     }
 
     /// Updates the nesting depth, and returns whether this token is the element's end tag.
@@ -254,11 +255,11 @@ impl Writer {
     /// A row is left as it is if a cell has several paragraphs, or if several cells contain prose.
     fn end_row(&mut self) {
         let row = self.tables.last_mut().map(core::mem::take).unwrap_or_default();
+        let Some(&start) = row.cells.first() else { return };
         // The offset can be stale, if the preview line was deleted after the cell began.
-        let start = row.cells.first().filter(|start| self.text.is_char_boundary(**start));
-        let Some(&start) = start.filter(|_| self.tables.len() <= TABLE_DEPTH_MAX) else {
+        if !self.text.is_char_boundary(start) || self.tables.len() > TABLE_DEPTH_MAX {
             return;
-        };
+        }
         let ends = row.cells.iter().skip(1).copied().chain([self.text.len()]);
         let cells = row
             .cells

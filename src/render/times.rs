@@ -7,8 +7,9 @@ use serde_json::{Map, Value as Json, json};
 
 use crate::mail::time::Millis;
 use crate::ports::intl::Formatter;
+use crate::render::data::invalid;
 use crate::render::engine::FilterContext;
-use crate::render::formats::{call_intl, invalid, options_of};
+use crate::render::formats::{call_intl, options_of};
 
 /// A Unix time below this is in seconds: as milliseconds it would lie before 1974.
 const SECONDS_MAX: f64 = 1e11;
@@ -97,39 +98,33 @@ fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> R
         let sample = call_intl(state, Formatter::DateTime, &sample_options.into(), &json!(SAMPLE_MS))?;
         let digits = |padded: &str| if sample.contains(padded) { "2-digit" } else { "numeric" };
         let style = style.as_str().ok_or(ErrorKind::InvalidOperation)?;
-        let parts = if name == "dateStyle" {
+        let has_seconds = style != "short" || options.contains_key("fractionalSecondDigits");
+        let mut set_default = |part: &str, form: &str| {
+            options.entry(part).or_insert(json!(form));
+        };
+        if name == "dateStyle" {
+            if style == "full" {
+                set_default("weekday", "long");
+            }
             let month = match style {
                 "full" | "long" => "long",
                 // The sample is in April, so without a 4 the month is written as a name.
                 "medium" if !sample.contains('4') => "short",
                 _ => digits("04"),
             };
-            [
-                ("weekday", (style == "full").then_some("long")),
-                (
-                    "year",
-                    Some(if sample.contains("2033") { "numeric" } else { "2-digit" }),
-                ),
-                ("month", Some(month)),
-                ("day", Some(digits("05"))),
-            ]
+            set_default("year", if sample.contains("2033") { "numeric" } else { "2-digit" });
+            set_default("month", month);
+            set_default("day", digits("05"));
         } else {
-            let has_seconds = style != "short" || options.contains_key("fractionalSecondDigits");
-            let zone = match style {
-                "full" => Some("long"),
-                "long" => Some("short"),
-                _ => None,
-            };
-            [
-                ("hour", Some(digits("06"))),
-                ("minute", Some("2-digit")),
-                ("second", has_seconds.then_some("2-digit")),
-                ("timeZoneName", zone),
-            ]
-        };
-        for (part, form) in parts {
-            if let Some(form) = form {
-                options.entry(part).or_insert(json!(form));
+            set_default("hour", digits("06"));
+            set_default("minute", "2-digit");
+            if has_seconds {
+                set_default("second", "2-digit");
+            }
+            match style {
+                "full" => set_default("timeZoneName", "long"),
+                "long" => set_default("timeZoneName", "short"),
+                _ => {}
             }
         }
     }
@@ -139,23 +134,17 @@ fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> R
 /// Parses a time into (Unix ms, whether it is an absolute instant). A date, or a time without an offset, is not
 /// converted to the recipient's zone.
 fn unix_ms(value: &Value) -> Option<(f64, bool)> {
-    let Some(text) = value.as_str() else {
-        let number = f64::try_from(value.clone()).ok().filter(|_| value.is_number())?;
-        return Some((
-            if number.abs() < SECONDS_MAX {
-                number * 1_000.0
-            } else {
-                number
-            },
-            true,
-        ));
-    };
+    if value.is_number() {
+        let number = f64::try_from(value.clone()).ok()?;
+        let ms_per_unit = if number.abs() < SECONDS_MAX { 1_000.0 } else { 1.0 };
+        return Some((number * ms_per_unit, true));
+    }
+    let text = value.as_str()?;
     // Try the suffixes that complete RFC 3339: none, or the missing offset, seconds or time of day.
-    let mut suffixes = ["", "Z", ":00Z", "T00:00:00Z"].into_iter();
-    suffixes.find_map(|rest| {
-        Some((
-            Millis::parse_rfc3339(&format!("{text}{rest}")).ok()?.get() as f64,
-            rest.is_empty(),
-        ))
-    })
+    for suffix in ["", "Z", ":00Z", "T00:00:00Z"] {
+        if let Ok(time) = Millis::parse_rfc3339(&format!("{text}{suffix}")) {
+            return Some((time.get() as f64, suffix.is_empty()));
+        }
+    }
+    None
 }

@@ -13,12 +13,12 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use minijinja::{Environment, Value};
-use sealpost_languages::{IsDefaultLanguage, is_same_language, keys};
+use sealpost_languages::{IsDefaultLanguage, default_key, is_same_language, keys, table_name};
 use serde::Deserialize;
 use serde_json::Value as Json;
 
 use crate::mail::message::locale;
-use crate::mail::sorting::{Gather, StableSort};
+use crate::mail::sorting::StableSort;
 use crate::ports::intl::Intl;
 use crate::render::blame::blame;
 use crate::render::data::{Tracer, value_of};
@@ -37,7 +37,7 @@ const WARM_UP_RENDERINGS_MAX: usize = 30;
 const PARTS: [Part; 3] = [Part::Subject, Part::Html, Part::Text];
 
 /// A rendered subject and body.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq, Eq)]
 pub struct Rendered {
     /// The subject, on one line.
     pub subject: String,
@@ -58,8 +58,7 @@ pub type Texts = BTreeMap<String, String>;
 struct Compiled {
     /// The source text of each template file, by path.
     files: Texts,
-    /// For each language, maps a file to its translation. A key such as `nb own` is for templates whose untranslated
-    /// files are already in `nb`.
+    /// For each language, under its `table_name`, maps a file to its translation.
     translations: BTreeMap<String, Texts>,
     templates: Vec<Template>,
     /// The texts of the unsubscribe page, by language.
@@ -106,18 +105,18 @@ impl Templates {
     }
 
     fn of(mut compiled: Compiled, intl: Option<&'static dyn Intl>) -> Self {
-        // `engine::language` is the template language: a base engine with the syntax and filters, but no files.
-        let (files, language) = (Arc::new(core::mem::take(&mut compiled.files)), engine::language());
-        let engines = compiled.translations.iter().map(|(name, translations)| {
-            (
+        let files = Arc::new(core::mem::take(&mut compiled.files));
+        let base_engine = engine::base();
+        let mut engines = BTreeMap::new();
+        for (name, translations) in &compiled.translations {
+            engines.insert(
                 name.clone(),
-                PARTS.map(|part| engine::for_part(&language, part, &files, translations)),
-            )
-        });
+                PARTS.map(|part| engine::for_part(&base_engine, part, &files, translations)),
+            );
+        }
         Self {
-            // `gather` is this project's `collect` for maps.
-            engines: engines.gather(),
             compiled,
+            engines,
             intl,
         }
     }
@@ -134,53 +133,19 @@ impl Templates {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let family_locale = context.family.and_then(|family| family.locale);
         let (key, lang) = template.language(context.locale, family_locale);
-        // If the untranslated files are already in this language, the engines are under a key such as `nb own`.
-        let engine_suffix = if template.own_languages.contains(&key) {
-            " own"
-        } else {
-            ""
-        };
-        let files = template
-            .languages
-            .get(&key)
-            .zip(self.engines.get(&format!("{key}{engine_suffix}")));
-        let (files, engines) = files.ok_or(RenderError::TemplateFailed)?;
-        let dir = locale::direction(&lang);
-        let is_translated = template.languages.keys().any(|key| !key.is_empty());
-        // If no language is set anywhere, leave the language variables undefined for a template that tests for them.
-        let has_language = is_translated || context.locale.or(family_locale).is_some() || !template.tests_language;
-        let language = [
-            ("lang", lang.as_str()),
-            ("dir", dir),
-            ("locale", context.locale.unwrap_or(&lang)),
-        ];
-        let defaults = [
-            ("company", context.company),
-            ("unsubscribe_url", context.unsubscribe_url),
-        ];
-        let defaults = defaults
-            .into_iter()
-            .chain(language.map(|(name, text)| (name, has_language.then_some(text))));
-        let defaults = defaults.filter_map(|(name, text)| Some((name.to_owned(), Value::from(text?))));
-        let mut root: BTreeMap<_, _> = defaults.gather();
-        let zone = context.time_zone.or(context.family.map(|family| family.time_zone));
-        let filter_context = Value::from_object(FilterContext {
-            lang: lang.clone(),
-            time_zone: zone.unwrap_or("UTC").to_owned(),
-            link_schemes: context.family.map_or(&[], |family| family.link_schemes),
-            intl: self.intl,
-        });
-        root.insert(FILTER_CONTEXT.to_owned(), filter_context);
+        let table = table_name(&key, template.own_languages.contains(&key));
+        let files = template.languages.get(&key).ok_or(RenderError::TemplateFailed)?;
+        let engines = self.engines.get(&table).ok_or(RenderError::TemplateFailed)?;
+        let defaults = self.default_variables(template, context, &lang);
         // The mail's data overrides the default variables, but never the filters' options.
         let with_data = |tracer: Option<&Tracer>| {
-            let members = data
-                .as_object()
-                .into_iter()
-                .flatten()
-                .filter(|(name, _)| *name != FILTER_CONTEXT);
-            let members =
-                members.map(|(name, json)| (name.clone(), value_of(json, tracer, core::slice::from_ref(name))));
-            Value::from_object(root.clone().into_iter().chain(members).gather::<BTreeMap<_, _>>())
+            let mut variables = defaults.clone();
+            for (name, json) in data.as_object().into_iter().flatten() {
+                if name != FILTER_CONTEXT {
+                    variables.insert(name.clone(), value_of(json, tracer, core::slice::from_ref(name)));
+                }
+            }
+            Value::from_object(variables)
         };
         let (values, mut capacity) = (with_data(None), CONTENT_BYTES_MAX);
         let mut parts = [String::new(), String::new(), String::new()];
@@ -189,10 +154,8 @@ impl Templates {
             *text = engine::render(engine, part, file, values.clone(), capacity).map_err(|error| {
                 // Render again with tracing, to find the value at fault.
                 let tracer = Tracer::default();
-                let (engine, data) = (
-                    tracer.with_traced_checks(engine),
-                    tracer.traced(with_data(Some(&tracer)), &[]),
-                );
+                let engine = tracer.with_traced_checks(engine);
+                let data = tracer.traced(with_data(Some(&tracer)), &[]);
                 let traced_result = engine::render(&engine, part, file, data, capacity);
                 blame(&tracer.take(), &error, traced_result.err().as_ref())
             })?;
@@ -202,9 +165,8 @@ impl Templates {
                 if context.parts == Parts::Subject {
                     return Ok(Rendered {
                         subject: core::mem::take(text),
-                        html: String::new(),
-                        text: String::new(),
                         lang,
+                        ..Rendered::default()
                     });
                 }
             }
@@ -212,7 +174,7 @@ impl Templates {
         let [subject, mut html, mut text] = parts;
         // Set `lang` and `dir` on `<html>` only if a translation or the family establishes the language.
         if !html.is_empty() && (!key.is_empty() || family_locale.is_some()) {
-            html = marks::with_language(html, &lang, dir);
+            html = marks::with_language(html, &lang, locale::direction(&lang));
         }
         // Without a `body.txt`, generate the text part from the HTML.
         if let [_, _, None] = files {
@@ -232,6 +194,39 @@ impl Templates {
         })
     }
 
+    /// The variables that a template has besides the mail's data, including the filters' options.
+    fn default_variables(&self, template: &Template, context: &Context<'_>, lang: &str) -> BTreeMap<String, Value> {
+        let family = context.family;
+        let mut texts = vec![
+            ("company", context.company),
+            ("unsubscribe_url", context.unsubscribe_url),
+        ];
+        // If no language is set anywhere, the language variables stay undefined for a template that tests for them.
+        let has_locale = context.locale.or_else(|| family?.locale).is_some();
+        if has_locale || template.is_translated() || !template.tests_language {
+            texts.extend([
+                ("lang", Some(lang)),
+                ("dir", Some(locale::direction(lang))),
+                ("locale", context.locale.or(Some(lang))),
+            ]);
+        }
+        let mut variables = BTreeMap::new();
+        for (name, text) in texts {
+            if let Some(text) = text {
+                variables.insert(name.to_owned(), Value::from(text));
+            }
+        }
+        let zone = context.time_zone.or(family.map(|family| family.time_zone));
+        let filter_context = FilterContext {
+            lang: lang.to_owned(),
+            time_zone: zone.unwrap_or("UTC").to_owned(),
+            link_schemes: family.map_or(&[], |family| family.link_schemes),
+            intl: self.intl,
+        };
+        variables.insert(FILTER_CONTEXT.to_owned(), Value::from_object(filter_context));
+        variables
+    }
+
     /// Returns the page's texts and language: the first of `wanted` that is translated or is the default language, or
     /// else the default.
     pub(super) fn unsubscribe_page(
@@ -239,25 +234,19 @@ impl Templates {
         wanted: &[String],
         family_language: Option<&str>,
     ) -> (Option<&Texts>, String) {
-        let (pages, family_language) = (
-            &self.compiled.unsubscribe_page,
-            family_language.unwrap_or(DEFAULT_LOCALE),
-        );
-        let found = wanted
-            .iter()
-            .map(String::as_str)
-            .chain([family_language])
-            .find_map(|tag| {
-                let is_default_language = is_same_language(tag, family_language);
-                translation(
-                    tag,
-                    IsDefaultLanguage(is_default_language && self.compiled.has_own_page),
-                    |key| pages.contains_key(key),
-                )
-                .or_else(|| is_default_language.then(|| (String::new(), tag.to_owned())))
-            });
-        let (key, lang) = found.unwrap_or_default();
-        (pages.get(&key), lang)
+        let pages = &self.compiled.unsubscribe_page;
+        let family_language = family_language.unwrap_or(DEFAULT_LOCALE);
+        for tag in wanted.iter().map(String::as_str).chain([family_language]) {
+            let is_default_language = is_same_language(tag, family_language);
+            let prefers_untranslated = IsDefaultLanguage(is_default_language && self.compiled.has_own_page);
+            if let Some((key, lang)) = translation(tag, prefers_untranslated, |key| pages.contains_key(key)) {
+                return (pages.get(&key), lang);
+            }
+            if is_default_language {
+                return (pages.get(""), tag.to_owned());
+            }
+        }
+        (pages.get(""), String::new())
     }
 
     /// Renders templates at start-up, so that the first mail does not pay for parsing files and loading locale data.
@@ -286,32 +275,29 @@ impl Templates {
 }
 
 impl Template {
+    fn is_translated(&self) -> bool {
+        self.languages.keys().any(|key| !key.is_empty())
+    }
+
     /// Chooses a translation from the recipient's language (`wanted`) and the family's default. Returns its
     /// key, and the mail's resulting language.
     fn language(&self, wanted: Option<&str>, family_language: Option<&str>) -> (String, String) {
         let has = |key: &String| self.languages.contains_key(key);
         let default = family_language.unwrap_or(DEFAULT_LOCALE);
-        let is_default_language = wanted.is_some_and(|wanted| is_same_language(wanted, default));
-        if let Some(found) = wanted.and_then(|wanted| {
-            translation(
-                wanted,
-                IsDefaultLanguage(is_default_language && has(&String::new())),
-                has,
-            )
-        }) {
-            return found;
+        let mut lang = default;
+        if let Some(wanted) = wanted {
+            let is_default_language = is_same_language(wanted, default);
+            let prefers_untranslated = IsDefaultLanguage(is_default_language && self.languages.contains_key(""));
+            if let Some(found) = translation(wanted, prefers_untranslated, has) {
+                return found;
+            }
+            // If neither the family nor a translation indicates the template's language, trust the app's locale.
+            let is_language_unknown = family_language.is_none() && !self.is_translated();
+            if is_default_language || is_language_unknown {
+                lang = wanted;
+            }
         }
-        // If neither the family nor a translation indicates the template's language, trust the locale that the app
-        // gave.
-        let is_unknown = family_language.is_none() && self.languages.keys().all(String::is_empty);
-        let lang = wanted.filter(|_| is_unknown || is_default_language).unwrap_or(default);
-        (
-            keys(default, IsDefaultLanguage(true))
-                .into_iter()
-                .find(has)
-                .unwrap_or_default(),
-            lang.to_owned(),
-        )
+        (default_key(default, has).unwrap_or_default(), lang.to_owned())
     }
 }
 
@@ -328,8 +314,10 @@ fn translation(
         .find(has)?;
     // `de` for `de-AT` is only a less specific tag, so the mail's language stays `de-AT`.
     let is_less_specific = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
-    let related_language = locale::parse(&key).filter(|_| !is_less_specific && !is_same_language(wanted, &key));
-    Some((key, related_language.unwrap_or_else(|| wanted.to_owned())))
+    match locale::parse(&key) {
+        Some(related) if !is_less_specific && !is_same_language(wanted, &key) => Some((key, related)),
+        _ => Some((key, wanted.to_owned())),
+    }
 }
 
 /// The templates compiled into the native program. A Worker installs its own.
