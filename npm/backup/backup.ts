@@ -6,7 +6,7 @@ import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
 import { closedAdvice, upgradeFirst } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
-import { newId, requireFree, Scratch } from './scratch.ts';
+import { newId, requireNoFile, Scratch } from './scratch.ts';
 import { reportSecrets } from './secrets.ts';
 import { ANY_BACKUP, type State } from './state.ts';
 import { type Cell, counted, type Rows, Worker } from './worker.ts';
@@ -42,7 +42,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const { command, deploy } = worker.commands;
   const staysClosed = `The database is closed, and takes no mail. Run this command again, or ${command('restore --reopen')}.`;
   if (!/[^/\\]$/.test(path)) throw new WrongArguments('--file needs the name of a file, such as mail.db.');
-  requireFree(path);
+  requireNoFile(path);
   // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
   const state = await worker.step<State>('state');
   // `move` names the database that has replaced this one, or is null. A Worker before 0.5.0 omits it.
@@ -77,8 +77,8 @@ export async function backup(options: Record<string, string>): Promise<void> {
     await worker.step('end', () => ({ isSaved })).catch(() => {});
   }
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
-  if (copy.lackingFiles > 0)
-    sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
+  if (copy.missingFiles > 0)
+    sayPart('warning', `${counted(copy.missingFiles, 'file')} of its mails could not be found in R2`);
   // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
   if (secrets) reportSecrets(state, secrets);
   // The mails have moved to another database. Failing keeps a nightly job from storing this as the newest backup.
@@ -95,7 +95,7 @@ class Copy {
   /** Set before the request to close the database, which may take effect even if its response is lost. */
   mayHaveClosed = false;
   summary = '';
-  lackingFiles = 0;
+  missingFiles = 0;
   readonly #worker: Worker;
   readonly #state: State;
   readonly #file: BackupFile;
@@ -137,7 +137,7 @@ class Copy {
       lastChanges.sequences,
     );
     this.summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
-    this.lackingFiles = file.lackingFiles().length;
+    this.missingFiles = file.missingFiles().length;
   }
 
   async #copyTables(): Promise<void> {
@@ -192,7 +192,7 @@ class Copy {
 
   /** Downloads the attachments in R2 that the backup does not have yet. */
   async #copyFiles(): Promise<void> {
-    const keys = this.#state.hasFileStore ? this.#file.lackingFiles() : [];
+    const keys = this.#state.hasFileStore ? this.#file.missingFiles() : [];
     for (const [index, key] of keys.entries()) {
       const content = await this.#worker.file('GET', key);
       if (content) this.#file.writeFile(key, content);

@@ -1,11 +1,11 @@
 // Reads and writes a backup file: a SQLite database with Sealpost's schema and rows, and the extra tables `backup_info`
 // for its metadata and `backup_files` for the attachments from R2.
 import Database from 'libsql';
-import type { Proofs } from './state.ts';
+import type { SecretHashes } from './state.ts';
 import type { Cell, Rows } from './worker.ts';
 
-/** The metadata in the table `backup_info`. `Proofs` adds the hashes of the secrets that a restore needs. */
-export interface Info extends Proofs {
+/** The metadata in the table `backup_info`. `SecretHashes` adds the hashes of the secrets that a restore needs. */
+export interface Info extends SecretHashes {
   id: string;
   takenAt: string;
   /** Whether the database was closed to new mail for this backup (`--close`), so that no later change is missing. */
@@ -71,7 +71,7 @@ export class BackupFile {
   }
 
   /** Returns the R2 keys (`attachments.object`) of the attachments that this backup still lacks. */
-  lackingFiles(): string[] {
+  missingFiles(): string[] {
     const notYetCopied = this.has('backup_files') ? 'AND object NOT IN (SELECT key FROM backup_files)' : '';
     return this.column(`SELECT DISTINCT object FROM attachments WHERE object IS NOT NULL ${notYetCopied}`).map(String);
   }

@@ -63,7 +63,7 @@ export class Scratch {
         fsyncSync(to);
         closeSync(to);
       });
-      requireFree(this.#path);
+      requireNoFile(this.#path);
       writing(this.#path, () => renameSync(this.part, this.#path));
     } finally {
       remove(this.part);
@@ -72,7 +72,7 @@ export class Scratch {
 }
 
 /** Throws if a file exists at `path`. */
-export function requireFree(path: string): void {
+export function requireNoFile(path: string): void {
   if (existsSync(path))
     throw new WrongArguments(`${path} is there already, and a backup replaces no file. Choose another name.`);
 }

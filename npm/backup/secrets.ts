@@ -1,9 +1,9 @@
 // A backup is usable only with the secrets that its data was hashed with: KEY_SECRETS for idempotency keys, and
 // RECIPIENT_SECRET for email addresses. This file compares those secrets between the backup, the Worker and this
-// machine, by their hashes (`Proofs`). `State` is the Worker's report on its database, and includes its `Proofs`.
+// machine, by their hashes (`SecretHashes`). `State` is the Worker's report on its database, and includes its `SecretHashes`.
 import { findEnvironment } from '../deploy/environment.ts';
 import { Failure, sayPart } from '../lib/say.mjs';
-import type { Proofs, State } from './state.ts';
+import type { SecretHashes, State } from './state.ts';
 
 const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
 
@@ -11,12 +11,12 @@ const NAMES = ['KEY_SECRETS', 'RECIPIENT_SECRET'] as const;
  * Returns where this machine stores the wanted secret. `secrets` is a JSON list of the places that hold secrets, each
  * with the hashes of its values.
  */
-function placeOf(name: (typeof NAMES)[number], wanted: Proofs, secrets = '[]'): string | undefined {
-  const has = (candidate: Proofs): boolean =>
+function placeOf(name: (typeof NAMES)[number], wanted: SecretHashes, secrets = '[]'): string | undefined {
+  const has = (candidate: SecretHashes): boolean =>
     name === 'KEY_SECRETS'
       ? wanted.keySecrets.every((hash) => candidate.keySecrets.includes(hash))
       : candidate.recipientSecret === wanted.recipientSecret;
-  return (JSON.parse(secrets) as (Proofs & { place: string })[]).find(has)?.place;
+  return (JSON.parse(secrets) as (SecretHashes & { place: string })[]).find(has)?.place;
 }
 
 /** Reports after a backup whether this machine has the secrets that a restore will need. */
@@ -39,7 +39,7 @@ export function reportSecrets(state: State, secrets: string): void {
  * Refuses to restore a backup into a Worker that has other secrets. `env` is the value of `--env`, if given, and
  * `secrets` is the same JSON list as for `placeOf`.
  */
-export function checkSecrets(backup: Proofs, state: State, { env, secrets }: Record<string, string>): void {
+export function checkSecrets(backup: SecretHashes, state: State, { env, secrets }: Record<string, string>): void {
   const matches = {
     KEY_SECRETS: backup.keySecrets.some((hash) => state.keySecrets.includes(hash)),
     RECIPIENT_SECRET: backup.recipientSecret === state.recipientSecret,

@@ -20,13 +20,13 @@ export type Phase =
   | 'unknown'; // Never sent: the Worker did not respond, or is too old to report why it is closed.
 
 /** Hashes of `KEY_SECRETS` and `RECIPIENT_SECRET`, by which secrets are compared without revealing them. */
-export interface Proofs {
+export interface SecretHashes {
   keySecrets: string[];
   recipientSecret: string;
 }
 
 /** A Worker of an earlier release may lack the optional members. */
-export interface State extends Proofs {
+export interface State extends SecretHashes {
   /** Read it with `phaseOf`. */
   phase?: Phase;
   holdsData: boolean;

@@ -15,7 +15,7 @@ const routesOf = ({ config: { routes = [], route } }: Environment) => routes.con
 export const usesWorkersDev = (environment: Environment): boolean =>
   environment.config.workers_dev ?? routesOf(environment).length === 0;
 
-export function ownDomainOf(environment: Environment): string | undefined {
+export function customDomainOf(environment: Environment): string | undefined {
   return routesOf(environment).flatMap((each) =>
     typeof each === 'object' && each.custom_domain ? each.pattern : [],
   )[0];
@@ -47,7 +47,7 @@ If it is deployed in another account, check your login and account_id. Otherwise
 export function addressOf(environment: Environment, subdomain: string | undefined): string {
   const { name } = environment.config;
   const isAtWorkersDev = usesWorkersDev(environment);
-  const host = ownDomainOf(environment) ?? (isAtWorkersDev && subdomain && `${name}.${subdomain}.workers.dev`);
+  const host = customDomainOf(environment) ?? (isAtWorkersDev && subdomain && `${name}.${subdomain}.workers.dev`);
   if (host) return `https://${host}`;
   const register =
     'If your Cloudflare account has no workers.dev subdomain yet, open Workers at dash.cloudflare.com to register one. Otherwise set';

@@ -2,12 +2,12 @@
 // this file adds the commands that fix it in the checked environment.
 //
 // A common cause is a pause: the Worker or an operator has stopped sending for some scope, such as all mail or one
-// provider (`provider:resend`), until the pause is lifted. `NEEDS` has each provider's secrets and setup instructions.
+// provider (`provider:resend`), until the pause is lifted. `PROVIDER_SETUPS` has each provider's secrets and setup instructions.
 import { join, relative } from 'node:path';
 import { root } from '../lib/paths.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import type { Environment } from './environment.ts';
-import { NEEDS } from './needs.ts';
+import { PROVIDER_SETUPS } from './provider-setups.ts';
 import { howToAllow } from './recipients.ts';
 import { deployedFilePath } from './secrets.ts';
 import { requestJson } from './worker.ts';
@@ -99,7 +99,7 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   if (mail.status === 'enqueued')
     return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused or lacks its consumer; ${tailCommand} shows the Worker's log.`;
   if (mail.status === 'sent' && !mail.delivery) {
-    const steps = NEEDS[provider]?.eventSteps?.(environment, url, deployment.from);
+    const steps = PROVIDER_SETUPS[provider]?.eventSteps?.(environment, url, deployment.from);
     return `The mail went out, but no event came, so nobody would learn of a bounce. ${steps}\nIf that is done, see under Security in Cloudflare's dashboard whether a bot challenge blocks the provider's requests.`;
   }
   if (mail.status === 'sent' && ON_ITS_WAY.includes(mail.delivery ?? ''))
@@ -115,7 +115,7 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
     return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
   // Only the pause of a single provider remains. If the main provider is paused and the mail still waits, the fallback
   // has failed too.
-  const pause = IN_PROGRESS.includes(mail.status) && (await pauseOf(deployment));
+  const pause = IN_PROGRESS.includes(mail.status) && (await mainProviderPause(deployment));
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
   const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
@@ -157,7 +157,12 @@ After that, \`npx sealpost retry-events --env ${title}\` sends the waiting event
 }
 
 /** Returns the main provider's pause, if any. Only a deployment with a fallback pauses a single provider. */
-export async function pauseOf({ url, operatorToken, provider, fallback }: Deployment): Promise<Pause | undefined> {
+export async function mainProviderPause({
+  url,
+  operatorToken,
+  provider,
+  fallback,
+}: Deployment): Promise<Pause | undefined> {
   if (!fallback) return undefined;
   const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
   return items.find(({ scope }) => scope === `provider:${provider}`);
@@ -174,7 +179,7 @@ export async function pauseAdvice(
   const pausedProvider = /^provider:(.*)/.exec(scope)?.[1] ?? provider;
   const reason = knownReason ?? cause?.pauseReason ?? '';
   // `secretsFail` matches the reasons that suggest wrong credentials. A secret's `form` is a placeholder for its value.
-  const { secrets = {}, secretsFail } = NEEDS[pausedProvider] ?? {};
+  const { secrets = {}, secretsFail } = PROVIDER_SETUPS[pausedProvider] ?? {};
   const exampleSecrets = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
   const commands = [
     ...(secretsFail?.test(reason) ? [withVariables(exampleSecrets, environment.command('deploy'))] : []),

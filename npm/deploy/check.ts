@@ -8,11 +8,19 @@ import { backupAge, closedAdvice, commandsFor } from '../backup/advice.ts';
 import type { State } from '../backup/state.ts';
 import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
-import { advice, type Deployment, endpointAdvice, isFinal, type Mail, pauseAdvice, pauseOf } from './advice.ts';
+import {
+  advice,
+  type Deployment,
+  endpointAdvice,
+  isFinal,
+  type Mail,
+  mainProviderPause,
+  pauseAdvice,
+} from './advice.ts';
 import { defaultRecipient } from './check-recipient.ts';
 import { type Environment, findEnvironment } from './environment.ts';
 import { explainMissingEvent, type MissingEvent } from './missing-event.ts';
-import { NEEDS, needsOf } from './needs.ts';
+import { PROVIDER_SETUPS, providersInUse } from './provider-setups.ts';
 import { whoGetsMail } from './recipients.ts';
 import { adminTokens, deployedFilePath, readDeployedFile } from './secrets.ts';
 import { readSettings, UNKNOWN_SENDER } from './settings.ts';
@@ -91,7 +99,7 @@ export async function check({
   if (appTokens.length === 0) throw missingToken('producer');
   const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
   // Whether several of the configured providers send delivery events. Only those have `eventSteps`.
-  const hasOtherEvents = needsOf(settings).filter(({ eventSteps }) => eventSteps).length > 1;
+  const hasOtherEvents = providersInUse(settings).filter(({ eventSteps }) => eventSteps).length > 1;
   const deployment: Deployment = {
     environment,
     url,
@@ -106,8 +114,9 @@ export async function check({
   if (recipientNotice) sayPart('recipients', recipientNotice);
 
   // While the main provider is paused, the fallback sends the mail. One provider's test address may bounce at another.
-  const activeProvider = fallback && (await pauseOf(deployment)) ? fallback : provider;
-  const recipient = to ?? NEEDS[activeProvider]?.testAddress ?? (await defaultRecipient(environment, settings));
+  const activeProvider = fallback && (await mainProviderPause(deployment)) ? fallback : provider;
+  const recipient =
+    to ?? PROVIDER_SETUPS[activeProvider]?.testAddress ?? (await defaultRecipient(environment, settings));
   if (recipient !== undefined) {
     const id = await submitMail(deployment, appTokens, family, recipient);
     sayPart('recorded', `${id}, to ${recipient} through ${activeProvider}`);
@@ -261,7 +270,7 @@ async function followMail(deployment: Deployment, id: string, recipient: string,
     if (step.name !== 'sent') continue;
     const activeProvider = mail.provider ?? deployment.provider;
     if (activeProvider === deployment.fallback) await sayFallback(deployment);
-    if (!NEEDS[activeProvider]?.eventSteps)
+    if (!PROVIDER_SETUPS[activeProvider]?.eventSteps)
       return sayPart(
         'delivered',
         `is not known: ${activeProvider} has no delivery events. Look into the recipient's mailbox`,
@@ -274,7 +283,7 @@ function lacksCloudflareEvent({ provider }: Deployment, mail: Mail): boolean {
 }
 
 async function sayFallback(deployment: Deployment): Promise<void> {
-  const pause = await pauseOf(deployment);
+  const pause = await mainProviderPause(deployment);
   const why = pause ? ` ${await pauseAdvice(deployment, pause.scope, pause.reason)}` : '';
   sayPart('fallback', `the mail went through ${deployment.fallback}, because ${deployment.provider} is failing.${why}`);
 }

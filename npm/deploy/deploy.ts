@@ -2,7 +2,7 @@
 // carries it out. It can be stopped and run again at any point.
 //
 // Two flags concern earlier mails: `--leave-mails` gives them up, and `--await-backup` makes the new version refuse
-// mail until a backup is restored. `shell` holds the environment variables, and `kept` the secrets that this machine
+// mail until a backup is restored. `shell` holds the environment variables, and `saved` the secrets that this machine
 // has saved.
 import { randomUUID } from 'node:crypto';
 import { servedWarnings } from '../init/served.ts';
@@ -20,7 +20,7 @@ import { makePlan, type Plan } from './plan.ts';
 import { whoGetsMail } from './recipients.ts';
 import { isCi, MissingSecret } from './secret-plan.ts';
 import { deployedFilePath, promptForSecret } from './secrets.ts';
-import { checkNoneIsPlain, checkPlaceholders, checkWiring, loadEnvFiles, readSettings } from './settings.ts';
+import { checkNoSecretInVars, checkPlaceholders, checkWiring, loadEnvFiles, readSettings } from './settings.ts';
 import { type Deploying, STEPS, untilItWorks } from './steps.ts';
 import { obstacleOf } from './worker.ts';
 
@@ -48,7 +48,7 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
       `CLOUDFLARE_ENV is ${shellEnvironment}, and this would deploy production. Name the one that you mean, as in \`npx sealpost deploy ${shellEnvironment}\`.`,
     );
   // Refuse secrets under `[vars]`, placeholders that are not filled in, and another environment's domain.
-  checkNoneIsPlain(environment);
+  checkNoSecretInVars(environment);
   checkPlaceholders(environment);
   checkDomain(environment);
   // This early check reports mistakes in the project without needing a login.
@@ -85,12 +85,12 @@ async function planAndAct({ environment: name = '', wait = '0', ...flags }: Reco
 
 /** Makes the plan. On a terminal, it asks for each secret that is missing. */
 async function planWithPrompts(facts: Facts): Promise<Plan> {
-  const { environment, shell, kept } = facts;
+  const { environment, shell, saved } = facts;
   // These secrets key the hashes in the database. If the Worker lacks one, sample rows are read from Turso (the hosted
   // database), to test that the value to be uploaded fits them.
   const lacksSecret = ['KEY_SECRETS', 'RECIPIENT_SECRET'].some((name) => !facts.secretNames.includes(name));
   for (;;) {
-    const token = shell.DATABASE_TOKEN ?? kept.DATABASE_TOKEN;
+    const token = shell.DATABASE_TOKEN ?? saved.DATABASE_TOKEN;
     if (token) facts.turso ??= await readTurso(environment, token, lacksSecret);
     try {
       return makePlan(facts, (secrets) => readSettings(environment, secrets, facts.secretNames));
@@ -104,17 +104,17 @@ async function planWithPrompts(facts: Facts): Promise<Plan> {
 
 /**
  * Prints where the tokens are and what is left to do. `troubles` are the problems that `/health` reported, of which
- * `producer_door_closed` means that no app has a token. `terms.awaited` names the backup that the Worker waits for,
- * `running` is the previous version, and `due` is an app that still has to be deployed.
+ * `producer_door_closed` means that no app has a token. `databasePlan.awaited` names the backup that the Worker waits for,
+ * `running` is the previous version, and `pendingApp` is an app that still has to be deployed.
  */
 function printNextSteps(
-  { environment, secrets, terms, running, shell, url, manualSteps, due }: Deploying,
+  { environment, secrets, databasePlan, running, shell, url, manualSteps, pendingApp }: Deploying,
   troubles: string[],
 ): void {
-  const { kept } = secrets;
+  const { saved } = secrets;
   const envFlag = `--env ${environment.title}`;
   // Whether this machine's saved tokens apply. App tokens from an environment variable take precedence over them.
-  const hasTokens = kept.producerToken && kept.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
+  const hasTokens = saved.producerToken && saved.operatorToken && secrets.origins.PRODUCER_TOKENS !== 'shell';
   for (const trouble of troubles.filter((each) => each.endsWith('_without_token')))
     sayPart(
       'warning',
@@ -145,16 +145,21 @@ function printNextSteps(
       `\n${tokens} are with whoever deployed it first or added them. \`npx sealpost token add ${envFlag}\` makes more.`,
     );
   for (const steps of manualSteps) say(`\nLeft to do at the provider. ${steps}`);
-  if (troubles.includes('database_closed') && awaitsBackup(terms.awaited)) {
-    const which = awaitsAnyBackup(terms.awaited) ? 'your newest backup' : 'the backup that closed the former database';
+  if (troubles.includes('database_closed') && awaitsBackup(databasePlan.awaited)) {
+    const which = awaitsAnyBackup(databasePlan.awaited)
+      ? 'your newest backup'
+      : 'the backup that closed the former database';
     const restore = `It takes no mail until ${which} is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db ${envFlag}`;
     const leave = `To start empty, run \`${environment.command('deploy')} --leave-mails\`: earlier suppressions are lost then, and repeated requests are second mails.`;
-    // Fail if this run has discovered that mails were lost (`terms.loss`), or if the previous version already waited
+    // Fail if this run has discovered that mails were lost (`databasePlan.loss`), or if the previous version already waited
     // for the same restore. Otherwise CI would report success for a Worker that refuses mail.
-    if (awaitsAnyBackup(terms.awaited) && (terms.loss || terms.awaited === running?.vars.AWAITED_BACKUP))
+    if (
+      awaitsAnyBackup(databasePlan.awaited) &&
+      (databasePlan.loss || databasePlan.awaited === running?.vars.AWAITED_BACKUP)
+    )
       throw new Failure(`The Worker was uploaded, but lacks its earlier mails. ${restore}\n${leave}`);
     say(`\n${restore}`);
-    if (terms.awaited === running?.vars.AWAITED_BACKUP)
+    if (databasePlan.awaited === running?.vars.AWAITED_BACKUP)
       say(
         `If you have put the former database back to give up the move, run this instead:\n  npx sealpost restore --reopen ${envFlag}`,
       );
@@ -173,6 +178,7 @@ function printNextSteps(
     say(`Events go to ${entrypoint} of ${service}, over a binding and without a secret.`);
   for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.hasSigningSecrets)}`);
   const retryNotice = environment.handlers.length > 0 ? ' Events that it cannot take are tried again for a day.' : '';
-  if (due) say(`\nLeft to do: the app ${due.worker} ${due.why}.${retryNotice} ${howToDeploy(due)}`);
+  if (pendingApp)
+    say(`\nLeft to do: the app ${pendingApp.worker} ${pendingApp.why}.${retryNotice} ${howToDeploy(pendingApp)}`);
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
 }

@@ -3,7 +3,7 @@
 import type { State } from '../backup/state.ts';
 import { endpointsOf } from '../lib/webhook.mjs';
 import type { Account } from './account.ts';
-import { addressOf, lacksAddress, ownDomainOf } from './address.ts';
+import { addressOf, customDomainOf, lacksAddress } from './address.ts';
 import { type Api, type Binding, isSealpost } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
 import type { Turso } from './database.ts';
@@ -49,7 +49,7 @@ export interface Facts {
   /** The command's environment variables, and the secrets that the user has typed at a prompt. */
   shell: Record<string, string | undefined>;
   /** This machine's `.sealpost/deployed.json`, which may be outdated or empty. */
-  kept: DeployedFile;
+  saved: DeployedFile;
   now: number;
   /** The account's workers.dev subdomain. */
   subdomain: string | undefined;
@@ -81,12 +81,12 @@ export async function readFacts(environment: Environment, account: Account, flag
   // This goes first, because wrangler's error explains a login that reaches several accounts.
   const secretNames = await account.secretNames();
   const api = await account.api();
-  const kept = readDeployedFile(environment);
+  const saved = readDeployedFile(environment);
   const { config } = environment;
   const isAddressNew = lacksAddress(environment);
   const subdomain = await api.subdomain();
   // `api.fault` is the error of the latest request, and `failUnread` stops the command with it.
-  if (isAddressNew && api.fault && !ownDomainOf(environment)) api.failUnread("the account's workers.dev subdomain");
+  if (isAddressNew && api.fault && !customDomainOf(environment)) api.failUnread("the account's workers.dev subdomain");
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
   const queues = await api.queues(config.queues.consumers.map(({ queue }) => queue));
   const bindings = await api.bindings(config.name);
@@ -95,15 +95,15 @@ export async function readFacts(environment: Environment, account: Account, flag
   );
   // The Worker may have been renamed in wrangler.toml, so its last name on this machine is tried too. An older
   // deployed.json lacks `worker`, so the name is extracted from its description of the database.
-  const lastDeployedName = kept.worker ?? /^the Durable Object of (\S+)/.exec(kept.database ?? '')?.[1];
+  const lastDeployedName = saved.worker ?? /^the Durable Object of (\S+)/.exec(saved.database ?? '')?.[1];
   let running: Running | undefined;
   for (const name of new Set([...consumerWorkers, config.name, lastDeployedName].flatMap((each) => each ?? []))) {
     const workerBindings = name === config.name ? bindings : await api.bindings(name);
     if (workerBindings && isSealpost(workerBindings))
-      running ??= await withAdminState(runningOf(name, workerBindings), environment, api, kept);
+      running ??= await withAdminState(runningOf(name, workerBindings), environment, api, saved);
   }
   const newest = running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
-  const url = (running && (running.vars.PUBLIC_URL ?? kept.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
+  const url = (running && (running.vars.PUBLIC_URL ?? saved.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
   const health = await requestJson<Health>(`${url.trim().replace(/\/+$/, '')}/health`);
   const shell = Object.fromEntries(
     Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined]),
@@ -123,7 +123,7 @@ export async function readFacts(environment: Environment, account: Account, flag
     isAddressNew,
     flag,
     shell,
-    kept,
+    saved,
     now,
     subdomain,
     queues: names,
@@ -157,11 +157,11 @@ async function withAdminState(
   running: Running,
   environment: Environment,
   api: Api,
-  kept: DeployedFile,
+  saved: DeployedFile,
 ): Promise<Running> {
-  const tokens = adminTokens(kept);
+  const tokens = adminTokens(saved);
   const migrationTag = await api.migrationTag(running.name);
-  const urls = [running.vars.PUBLIC_URL ?? kept.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
+  const urls = [running.vars.PUBLIC_URL ?? saved.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
     (url) => url?.trim().replace(/\/+$/, '') || [],
   );
   for (const url of tokens.length > 0 ? new Set(urls) : []) {

@@ -6,7 +6,7 @@
 // databases are never open at once, because both would send the waiting mails.
 //
 // In `Facts`, `environment` is wrangler.toml, `flag` is `--leave-mails` or `--await-backup` if given, `running` is the
-// deployed version, and `kept` is this machine's record of its last deployment. `running.state` is the Worker's report
+// deployed version, and `saved` is this machine's record of its last deployment. `running.state` is the Worker's report
 // on its database, and is missing if it did not respond. The database is a Durable Object, or is hosted at Turso.
 import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
@@ -105,10 +105,10 @@ export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePl
 }
 
 function situationOf(facts: Facts, turso: Turso | undefined): Situation {
-  const { environment, running, kept, now } = facts;
+  const { environment, running, saved, now } = facts;
   const epoch = Number(running?.vars.DATABASE_EPOCH ?? 0);
   // If the Worker does not report when its Turso database was created, this machine's record of it is used.
-  const savedCreatedAt = kept.database === running?.database && !running?.isObject && kept.databaseCreatedAt;
+  const savedCreatedAt = saved.database === running?.database && !running?.isObject && saved.databaseCreatedAt;
   const isSameOrCopy = Boolean(turso?.createdAt) && turso?.createdAt === (running?.state?.createdAt ?? savedCreatedAt);
   const isOtherDatabase = running?.database !== environment.database && !isSameOrCopy;
   return {
@@ -160,16 +160,16 @@ Name ${movedTo} in wrangler.toml, and run \`${environment.command('deploy')}\`. 
 
 /** Distinguishes a first deployment from a deleted Worker, which leaves its queues and bucket behind. */
 function planWithoutWorker(situation: Situation): DatabasePlan {
-  const { environment, kept, shell, queues } = situation;
+  const { environment, saved, shell, queues } = situation;
   // Mails at Turso outlive their Worker.
   if (situation.isTargetInUse) return { epoch: 0 };
   // A first deployment begins by uploading an empty Worker, the reservation, which the real one replaces.
   const isResumed =
-    isReservation(situation.bindings) || situation.now - Number(kept.firstBegunAt) < FIRST_DEPLOYMENT_MS;
+    isReservation(situation.bindings) || situation.now - Number(saved.firstBegunAt) < FIRST_DEPLOYMENT_MS;
   // People also create the bucket beforehand, so it counts only if they bring the secrets of a deployment too.
-  const hasBucket = Boolean(shell.KEY_SECRETS ?? kept.keySecrets) && situation.hasBucket;
+  const hasBucket = Boolean(shell.KEY_SECRETS ?? saved.keySecrets) && situation.hasBucket;
   const leftovers = queues.length > 0 ? 'its queues are there' : hasBucket && 'its bucket is there';
-  const evidence = kept.workerUrl ? 'this machine has deployed it before' : !isResumed && leftovers;
+  const evidence = saved.workerUrl ? 'this machine has deployed it before' : !isResumed && leftovers;
   if (evidence) {
     const loss = `Cloudflare has no Worker ${environment.config.name}, although ${evidence}`;
     return { ...newEpoch(situation, ANY_BACKUP), loss };

@@ -2,7 +2,7 @@
 // steps, or throws a refusal. It changes nothing, so `--dry-run` ends after it. steps.ts carries the steps out.
 //
 // In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, `shell` holds the environment
-// variables, and `kept` is this machine's record of its last deployment. `flag` is `--leave-mails` or `--await-backup`,
+// variables, and `saved` is this machine's record of its last deployment. `flag` is `--leave-mails` or `--await-backup`,
 // either of which abandons the running version's database.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
@@ -44,7 +44,7 @@ export interface Plan extends AppPlan {
    * The plan for the database: which backup the new version waits for (`awaited`), whether the old database is closed
    * for good (`retire`), and any evidence that mails were lost (`loss`). `epoch` grows with each change of database.
    */
-  terms: DatabasePlan;
+  databasePlan: DatabasePlan;
   /** Whether mails have files in R2, so that the Worker cannot go without its bucket. */
   hasFiles: boolean;
 }
@@ -63,12 +63,12 @@ export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<str
   const secrets = new SecretPlan(facts, settingsWith({}));
   // `turso` describes the project's Turso database, if it uses one. A string is the reason why it could not be read.
   if (typeof turso === 'string') throw new Failure(turso);
-  const terms = planDatabase(facts, turso);
+  const databasePlan = planDatabase(facts, turso);
   // The upload must neither delete the Durable Object with the mails, nor cut them off from their attachments.
-  checkObjectStays(facts, turso, terms);
-  const hasFiles = checkFilesStay(facts, turso, terms);
+  checkObjectStays(facts, turso, databasePlan);
+  const hasFiles = checkFilesStay(facts, turso, databasePlan);
   // Stored mails are found by keyed hashes, so the secrets for those hashes must stay the same once there are mails.
-  secrets.addHashSecrets(earlierMails(facts, turso, terms));
+  secrets.addHashSecrets(earlierMails(facts, turso, databasePlan));
   if (turso?.hasMails) secrets.checkHashSecrets(turso);
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
   const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
@@ -82,14 +82,14 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(
       `this looks like CI, and only ${deployedFilePath(environment)} will have ${generated}. Cloudflare does not show them again, and apps and restores need them: save that file, or pass your own (docs/ci.md)`,
     );
-  const isFirst = !running && !terms.awaited && !turso?.hasMails;
+  const isFirst = !running && !databasePlan.awaited && !turso?.hasMails;
   if (isFirst && isAddressTaken(health) === undefined)
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
-  if (terms.loss) warnings.push(`${terms.loss}. So it stays closed until a backup is restored`);
+  if (databasePlan.loss) warnings.push(`${databasePlan.loss}. So it stays closed until a backup is restored`);
   // A new Worker takes over existing mails. It gets "the first two tokens": one for an app, and one for an operator.
-  if (!running && (turso?.hasMails || awaitsBackup(terms.awaited)))
+  if (!running && (turso?.hasMails || awaitsBackup(databasePlan.awaited)))
     warnings.push(
       'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
     );
@@ -97,13 +97,21 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(`the Worker ${running.name} goes on running until you delete it`);
   else if (facts.flag && running?.state?.move)
     warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
-  else if (facts.flag && running && running.database !== environment.database && !terms.retire)
+  else if (facts.flag && running && running.database !== environment.database && !databasePlan.retire)
     warnings.push(`${running.database} is not closed, so a rollback would send its waiting mails`);
-  return { ...app, running, steps: stepsOf(facts, secrets, terms, app, isFirst), warnings, secrets, terms, hasFiles };
+  return {
+    ...app,
+    running,
+    steps: stepsOf(facts, secrets, databasePlan, app, isFirst),
+    warnings,
+    secrets,
+    databasePlan,
+    hasFiles,
+  };
 }
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
-function checkWorkerIsOurs({ environment, shell, bindings, secretNames, running, kept, isAddressNew }: Facts): void {
+function checkWorkerIsOurs({ environment, shell, bindings, secretNames, running, saved, isAddressNew }: Facts): void {
   const { name } = environment.config;
   const ciWorkerName = shell.WRANGLER_CI_OVERRIDE_NAME;
   if (ciWorkerName && ciWorkerName !== name)
@@ -117,7 +125,7 @@ Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci
   const differs = (variable: string): boolean => running?.vars[variable] !== environment.variable(variable)?.trim();
   // The Worker is provably ours if it has accepted our admin token (`state`), or this machine has deployed it.
   // Otherwise, another queue name or a project without an address yet suggests a clash of names.
-  const isProvablyOurs = running?.state || (kept.operatorToken && kept.workerUrl);
+  const isProvablyOurs = running?.state || (saved.operatorToken && saved.workerUrl);
   const looksLikeOtherProject = differs('QUEUE_NAME') || (isAddressNew && !ciWorkerName);
   if (!isForeign && (!running || isProvablyOurs || !looksLikeOtherProject)) return;
   const other = isForeign ? name : running?.name;
@@ -132,7 +140,7 @@ ${remedy}`);
 
 /** Fails if stored mails would lose access to their attachments in R2. Returns whether they may have any. */
 function checkFilesStay(
-  { environment, running, kept, flag }: Facts,
+  { environment, running, saved, flag }: Facts,
   turso: Turso | undefined,
   { awaited }: DatabasePlan,
 ): boolean {
@@ -143,7 +151,7 @@ function checkFilesStay(
   const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
   if (!turso?.hasFiles && !inheritsFiles) return false;
   const again = `run \`${environment.command('deploy')}\` again`;
-  const currentLocation = running?.filesAt ?? kept.filesAt;
+  const currentLocation = running?.filesAt ?? saved.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
   if (!environment.bucket)
     throw new Failure(
@@ -153,7 +161,7 @@ function checkFilesStay(
   if (
     !currentLocation ||
     currentLocation === environment.filesAt ||
-    kept.filesCopied === `${currentLocation} to ${environment.filesAt}` ||
+    saved.filesCopied === `${currentLocation} to ${environment.filesAt}` ||
     (!keepsDatabase && awaitsBackup(awaited))
   )
     return true;
@@ -188,7 +196,11 @@ const joinClauses = (parts: unknown[]): string => parts.filter(Boolean).join('; 
 const namesOfDeferred = (deferred: AppPlan['deferred']): string[] =>
   (['binding', 'service'] as const).map((key) => deferred.map((each) => each[key]).join(', '));
 
-function describeUpload({ environment, running }: Facts, terms: DatabasePlan, deferred: AppPlan['deferred']): string {
+function describeUpload(
+  { environment, running }: Facts,
+  databasePlan: DatabasePlan,
+  deferred: AppPlan['deferred'],
+): string {
   const { config, bucket, database } = environment;
   const names = [
     ...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))]),
@@ -196,7 +208,8 @@ function describeUpload({ environment, running }: Facts, terms: DatabasePlan, de
   // The variables that `deploy` sets itself are not reported. Only their names matter here, so the id is empty.
   const changed = names.filter(
     (name) =>
-      !(name in variablesOf(terms, '')) && (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
+      !(name in variablesOf(databasePlan, '')) &&
+      (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
   );
   const region = addedPlacement(environment)?.region;
   const [deferredBindings, missingWorkers] = namesOfDeferred(deferred);
@@ -207,21 +220,21 @@ function describeUpload({ environment, running }: Facts, terms: DatabasePlan, de
     deferredBindings &&
       `without the binding ${deferredBindings}, since there is no Worker ${missingWorkers} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
-    awaitsBackup(terms.awaited) &&
-      terms.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
+    awaitsBackup(databasePlan.awaited) &&
+      databasePlan.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
       'it is closed until that database has the backup',
   ]);
 }
 
 /**
- * Lists the steps in order. A step whose description is false or empty is not needed, and is left out. `due` is an app
+ * Lists the steps in order. A step whose description is false or empty is not needed, and is left out. `pendingApp` is an app
  * that has to be deployed too, and `deferred` are the bindings to apps that do not exist yet.
  */
 function stepsOf(
   facts: Facts,
   secrets: SecretPlan,
-  terms: DatabasePlan,
-  { deferred, due }: AppPlan,
+  databasePlan: DatabasePlan,
+  { deferred, pendingApp }: AppPlan,
   isFirst: boolean,
 ): Plan['steps'] {
   const { environment, isAddressNew, queues, running, secretNames, bindings } = facts;
@@ -243,7 +256,7 @@ function stepsOf(
   const [deferredBindings, missingWorkers] = namesOfDeferred(deferred);
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // If the database was wiped, creating its tables before the upload would let the running version accept mail.
-  const migratesLast = running?.database === database && awaitsBackup(terms.awaited);
+  const migratesLast = running?.database === database && awaitsBackup(databasePlan.awaited);
   const verbs = {
     run: 'run `npm run deploy` for',
     ask: 'offer to run `npm run deploy` for',
@@ -252,7 +265,8 @@ function stepsOf(
   const steps: [Step, string | false | undefined][] = [
     [
       'verify',
-      terms.verifiesAddress && `verify that ${database} is ${running?.database} itself, and stop if it is a copy`,
+      databasePlan.verifiesAddress &&
+        `verify that ${database} is ${running?.database} itself, and stop if it is a copy`,
     ],
     ['address', isAddressNew && `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`],
     ['migrate', !migratesLast && migrate],
@@ -264,11 +278,11 @@ function stepsOf(
     ],
     ['reserve', isFirst && !isReservation(bindings) && `reserve the name ${config.name} with an empty Worker`],
     ['queues', missingQueues && `create the queues ${missingQueues}`],
-    ['retire', terms.retire && `close ${running?.database} to this and all earlier versions`],
-    ['upload', describeUpload(facts, terms, deferred)],
+    ['retire', databasePlan.retire && `close ${running?.database} to this and all earlier versions`],
+    ['upload', describeUpload(facts, databasePlan, deferred)],
     ['migrate', migratesLast && migrate],
     ['events', "connect the providers' events, unless they are connected"],
-    ['app', due && `${verbs[due.how]} the app ${due.worker}, which ${due.why}`],
+    ['app', pendingApp && `${verbs[pendingApp.how]} the app ${pendingApp.worker}, which ${pendingApp.why}`],
     [
       'bind',
       deferredBindings && `upload ${config.name} again, with ${deferredBindings}, once ${missingWorkers} exists`,

@@ -1,7 +1,7 @@
 // Connects the delivery events of Resend and Cloudflare Email Service to the Worker during `deploy`. Where the login or
 // API key does not allow that, the user gets instructions instead.
 //
-// `secrets.upload` goes to the Worker, and `secrets.kept` is saved on this machine for later deployments. `secrets.has`
+// `secrets.upload` goes to the Worker, and `secrets.saved` is saved on this machine for later deployments. `secrets.has`
 // is true if the Worker has a secret already, or gets it with this upload.
 import { createInterface } from 'node:readline/promises';
 import { sayPart } from '../lib/say.mjs';
@@ -54,11 +54,11 @@ export async function connectResend({ environment, secrets, running, url: worker
   // With a signing secret, a webhook exists already. If its URL was not saved, as when the user added it by hand,
   // assume the running Worker's URL. `moveResend` compares the saved URL with the new one.
   const previousUrl = running?.vars.PUBLIC_URL?.replace(/\/+$/, '');
-  if (previousUrl && secrets.has('WEBHOOK_SECRETS')) secrets.kept.webhookEndpoint ??= resendEndpoint(previousUrl);
+  if (previousUrl && secrets.has('WEBHOOK_SECRETS')) secrets.saved.webhookEndpoint ??= resendEndpoint(previousUrl);
   if (secrets.has('WEBHOOK_SECRETS')) return;
   const url = webhooksApiUrl(environment);
   const endpoint = resendEndpoint(workerUrl);
-  for (const key of [secrets.kept.RESEND_API_KEY, secrets.kept.RESEND_ACCOUNT_KEY]) {
+  for (const key of [secrets.saved.RESEND_API_KEY, secrets.saved.RESEND_ACCOUNT_KEY]) {
     const listed = key ? await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key) : undefined;
     if (listed?.status !== 200) continue;
     // An interrupted deployment may have created the webhook already.
@@ -84,7 +84,7 @@ export async function connectResend({ environment, secrets, running, url: worker
     )
       return;
     // An existing webhook may be another deployment's, if PUBLIC_URL is wrong. Omitting its id keeps us from moving it.
-    Object.assign(secrets.kept, {
+    Object.assign(secrets.saved, {
       WEBHOOK_SECRETS: body.signing_secret,
       webhookId: existingWebhook ? undefined : body.id,
       webhookEndpoint: endpoint,
@@ -98,7 +98,7 @@ export async function connectResend({ environment, secrets, running, url: worker
 /** Points Resend's webhook at the Worker's new address. Returns instructions if the user has to act. */
 export async function moveResend({ environment, secrets, url: workerUrl }: Deploying): Promise<string | undefined> {
   if (!secrets.has('WEBHOOK_SECRETS')) return resendSteps(environment, workerUrl);
-  const { webhookId: id, webhookEndpoint: previousUrl, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.kept;
+  const { webhookId: id, webhookEndpoint: previousUrl, RESEND_API_KEY, RESEND_ACCOUNT_KEY } = secrets.saved;
   const endpoint = resendEndpoint(workerUrl);
   if (!previousUrl || previousUrl === endpoint) return undefined;
   let isMoved = false;
@@ -107,8 +107,8 @@ export async function moveResend({ environment, secrets, url: workerUrl }: Deplo
       isMoved ||=
         (await requestJson(`${webhooksApiUrl(environment)}/${id}`, key, { endpoint }, 'PATCH')).status === 200;
   }
-  secrets.kept.webhookEndpoint = endpoint;
-  writeDeployedFile(environment, secrets.kept);
+  secrets.saved.webhookEndpoint = endpoint;
+  writeDeployedFile(environment, secrets.saved);
   if (!isMoved)
     return `The Worker's address has changed. At https://resend.com/webhooks, its webhook to ${previousUrl} must now lead to\n  ${endpoint}`;
   sayPart('events', `Resend's webhook now leads to ${endpoint}`);

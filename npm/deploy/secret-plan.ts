@@ -1,6 +1,6 @@
 // Decides which secrets `deploy` uploads with the Worker.
 //
-// A value comes from an environment variable (`shell`), or else from this machine's `.sealpost/deployed.json` (`kept`).
+// A value comes from an environment variable (`shell`), or else from this machine's `.sealpost/deployed.json` (`saved`).
 // Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but never shows
 // their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker lacks, and
 // replacing one takes an environment variable.
@@ -10,7 +10,7 @@ import { withVariables } from '../lib/shell.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import type { Turso } from './database.ts';
 import type { Facts } from './facts.ts';
-import { needsOf } from './needs.ts';
+import { providersInUse } from './provider-setups.ts';
 import { type DeployedFile, deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
@@ -58,7 +58,7 @@ export class SecretPlan {
   /** Where each value in `upload` comes from. */
   readonly origins: Record<string, 'shell' | 'file' | 'generated'> = {};
   /** The new content of `.sealpost/deployed.json`, which is written before the upload. */
-  readonly kept: DeployedFile;
+  readonly saved: DeployedFile;
   readonly warnings: string[] = [];
   /** Whether that file has the current `APP_WEBHOOK_SECRETS`. */
   hasSigningSecrets = false;
@@ -70,7 +70,7 @@ export class SecretPlan {
 
   constructor(facts: Facts, settings: Settings) {
     this.#facts = facts;
-    this.kept = { ...facts.kept };
+    this.saved = { ...facts.saved };
     this.#addCredentials(settings);
     this.#addSigningSecrets();
     for (const kind of ['producer', 'operator']) this.#addFirstToken(kind);
@@ -87,20 +87,20 @@ export class SecretPlan {
    * that explains where those are.
    */
   addHashSecrets(earlierMails: string | undefined): void {
-    const { environment, shell, kept } = this.#facts;
+    const { environment, shell, saved } = this.#facts;
     // Each secret's name at Cloudflare, and its key in the file.
     const hashSecrets = Object.entries({ KEY_SECRETS: 'keySecrets', RECIPIENT_SECRET: 'recipientSecret' });
     for (const [name, key] of hashSecrets.filter(([each]) => !this.has(each))) {
-      if (earlierMails && !shell[name] && !kept[key])
+      if (earlierMails && !shell[name] && !saved[key])
         throw new Failure(`${earlierMails}
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
 Whoever deployed it first has keySecrets and recipientSecret in ${deployedFilePath(environment)}. With those, run:
   ${withVariables({ KEY_SECRETS: '…', RECIPIENT_SECRET: '…' }, environment.command('deploy'))}`);
-      if (shell[name] && kept[key] && shell[name] !== kept[key])
+      if (shell[name] && saved[key] && shell[name] !== saved[key])
         throw new Failure(`${name} of this shell is not ${key} of ${deployedFilePath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
 Unset the variable, or keep a copy of that file and remove the entry.`);
       // KEY_SECRETS is a list of `id:secret`, and `k1` is the first id.
-      this.#set(name, shell[name] ?? kept[key] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, key);
+      this.#set(name, shell[name] ?? saved[key] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, key);
     }
   }
 
@@ -142,9 +142,9 @@ If they are lost, or you have retired that secret since, \`${environment.command
    * Adds a secret to the upload, and to the file under `key`. `shellValue` is its environment variable's value, if any.
    */
   #set(name: string, value: string, key = name, shellValue = this.#facts.shell[name]): void {
-    this.origins[name] = value === shellValue ? 'shell' : value === this.kept[key] ? 'file' : 'generated';
+    this.origins[name] = value === shellValue ? 'shell' : value === this.saved[key] ? 'file' : 'generated';
     this.upload[name] = value;
-    this.kept[key] = value;
+    this.saved[key] = value;
   }
 
   /** Adds the credentials for Turso and the mail providers. */
@@ -157,25 +157,25 @@ If they are lost, or you have retired that secret since, \`${environment.command
       // The file fills in a missing secret if it is required, or if no Worker of this name runs yet. An optional secret
       // that a running Worker lacks may have been deleted on purpose.
       const mayUseFile = !this.has(name) && (source || running?.name !== environment.config.name);
-      const value = shell[name] ?? (mayUseFile && this.kept[name]);
+      const value = shell[name] ?? (mayUseFile && this.saved[name]);
       if (value) this.#set(name, value);
       // The database is read and migrated from here, so its token is needed even where the Worker has one.
-      if (source && !(name === 'DATABASE_TOKEN' ? this.kept[name] : this.has(name)))
+      if (source && !(name === 'DATABASE_TOKEN' ? this.saved[name] : this.has(name)))
         throw new MissingSecret(name, source, withVariables(forms, environment.command('deploy')));
     };
     // Without a Durable Object, the database is at Turso, which needs a token.
     if (!environment.object) {
       addSecret('DATABASE_TOKEN', `\`turso db tokens create ${environment.config.name}\` prints it`);
       // The Worker's token belongs to the old database, so here the file's value does replace it.
-      if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.kept.DATABASE_TOKEN ?? '');
+      if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.saved.DATABASE_TOKEN ?? '');
     }
-    // `needsOf` describes the secrets of each provider in use.
-    for (const { secrets = {}, optionalSecrets = [], warning } of needsOf(settings)) {
+    // `providersInUse` describes the secrets of each provider in use.
+    for (const { secrets = {}, optionalSecrets = [], warning } of providersInUse(settings)) {
       const forms = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
       for (const [name, { source }] of Object.entries(secrets)) addSecret(name, source, forms);
       for (const name of optionalSecrets) {
         // A saved session token does not fit newly supplied credentials.
-        if (Object.keys(secrets).some((each) => shell[each])) delete this.kept[name];
+        if (Object.keys(secrets).some((each) => shell[each])) delete this.saved[name];
         addSecret(name);
       }
       this.warnings.push(...[warning?.(this, environment) ?? []].flat());
@@ -201,18 +201,18 @@ If they are lost, or you have retired that secret since, \`${environment.command
    * the user has passed, or whose hash equals the one that the running Worker reports.
    */
   #addSigningSecrets(): void {
-    const { environment, shell, kept, running } = this.#facts;
+    const { environment, shell, saved, running } = this.#facts;
     const { endpoints } = environment;
     const passedList = shell[APP_WEBHOOK];
     if (!passedList && endpoints.length === 0) return;
     // An upload inherits the newest version's secrets, so the hash of an older version proves nothing.
     const deployedHash = running?.isNewest ? running.state?.appWebhookSha256 : undefined;
-    const localList = passedList ?? kept[APP_WEBHOOK];
+    const localList = passedList ?? saved[APP_WEBHOOK];
     // The file's list may have changed since its last upload, whose hash the file also has.
     const isConfirmed =
       localList &&
       deployedHash &&
-      (deployedHash === sha256(localList) || (!passedList && deployedHash === kept.appWebhookSha256));
+      (deployedHash === sha256(localList) || (!passedList && deployedHash === saved.appWebhookSha256));
     const isCurrent = !this.has(APP_WEBHOOK) || Boolean(isConfirmed);
     // `withSecrets` generates an entry for each endpoint that has none.
     const completeList = withSecrets(endpoints, localList);
@@ -233,7 +233,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
     const addsEndpoint = deployedEndpoints.length < endpoints.length;
     if (
       !this.hasSigningSecrets &&
-      (addsEndpoint || (localList && sha256(completeList) !== (deployedHash ?? kept.appWebhookSha256)))
+      (addsEndpoint || (localList && sha256(completeList) !== (deployedHash ?? saved.appWebhookSha256)))
     )
       this.warnings.push(
         `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`,
@@ -242,7 +242,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
 
   /** Gives a Worker that has none its first token for an app (`producer`) or an operator. Only a hash is uploaded. */
   #addFirstToken(kind: string): void {
-    const { environment, shell, kept, secretNames } = this.#facts;
+    const { environment, shell, saved, secretNames } = this.#facts;
     const stem = `${kind.toUpperCase()}_TOKEN`;
     const key = `${kind}Token`;
     if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(`${stem}S`)) return;
@@ -257,7 +257,7 @@ If they are lost, or you have retired that secret since, \`${environment.command
       throw new Failure(
         `SEALPOST_${stem} must be ${SECRET_BYTES} or more random characters without a space, and not the other token. Nothing was uploaded.`,
       );
-    const token = shellValue ?? kept[key] ?? (!isWorkersBuilds(shell) && `${kind}_${random('base64url')}`);
+    const token = shellValue ?? saved[key] ?? (!isWorkersBuilds(shell) && `${kind}_${random('base64url')}`);
     if (!token) return;
     // The file gets the token itself. The upload's value is then replaced by its hash, under the name `app` for an app.
     this.#set(`${stem}S`, token, key, shellValue);

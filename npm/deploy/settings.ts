@@ -7,7 +7,7 @@ import { PLACEHOLDER } from '../lib/settings.mjs';
 import { OF_WRANGLER, unreadFiles, unreadSettings } from '../lib/unread.mjs';
 import { envFiles, hiddenIn, readEnvFiles } from '../lib/wrangler.mjs';
 import { type Environment, findEnvironment, OBJECT_CLASS } from './environment.ts';
-import { NEEDS } from './needs.ts';
+import { PROVIDER_SETUPS } from './provider-setups.ts';
 import { freePlanWarnings } from './queues.ts';
 
 /** The settings as the Worker understands them. */
@@ -54,8 +54,8 @@ export function checkPlaceholders(environment: Environment): void {
 }
 
 /** Fails where a password is a variable, which wrangler prints and Cloudflare's dashboard shows. */
-export function checkNoneIsPlain(environment: Environment): void {
-  const exposedSecrets = Object.values(NEEDS).flatMap(({ neverPlain = [] }) =>
+export function checkNoSecretInVars(environment: Environment): void {
+  const exposedSecrets = Object.values(PROVIDER_SETUPS).flatMap(({ neverPlain = [] }) =>
     neverPlain.filter((name) => environment.variable(name) !== undefined),
   );
   const fault = (name: string): string =>

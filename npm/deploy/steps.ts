@@ -1,7 +1,7 @@
 // The last stage of `deploy`: carries out the steps that plan.ts has chosen. The command may crash after any step and
 // be run again, so the comment on a step describes the state that it leaves.
 //
-// `running` is the version that was deployed before, and `kept` is this machine's `.sealpost/deployed.json`. `terms` is
+// `running` is the version that was deployed before, and `saved` is this machine's `.sealpost/deployed.json`. `databasePlan` is
 // the plan for the database:
 //
 // - `retire`: the old database is closed for good, because the mails move to another. It then accepts and sends none.
@@ -14,14 +14,14 @@ import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { writeAddress } from './address.ts';
 import { RESERVATION } from './api.ts';
-import { dueApp, howToDeploy } from './app/plan.ts';
+import { findPendingApp, howToDeploy } from './app/plan.ts';
 import { deployApp } from './app/script.ts';
 import { uploadWithBucket } from './bucket.ts';
 import { execute, migrateTurso } from './database.ts';
 import type { Facts } from './facts.ts';
 import { awaitsBackup, copyAdvice } from './move.ts';
-import { needsOf } from './needs.ts';
 import { type Plan, type Step, variablesOf } from './plan.ts';
+import { providersInUse } from './provider-setups.ts';
 import { createQueues } from './queues.ts';
 import { isWorkersBuilds } from './secret-plan.ts';
 import { adminTokens, writeDeployedFile } from './secrets.ts';
@@ -49,12 +49,12 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
   // Proves that a changed DATABASE_URL leads to the same database, and not to a copy. It writes a random backup id
   // through the new address, and requests any small table of that backup from the running Worker. That succeeds only if
   // the Worker sees the id through the old address. After a crash, the id expires like that of any abandoned backup.
-  async verify({ environment, running, secrets: { kept }, now }) {
+  async verify({ environment, running, secrets: { saved }, now }) {
     const backup = `bkp_${randomUUID().replaceAll('-', '')}`;
-    const update = (clauses: string) => execute(environment, kept.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
+    const update = (clauses: string) => execute(environment, saved.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
     await update(`SET reading = '${backup}', read_at = ${now} WHERE reading IS NULL`);
     const page = { backup, table: 'relay_health', deployment: running?.state?.deployment };
-    const { status, body, error } = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(kept), page);
+    const { status, body, error } = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(saved), page);
     await update(`SET reading = NULL WHERE reading = '${backup}'`);
     if (status !== 200)
       throw new Failure(`${environment.database} may be a copy: the Worker did not see a test write to it (${body.code ?? error ?? status}). Nothing was uploaded.
@@ -66,16 +66,16 @@ ${copyAdvice(environment.command('deploy'))}`);
   address: ({ environment }) => writeAddress(environment),
 
   // If the new schema is incompatible with the running version, that version responds with 503 until the upload.
-  async migrate({ environment, settings, secrets: { kept } }) {
-    kept.databaseCreatedAt = await migrateTurso(environment, settings.databaseUrl ?? '', kept.DATABASE_TOKEN ?? '');
+  async migrate({ environment, settings, secrets: { saved } }) {
+    saved.databaseCreatedAt = await migrateTurso(environment, settings.databaseUrl ?? '', saved.DATABASE_TOKEN ?? '');
   },
 
   // The secrets are saved before the upload, so the next run uses the same ones.
   async secrets(deploying) {
     const { environment, settings, secrets } = deploying;
     // Each provider in use may add a secret, such as its webhook's. That needs the Worker's address.
-    for (const { beforeUpload } of settings.publicUrl ? needsOf(settings) : []) await beforeUpload?.(deploying);
-    writeDeployedFile(environment, secrets.kept);
+    for (const { beforeUpload } of settings.publicUrl ? providersInUse(settings) : []) await beforeUpload?.(deploying);
+    writeDeployedFile(environment, secrets.saved);
   },
 
   // Uploads an empty, marked Worker under the project's name. After a crash, the mark shows any machine that the queues
@@ -90,7 +90,7 @@ ${copyAdvice(environment.command('deploy'))}`);
 
   // Closes the old database of a move, so no mail is accepted until the new one opens. The destination is recorded too,
   // so that any machine can finish the move.
-  async retire({ environment, running, terms: { epoch, awaited = null, retire }, kept }) {
+  async retire({ environment, running, databasePlan: { epoch, awaited = null, retire }, saved }) {
     const request = {
       deployment: running?.state?.deployment,
       move: { epoch, to: environment.database, awaited },
@@ -98,7 +98,7 @@ ${copyAdvice(environment.command('deploy'))}`);
     };
     const { status, body, error } = await requestWithTokens(
       `${running?.url}/v1/backup/retire`,
-      adminTokens(kept),
+      adminTokens(saved),
       request,
     );
     if (status !== 200)
@@ -109,19 +109,21 @@ ${copyAdvice(environment.command('deploy'))}`);
 
   // From here on, the new version's variables at Cloudflare hold all that the next run needs.
   async upload(deploying) {
-    const { environment, account, secrets, terms, running, id } = deploying;
+    const { environment, account, secrets, databasePlan, running, id } = deploying;
     await requireUnchanged(deploying);
-    const upload = { secrets: secrets.upload, vars: variablesOf(terms, id), deferred: deploying.deferred };
+    const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
     const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
       const runStep = (step: string): Promise<unknown> =>
-        requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.kept), { epoch: terms.epoch });
+        requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.saved), {
+          epoch: databasePlan.epoch,
+        });
       // If the old version is certainly still deployed, it gets its database back as it was.
-      if (terms.retire && (await isUnchangedSincePlan(deploying).catch(() => false)))
+      if (databasePlan.retire && (await isUnchangedSincePlan(deploying).catch(() => false)))
         for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen']) await runStep(step);
       throw error;
     });
     deploying.url ||= `https://${hosts[0]}`;
-    const signingSecrets = secrets.hasSigningSecrets && secrets.kept.APP_WEBHOOK_SECRETS;
+    const signingSecrets = secrets.hasSigningSecrets && secrets.saved.APP_WEBHOOK_SECRETS;
     const deploymentNotes = {
       workerUrl: deploying.url,
       worker: environment.config.name,
@@ -130,44 +132,50 @@ ${copyAdvice(environment.command('deploy'))}`);
     };
     writeDeployedFile(
       environment,
-      Object.assign(secrets.kept, deploymentNotes, signingSecrets && { appWebhookSha256: sha256(signingSecrets) }),
+      Object.assign(secrets.saved, deploymentNotes, signingSecrets && { appWebhookSha256: sha256(signingSecrets) }),
     );
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     // Wait for the new version to respond, whatever problems it reports.
     await pollHealth(deploying, () => undefined);
     // A new `none_…` in `awaited` means that this version starts without the earlier mails. Its database may still be
     // closed from an earlier use. The Worker reopens it only if it is empty.
-    if (terms.awaited && !awaitsBackup(terms.awaited) && terms.awaited !== running?.vars.AWAITED_BACKUP)
-      await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.kept), { deployment: id });
+    if (
+      databasePlan.awaited &&
+      !awaitsBackup(databasePlan.awaited) &&
+      databasePlan.awaited !== running?.vars.AWAITED_BACKUP
+    )
+      await requestWithTokens(`${deploying.url}/v1/backup/reopen`, adminTokens(secrets.saved), { deployment: id });
   },
 
   // Connects each provider's delivery events, and collects instructions for whatever cannot be done automatically.
   async events(deploying) {
-    for (const { afterUpload } of needsOf(deploying.settings))
+    for (const { afterUpload } of providersInUse(deploying.settings))
       deploying.manualSteps.push(...[(await afterUpload?.(deploying)) ?? []].flat());
   },
 
-  // Deploys the user's app, if one needs it (`due`). The app can then send mail, but gets its delivery events only
+  // Deploys the user's app, if one needs it (`pendingApp`). The app can then send mail, but gets its delivery events only
   // after the step `bind`. The next run does not deploy it again.
   async app(deploying) {
     await untilItWorks(deploying);
-    const { due, app, account } = deploying;
-    if (!due || !(await deployApp(deploying, due))) return;
+    const { pendingApp, app, account } = deploying;
+    if (!pendingApp || !(await deployApp(deploying, pendingApp))) return;
     // A script that succeeds does not prove that the deployed app has its bindings.
-    app.workers[due.worker] = await (await account.api()).deployed(due.worker);
-    deploying.due = dueApp(deploying);
+    app.workers[pendingApp.worker] = await (await account.api()).deployed(pendingApp.worker);
+    deploying.pendingApp = findPendingApp(deploying);
   },
 
   // Uploads the Worker again, with the bindings that were `deferred` until the app existed. Waiting events arrive at
   // their next attempt.
   async bind(deploying) {
-    const { environment, account, terms, due, deferred } = deploying;
+    const { environment, account, databasePlan, pendingApp, deferred } = deploying;
     const api = await account.api();
     const deployCommand = environment.command('deploy');
     for (const { binding, service } of deferred) {
       if (await api.deployed(service)) continue;
       const remedy =
-        due?.worker === service ? howToDeploy(due) : 'Deploy that app, or correct its name in wrangler.toml.';
+        pendingApp?.worker === service
+          ? howToDeploy(pendingApp)
+          : 'Deploy that app, or correct its name in wrangler.toml.';
       throw new Failure(
         `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${remedy} Then run:\n  ${deployCommand}`,
       );
@@ -177,14 +185,14 @@ ${copyAdvice(environment.command('deploy'))}`);
     )
       throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${deployCommand}\` again.`);
     deploying.id = randomUUID();
-    await uploadWithBucket(account, environment, { vars: variablesOf(terms, deploying.id) }, deploying.hasFiles);
+    await uploadWithBucket(account, environment, { vars: variablesOf(databasePlan, deploying.id) }, deploying.hasFiles);
     sayPart('worker', `uploaded with ${deferred.map(({ binding }) => binding).join(', ')}`);
     await pollHealth(deploying, () => undefined);
   },
 
   // Retries the events that the Worker gave up after a day. If this is skipped, an alarm asks an operator to do it.
   async retry({ environment, url, secrets }) {
-    const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.kept), {
+    const { status } = await requestWithTokens(`${url}/v1/webhook/retry`, adminTokens(secrets.saved), {
       note: 'deploy has bound the app',
     });
     const byHand = `those that have waited for more than a day need \`npx sealpost retry-events --env ${environment.title}\``;
@@ -206,9 +214,9 @@ async function isUnchangedSincePlan({ account, environment, bindings }: Deployin
 
 /** Waits until `/health` reports no fatal problem beyond those that the plan expects. Returns all its problems. */
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
-  const { url, terms, shell } = deploying;
+  const { url, databasePlan, shell } = deploying;
   const expected = [
-    awaitsBackup(terms.awaited) ? 'database_closed' : '',
+    awaitsBackup(databasePlan.awaited) ? 'database_closed' : '',
     // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
     isWorkersBuilds(shell) ? 'producer_door_closed' : '',
   ];

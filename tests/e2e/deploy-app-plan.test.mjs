@@ -19,7 +19,7 @@ const PRODUCTION = { env: '', name: 'live-shop', services: [{ ...SENDS, service:
 const STAGING = { env: 'staging', others: [PRODUCTION] };
 
 /**
- * Plans a first deployment in `World`, an in-memory Cloudflare. The plan's `due` describes the app's own pending
+ * Plans a first deployment in `World`, an in-memory Cloudflare. The plan's `pendingApp` describes the app's own pending
  * deployment. The options are:
  * - `shop`: the app at Cloudflare, or null if it is not deployed.
  * - `config`, `others` and `scripts`: the app's wrangler configuration, its other environments, and its npm scripts.
@@ -28,7 +28,7 @@ const STAGING = { env: 'staging', others: [PRODUCTION] };
  * - `deployed` and `former`: the `APP_EVENTS` binding and the variables of a Sealpost that is already running.
  * - `env` and `shell`: the environment to deploy (empty for production), and the shell's variables.
  * - `hasCloudflarePlugin`: whether the app builds with Cloudflare's Vite plugin.
- * - `ofProduction`: the Workers that receive production's events.
+ * - `productionWorkers`: the Workers that receive production's events.
  */
 function plan({
   env = '',
@@ -81,8 +81,13 @@ const [WAITS, BOUND] = [
  * `ask` and `say` mean that the app's deploy script is run, offered, or left to the user. `retry` resends events.
  */
 function order(given) {
-  const { steps, deferred, due } = plan(given);
-  const shown = { upload: deferred.length > 0 ? 'unbound' : 'bound', app: due?.how, bind: 'bound', retry: 'retry' };
+  const { steps, deferred, pendingApp } = plan(given);
+  const shown = {
+    upload: deferred.length > 0 ? 'unbound' : 'bound',
+    app: pendingApp?.how,
+    bind: 'bound',
+    retry: 'retry',
+  };
   return steps.flatMap(([step]) => shown[step] ?? []).join(' ');
 }
 
@@ -94,14 +99,14 @@ test('a first deployment goes on from wherever it was stopped, and a later one k
   assert.equal(order({ events: [] }), 'bound run');
   assert.equal(order({ local: undefined }), 'unbound bound');
   assert.equal(order(STAGING), 'unbound run bound');
-  assert.equal(plan(STAGING).due.env, 'staging');
+  assert.equal(plan(STAGING).pendingApp.env, 'staging');
 });
 
 test('an app that may be live is never replaced without asking', () => {
   assert.equal(order({ shop: { ...LIVE, entrypoints: [] } }), 'bound ask');
   assert.equal(order({ shop: { ...LIVE, bindings: [{ ...SENDS, props: { app: 'former' } }] } }), 'bound ask');
   assert.equal(
-    plan({ shop: { bindings: [], entrypoints: [] } }).due.why,
+    plan({ shop: { bindings: [], entrypoints: [] } }).pendingApp.why,
     'is deployed without this binding SEALPOST and MailEvents',
   );
   assert.equal(order({ ...STAGING, config: { routes: ['shop.example/*'] } }), 'unbound ask bound');
@@ -127,12 +132,15 @@ test('a script is neither run nor offered unless it builds, deploys and does not
     { deploy: 'wrangler deploy' },
   ]) {
     for (const app of [{}, STAGING, { shop: { bindings: [] } }])
-      assert.equal(plan({ ...app, scripts }).due.how, 'say', JSON.stringify(scripts));
+      assert.equal(plan({ ...app, scripts }).pendingApp.how, 'say', JSON.stringify(scripts));
   }
 });
 
 test('an app without a handler is found by its binding, and a Pages project is not taken for a missing Worker', () => {
-  assert.equal(plan({ events: [], others: [{ env: '', name: 'dev' }], config: { env: 'live' } }).due.env, 'live');
+  assert.equal(
+    plan({ events: [], others: [{ env: '', name: 'dev' }], config: { env: 'live' } }).pendingApp.env,
+    'live',
+  );
   const config = { pages_build_output_dir: 'dist' };
   assert.equal(order({ config, events: [] }), 'bound');
   assert.match(plan({ config, events: [] }).warnings.join(), /Pages project.*deploy it after Sealpost/);
@@ -149,7 +157,7 @@ test('bindings that do not agree are refused', () => {
     [{ config: { account_id: 'other' } }, /another account_id/],
     [{ deployed: BOUND }, /the deployed binding to shop would be lost/],
     [{ ...STAGING, events: [{ ...EVENTS, service: 'live-shop' }] }, /live-shop .* sends through live-sealpost/],
-    [{ ...STAGING, local: undefined, ofProduction: ['shop'] }, /gets the events of production/],
+    [{ ...STAGING, local: undefined, productionWorkers: ['shop'] }, /gets the events of production/],
   ])
     assert.throws(() => plan(given), refusal);
 });

@@ -2,8 +2,8 @@
 // deployments, crashes, rollbacks, backups and changes of database; single cases follow it. A database is open while it
 // accepts and sends mail, so two open ones could send a mail twice.
 //
-// The planner's input is `facts`, in which `running` is the deployed Worker and `kept` the machine's deployed.json. A
-// plan has `steps`, and `terms` for the database: `loss` says why it counts as lost, `retire` closes the old one for a
+// The planner's input is `facts`, in which `running` is the deployed Worker and `saved` the machine's deployed.json. A
+// plan has `steps`, and `databasePlan` for the database: `loss` says why it counts as lost, `retire` closes the old one for a
 // move, `awaited` names the backup to restore, and `epoch` rises with each change of database.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -25,7 +25,7 @@ const DATABASES = [
 ];
 const ENDPOINTS = ['https://app.example/', 'app:https://app.example/own', 'shop:https://shop.example/'];
 /** The secrets that the user passes to a first deployment. */
-const BROUGHT = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
+const PASSED_SECRETS = { RESEND_API_KEY: 're_key', DATABASE_TOKEN: 'token' };
 
 /** Simulates two laptops and CI acting in random order. `seen` collects the outcomes, to prove that each is reached. */
 function play(seed, seen, trace) {
@@ -34,7 +34,7 @@ function play(seed, seen, trace) {
   const one = (list) => list[Number.parseInt(sha256(`${seed} ${draws++}`).slice(0, 8), 16) % list.length];
   const [world, files] = [new World(), []];
   const machines = [
-    newMachine({ ...BROUGHT }),
+    newMachine({ ...PASSED_SECRETS }),
     newMachine({ DATABASE_TOKEN: 'token' }),
     newMachine({ CI: 'true', DATABASE_TOKEN: 'token' }),
   ];
@@ -62,8 +62,10 @@ function play(seed, seen, trace) {
     const [last, { branch }] = [world.versions.at(-1), world];
     const hasMoved = running && world.state(world.deployed).move;
     try {
-      const { terms, running: from } = world.deploy(machine, options);
-      trace.push(JSON.stringify([{ ...options, late: world.versions.indexOf(options.late) }, machine.vars, terms]));
+      const { databasePlan, running: from } = world.deploy(machine, options);
+      trace.push(
+        JSON.stringify([{ ...options, late: world.versions.indexOf(options.late) }, machine.vars, databasePlan]),
+      );
       if (from?.isRolledBack) note('forward to the newest version');
       if (hasMoved && !branch)
         assert.equal(from.database, last.running.database, 'the plan starts from a former database');
@@ -71,7 +73,13 @@ function play(seed, seen, trace) {
       // Name the outcome. 'forward' is a deployment over a version whose database has already been moved elsewhere.
       note(
         options.flag ??
-          (terms.loss ? 'loss' : terms.retire?.backup ? 'move' : running?.state?.move ? 'forward' : 'deployed'),
+          (databasePlan.loss
+            ? 'loss'
+            : databasePlan.retire?.backup
+              ? 'move'
+              : running?.state?.move
+                ? 'forward'
+                : 'deployed'),
       );
       if (options.flag) accepted = [];
     } catch (error) {
@@ -80,11 +88,11 @@ function play(seed, seen, trace) {
       if (error.message.includes('versions upload')) followAdvice(machine, last);
     }
     // CI keeps no files between runs.
-    if (machine.shell.CI) machine.kept = {};
+    if (machine.shell.CI) machine.saved = {};
     const after = world.versions.at(-1)?.secrets;
     // A secret may change only if the user passed the new value, or if a webhook secret was appended to the list.
     for (const name of before ? Object.keys({ ...before, ...after }) : []) {
-      if (after[name] === before[name] || (name in BROUGHT && after[name] === machine.shell[name])) continue;
+      if (after[name] === before[name] || (name in PASSED_SECRETS && after[name] === machine.shell[name])) continue;
       const keepsAll = (before[name]?.split(',') ?? []).every((entry) => after[name].split(',').includes(entry));
       assert.ok(name === 'APP_WEBHOOK_SECRETS' && keepsAll, `${name} has changed unasked`);
       note('a further endpoint');
@@ -109,7 +117,7 @@ function play(seed, seen, trace) {
       machine.vars = one(machines).vars;
     },
     function copyFile() {
-      machines[1].kept = { ...machines[0].kept };
+      machines[1].saved = { ...machines[0].saved };
     },
   ];
   function restore() {
@@ -140,7 +148,8 @@ function play(seed, seen, trace) {
     function renameAllInClone() {
       const isDown = one([0, 1]);
       const { health } = world.facts(newMachine(), { isDown });
-      const plan = () => planOf({ ...new World().facts({ ...newMachine(BROUGHT), vars: one(DATABASES) }), health });
+      const plan = () =>
+        planOf({ ...new World().facts({ ...newMachine(PASSED_SECRETS), vars: one(DATABASES) }), health });
       if (isDown) assert.match(String(plan().warnings), /did not tell whether another Sealpost/);
       else assert.throws(plan, /Another Sealpost responds/);
       note('address taken');
@@ -212,7 +221,7 @@ test('no secret changes and no mail is dropped without consent, and at most one 
 
 /** The facts about a deployment with `vars` and one mail, after its wrangler.toml was changed to `next`. */
 function deployedWith(vars, next = vars) {
-  const [world, machine] = [new World(), { ...newMachine(BROUGHT), vars }];
+  const [world, machine] = [new World(), { ...newMachine(PASSED_SECRETS), vars }];
   world.deploy(machine);
   world.databaseOf(world.deployed).mails.push(1);
   return world.facts({ ...machine, vars: next });
@@ -222,26 +231,26 @@ test('a database that may be a copy is verified first, refused if that is imposs
   const facts = deployedWith(DATABASES[2], DATABASES[3]);
   // An equal creation time means the same database under another URL, or a copy of it.
   facts.turso = { hasMails: true, isOpen: true, createdAt: facts.running.state.createdAt };
-  const { steps, terms } = planOf(facts);
-  assert.deepEqual([steps[0][0], terms], ['verify', { epoch: 0, verifiesAddress: true }]);
-  const kept = { ...facts.kept, database: facts.running.database, databaseCreatedAt: facts.turso.createdAt };
+  const { steps, databasePlan } = planOf(facts);
+  assert.deepEqual([steps[0][0], databasePlan], ['verify', { epoch: 0, verifiesAddress: true }]);
+  const saved = { ...facts.saved, database: facts.running.database, databaseCreatedAt: facts.turso.createdAt };
   for (const state of [undefined, { ...facts.running.state, isClosed: true, expects: 'bkp_1' }])
     assert.throws(
-      () => planOf({ ...facts, kept, running: { ...facts.running, state } }),
+      () => planOf({ ...facts, saved, running: { ...facts.running, state } }),
       /two\.turso\.io is one\.turso\.io under another address, or a copy of it/,
     );
-  assert.equal(planOf({ ...facts, flag: 'leave-mails' }).terms.retire, undefined);
+  assert.equal(planOf({ ...facts, flag: 'leave-mails' }).databasePlan.retire, undefined);
 });
 
 test('any machine resumes a first deployment, but none mistakes a deleted Worker for one', () => {
-  const inCi = () => newMachine({ ...BROUGHT, CI: 'true', KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' });
+  const inCi = () => newMachine({ ...PASSED_SECRETS, CI: 'true', KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' });
   for (const crashesAt of ['reserve', 'queues', 'upload']) {
     const world = new World();
     world.deploy(inCi(), { crashesAt });
-    assert.deepEqual(world.deploy(inCi()).terms, { epoch: 0 });
+    assert.deepEqual(world.deploy(inCi()).databasePlan, { epoch: 0 });
     world.deleteWorker();
-    assert.match(world.deploy(inCi(), { crashesAt: 'upload' }).terms.loss, /its queues are there/);
-    assert.match(world.deploy(inCi()).terms.loss, /its queues are there/);
+    assert.match(world.deploy(inCi(), { crashesAt: 'upload' }).databasePlan.loss, /its queues are there/);
+    assert.match(world.deploy(inCi()).databasePlan.loss, /its queues are there/);
   }
 });
 
@@ -288,7 +297,10 @@ test('mails at Turso need all key secrets of their last Worker, and unverifiable
   const turso = { hasMails: true, isOpen: true, createdAt: '1', keyIds: ['k1', 'k2'] };
   const planWith = (KEY_SECRETS, more) =>
     planOf({
-      ...new World().facts({ ...newMachine({ ...BROUGHT, KEY_SECRETS, RECIPIENT_SECRET: 'b' }), vars: DATABASES[2] }),
+      ...new World().facts({
+        ...newMachine({ ...PASSED_SECRETS, KEY_SECRETS, RECIPIENT_SECRET: 'b' }),
+        vars: DATABASES[2],
+      }),
       turso,
       ...more,
     });
@@ -303,20 +315,20 @@ test('mails at Turso need all key secrets of their last Worker, and unverifiable
 });
 
 test('a database that has lost its tables gets new ones only once the Worker waits for a backup', () => {
-  const { steps, terms } = planOf({ ...deployedWith(DATABASES[2]), turso: { hasMails: false, isOpen: false } });
+  const { steps, databasePlan } = planOf({ ...deployedWith(DATABASES[2]), turso: { hasMails: false, isOpen: false } });
   // The prefix `any_` means that any backup may be restored.
   assert.deepEqual(
-    [steps.map(([step]) => step), terms.awaited.slice(0, 4)],
+    [steps.map(([step]) => step), databasePlan.awaited.slice(0, 4)],
     [['secrets', 'upload', 'migrate', 'events'], 'any_'],
   );
 });
 
-test('a bucket shows that a Worker was deleted, and the kept secrets of that Worker are not overwritten', () => {
+test('a bucket shows that a Worker was deleted, and the saved secrets of that Worker are not overwritten', () => {
   const facts = {
-    ...new World().facts(newMachine({ ...BROUGHT, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })),
+    ...new World().facts(newMachine({ ...PASSED_SECRETS, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })),
     hasBucket: true,
   };
-  assert.match(planOf(facts).terms.loss, /its bucket is there/);
+  assert.match(planOf(facts).databasePlan.loss, /its bucket is there/);
   assert.throws(() => planOf({ ...facts, hasBucket: undefined }), /did not say whether the bucket exists/);
   // The warning says that the new Worker starts with only two tokens: one for an app, and one for an operator.
   assert.match(
@@ -325,7 +337,7 @@ test('a bucket shows that a Worker was deleted, and the kept secrets of that Wor
   );
   for (const flag of [undefined, 'leave-mails'])
     assert.throws(
-      () => planOf({ ...facts, flag, kept: { keySecrets: 'k1:b' } }),
+      () => planOf({ ...facts, flag, saved: { keySecrets: 'k1:b' } }),
       /KEY_SECRETS of this shell is not keySecrets/,
     );
 });
@@ -336,12 +348,12 @@ test('--await-backup closes no database that is in use', () => {
 });
 
 test('an unrelated Worker or a different Sealpost is not replaced', () => {
-  const first = new World().facts(newMachine(BROUGHT));
+  const first = new World().facts(newMachine(PASSED_SECRETS));
   for (const bindings of [[], [{ type: 'assets', name: 'ASSETS' }]])
     assert.throws(() => planOf({ ...first, bindings }), /It is no Sealpost/);
   const other = deployedWith({}, { QUEUE_NAME: 'other' });
   assert.throws(
-    () => planOf({ ...other, kept: {}, running: { ...other.running, state: undefined } }),
+    () => planOf({ ...other, saved: {}, running: { ...other.running, state: undefined } }),
     /would replace it/,
   );
 });

@@ -28,8 +28,8 @@ const bindingsOf = (vars) => [
   ...Object.entries(vars).map(([name, text]) => ({ type: 'plain_text', name, text })),
 ];
 
-/** `shell` has the machine's environment variables, `kept` its deployed.json, and the rest its wrangler.toml. */
-export const newMachine = (shell = {}) => ({ shell, kept: {}, vars: {}, config: {} });
+/** `shell` has the machine's environment variables, `saved` its deployed.json, and the rest its wrangler.toml. */
+export const newMachine = (shell = {}) => ({ shell, saved: {}, vars: {}, config: {} });
 
 export class World {
   now = 0;
@@ -143,7 +143,7 @@ export class World {
    * Returns the planner's input on a machine. `flag` is the command's `leave-mails` or `await-backup`, if given. `late`
    * is a version that responds instead of the deployed one, and with `isDown` no version responds.
    */
-  facts({ shell, kept, vars, config }, { flag, late = this.deployed, isDown } = {}) {
+  facts({ shell, saved, vars, config }, { flag, late = this.deployed, isDown } = {}) {
     const bound = {
       queues: { consumers: [{ queue: 'outbox' }] },
       r2_buckets: [],
@@ -160,7 +160,7 @@ export class World {
     const { deployed, queues } = this;
     const isAdmin =
       deployed &&
-      [kept.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) =>
+      [saved.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) =>
         Object.values(deployed.secrets).includes(sha256(`${token}`)),
       );
     const running = deployed && {
@@ -185,7 +185,7 @@ export class World {
       environment,
       flag,
       shell,
-      kept,
+      saved,
       now: this.now,
       queues,
       hasBucket: false,
@@ -195,7 +195,7 @@ export class World {
       newest,
       health,
       turso,
-      app: { workers: {}, ofProduction: [] },
+      app: { workers: {}, productionWorkers: [] },
     };
   }
 
@@ -203,25 +203,28 @@ export class World {
   deploy(machine, { crashesAt, ...options } = {}) {
     const facts = this.facts(machine, options);
     const [{ environment }, plan] = [facts, planOf(facts)];
-    // `terms` is the plan's part about the database. The step `retire` marks the old database as moved.
-    const { terms, secrets } = plan;
+    // `databasePlan` is the plan's part about the database. The step `retire` marks the old database as moved.
+    const { databasePlan, secrets } = plan;
     for (const [step] of plan.steps) {
       if (step === crashesAt) break;
       if (step === 'migrate') this.database(environment.database);
-      if (step === 'secrets') machine.kept = { ...secrets.kept };
+      if (step === 'secrets') machine.saved = { ...secrets.saved };
       if (step === 'reserve') this.reservation = [RESERVATION];
       if (step === 'queues') this.queues = ['outbox'];
       if (step === 'retire')
         Object.assign(this.databaseOf(this.deployed), {
           isClosed: true,
-          move: { epoch: terms.epoch, to: environment.database, awaited: terms.awaited },
+          move: { epoch: databasePlan.epoch, to: environment.database, awaited: databasePlan.awaited },
         });
       if (step !== 'upload') continue;
-      this.publish(bindingsOf({ ...environment.config.vars, ...variablesOf(terms, String(this.now)) }), secrets.upload);
+      this.publish(
+        bindingsOf({ ...environment.config.vars, ...variablesOf(databasePlan, String(this.now)) }),
+        secrets.upload,
+      );
       Object.assign(
-        machine.kept,
+        machine.saved,
         { workerUrl: VARS.PUBLIC_URL },
-        secrets.hasSigningSecrets && { appWebhookSha256: sha256(secrets.kept.APP_WEBHOOK_SECRETS ?? '') },
+        secrets.hasSigningSecrets && { appWebhookSha256: sha256(secrets.saved.APP_WEBHOOK_SECRETS ?? '') },
       );
     }
     return plan;

@@ -31,7 +31,7 @@ export interface AppFacts {
   workers: Record<string, Deployed | null>;
   accountId: string | undefined;
   /** The Workers that receive production's events. Empty when production itself is being deployed. */
-  ofProduction: string[];
+  productionWorkers: string[];
 }
 
 export async function readAppFacts(environment: Environment, api: Api): Promise<AppFacts> {
@@ -46,7 +46,7 @@ export async function readAppFacts(environment: Environment, api: Api): Promise<
     local,
     workers,
     accountId: await api.account(),
-    ofProduction: production?.handlers.map(({ service }) => service) ?? [],
+    productionWorkers: production?.handlers.map(({ service }) => service) ?? [],
   };
 }
 

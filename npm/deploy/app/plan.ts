@@ -27,7 +27,7 @@ const ENTRYPOINT = 'SealpostBinding';
 const PLAIN_SCRIPT = /^(tsc( -b)? && )?(react-router|vite) build && wrangler deploy$/;
 
 /** An app that has to be deployed, because it does not exist or lacks a binding or entrypoint. */
-export interface DueApp {
+export interface PendingApp {
   worker: string;
   env: string;
   folder: string;
@@ -40,7 +40,7 @@ export interface DueApp {
 export interface AppPlan {
   /** The bindings whose Worker does not exist yet. */
   deferred: Service[];
-  due?: DueApp | undefined;
+  pendingApp?: PendingApp | undefined;
   warnings: string[];
 }
 
@@ -59,7 +59,7 @@ export function planApp(facts: Facts): AppPlan {
     warnings.push(
       `the app ${config.name} is a Pages project, whose deployed binding is not checked. Build and deploy it after Sealpost`,
     );
-  return { deferred, due: dueApp(facts), warnings };
+  return { deferred, pendingApp: findPendingApp(facts), warnings };
 }
 
 const sendersOf = ({ services = [] }: AppConfig): Service[] =>
@@ -69,7 +69,7 @@ const sendersOf = ({ services = [] }: AppConfig): Service[] =>
 function handlerFaults({ environment, bindings, app }: Facts, deferred: Service[]): string[] {
   return environment.handlers.flatMap(({ binding, service }) => {
     const prefix = `${binding} under [[${environment.table('services')}]] of wrangler.toml names ${service}`;
-    if (app.ofProduction.includes(service))
+    if (app.productionWorkers.includes(service))
       return `${prefix}, which gets the events of production. Name the app's Worker for this environment.`;
     const deployedService = bindings?.find(({ name }) => name === binding)?.service;
     if (deployedService && deferred.some((each) => each.binding === binding))
@@ -155,7 +155,7 @@ In wrangler.toml, ${remedy}.`);
 }
 
 /** Decides whether the app has to be deployed, and whether this command may do that itself. */
-export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
+export function findPendingApp({ environment, shell, app }: Facts): PendingApp | undefined {
   if (typeof app.local !== 'object') return undefined;
   const { folder, scripts, hasCloudflarePlugin } = app.local;
   const config = configFor(environment, app.local);
@@ -180,7 +180,7 @@ export function dueApp({ environment, shell, app }: Facts): DueApp | undefined {
 /**
  * Returns the instruction to deploy the app. It names no command, because only the app's authors know the right one.
  */
-export function howToDeploy({ env }: DueApp): string {
+export function howToDeploy({ env }: PendingApp): string {
   return `Build the app anew${env && ` for its environment ${env}`}, if it has a build, and deploy it as you usually do.`;
 }
 

@@ -7,7 +7,7 @@ import { Failure, sayPart } from '../../lib/say.mjs';
 import { agrees } from '../providers.ts';
 import { isCi } from '../secret-plan.ts';
 import type { Deploying } from '../steps.ts';
-import type { DueApp } from './plan.ts';
+import type { PendingApp } from './plan.ts';
 
 const COMMAND = 'npm run deploy';
 
@@ -18,7 +18,7 @@ const COMMAND = 'npm run deploy';
  */
 export async function deployApp(
   { environment, account, app, shell }: Deploying,
-  { worker, env, folder, why, how }: DueApp,
+  { worker, env, folder, why, how }: PendingApp,
 ): Promise<boolean> {
   const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
   if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;

@@ -7,7 +7,7 @@ import type { SecretPlan } from './secret-plan.ts';
 import { sesSteps } from './ses.ts';
 import type { Deploying } from './steps.ts';
 
-export interface Needs {
+export interface ProviderSetup {
   /** The secrets that the user must supply, each with where to find it and an example of its form. */
   secrets?: Record<string, { source: string; form: string }>;
   /** Optional secrets that are valid only together with the values of `secrets` that they came with. */
@@ -18,7 +18,7 @@ export interface Needs {
   testAddress?: string;
   /** Matches the reasons for a pause in sending that suggest wrong credentials. */
   secretsFail?: RegExp;
-  /** Returns a warning about the planned secrets, if any. `secrets.kept` has the values that this machine knows. */
+  /** Returns a warning about the planned secrets, if any. `secrets.saved` has the values that this machine knows. */
   warning?(secrets: SecretPlan, environment: Environment): string | undefined;
   /** Instructions for connecting its events by hand. Absent if the provider has no events. */
   eventSteps?(environment: Environment, url: string, from: string): string;
@@ -30,7 +30,7 @@ export interface Needs {
 const AWS_KEY =
   'of an IAM user who may use ses:SendEmail and ses:SendRawEmail, from https://console.aws.amazon.com/iam';
 
-export const NEEDS: Record<string, Needs> = {
+export const PROVIDER_SETUPS: Record<string, ProviderSetup> = {
   resend: {
     secrets: { RESEND_API_KEY: { source: 'a key that may send, from https://resend.com/api-keys', form: 're_…' } },
     testAddress: 'delivered@resend.dev',
@@ -52,8 +52,8 @@ export const NEEDS: Record<string, Needs> = {
     },
     neverPlain: ['SMTP_URL'],
     secretsFail: /unauthorized|tls_failed|unreachable/,
-    warning: ({ kept }) =>
-      /^(127\.[\d.]+|localhost|\[::1\])$/i.test(URL.parse(kept.SMTP_URL ?? '')?.hostname ?? '')
+    warning: ({ saved }) =>
+      /^(127\.[\d.]+|localhost|\[::1\])$/i.test(URL.parse(saved.SMTP_URL ?? '')?.hostname ?? '')
         ? 'SMTP_URL names this machine, which a Worker at Cloudflare cannot reach: its mails will wait'
         : undefined,
   },
@@ -76,14 +76,14 @@ export const NEEDS: Record<string, Needs> = {
 };
 
 /** Returns the entries of the providers in use: the one for each kind of mail (`providerOf`), and the fallback. */
-export function needsOf({
+export function providersInUse({
   providerOf,
   fallback,
 }: {
   providerOf: Record<string, string>;
   fallback: string | null;
-}): Needs[] {
-  return Object.entries(NEEDS).flatMap(([name, needs]) =>
+}): ProviderSetup[] {
+  return Object.entries(PROVIDER_SETUPS).flatMap(([name, needs]) =>
     name === fallback || Object.values(providerOf).includes(name) ? needs : [],
   );
 }
