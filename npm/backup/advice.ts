@@ -48,9 +48,12 @@ const HOUR_MS = 3_600_000;
 export function backupAge(savedAt: number | null, { command }: Commands): string {
   if (savedAt === null) return `none is recorded; ${command('backup --file mail.db')} takes one`;
   const hours = Math.floor((Date.now() - savedAt) / HOUR_MS);
-  const age = new Intl.RelativeTimeFormat('en').format(
-    -(hours < 48 ? hours : Math.floor(hours / 24)),
-    hours < 48 ? 'hour' : 'day',
-  );
-  return `the last was saved ${hours < 1 ? 'less than an hour ago' : age}`;
+  if (hours < 1) return 'the last was saved less than an hour ago';
+  const age = hours < 48 ? counted(hours, 'hour') : counted(Math.floor(hours / 24), 'day');
+  return `the last was saved ${age} ago`;
+}
+
+/** Formats a number with its noun, as in "1 mail" and "1,000 mails". */
+export function counted(count: number, thing: string): string {
+  return `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`;
 }

@@ -3,13 +3,13 @@
 // `--close`, the database stops accepting mail near the end, so that the file lacks nothing.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, Refusal, say, sayPart, WrongArguments } from '../lib/say.mjs';
-import { closedAdvice, upgradeFirst } from './advice.ts';
+import { closedAdvice, counted, upgradeFirst } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import { ignore } from './git.ts';
 import { newId, requireNoFile, Scratch } from './scratch.ts';
 import { reportSecrets } from './secrets.ts';
 import { ANY_BACKUP, type State } from './state.ts';
-import { type Cell, counted, type Rows, Worker } from './worker.ts';
+import { type Cell, type Rows, Worker } from './worker.ts';
 
 /** Time between two polls of a closed database whose last mails are still being sent. */
 const POLL_MS = 250;
@@ -37,7 +37,8 @@ interface Changes {
 }
 
 export async function backup(options: Record<string, string>): Promise<void> {
-  const { file: path = '', close, secrets } = options;
+  const { file: path = '', secrets } = options;
+  const shouldClose = options.close === 'true';
   const worker = new Worker(options);
   const { command, deploy } = worker.commands;
   const staysClosed = `The database is closed, and takes no mail. Run this command again, or ${command('restore --reopen')}.`;
@@ -46,12 +47,12 @@ export async function backup(options: Record<string, string>): Promise<void> {
   // `worker.step(NAME)` posts to `/v1/backup/NAME`, with retries.
   const state = await worker.step<State>('state');
   // `move` names the database that has replaced this one, or is null. A Worker before 0.5.0 omits it.
-  if (state.move === undefined && close === 'true') throw new Refusal(upgradeFirst(worker.commands));
+  if (state.move === undefined && shouldClose) throw new Refusal(upgradeFirst(worker.commands));
   const advice = state.isClosed ? closedAdvice(state, worker.commands) : undefined;
   // A database that waits for a restore lacks mails, so its backup would too. It may wait for the backup of a move
   // (`awaits`), be partly restored (`isLoading`), or have been lost, so that it `expects` any backup.
   const awaitsRestore = state.awaits || state.isLoading || state.expects?.startsWith(ANY_BACKUP);
-  if (awaitsRestore || (state.move && close === 'true')) throw new Refusal(`No backup was taken. ${advice}`);
+  if (awaitsRestore || (state.move && shouldClose)) throw new Refusal(`No backup was taken. ${advice}`);
   worker.backup = newId();
   // The copy is built in a temporary file. Git must ignore both the result and its name while it is being saved.
   const scratch = new Scratch(path);
@@ -66,7 +67,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
   process.once('SIGHUP', stop).once('SIGINT', stop).once('SIGTERM', stop);
   let isSaved = false;
   try {
-    await copy.run(close === 'true');
+    await copy.run(shouldClose);
     scratch.save();
     isSaved = true;
   } catch (error) {
@@ -74,7 +75,7 @@ export async function backup(options: Record<string, string>): Promise<void> {
     throw new Failure(`${(error as Error).message}\n${staysClosed}`);
   } finally {
     // If this fails, the Worker's scheduled job ends the backup after an hour.
-    await worker.step('end', () => ({ isSaved })).catch(() => {});
+    await worker.step('end', { isSaved }).catch(() => {});
   }
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
   if (copy.missingFiles > 0)
@@ -84,8 +85,8 @@ export async function backup(options: Record<string, string>): Promise<void> {
   // The mails have moved to another database. Failing keeps a nightly job from storing this as the newest backup.
   if (state.move) throw new Refusal(`${path} is of a former database. ${advice}`);
   // Warn if the database was closed already. With `--close`, that matters only if it cannot simply be reopened.
-  if (advice && (close !== 'true' || state.mayReopen === false)) sayPart('warning', advice);
-  else if (close === 'true')
+  if (advice && (!shouldClose || state.mayReopen === false)) sayPart('warning', advice);
+  else if (shouldClose)
     say(`\nThe database is closed: apps get 503 until a restore. To move with this backup, name the other database in wrangler.toml and run ${deploy()}.
 To stay, run ${command('restore --reopen')}.`);
 }
@@ -145,7 +146,7 @@ class Copy {
     // `key` has the names of the table's primary key columns, separated by commas.
     for (const [index, [table, key]] of tables.entries()) {
       for (let after: Cell[] = [], count = 0; ; ) {
-        const page: Rows = await this.#worker.step('page', () => ({ table, after }));
+        const page: Rows = await this.#worker.step('page', { table, after });
         // The first row holds the column names.
         if (page.length === 1) break;
         this.#file.write(table, page);
@@ -160,7 +161,7 @@ class Copy {
   /** Fetches and applies changed rows until `isLast` accepts a response. */
   async #copyChanges(isLast: (changes: Changes) => boolean): Promise<Changes> {
     for (let smallestBacklog = Infinity, stalledReads = 0; stalledReads < STALLED_READS_MAX; ) {
-      const changes = await this.#worker.step<Changes>('changes', () => ({ after: this.#lastChange }));
+      const changes = await this.#worker.step<Changes>('changes', { after: this.#lastChange });
       // The last of `migrations` has the index of the version with which the backup began.
       if (changes.schemaVersion && changes.schemaVersion !== this.#state.migrations.length - 1)
         throw new Failure('The database was migrated during the backup. Run the command again.');
@@ -181,9 +182,10 @@ class Copy {
           : `waiting for ${counted(claimed, 'mail')} being sent`,
       );
       if (remaining === 0) await sleep(POLL_MS);
-      else
-        [smallestBacklog, stalledReads] =
-          remaining < smallestBacklog ? [remaining, 0] : [smallestBacklog, stalledReads + 1];
+      else if (remaining < smallestBacklog) {
+        smallestBacklog = remaining;
+        stalledReads = 0;
+      } else stalledReads += 1;
     }
     throw new Failure(
       'The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.',

@@ -13,9 +13,12 @@ export function ignore(path: string, pattern = escapePattern(basename(path))): v
   const folder = realpathSync(dirname(path));
   const git = (...words: string[]) => spawnSync('git', words, { cwd: folder, encoding: 'utf8' });
   const revParse = (...words: string[]): string => git('rev-parse', ...words).stdout.replace(/\n$/, '');
-  /** Maps the exit code of `check-ignore`: 0 to true, 1 to false, and all else (no Git or repository) to undefined. */
-  const isIgnored = (): boolean | undefined =>
-    [true, false][git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`).status ?? -1];
+  /** Returns undefined without Git or a repository. */
+  function isIgnored(): boolean | undefined {
+    const { status } = git('check-ignore', '--quiet', '--no-index', `./${basename(path)}`);
+    if (status === 0) return true;
+    return status === 1 ? false : undefined;
+  }
 
   const refusal = new WrongArguments(
     `Git would commit ${path}, and a backup holds personal data. Choose another name.`,

@@ -2,9 +2,11 @@
 // prints this for a dry run, and before it replaces existing mails.
 //
 // `worker.step` queries the present database. The first row of each result holds the column names, and is skipped.
+
+import { counted } from './advice.ts';
 import type { BackupFile } from './file.ts';
 import type { State } from './state.ts';
-import { type Cell, counted, type Rows, type Worker } from './worker.ts';
+import type { Cell, Rows, Worker } from './worker.ts';
 
 export async function losses(worker: Worker, state: State, file: BackupFile): Promise<string> {
   if (lacksNothing(state, file))
@@ -67,7 +69,7 @@ async function findCanceledMails(worker: Worker, file: BackupFile): Promise<Cell
   const found: Cell[][] = [];
   while (unfinishedIds.length > 0) {
     const ids = unfinishedIds.splice(0, worker.rowsMax);
-    const [, ...rows]: Rows = await worker.step('canceled', () => ({ ids }));
+    const [, ...rows]: Rows = await worker.step('canceled', { ids });
     found.push(...rows);
   }
   return found;
@@ -81,7 +83,7 @@ async function findErasedPeople(worker: Worker, file: BackupFile): Promise<Cell[
   const hashes = new Set<Cell>();
   for (let after: Cell | undefined = 0; after !== undefined; ) {
     // Each row is `[seq, hash, time]`.
-    const [, ...rows]: Rows = await worker.step('erasures', () => ({ after }));
+    const [, ...rows]: Rows = await worker.step('erasures', { after });
     for (const [, hash = null, at] of rows) if (!erasuresInBackup.has(`${hash},${at}`)) hashes.add(hash);
     after = rows.at(-1)?.[0];
   }
@@ -102,7 +104,7 @@ async function describeDroppedMails(
   let [mails, waiting] = [0, 0];
   for (let after: Cell | undefined = null; after !== undefined; ) {
     // Each row is `[seq, id, isWaiting]`.
-    const [, ...rows]: Rows = await worker.step('mails', () => ({ after }));
+    const [, ...rows]: Rows = await worker.step('mails', { after });
     const idsInBackup = new Set(
       file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat(),
     );

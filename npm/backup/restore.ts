@@ -4,13 +4,13 @@ import { statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure, Refusal, say, sayPart } from '../lib/say.mjs';
-import { type Commands, closedAdvice, upgradeFirst } from './advice.ts';
+import { type Commands, closedAdvice, counted, upgradeFirst } from './advice.ts';
 import { BackupFile } from './file.ts';
 import { losses, undoneOperations } from './losses.ts';
 import { newId, Scratch } from './scratch.ts';
 import { checkSecrets } from './secrets.ts';
 import { phaseOf, type State } from './state.ts';
-import { type Cell, counted, Worker } from './worker.ts';
+import { type Cell, Worker } from './worker.ts';
 
 /** Characters of the texts in one request, unless a single row has more. */
 const REQUEST_CHARS_MAX = 500_000;
@@ -73,8 +73,9 @@ export async function restore(options: Record<string, string>): Promise<void> {
     // closed database is intact if it `mayReopen`, and `expects` is the id of its up-to-date backup.
     if (mustClose || (state.holdsData && state.mayReopen && state.expects !== info?.id)) say(undoInstead(commands));
     const closeAdvice = `The database is in use and holds mails. Only if you mean to replace them at that cost, save them and stop all mail with ${commands.command('backup --close --file present.db')}, and then restore.`;
-    if (dryRun !== 'true') throw new Refusal(`${closeAdvice} ${unchangedNotice}`);
-    return say(mustClose ? `${closeAdvice} ${unchangedNotice}` : unchangedNotice);
+    const conclusion = mustClose ? `${closeAdvice} ${unchangedNotice}` : unchangedNotice;
+    if (dryRun !== 'true') throw new Refusal(conclusion);
+    return say(conclusion);
   }
 
   // Print the cancellations and erasures that the restore undoes. A dry run shows them too, but there may be more by
@@ -85,19 +86,20 @@ export async function restore(options: Record<string, string>): Promise<void> {
   await worker.step('begin-restore');
   sayPart('restore', `loading ${summary} into ${url}`);
   const isPaused = await load(worker, state, file).catch(async ({ message }: Error) => {
-    const currentState = await worker.step<State>('state').catch(() => undefined);
-    if (currentState?.isClosed === false)
-      throw new Failure(
-        `${message}\nThe database is open by now. ${commands.command('audit')} shows which backup it has.`,
-      );
-    throw new Failure(
-      `${message}\n${currentState?.move ? closedAdvice(currentState, commands) : 'The database stays closed, and takes no mail. Run this command again.'}`,
-    );
+    throw new Failure(`${message}\n${await adviceAfterFailedLoad(worker)}`);
   });
   sayPart('database', `is open, and has ${counted(file.count('outbox'), 'mail')}`);
   say(
     isPaused ? `\n${stepsAfterDataLoss(commands)}` : 'Nothing has happened since the backup, so waiting mails go on.',
   );
+}
+
+async function adviceAfterFailedLoad(worker: Worker): Promise<string> {
+  const state = await worker.step<State>('state').catch(() => undefined);
+  if (state?.isClosed === false)
+    return `The database is open by now. ${worker.commands.command('audit')} shows which backup it has.`;
+  if (state?.move) return closedAdvice(state, worker.commands);
+  return 'The database stays closed, and takes no mail. Run this command again.';
 }
 
 /** Opens and validates the file. If its schema is older than the Worker's, returns a migrated temporary copy. */
@@ -162,7 +164,7 @@ const attachmentKeys = (file: BackupFile): string[] =>
 async function load(worker: Worker, { tables }: State, file: BackupFile): Promise<boolean> {
   // In reverse order, rows are deleted before those that they refer to.
   for (const [table] of tables.toReversed()) {
-    while ((await worker.step<{ deleted: number }>('clear', () => ({ table }))).deleted > 0)
+    while ((await worker.step<{ deleted: number }>('clear', { table })).deleted > 0)
       worker.progress('restore', `emptying ${table}`);
   }
   const counts = Object.fromEntries(tables.map(([table]) => [table, file.count(table)]));
@@ -172,12 +174,9 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
     const [columns, rows] = file.read(table);
     for (const batch of batchesOf(rows, worker)) {
       // `rowsMax` shrinks when a request fails, so one batch may take several requests.
-      for (let size = 0; batch.length > 0; rowsDone += batch.splice(0, size).length) {
-        await worker.step('insert', () => {
-          size = worker.rowsMax;
-          return { table, columns, rows: batch.slice(0, size) };
-        });
-      }
+      for (let inserted = 0; inserted < batch.length; )
+        inserted += await worker.insert(table, columns, batch.slice(inserted));
+      rowsDone += batch.length;
       worker.progress('restore', `${Math.floor((rowsDone * 100) / total)} % of ${counted(total, 'row')}`);
     }
   }
@@ -197,7 +196,7 @@ async function load(worker: Worker, { tables }: State, file: BackupFile): Promis
   for (;;) {
     const { isOpen, isPaused = false } = await worker.step<{ isOpen?: true; isPaused?: boolean }>(
       'finish',
-      () => finishArguments,
+      finishArguments,
     );
     if (isOpen) return isPaused;
     worker.progress('restore', 'setting the waiting mails aside');
@@ -212,7 +211,8 @@ function* batchesOf(rows: Iterable<Cell[]>, worker: Worker): Generator<Cell[][]>
     const rowChars = row.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
     if (request.length >= worker.rowsMax || (request.length > 0 && chars + rowChars > REQUEST_CHARS_MAX)) {
       yield request;
-      [request, chars] = [[], 0];
+      request = [];
+      chars = 0;
     }
     request.push(row);
     chars += rowChars;

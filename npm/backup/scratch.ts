@@ -35,7 +35,8 @@ export class Scratch {
   constructor(path: string, source?: string) {
     removeLeftOvers(path);
     const temporaryPath = newPartPath(path);
-    [this.#path, this.part] = [path, newPartPath(path)];
+    this.#path = path;
+    this.part = newPartPath(path);
     this.#descriptor = writing(path, () => openSync(temporaryPath, 'wx+', 0o600));
     this.file = new BackupFile(temporaryPath);
     // Windows cannot unlink an open database, so there it is removed at exit.

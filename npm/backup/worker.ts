@@ -38,7 +38,7 @@ export type Rows = [string[], ...Cell[][]];
 
 interface RawResponse {
   status: number;
-  bytes: Buffer;
+  bytes?: Buffer;
   text: string;
 }
 
@@ -49,7 +49,7 @@ export class Worker {
   readonly url: string;
   readonly commands: Commands;
   readonly #token: string;
-  readonly #report: (part: string, text: string) => void;
+  readonly #report: typeof sayPart;
   #hasResponded = false;
   #reportedAt = Date.now();
   #successesToGrow = 1;
@@ -62,12 +62,25 @@ export class Worker {
     this.#token = options.token ?? '';
   }
 
-  /** Posts to `/v1/backup/NAME`. `buildArguments` is called for each attempt, since `rowsMax` may change. */
-  async step<Result>(name: string, buildArguments: () => object = () => ({})): Promise<Result> {
-    return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...buildArguments() }));
+  /** Posts to `/v1/backup/NAME`. */
+  async step<Result>(name: string, parameters?: object): Promise<Result> {
+    return this.post(`backup/${name}`, () => ({ backup: this.backup, limit: this.rowsMax, ...parameters }));
   }
 
-  /** Posts to any path below /v1. The `cause` of a failure is the Worker's error code. */
+  /** Inserts the first rows, as many as one request may hold. Returns their number. */
+  async insert(table: string, columns: string[], rows: Cell[][]): Promise<number> {
+    let limit = 0;
+    await this.post('backup/insert', () => {
+      limit = this.rowsMax;
+      return { backup: this.backup, limit, table, columns, rows: rows.slice(0, limit) };
+    });
+    return Math.min(limit, rows.length);
+  }
+
+  /**
+   * Posts to any path below /v1. `body` is called for each attempt, since `rowsMax` may change. The `cause` of a failure
+   * is the Worker's error code.
+   */
   async post<Result>(path: string, body: () => object): Promise<Result> {
     return JSON.parse((await this.#request('POST', path, () => JSON.stringify(body()), [200])).text);
   }
@@ -91,6 +104,7 @@ export class Worker {
   }
 
   #recordSuccess(): void {
+    this.#hasResponded = true;
     this.#successes += 1;
     if (this.#successes % this.#successesToGrow === 0) this.rowsMax = Math.min(ROWS.most, this.rowsMax * 2);
   }
@@ -109,38 +123,33 @@ export class Worker {
         timeoutMs: TIMEOUT_MS,
       };
       // A network error becomes a response with the status 0.
-      const response = await (exchange(`${this.url}/v1/${path}`, request) as Promise<RawResponse>).catch(
-        ({ code }) => ({
-          status: 0,
-          text: JSON.stringify({ code }),
-        }),
-      );
+      const response: RawResponse = await exchange(`${this.url}/v1/${path}`, request).catch(({ code }) => ({
+        status: 0,
+        text: JSON.stringify({ code }),
+      }));
       if (acceptedStatuses.includes(response.status)) {
-        this.#hasResponded = true;
         this.#recordSuccess();
-        return response as RawResponse;
+        return response;
       }
       const { code = String(response.status), detail = '' } = parseBody(response.text);
       const isTransient = response.status === 0 || response.status === 429 || response.status >= 500;
       const reason = permanentFailure(code, detail, this.commands);
-      // Give up if a retry cannot help or no attempt is left. A network error before the first success is not retried,
-      // because it more likely means a wrong URL than a busy Worker. The error's class sets the exit code: a `Refusal`
-      // means that the Worker rejected the request and changed nothing.
-      if (reason || !isTransient || attempts === ATTEMPTS_MAX || (response.status === 0 && !this.#hasResponded))
-        throw new (isTransient || response.status < 400 ? Failure : Refusal)(
-          reason ?? `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd(),
-          { cause: code },
-        );
+      // A network error before the first success more likely means a wrong URL than a busy Worker.
+      const isUnreachable = response.status === 0 && !this.#hasResponded;
+      if (reason || !isTransient || isUnreachable || attempts === ATTEMPTS_MAX) {
+        // The class sets the exit code. A `Refusal` means that the Worker rejected the request and changed nothing.
+        const ErrorClass = isTransient || response.status < 400 ? Failure : Refusal;
+        const message = `The Worker at ${this.url} ${isTransient ? 'fails' : 'refuses'} (${code}). ${detail}`;
+        throw new ErrorClass(reason ?? message.trimEnd(), { cause: code });
+      }
       // One failure may be chance. From the second on, the request is probably too large.
       if (attempts > 1) this.rowsMax = Math.max(ROWS.least, Math.floor(this.rowsMax / 2));
-      if (attempts === 2)
-        [this.#successes, this.#successesToGrow] = [0, Math.min(SUCCESSES_TO_GROW_MAX, this.#successesToGrow * 2)];
+      if (attempts === 2) {
+        this.#successes = 0;
+        this.#successesToGrow = Math.min(SUCCESSES_TO_GROW_MAX, this.#successesToGrow * 2);
+      }
       this.progress('worker', `fails (${code}); trying again`);
       await sleep(PAUSE_MS * 2 ** (attempts - 1));
     }
   }
-}
-
-export function counted(count: number, thing: string): string {
-  return `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`;
 }

@@ -50,9 +50,6 @@ const CAUSES: [RegExp, string][] = [
   ],
 ];
 
-/** The error codes of creating a bucket that a deployment can handle. */
-const BUCKET_OUTCOMES = { 10004: 'there', 10042: 'noR2', 10000: 'noPermission' } as const;
-
 /** The API's codes for an upload whose bucket is not there, whose account has no R2, or whose token may not bind it. */
 const BUCKET_NOT_BOUND = /code: (10085|10136|10042|10000)\]/;
 
@@ -82,6 +79,14 @@ interface Result {
   /** Standard output and standard error together. */
   output: string;
 }
+
+interface RunOptions {
+  env?: Record<string, string>;
+  configPath?: string;
+  input?: string;
+}
+
+const jurisdictionArgs = (jurisdiction?: string): string[] => (jurisdiction ? ['--jurisdiction', jurisdiction] : []);
 
 export class Account {
   readonly #environment: Environment;
@@ -114,7 +119,7 @@ export class Account {
     // Logging is turned off, because wrangler would copy the token into its log file.
     const tokenOutput = token
       ? undefined
-      : await this.#wrangler(['auth', 'token', '--json'], { WRANGLER_WRITE_LOGS: 'false' });
+      : await this.#wrangler(['auth', 'token', '--json'], { env: { WRANGLER_WRITE_LOGS: 'false' } });
     // wrangler may print notices before the JSON.
     const login =
       tokenOutput?.code === 0 ? JSON.parse(tokenOutput.stdout.slice(tokenOutput.stdout.indexOf('{'))) : { token };
@@ -122,8 +127,7 @@ export class Account {
     if (await this.#api.account()) return this.#api;
     // If the login reaches several accounts, wrangler may remember a choice. Only its debug log shows which.
     const { output } = await this.#wrangler(['secret', 'list'], {
-      WRANGLER_LOG: 'debug',
-      WRANGLER_WRITE_LOGS: 'false',
+      env: { WRANGLER_LOG: 'debug', WRANGLER_WRITE_LOGS: 'false' },
     });
     this.#api = new Api(login, /\/accounts\/(\w+)\/workers\//.exec(output)?.[1]);
     return this.#api;
@@ -142,7 +146,7 @@ export class Account {
   async putSecret(name: string, value: string): Promise<void> {
     this.#requireSuccess(
       `The secret ${name} could not be set.`,
-      await this.#wrangler(['secret', 'put', name], {}, projectConfig, value),
+      await this.#wrangler(['secret', 'put', name], { input: value }),
     );
   }
 
@@ -157,14 +161,13 @@ export class Account {
     jurisdiction: string | undefined,
     { mayBeTooLong = false } = {},
   ): Promise<boolean> {
-    const jurisdictionArgs = jurisdiction ? ['--jurisdiction', jurisdiction] : [];
+    const retentionArgs = ['--message-retention-period-secs', String(retentionS)];
     const result = await this.#wrangler([
       'queues',
       'create',
       queue,
-      '--message-retention-period-secs',
-      String(retentionS),
-      ...jurisdictionArgs,
+      ...retentionArgs,
+      ...jurisdictionArgs(jurisdiction),
     ]);
     // wrangler drops the API's reason, so the retention is only the likely cause.
     if (mayBeTooLong && result.code !== 0 && /queue settings are invalid|retention/i.test(result.output)) return false;
@@ -176,18 +179,13 @@ export class Account {
   async createBucket(
     name: string,
     jurisdiction: string | undefined,
-  ): Promise<'made' | 'there' | 'noR2' | 'noPermission'> {
-    const result = await this.#wrangler([
-      'r2',
-      'bucket',
-      'create',
-      name,
-      ...(jurisdiction ? ['--jurisdiction', jurisdiction] : []),
-    ]);
-    const outcome = Object.entries(BUCKET_OUTCOMES).find(([code]) => result.output.includes(`[code: ${code}]`));
-    if (outcome) return outcome[1];
+  ): Promise<'created' | 'exists' | 'noR2' | 'noPermission'> {
+    const result = await this.#wrangler(['r2', 'bucket', 'create', name, ...jurisdictionArgs(jurisdiction)]);
+    if (result.output.includes('[code: 10000]')) return 'noPermission';
+    if (result.output.includes('[code: 10004]')) return 'exists';
+    if (result.output.includes('[code: 10042]')) return 'noR2';
     this.#requireSuccess(`The bucket ${name} could not be made.`, result);
-    return 'made';
+    return 'created';
   }
 
   /** Runs an optional command. If it fails, prints the reason and returns false. */
@@ -221,7 +219,7 @@ export class Account {
     try {
       writeFileSync(configPath, JSON.stringify(reservation));
       writeFileSync(join(folder, reservation.main), EMPTY_WORKER);
-      this.#requireSuccess('The upload failed.', await this.#wrangler(['deploy'], {}, configPath));
+      this.#requireSuccess('The upload failed.', await this.#wrangler(['deploy'], { configPath }));
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
@@ -248,21 +246,17 @@ export class Account {
         : [];
       for (const name of [...Object.keys(vars), ...unset]) args.push('--var', `${name}:${vars[name] ?? ''}`);
       for (const { binding, service } of deferred) args.push('--var', `${binding}:waits for ${service}`);
-      const result = await this.#wrangler(
-        ['deploy', ...args],
-        { WRANGLER_OUTPUT_FILE_PATH: outputPath },
-        changed && otherConfig,
-      );
+      const result = await this.#wrangler(['deploy', ...args], {
+        env: { WRANGLER_OUTPUT_FILE_PATH: outputPath },
+        configPath: changed && otherConfig,
+      });
       for (const [, warning] of result.output.matchAll(WARNING)) sayPart('wrangler', `warns: ${warning?.trim()}`);
       this.#requireSuccess(
         'The upload failed.',
         result,
         BUCKET_NOT_BOUND.test(result.output) ? BucketNotBound : Failure,
       );
-      const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
-      const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
-      // The targets also include schedules and queues, which the pattern for host names leaves out.
-      return targets.flatMap((target) => /^(?:https:\/\/)?([\w-]+(?:\.[\w-]+)+)/.exec(target)?.[1] ?? []);
+      return uploadedHosts(outputPath);
     } finally {
       rmSync(folder, { recursive: true, force: true });
       rmSync(otherConfig, { force: true });
@@ -289,12 +283,7 @@ export class Account {
     return raw;
   }
 
-  async #wrangler(
-    args: string[],
-    env: Record<string, string> = {},
-    configPath: string = projectConfig,
-    input?: string,
-  ): Promise<Result> {
+  async #wrangler(args: string[], { env, configPath = projectConfig, input }: RunOptions = {}): Promise<Result> {
     // Without `--config`, wrangler takes the wrangler.jsonc of an app in a folder above.
     const words = [wranglerProgram, ...args, `--config=${configPath}`, `--env=${this.#environment.name}`];
     const options = {
@@ -303,11 +292,7 @@ export class Account {
       input,
       env: { WRANGLER_HIDE_BANNER: 'true', WRANGLER_LOG: 'log', NO_COLOR: '1', FORCE_COLOR: '0', ...env },
     };
-    const { code, stdout, stderr } = (await run(process.execPath, words, options)) as {
-      code: number;
-      stdout: string;
-      stderr: string;
-    };
+    const { code, stdout, stderr } = await run(process.execPath, words, options);
     return { code, stdout, output: stripVTControlCharacters(`${stdout}\n${stderr}`).trim() };
   }
 
@@ -322,8 +307,16 @@ export class Account {
     const cause = [explained, ...extraLines].join('\nCloudflare said: ');
     throw new ErrorClass(
       this.#isDeploying
-        ? `${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.`
+        ? `${cause}\nNothing is lost: \`${this.#environment.deployCommand}\` goes on from here.`
         : cause,
     );
   }
+}
+
+/** Reads the Worker's host names from wrangler's report on an upload, which has a JSON object on each line. */
+function uploadedHosts(outputPath: string): string[] {
+  const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
+  const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
+  // The targets also include schedules and queues, which the pattern for host names leaves out.
+  return targets.flatMap((target) => /^(?:https:\/\/)?([\w-]+(?:\.[\w-]+)+)/.exec(target)?.[1] ?? []);
 }

@@ -4,6 +4,7 @@ import { Failure, sayPart } from '../lib/say.mjs';
 import { PLACEHOLDER } from '../lib/settings.mjs';
 import { Environment } from './environment.ts';
 import { replaceIn } from './toml.ts';
+import { hostOf } from './url.ts';
 
 export function lacksAddress(environment: Environment): boolean {
   return environment.variable('PUBLIC_URL')?.includes(PLACEHOLDER) ?? false;
@@ -36,11 +37,11 @@ Under [env.${environment.name}] in wrangler.toml, give it a domain of its own, o
 
 /** Fails if PUBLIC_URL is another workers.dev host, which would receive the clicks on links and provider events. */
 export function checkSubdomain(environment: Environment, subdomain: string | undefined): void {
-  const host = URL.parse(environment.variable('PUBLIC_URL') ?? '')?.hostname ?? '';
-  const expectedHost = `${environment.config.name}.${subdomain}.workers.dev`;
+  const host = hostOf(environment.variable('PUBLIC_URL'));
+  const expectedHost = `${environment.workerName}.${subdomain}.workers.dev`;
   if (subdomain && host.endsWith('.workers.dev') && host !== expectedHost)
     throw new Failure(`PUBLIC_URL is not the Worker's address: that is https://${expectedHost}. Nothing was uploaded.
-If it is deployed in another account, check your login and account_id. Otherwise correct it under [${environment.table('vars')}] in wrangler.toml, and run \`${environment.command('deploy')}\` again.`);
+If it is deployed in another account, check your login and account_id. Otherwise correct it ${environment.underVars}, and run \`${environment.deployCommand}\` again.`);
 }
 
 /** The Worker's own domain, or else its address at workers.dev. */
@@ -51,8 +52,8 @@ export function addressOf(environment: Environment, subdomain: string | undefine
   if (host) return `https://${host}`;
   const register =
     'If your Cloudflare account has no workers.dev subdomain yet, open Workers at dash.cloudflare.com to register one. Otherwise set';
-  throw new Failure(`The Worker's address was not found. ${isAtWorkersDev ? register : 'Set'} PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.
-Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
+  throw new Failure(`The Worker's address was not found. ${isAtWorkersDev ? register : 'Set'} PUBLIC_URL ${environment.underVars}.
+Nothing was uploaded. Then run \`${environment.deployCommand}\` again.`);
 }
 
 /**
@@ -61,14 +62,14 @@ Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
 export function writeAddress(environment: Environment): void {
   const url = environment.variable('PUBLIC_URL');
   replaceIn(
-    environment.table('vars'),
+    environment.varsTable,
     /^(\s*["']?PUBLIC_URL["']?\s*=\s*)["'][^"']+["']/,
     (_, before) => `${before}"${url}"`,
   );
   // Read the file again, to see whether the pattern matched.
   if (lacksAddress(new Environment(environment.name)))
-    throw new Failure(`The Worker's address could not be written into wrangler.toml. Put this into its ${environment.table('vars')}:\n  PUBLIC_URL = "${url}"
-Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
+    throw new Failure(`The Worker's address could not be written into wrangler.toml. Put this into its ${environment.varsTable}:\n  PUBLIC_URL = "${url}"
+Nothing was uploaded. Then run \`${environment.deployCommand}\` again.`);
   sayPart('address', `${url}; wrangler.toml now has it as PUBLIC_URL. Commit that change.`);
 }
 
@@ -78,7 +79,7 @@ Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
  */
 export function addedFlags(environment: Environment): string[] | undefined {
   const { compatibility_flags: flags = [] } = environment.config;
-  const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(URL.parse(url)?.hostname ?? '')?.[0];
+  const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(hostOf(url))?.[0];
   const ownZone = zoneOf(environment.variable('PUBLIC_URL'));
   const zones = [environment.variable('ALARM_URL'), ...environment.endpoints.map(({ url }) => url)].map(zoneOf);
   // If the Worker's own subdomain is unknown, any workers.dev address may be on it.

@@ -2,12 +2,12 @@
 // this file adds the commands that fix it in the checked environment.
 //
 // A common cause is a pause: the Worker or an operator has stopped sending for some scope, such as all mail or one
-// provider (`provider:resend`), until the pause is lifted. `PROVIDER_SETUPS` has each provider's secrets and setup instructions.
+// provider (`provider:resend`), until the pause is lifted.
 import { join, relative } from 'node:path';
 import { root } from '../lib/paths.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import type { Environment } from './environment.ts';
-import { PROVIDER_SETUPS } from './provider-setups.ts';
+import { exampleValues, PROVIDER_SETUPS } from './provider-setups.ts';
 import { howToAllow } from './recipients.ts';
 import { deployedFilePath } from './secrets.ts';
 import { requestJson } from './worker.ts';
@@ -70,27 +70,32 @@ export async function isFinal(deployment: Deployment, mail: Mail): Promise<boole
   const { troubles, fallback, hasOtherEvents } = deployment;
   // The provider's account is in test mode, and refuses this recipient.
   if (mail.cause === 'testing_recipient' && !fallback) return true;
-  if (mail.status !== 'sent')
-    return (
-      !IN_PROGRESS.includes(mail.status) ||
-      (mail.cause === 'paused' && !fallback && (await staysPaused(deployment, mail)))
-    );
+  if (IN_PROGRESS.includes(mail.status)) return mail.cause === 'paused' && !fallback && staysPaused(deployment, mail);
+  if (mail.status !== 'sent') return true;
+  if (mail.delivery) return !ON_ITS_WAY.includes(mail.delivery);
   // A problem named `receipt_…` means that provider events are not getting through, so none is worth waiting for.
-  return mail.delivery
-    ? !ON_ITS_WAY.includes(mail.delivery)
-    : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
+  return !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
+}
+
+/** Reads a path below /v1 with the operator's token. */
+export const getAsOperator = <Body>({ url, operatorToken }: Deployment, path: string) =>
+  requestJson<Body>(`${url}/v1/${path}`, operatorToken);
+
+/** Returns an empty list if the request fails. */
+async function listItems<Item>(deployment: Deployment, path: string): Promise<Item[]> {
+  return (await getAsOperator<{ items: Item[] }>(deployment, path)).body.items ?? [];
 }
 
 /** Whether the mail's pause is still in force. Just after a lift, the mail can still show the cause `paused`. */
-async function staysPaused({ url, operatorToken }: Deployment, { id }: Mail): Promise<boolean> {
-  const { pausedFor } = (await requestJson<Cause>(`${url}/v1/explain/${id}`, operatorToken)).body;
-  const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
-  return items.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
+async function staysPaused(deployment: Deployment, { id }: Mail): Promise<boolean> {
+  const { pausedFor } = (await getAsOperator<Cause>(deployment, `explain/${id}`)).body;
+  const pauses = await listItems<Pause>(deployment, 'pauses');
+  return pauses.some(({ scope, state }) => scope === pausedFor && state === 'in_force');
 }
 
 /** Returns the text to print about a test mail that has not been delivered to `recipient`. */
 export async function advice(deployment: Deployment, mail: Mail, recipient: string): Promise<string> {
-  const { environment, url, operatorToken } = deployment;
+  const { environment, url } = deployment;
   const provider = mail.provider ?? deployment.provider;
   const tailCommand = `\`${environment.wrangler('tail')}\``;
   const queue = environment.variable('QUEUE_NAME');
@@ -109,7 +114,7 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   if (recipient === deployment.from && (mail.delivery === 'bounced' || mail.status === 'suppressed'))
     return `The mail to your own sender is ${mail.delivery ?? mail.status}. If that address has no mailbox, this is no fault of the deployment: name one that you can read with --to, or in TEAM_MAIL.`;
 
-  const explained = await requestJson<Cause>(`${url}/v1/explain/${mail.id}`, operatorToken);
+  const explained = await getAsOperator<Cause>(deployment, `explain/${mail.id}`);
   const { text = '', pausedFor, pauseReason } = explained.body;
   if (pausedFor && !pausedFor.startsWith('provider:'))
     return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
@@ -118,8 +123,8 @@ export async function advice(deployment: Deployment, mail: Mail, recipient: stri
   const pause = IN_PROGRESS.includes(mail.status) && (await mainProviderPause(deployment));
   if (pause)
     return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
-  const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
-  const retryCause = mail.status === 'retry' && items.find(({ cause }) => cause === mail.cause);
+  const causes = await listItems<Cause>(deployment, 'causes');
+  const retryCause = mail.status === 'retry' && causes.find(({ cause }) => cause === mail.cause);
   if (retryCause) return `${retryCause.title} (${mail.cause}). ${retryCause.text}`;
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
   const hint = ['sent', 'failed', 'suppressed'].includes(mail.status)
@@ -150,39 +155,30 @@ function handlerAdvice(environment: Environment, isMissing: boolean): string {
   const { service = 'YOUR_APP', entrypoint = 'the entrypoint of its binding' } =
     (handlers.length === 1 && handlers[0]) || {};
   const hint = isMissing
-    ? `If it does, \`${environment.command('deploy')}\` has not bound it yet: run that.`
+    ? `If it does, \`${environment.deployCommand}\` has not bound it yet: run that.`
     : `If it does, onEvent threw or took too long, and \`npx wrangler tail ${service}\` shows why. It must also accept events about mails that the app did not send, such as this one.`;
   return `The deployed Worker ${service} must export ${entrypoint} from its main module, with a method onEvent. ${hint}
 After that, \`npx sealpost retry-events --env ${title}\` sends the waiting events at once.`;
 }
 
 /** Returns the main provider's pause, if any. Only a deployment with a fallback pauses a single provider. */
-export async function mainProviderPause({
-  url,
-  operatorToken,
-  provider,
-  fallback,
-}: Deployment): Promise<Pause | undefined> {
-  if (!fallback) return undefined;
-  const { items = [] } = (await requestJson<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
-  return items.find(({ scope }) => scope === `provider:${provider}`);
+export async function mainProviderPause(deployment: Deployment): Promise<Pause | undefined> {
+  if (!deployment.fallback) return undefined;
+  const pauses = await listItems<Pause>(deployment, 'pauses');
+  return pauses.find(({ scope }) => scope === `provider:${deployment.provider}`);
 }
 
 /** Explains a pause, and lists the commands that end it: a deployment with new credentials if needed, and the lift. */
-export async function pauseAdvice(
-  { environment, url, operatorToken, provider }: Deployment,
-  scope: string,
-  knownReason?: string | null,
-): Promise<string> {
-  const { items = [] } = (await requestJson<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
-  const cause = items.find(({ pausedFor }) => pausedFor === scope);
+export async function pauseAdvice(deployment: Deployment, scope: string, knownReason?: string | null): Promise<string> {
+  const causes = await listItems<Cause>(deployment, 'causes');
+  const cause = causes.find(({ pausedFor }) => pausedFor === scope);
+  const { environment, provider } = deployment;
   const pausedProvider = /^provider:(.*)/.exec(scope)?.[1] ?? provider;
   const reason = knownReason ?? cause?.pauseReason ?? '';
-  // `secretsFail` matches the reasons that suggest wrong credentials. A secret's `form` is a placeholder for its value.
-  const { secrets = {}, secretsFail } = PROVIDER_SETUPS[pausedProvider] ?? {};
-  const exampleSecrets = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
+  // `secretsFail` matches the reasons that suggest wrong credentials.
+  const { secrets, secretsFail } = PROVIDER_SETUPS[pausedProvider] ?? {};
   const commands = [
-    ...(secretsFail?.test(reason) ? [withVariables(exampleSecrets, environment.command('deploy'))] : []),
+    ...(secretsFail?.test(reason) ? [withVariables(exampleValues(secrets), environment.deployCommand)] : []),
     `npx sealpost lift-pause '${scope}' --env ${environment.title}`,
   ];
   const explanation = cause

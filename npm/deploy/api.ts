@@ -68,7 +68,7 @@ interface RequestOptions {
   patch?: object;
   jurisdiction?: string | undefined;
   /** The error codes that mean that the resource does not exist. */
-  none?: number[];
+  notFoundCodes?: number[];
 }
 
 /** The API's codes for a Worker that does not exist, and for one that a failed first upload left without a version. */
@@ -123,9 +123,8 @@ export class Api {
     const version = await this.#version(worker, which);
     // A rollback to the reservation must not hide the later versions, which may have mails.
     if (which === 'deployed' && isReservation(version?.bindings)) return this.bindings(worker, 'newest');
-    return version === null
-      ? undefined
-      : (version?.bindings ?? this.failUnread(`which database the Worker ${worker} has`));
+    if (version === null) return undefined;
+    return version?.bindings ?? this.failUnread(`which database the Worker ${worker} has`);
   }
 
   /** Null if there is no such Worker. */
@@ -145,10 +144,10 @@ export class Api {
     // The next request resets the last failure, which must be put back if `newest` is the result.
     const settingsFailure = this.#lastFailure;
     const id = which === 'deployed' && (await this.#deployedVersion(worker));
-    if (!id) this.#lastFailure = settingsFailure;
-    return id
-      ? ((await this.#accountRequest<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined)
-      : newest;
+    if (id)
+      return (await this.#accountRequest<{ resources?: Version }>(`${path}/versions/${id}`))?.resources ?? undefined;
+    this.#lastFailure = settingsFailure;
+    return newest;
   }
 
   /**
@@ -179,7 +178,7 @@ export class Api {
   }
 
   async hasBucket(name: string, jurisdiction: string | undefined): Promise<boolean | undefined> {
-    const bucket = await this.#accountRequest(`r2/buckets/${name}`, { jurisdiction, none: NO_BUCKET });
+    const bucket = await this.#accountRequest(`r2/buckets/${name}`, { jurisdiction, notFoundCodes: NO_BUCKET });
     return bucket === undefined ? undefined : bucket !== null;
   }
 
@@ -256,15 +255,15 @@ export class Api {
 
   async #accountRequest<Result>(path: string, options?: RequestOptions): Promise<Result | null | undefined> {
     const id = await this.account();
-    if (!id)
-      this.#lastFailure ??= { why: 'the account is not known', remedy: 'Set account_id at the top of wrangler.toml.' };
-    return id ? this.#request(`accounts/${id}/${path}`, options) : undefined;
+    if (id) return this.#request(`accounts/${id}/${path}`, options);
+    this.#lastFailure ??= { why: 'the account is not known', remedy: 'Set account_id at the top of wrangler.toml.' };
+    return undefined;
   }
 
   /** Returns null if the resource does not exist, and undefined if the request failed. */
   async #request<Result>(
     path: string,
-    { patch, jurisdiction, none = NO_WORKER }: RequestOptions = {},
+    { patch, jurisdiction, notFoundCodes = NO_WORKER }: RequestOptions = {},
   ): Promise<Result | null | undefined> {
     const base =
       process.env.CLOUDFLARE_API_BASE_URL ?? process.env.CF_API_BASE_URL ?? 'https://api.cloudflare.com/client/v4';
@@ -285,7 +284,7 @@ export class Api {
       });
       status = response.status;
       const { result, errors }: Envelope<Result> = JSON.parse(response.text);
-      if (none.includes(errors?.[0]?.code ?? 0)) return null;
+      if (notFoundCodes.includes(errors?.[0]?.code ?? 0)) return null;
       if (result && status < 300) return result;
       const codes = errors?.map(({ code, message }) => `, code ${code}: ${message}`) ?? [];
       this.#lastFailure = { why: `status ${status}${codes.join('')}`, remedy: remedyFor(status) };

@@ -27,8 +27,8 @@ export async function uploadWithBucket(
   if (!bucket?.bucket_name) return account.upload(upload);
   const name = bucket.bucket_name;
   const outcome = await account.createBucket(name, bucket.jurisdiction);
-  if (outcome === 'made' || outcome === 'there') {
-    sayPart('bucket', `${name} ${outcome === 'made' ? 'was made' : 'is there'}`);
+  if (outcome === 'created' || outcome === 'exists') {
+    sayPart('bucket', `${name} ${outcome === 'created' ? 'was made' : 'is there'}`);
     return account.upload(upload);
   }
   if (outcome === 'noPermission') {
@@ -42,7 +42,7 @@ export async function uploadWithBucket(
     }
   }
   const { why, remedy } = NO_BUCKET_REASONS[outcome];
-  const nextStep = `${remedy}, and run \`${environment.command('deploy')}\` again`;
+  const nextStep = `${remedy}, and run \`${environment.deployCommand}\` again`;
   if (hasFiles)
     throw new Failure(
       `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${nextStep}.`,

@@ -1,8 +1,8 @@
 // Chooses who gets the mail of `sealpost check` without `--to`, where the provider has no test address.
 import { ask } from '../lib/machine.mjs';
 import { parseSettings } from '../lib/parser.mjs';
+import { isCi } from './ci.ts';
 import type { Environment } from './environment.ts';
-import { isCi } from './secret-plan.ts';
 import { type Settings, UNKNOWN_SENDER } from './settings.ts';
 
 const NO_REPLY = /(?<![a-z])(no|do[-_.]?not|dont)[-_.]?(repl|respon)[^@]*@/;

@@ -12,6 +12,7 @@ import {
   advice,
   type Deployment,
   endpointAdvice,
+  getAsOperator,
   isFinal,
   type Mail,
   mainProviderPause,
@@ -41,6 +42,9 @@ const RULES_WITHOUT_TOKEN = {
   app_without_token: 'a setting for one app',
 };
 
+/** An app's token is called `producer` in the settings. */
+type TokenKind = 'producer' | 'operator';
+
 /** A kind of mail with its sending rules, as declared in families.toml. */
 interface Family {
   name: string;
@@ -69,30 +73,39 @@ const STEPS: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): st
   },
 ];
 
-export async function check({
-  environment: name = '',
-  to,
-  family: requestedFamily,
-  wait = '0',
-}: Record<string, string>): Promise<void> {
-  const environment = findEnvironment(name);
+/** The check has failed at one of the stages that it prints. */
+class StageFailure extends Failure {
+  constructor(stage: string, advice: string) {
+    super(`The check stopped at "${stage}". ${advice}`);
+  }
+}
+
+export async function check(options: Record<string, string>): Promise<void> {
+  const environment = findEnvironment(options.environment ?? '');
+  await checkStages(environment, options).catch((error) => {
+    if (error instanceof StageFailure) error.message += `\nThen run \`${environment.checkCommand}\` again.`;
+    throw error;
+  });
+}
+
+async function checkStages(
+  environment: Environment,
+  { to, family: requestedFamily, wait = '0' }: Record<string, string>,
+): Promise<void> {
   const deployedFile = readDeployedFile(environment);
   // Both sources are tried, because a colleague may have revoked the token in this machine's file.
   const appTokens = [deployedFile.producerToken, process.env.SEALPOST_PRODUCER_TOKEN].flatMap((token) => token || []);
   // The token decides which app's handler gets the mail's events, so the one that the user passed goes first.
   if (environment.handlers.length > 0) appTokens.reverse();
   const operatorTokens = adminTokens(deployedFile);
-  const missingToken = (kind: 'producer' | 'operator'): Failure =>
+  const missingToken = (kind: TokenKind): Failure =>
     new Failure(
-      `${deployedFilePath(environment)} lacks a token. Run \`${environment.command('deploy')}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToAddToken(environment, kind)}`,
+      `${deployedFilePath(environment)} lacks a token. Run \`${environment.deployCommand}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToAddToken(environment, kind)}`,
     );
   if (operatorTokens.length === 0) throw missingToken('operator');
   const settings = readSettings(environment);
   const url = settings.publicUrl ?? deployedFile.workerUrl;
-  if (!url)
-    throw new Failure(
-      `Set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml: the check needs the Worker's address.`,
-    );
+  if (!url) throw new Failure(`Set PUBLIC_URL ${environment.underVars}: the check needs the Worker's address.`);
   const family = chooseFamily(requestedFamily);
   const provider = settings.providerOf[family] ?? '';
   const { troubles, operatorToken } = await checkWorker(environment, url, operatorTokens);
@@ -127,7 +140,7 @@ export async function check({
   } else {
     // No usable recipient was found. The team's own address (`team`) is `UNKNOWN_SENDER` if it cannot be read.
     if (settings.team === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
-    const command = `${environment.command('check')}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
+    const command = `${environment.checkCommand}${requestedFamily ? ` --family ${family}` : ''} --to YOUR_ADDRESS`;
     sayPart(
       'warning',
       `sending was not checked, because a mail to ${settings.team} would probably bounce. Run:\n  ${command}`,
@@ -136,8 +149,7 @@ export async function check({
 
   // The relay is the Worker's cron job, which queues the mails that are due.
   if (troubles.includes('relay_stopped'))
-    throw failureAt(
-      environment,
+    throw new StageFailure(
       'relay',
       "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.",
     );
@@ -157,10 +169,9 @@ function chooseFamily(requestedFamily: string | undefined): string {
   const suitableNames = families
     .filter((each) => !each.template && each.mode === 'live' && !each.bulk && !each.quiet_hours && !each.window_hours)
     .map(({ name }) => name);
-  const chosen =
-    suitableNames.find((name) => name === (requestedFamily ?? 'notice')) ??
-    (requestedFamily ? undefined : suitableNames[0]);
-  if (chosen) return chosen;
+  const preferred = requestedFamily ?? 'notice';
+  if (suitableNames.includes(preferred)) return preferred;
+  if (!requestedFamily && suitableNames[0]) return suitableNames[0];
   const remedy =
     suitableNames.length > 0
       ? `Take one of: ${suitableNames.join(', ')}.`
@@ -176,31 +187,31 @@ async function checkWorker(
 ): Promise<Pick<Deployment, 'troubles' | 'operatorToken'>> {
   const [operatorToken = '', ...others] = tokens;
   const health = await requestJson<Health>(`${url}/health`, operatorToken);
+  const troubles = health.body.troubles ?? [];
+  const { schemaVersion } = health.body;
   const fetchState = async (): Promise<Partial<State>> =>
     (await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {})).body;
   const commands = commandsFor({ env: environment.title });
-  if (health.body.troubles?.includes('database_closed'))
-    throw failureAt(environment, 'database', closedAdvice(await fetchState(), commands));
+  if (troubles.includes('database_closed'))
+    throw new StageFailure('database', closedAdvice(await fetchState(), commands));
   const fault = faultOf(url, health);
   // An obstacle is a proxy or firewall in the way, which deploying again would not fix.
-  if (fault && obstacleOf(health)) throw failureAt(environment, 'worker', `${fault}.`);
-  if (fault)
-    throw failureAt(environment, 'worker', `${fault}. Fix that, and run \`${environment.command('deploy')}\`.`);
+  if (fault && obstacleOf(health)) throw new StageFailure('worker', `${fault}.`);
+  if (fault) throw new StageFailure('worker', `${fault}. Fix that, and run \`${environment.deployCommand}\`.`);
   // Only a valid operator token gets `schemaVersion`.
-  if (health.body.schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
+  if (schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
   for (const [trouble, setting] of Object.entries(RULES_WITHOUT_TOKEN))
-    if (health.body.troubles?.includes(trouble))
+    if (troubles.includes(trouble))
       sayPart(
         'warning',
         `${setting} names a token that does not exist (${trouble}). Correct the name and deploy, or add that token`,
       );
-  if (health.body.schemaVersion === undefined)
-    throw failureAt(environment, 'worker', tokenRefused(environment, url, 'operator'));
+  if (schemaVersion === undefined) throw new StageFailure('worker', tokenRefused(environment, url, 'operator'));
   sayPart('worker', `${url} responds, and accepts its settings`);
-  sayPart('database', `the Worker reaches it; schema ${health.body.schemaVersion}`);
+  sayPart('database', `the Worker reaches it; schema ${schemaVersion}`);
   const { lastBackupAt } = await fetchState();
   if (lastBackupAt !== undefined) sayPart('backup', backupAge(lastBackupAt, commands));
-  return { troubles: health.body.troubles ?? [], operatorToken };
+  return { troubles, operatorToken };
 }
 
 /** Submits the test mail, and returns its id. */
@@ -212,7 +223,7 @@ async function submitMail(
 ): Promise<string> {
   const content = {
     subject: `Sealpost check of ${environment.title}`,
-    text: `\`${environment.command('check')}\` sent this mail to see that the deployment works.`,
+    text: `\`${environment.checkCommand}\` sent this mail to see that the deployment works.`,
   };
   const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content }];
   const { status, body, error } = await requestWithTokens<{
@@ -223,12 +234,11 @@ async function submitMail(
   });
   const id = body.intents?.[0]?.id;
   if (status === 202 && id) return id;
-  if (status === 401) throw failureAt(environment, 'recorded', tokenRefused(environment, url, 'producer'));
+  if (status === 401) throw new StageFailure('recorded', tokenRefused(environment, url, 'producer'));
   const fields = (body.errors ?? [])
     .map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`)
     .join('');
-  throw failureAt(
-    environment,
+  throw new StageFailure(
     'recorded',
     `The Worker did not take the mail (${body.code ?? error ?? status}). ${body.detail ?? ''}${fields}`,
   );
@@ -247,14 +257,9 @@ async function followMail(deployment: Deployment, id: string, recipient: string,
         missingEvent ??= await explainMissingEvent(deployment, recipient);
         // The setup is correct, but Cloudflare may send no event for this recipient.
         if (missingEvent.isExpected) return sayPart('delivered', `is not known: ${missingEvent.advice}`);
-        if (isOver)
-          throw failureAt(
-            deployment.environment,
-            step.name,
-            `The mail went out, but no event came. ${missingEvent.advice}`,
-          );
+        if (isOver) throw new StageFailure(step.name, `The mail went out, but no event came. ${missingEvent.advice}`);
       }
-      if (isOver) throw failureAt(deployment.environment, step.name, await advice(deployment, mail, recipient));
+      if (isOver) throw new StageFailure(step.name, await advice(deployment, mail, recipient));
       if (Date.now() - heartbeat > HEARTBEAT_MS) {
         heartbeat = Date.now();
         sayPart(
@@ -263,7 +268,7 @@ async function followMail(deployment: Deployment, id: string, recipient: string,
         );
       }
       await sleep(POLL_MS);
-      const { status, body } = await requestJson<Mail>(`${deployment.url}/v1/intents/${id}`, deployment.operatorToken);
+      const { status, body } = await getAsOperator<Mail>(deployment, `intents/${id}`);
       if (status === 200) mail = body as Mail;
     }
     sayPart(step.name, step.done(mail));
@@ -289,49 +294,40 @@ async function sayFallback(deployment: Deployment): Promise<void> {
 }
 
 /** Waits until the app's endpoint has accepted the mail's events. */
-async function followEvents(
-  { environment, url, operatorToken }: Deployment,
-  id: string,
-  waitMs: number,
-): Promise<void> {
+async function followEvents(deployment: Deployment, id: string, waitMs: number): Promise<void> {
+  const { environment } = deployment;
   const handlerHint =
     environment.handlers.length > 0
       ? ", so no handler was tried. An app's own is tried with a token of that app in SEALPOST_PRODUCER_TOKEN"
       : '';
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
-    const { status, body } = await requestJson<{ timeline: { step: string; outcome?: string; text: string }[] }>(
-      `${url}/v1/intents/${id}/timeline`,
-      operatorToken,
+    const { status, body } = await getAsOperator<{ timeline: { step: string; outcome?: string; text: string }[] }>(
+      deployment,
+      `intents/${id}/timeline`,
     );
     if (body.timeline?.some(({ step, outcome }) => step === 'app_event' && !outcome))
-      throw failureAt(
-        environment,
+      throw new StageFailure(
         'app',
-        `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.command('deploy')}\` first.`,
+        `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.deployCommand}\` first.`,
       );
     const textOf = (outcome: string): string | undefined =>
       body.timeline?.findLast((step) => step.outcome === outcome)?.text;
     const refused = textOf('given_up') ?? textOf('refused');
-    if (refused) throw failureAt(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);
+    if (refused) throw new StageFailure('app', `${refused} ${endpointAdvice(environment, refused)}`);
     if (status === 200 && !textOf('on_its_way'))
       return sayPart('app', textOf('accepted') ?? `no endpoint takes this mail's events${handlerHint}`);
     if (Date.now() - started > waitMs)
-      throw failureAt(
-        environment,
+      throw new StageFailure(
         'app',
         `The mail's events have not reached the app's endpoint. \`npx sealpost undelivered-events --env ${environment.title}\` says why.`,
       );
   }
 }
 
-function tokenRefused(environment: Environment, url: string, kind: 'producer' | 'operator'): string {
+function tokenRefused(environment: Environment, url: string, kind: TokenKind): string {
   return `The Worker at ${url} refuses the ${kind} token. If PUBLIC_URL is the address of ${environment.title}, set SEALPOST_${kind.toUpperCase()}_TOKEN to a token that it has. ${howToAddToken(environment, kind)}`;
 }
 
-function howToAddToken({ title }: Environment, kind: 'producer' | 'operator'): string {
+function howToAddToken({ title }: Environment, kind: TokenKind): string {
   return `This makes a new one:\n  npx sealpost token add check ${kind === 'producer' ? '--app' : '--role admin'} --env ${title}`;
-}
-
-function failureAt(environment: Environment, step: string, what: string): Failure {
-  return new Failure(`The check stopped at "${step}". ${what}\nThen run \`${environment.command('check')}\` again.`);
 }

@@ -51,6 +51,10 @@ interface Result {
   response?: { result?: { rows?: { value?: string }[][] } };
 }
 
+/** A missing table or column is as good as an empty result: it shows that the database has no such rows. */
+const isConclusive = (result?: Result) =>
+  result?.response?.result?.rows || /no such (table|column)/.test(result?.error?.message ?? '');
+
 /** Runs statements over Turso's HTTP protocol. Each succeeds or fails on its own. */
 export function execute(environment: Environment, token: string | undefined, statements: string[]) {
   const requests = [...statements.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
@@ -71,11 +75,7 @@ export async function readTurso(
   if (networkAdvice(error))
     return `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.`;
   const results = queries.map((_, at) => body.results?.[at]);
-  if (
-    !results.every(
-      (result) => result?.response?.result?.rows || /no such (table|column)/.test(result?.error?.message ?? ''),
-    )
-  ) {
+  if (!results.every(isConclusive)) {
     const why = [400, 401, 403].includes(status)
       ? 'refuses the token'
       : `did not say whether it has mails (${error ?? status}); check DATABASE_URL`;
@@ -89,15 +89,13 @@ export async function readTurso(
   const other =
     createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
   if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;
-  const keyIds = ids?.split(',');
-  const recipient = sample && JSON.parse(sample);
   return {
     hasMails: Boolean(hasMails),
     hasFiles: Boolean(hasFiles),
     isOpen: Boolean(isOpen),
     createdAt,
-    keyIds,
-    recipient,
+    keyIds: ids?.split(','),
+    recipient: sample && JSON.parse(sample),
   };
 }
 
@@ -105,7 +103,7 @@ export async function readTurso(
 export async function migrateTurso(environment: Environment, url: string, token: string): Promise<string | undefined> {
   const output = await migrate(url, token).catch(({ message }: Error) => {
     throw new Failure(
-      `${message}.\n${message.includes('DATABASE_TOKEN') ? newTokenAdvice(environment) : `Then run \`${environment.command('deploy')}\` again.`}`,
+      `${message}.\n${message.includes('DATABASE_TOKEN') ? newTokenAdvice(environment) : `Then run \`${environment.deployCommand}\` again.`}`,
     );
   });
   sayPart('database', output);
@@ -115,5 +113,5 @@ export async function migrateTurso(environment: Environment, url: string, token:
 }
 
 function newTokenAdvice(environment: Environment): string {
-  return `\`turso db tokens create ${environment.config.name}\` prints a new token. Then run:\n  ${withVariables({ DATABASE_TOKEN: '…' }, environment.command('deploy'))}`;
+  return `\`turso db tokens create ${environment.workerName}\` prints a new token. Then run:\n  ${withVariables({ DATABASE_TOKEN: '…' }, environment.deployCommand)}`;
 }

@@ -79,6 +79,10 @@ export class Environment {
     return this.name || 'production';
   }
 
+  get workerName(): string {
+    return this.config.name;
+  }
+
   /** Production is `[env.production]` if the file has one, and otherwise the top level. */
   get isProduction(): boolean {
     return this.name === findEnvironment('production').name;
@@ -102,7 +106,7 @@ export class Environment {
 
   /** Where its personal data has to stay. With Turso, only the bucket has that setting. */
   get jurisdiction(): string | undefined {
-    const named = this.variable('DATABASE_JURISDICTION')?.trim() || this.bucket?.jurisdiction;
+    const named = this.trimmedVariable('DATABASE_JURISDICTION') || this.bucket?.jurisdiction;
     return named === 'default' ? undefined : named;
   }
 
@@ -122,7 +126,7 @@ export class Environment {
 
   /** Whether an app sends mail or receives events over a service binding. */
   get usesBindings(): boolean {
-    return this.handlers.length > 0 || Boolean(this.variable('BINDING_APPS')?.trim());
+    return this.handlers.length > 0 || Boolean(this.trimmedVariable('BINDING_APPS'));
   }
 
   /** A variable as the Worker reads it. */
@@ -130,14 +134,35 @@ export class Environment {
     return this.config.vars[name]?.toString();
   }
 
+  trimmedVariable(name: string): string | undefined {
+    return this.variable(name)?.trim();
+  }
+
+  /** The queue that receives the events of Cloudflare Email Service. */
+  get eventsQueue(): string | undefined {
+    return this.trimmedVariable('EVENTS_QUEUE_NAME');
+  }
+
   /** The name of one of its tables in wrangler.toml, such as `env.staging.vars`. */
   table(name: string): string {
     return this.name ? `env.${this.name}.${name}` : name;
   }
 
-  /** The command `deploy` or `check` for this environment. */
-  command(verb: 'deploy' | 'check'): string {
-    return `npx sealpost ${verb} ${this.name}`.trimEnd();
+  get varsTable(): string {
+    return this.table('vars');
+  }
+
+  /** The phrase with which a message says where to set a variable. */
+  get underVars(): string {
+    return `under [${this.varsTable}] in wrangler.toml`;
+  }
+
+  get deployCommand(): string {
+    return `npx sealpost deploy ${this.name}`.trimEnd();
+  }
+
+  get checkCommand(): string {
+    return `npx sealpost check ${this.name}`.trimEnd();
   }
 
   /**
@@ -177,7 +202,8 @@ export function filesAt(
   worker: string,
   vars: Config['vars'],
 ): string {
-  return `${jurisdiction && jurisdiction !== 'default' ? `${jurisdiction}:` : ''}${name ?? `${worker}-files`}/${String(vars.ENVIRONMENT).trim()}/`;
+  const prefix = jurisdiction && jurisdiction !== 'default' ? `${jurisdiction}:` : '';
+  return `${prefix}${name ?? `${worker}-files`}/${String(vars.ENVIRONMENT).trim()}/`;
 }
 
 /**

@@ -5,15 +5,21 @@ import type { Endpoint, Environment } from './environment.ts';
 import { deployedFilePath } from './secrets.ts';
 
 /** The events of Cloudflare Email Service. */
-export const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map(
+const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map(
   (kind) => `message.${kind}`,
 );
+
+/** The arguments with which wrangler subscribes a queue to those events. */
+export function subscribeArguments(queue: string, domain: string, zoneId: string): string[] {
+  const source = ['--source', 'email.sending', '--domain', domain, '--zone-id', zoneId];
+  return ['queues', 'subscription', 'create', queue, ...source, '--events', EVENTS.join(',')];
+}
 
 export function resendSteps(environment: Environment, workerUrl: string): string {
   return `At https://resend.com/webhooks add a webhook to
   ${workerUrl}/v1/receipts/resend
 with all events that begin with "email.", and run this with the signing secret that it shows:
-  ${withVariables({ WEBHOOK_SECRETS: 'whsec_…' }, environment.command('deploy'))}`;
+  ${withVariables({ WEBHOOK_SECRETS: 'whsec_…' }, environment.deployCommand)}`;
 }
 
 /** Returns `example.org` for `Ada <ada@example.org>`. */
@@ -48,12 +54,12 @@ export function cloudflareSteps(environment: Environment, from: string, zoneId?:
   const domain = domainOf(from);
   const queue = environment.variable('EVENTS_QUEUE_NAME');
   if (leavesEventsToProduction(environment, domain))
-    return `The events of ${domain} are production's, so ${environment.name || 'the top level'} gets none. To have its own, give it a MAIL_FROM at a subdomain, such as ${environment.name || 'test'}.${domain}, and run \`${environment.command('deploy')}\`.`;
+    return `The events of ${domain} are production's, so ${environment.name || 'the top level'} gets none. To have its own, give it a MAIL_FROM at a subdomain, such as ${environment.name || 'test'}.${domain}, and run \`${environment.deployCommand}\`.`;
   if (!queue)
-    return `Name a queue for Cloudflare's events in EVENTS_QUEUE_NAME, add a [[${environment.table('queues.consumers')}]] for it, and run \`${environment.command('deploy')}\`.`;
+    return `Name a queue for Cloudflare's events in EVENTS_QUEUE_NAME, add a [[${environment.table('queues.consumers')}]] for it, and run \`${environment.deployCommand}\`.`;
   return `${sendingStep(environment, domain)}
 Have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in Cloudflare's dashboard, on the domain's overview"}:
-  ${environment.wrangler(`queues subscription create ${queue} --source email.sending --domain ${domain} --zone-id ${zoneId ?? 'ZONE_ID'} --events ${EVENTS.join(',')}`)}`;
+  ${environment.wrangler(subscribeArguments(queue, domain, zoneId ?? 'ZONE_ID').join(' '))}`;
 }
 
 /** Describes where an app's events go, and where its signing secret is. `hasSecret` is true if this machine has it. */

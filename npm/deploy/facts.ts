@@ -6,11 +6,12 @@ import type { Account } from './account.ts';
 import { addressOf, customDomainOf, lacksAddress } from './address.ts';
 import { type Api, type Binding, isSealpost } from './api.ts';
 import { type AppFacts, readAppFacts } from './app/facts.ts';
+import { isCi } from './ci.ts';
 import type { Turso } from './database.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
-import { isCi } from './secret-plan.ts';
 import { adminTokens, type DeployedFile, readDeployedFile } from './secrets.ts';
 import type { Listing } from './tokens/token.ts';
+import { trimUrl } from './url.ts';
 import { type Health, type JsonResponse, requestJson, requestWithTokens } from './worker.ts';
 
 /** The version of a Worker that Cloudflare has deployed. */
@@ -104,30 +105,27 @@ export async function readFacts(environment: Environment, account: Account, flag
   }
   const newest = running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
   const url = (running && (running.vars.PUBLIC_URL ?? saved.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
-  const health = await requestJson<Health>(`${url.trim().replace(/\/+$/, '')}/health`);
+  const health = await requestJson<Health>(`${trimUrl(url)}/health`);
   const shell = Object.fromEntries(
     Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined]),
   );
-  const names = queues.map((queue) => queue.queue_name);
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
   // A leftover bucket is evidence of a deleted Worker, unless another environment uses it too.
   const isBucketExclusive = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
-  const bucketFacts = {
-    hasBucket: isBucketExclusive ? await api.hasBucket(bucket, jurisdiction) : false,
-    bucketFault: api.fault,
-  };
+  const hasBucket = isBucketExclusive ? await api.hasBucket(bucket, jurisdiction) : false;
+  const bucketFault = api.fault;
   const app = await readAppFacts(environment, api);
-  const now = Date.now();
   return {
     environment,
     isAddressNew,
     flag,
     shell,
     saved,
-    now,
+    now: Date.now(),
     subdomain,
-    queues: names,
-    ...bucketFacts,
+    queues: queues.map((queue) => queue.queue_name),
+    hasBucket,
+    bucketFault,
     health,
     bindings,
     secretNames,
@@ -162,7 +160,7 @@ async function withAdminState(
   const tokens = adminTokens(saved);
   const migrationTag = await api.migrationTag(running.name);
   const urls = [running.vars.PUBLIC_URL ?? saved.workerUrl, environment.variable('PUBLIC_URL')].flatMap(
-    (url) => url?.trim().replace(/\/+$/, '') || [],
+    (url) => trimUrl(url) || [],
   );
   for (const url of tokens.length > 0 ? new Set(urls) : []) {
     const { status, body } = await requestWithTokens<State>(`${url}/v1/backup/state`, tokens, {});

@@ -21,7 +21,7 @@ const VERIFIED_ADDRESS_ADVICE =
  * a login at Cloudflare, which is optional for `check`. Without one, the advice names both.
  */
 export async function explainMissingEvent({ environment, from }: Deployment, recipient: string): Promise<MissingEvent> {
-  const queue = environment.variable('EVENTS_QUEUE_NAME')?.trim();
+  const queue = environment.eventsQueue;
   const domain = domainOf(from);
   const unconnected = { isExpected: false, advice: cloudflareSteps(environment, from) };
   // A domain can have only one subscription, so this environment has none if production needs the same domain's events.
@@ -40,7 +40,7 @@ export async function explainMissingEvent({ environment, from }: Deployment, rec
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     const loginHint = `With a login that may read Queues and Email Routing Addresses, the check tells the two apart. ${error.message.split('\n')[0]}`;
-    const advice = `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.command('deploy')}\` connects them.\n${loginHint}`;
+    const advice = `${VERIFIED_ADDRESS_ADVICE} If none comes then either, \`${environment.deployCommand}\` connects them.\n${loginHint}`;
     return { isExpected: false, advice };
   }
 }

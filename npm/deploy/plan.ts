@@ -6,32 +6,22 @@
 // either of which abandons the running version's database.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
-import { isReservation, isSealpost } from './api.ts';
+import { isReservation } from './api.ts';
 import { type AppPlan, planApp } from './app/plan.ts';
+import { isCi, isWorkersBuilds } from './ci.ts';
 import type { Turso } from './database.ts';
+import type { Service } from './environment.ts';
 import type { Facts } from './facts.ts';
-import { awaitsBackup, checkObjectStays, type DatabasePlan, isAddressTaken, planDatabase } from './move.ts';
+import { checkFilesStay, checkObjectStays, checkWorkerIsOurs } from './guards.ts';
+import { checkHashSecrets } from './hash-secrets.ts';
+import { awaitsBackup, type DatabasePlan, isAddressTaken, planDatabase } from './move.ts';
 import { addedPlacement } from './placement.ts';
 import { versionWithMails } from './rollback.ts';
-import { isCi, isWorkersBuilds, SecretPlan } from './secret-plan.ts';
+import { SecretPlan } from './secret-plan.ts';
 import { deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
+import type { Step } from './steps.ts';
 import { tokenFindings } from './tokens/findings.ts';
-
-/** The name of a step. `stepsOf` describes what each one does. */
-export type Step =
-  | 'verify'
-  | 'address'
-  | 'migrate'
-  | 'secrets'
-  | 'reserve'
-  | 'queues'
-  | 'retire'
-  | 'upload'
-  | 'events'
-  | 'app'
-  | 'bind'
-  | 'retry';
 
 export interface Plan extends AppPlan {
   /** The version whose mails the new one takes over. */
@@ -69,7 +59,7 @@ export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<str
   const hasFiles = checkFilesStay(facts, turso, databasePlan);
   // Stored mails are found by keyed hashes, so the secrets for those hashes must stay the same once there are mails.
   secrets.addHashSecrets(earlierMails(facts, turso, databasePlan));
-  if (turso?.hasMails) secrets.checkHashSecrets(turso);
+  if (turso?.hasMails) secrets.warnings.push(...checkHashSecrets(facts, secrets.upload, turso));
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
   const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
   if (tokens.refusals.length > 0) throw new Failure(`${tokens.refusals.join('\n')}\nNothing was uploaded.`);
@@ -87,18 +77,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
-  if (databasePlan.loss) warnings.push(`${databasePlan.loss}. So it stays closed until a backup is restored`);
-  // A new Worker takes over existing mails. It gets "the first two tokens": one for an app, and one for an operator.
-  if (!running && (turso?.hasMails || awaitsBackup(databasePlan.awaited)))
-    warnings.push(
-      'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
-    );
-  if (running && running.name !== environment.config.name)
-    warnings.push(`the Worker ${running.name} goes on running until you delete it`);
-  else if (facts.flag && running?.state?.move)
-    warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
-  else if (facts.flag && running && running.database !== environment.database && !databasePlan.retire)
-    warnings.push(`${running.database} is not closed, so a rollback would send its waiting mails`);
+  warnings.push(...takeoverWarnings(facts, turso, databasePlan));
   return {
     ...app,
     running,
@@ -110,63 +89,26 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
   };
 }
 
-/** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
-function checkWorkerIsOurs({ environment, shell, bindings, secretNames, running, saved, isAddressNew }: Facts): void {
-  const { name } = environment.config;
-  const ciWorkerName = shell.WRANGLER_CI_OVERRIDE_NAME;
-  if (ciWorkerName && ciWorkerName !== name)
-    throw new Failure(`This build belongs to the Worker ${ciWorkerName} (WRANGLER_CI_OVERRIDE_NAME), and wrangler would replace that with ${name}. Nothing was uploaded.
-Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci.md says how.`);
-  // Workers Builds (Cloudflare's CI) and `wrangler secret put` create a Worker that has only secrets before the first
-  // upload. It may be replaced, as may the empty Worker with which `deploy` reserves the name.
-  const isPrepared =
-    (ciWorkerName || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
-  const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
-  const differs = (variable: string): boolean => running?.vars[variable] !== environment.variable(variable)?.trim();
-  // The Worker is provably ours if it has accepted our admin token (`state`), or this machine has deployed it.
-  // Otherwise, another queue name or a project without an address yet suggests a clash of names.
-  const isProvablyOurs = running?.state || (saved.operatorToken && saved.workerUrl);
-  const looksLikeOtherProject = differs('QUEUE_NAME') || (isAddressNew && !ciWorkerName);
-  if (!isForeign && (!running || isProvablyOurs || !looksLikeOtherProject)) return;
-  const other = isForeign ? name : running?.name;
-  const clash = other === name ? 'would replace it' : `would take its queue ${environment.variable('QUEUE_NAME')}`;
-  const remedy = isForeign
-    ? 'It is no Sealpost. If it is an empty Worker that you made for this project, delete it.'
-    : `If it is the same project, set PUBLIC_URL and QUEUE_NAME under [${environment.table('vars')}] as that Worker has them, or pass an admin's token in SEALPOST_OPERATOR_TOKEN.`;
-  throw new Failure(`Your Cloudflare account has a Worker ${other} already, and this project ${clash}. Nothing was uploaded.
-If this is another project, give the Worker (\`name\`), its queues and its bucket other names in wrangler.toml.
-${remedy}`);
-}
-
-/** Fails if stored mails would lose access to their attachments in R2. Returns whether they may have any. */
-function checkFilesStay(
-  { environment, running, saved, flag }: Facts,
+/** Warns of what the new version does not take over from an earlier Worker or database. */
+function takeoverWarnings(
+  { environment, running, flag }: Facts,
   turso: Turso | undefined,
-  { awaited }: DatabasePlan,
-): boolean {
-  const keepsDatabase = running?.database === environment.database;
-  const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
-  // The running version's report of files matters in two cases: its Durable Object remains the database, or its mails
-  // move to another database (no `flag`). A Turso database that stays is read directly, as `turso.hasFiles`.
-  const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
-  if (!turso?.hasFiles && !inheritsFiles) return false;
-  const again = `run \`${environment.command('deploy')}\` again`;
-  const currentLocation = running?.filesAt ?? saved.filesAt;
-  const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
-  if (!environment.bucket)
-    throw new Failure(
-      `Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${again}.`,
+  { awaited, loss, retire }: DatabasePlan,
+): string[] {
+  const warnings = [];
+  if (loss) warnings.push(`${loss}. So it stays closed until a backup is restored`);
+  // A new Worker takes over existing mails. It gets "the first two tokens": one for an app, and one for an operator.
+  if (!running && (turso?.hasMails || awaitsBackup(awaited)))
+    warnings.push(
+      'the new Worker has only the first two tokens, even if those had been removed: add the others with their former names and rules',
     );
-  // The location may change if the user has copied the files, or if a restore will bring them along.
-  if (
-    !currentLocation ||
-    currentLocation === environment.filesAt ||
-    saved.filesCopied === `${currentLocation} to ${environment.filesAt}` ||
-    (!keepsDatabase && awaitsBackup(awaited))
-  )
-    return true;
-  throw new Failure(`Mails in the database have files in ${currentLocation}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
-Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${currentLocation} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
+  if (running && running.name !== environment.workerName)
+    warnings.push(`the Worker ${running.name} goes on running until you delete it`);
+  else if (flag && running?.state?.move)
+    warnings.push(`--${flag} has no effect in this run, which only finishes an earlier move`);
+  else if (flag && running && running.database !== environment.database && !retire)
+    warnings.push(`${running.database} is not closed, so a rollback would send its waiting mails`);
+  return warnings;
 }
 
 /** Returns a sentence for the user if the database has, or will get, mails that were hashed with existing secrets. */
@@ -176,7 +118,7 @@ function earlierMails(
   { awaited, loss }: DatabasePlan,
 ): string | undefined {
   if (turso?.hasMails) return "The database has mails already. If it is another environment's, take a new one.";
-  if (loss) return `${loss}. To give up any mails that it had, run \`${environment.command('deploy')} --leave-mails\`.`;
+  if (loss) return `${loss}. To give up any mails that it had, run \`${environment.deployCommand} --leave-mails\`.`;
   if (awaitsBackup(awaited)) return 'The Worker waits for a backup.';
   return running?.isObject && running.database === environment.database
     ? "The Worker's Durable Object may have mails already."
@@ -192,33 +134,44 @@ function namesFrom({ origins }: SecretPlan, origin: string): string {
 
 const joinClauses = (parts: unknown[]): string => parts.filter(Boolean).join('; ');
 
-/** The names of the bindings that must wait for their app, and the names of those apps' Workers. */
-const namesOfDeferred = (deferred: AppPlan['deferred']): string[] =>
-  (['binding', 'service'] as const).map((key) => deferred.map((each) => each[key]).join(', '));
+const listOf = (services: Service[], key: 'binding' | 'service'): string =>
+  services.map((each) => each[key]).join(', ');
 
-function describeUpload(
-  { environment, running }: Facts,
-  databasePlan: DatabasePlan,
-  deferred: AppPlan['deferred'],
-): string {
+function describeSecrets({ environment, secretNames }: Facts, secrets: SecretPlan): string {
+  const origins = {
+    shell: 'from this shell',
+    file: `from ${deployedFilePath(environment)}`,
+    generated: 'newly generated',
+  };
+  const uploads = Object.entries(origins).flatMap(([origin, description]) => {
+    const names = namesFrom(secrets, origin);
+    return names ? `${names} ${description}` : [];
+  });
+  if (uploads.length === 0) return "keep the Worker's secrets";
+  const replaced = secretNames
+    .filter((name) => secrets.origins[name] && secrets.origins[name] !== 'generated')
+    .join(', ');
+  return `give the Worker ${joinClauses([...uploads, replaced && `this replaces its ${replaced}`])}`;
+}
+
+function describeUpload({ environment, running }: Facts, databasePlan: DatabasePlan, deferred: Service[]): string {
   const { config, bucket, database } = environment;
-  const names = [
-    ...new Set([...Object.keys(config.vars), ...Object.keys(config.keep_vars ? {} : (running?.vars ?? {}))]),
-  ];
+  // Without `keep_vars`, an upload also removes the variables that wrangler.toml lacks.
+  const names = Object.keys({ ...config.vars, ...(!config.keep_vars && running?.vars) });
   // The variables that `deploy` sets itself are not reported. Only their names matter here, so the id is empty.
   const changed = names.filter(
     (name) =>
       !(name in variablesOf(databasePlan, '')) &&
-      (running?.vars[name] ?? '') !== (environment.variable(name)?.trim() ?? ''),
+      (running?.vars[name] ?? '') !== (environment.trimmedVariable(name) ?? ''),
   );
   const region = addedPlacement(environment)?.region;
-  const [deferredBindings, missingWorkers] = namesOfDeferred(deferred);
+  const deferredBindings = listOf(deferred, 'binding');
   return joinClauses([
     `upload the Worker ${config.name}, with its mails in ${database}`,
     bucket?.bucket_name && `with the bucket ${bucket.bucket_name}, which is made if it is missing`,
     region && `placed in ${region}, since wrangler.toml has no [${environment.table('placement')}]`,
     deferredBindings &&
-      `without the binding ${deferredBindings}, since there is no Worker ${missingWorkers} yet: its events wait`,
+      `without the binding ${deferredBindings}, since there is no Worker ${listOf(deferred, 'service')} yet: its events wait`,
     running && changed.length > 0 && `this changes ${changed.join(', ')}`,
     awaitsBackup(databasePlan.awaited) &&
       databasePlan.epoch !== Number(running?.vars.DATABASE_EPOCH ?? 0) &&
@@ -226,10 +179,7 @@ function describeUpload(
   ]);
 }
 
-/**
- * Lists the steps in order. A step whose description is false or empty is not needed, and is left out. `pendingApp` is an app
- * that has to be deployed too, and `deferred` are the bindings to apps that do not exist yet.
- */
+/** Lists the steps in order. A step whose description is false or empty is not needed, and is left out. */
 function stepsOf(
   facts: Facts,
   secrets: SecretPlan,
@@ -237,23 +187,12 @@ function stepsOf(
   { deferred, pendingApp }: AppPlan,
   isFirst: boolean,
 ): Plan['steps'] {
-  const { environment, isAddressNew, queues, running, secretNames, bindings } = facts;
+  const { environment, isAddressNew, queues, running, bindings } = facts;
   const { config, database } = environment;
-  const origins = {
-    shell: 'from this shell',
-    file: `from ${deployedFilePath(environment)}`,
-    generated: 'newly generated',
-  };
-  const secretsByOrigin = Object.entries(origins).map(
-    ([origin, how]) => namesFrom(secrets, origin) && `${namesFrom(secrets, origin)} ${how}`,
-  );
-  const replaced = secretNames
-    .filter((name) => secrets.origins[name] && secrets.origins[name] !== 'generated')
-    .join(', ');
   const missingQueues = config.queues.consumers
     .flatMap(({ queue }) => (queues.includes(queue) ? [] : queue))
     .join(', ');
-  const [deferredBindings, missingWorkers] = namesOfDeferred(deferred);
+  const deferredBindings = listOf(deferred, 'binding');
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // If the database was wiped, creating its tables before the upload would let the running version accept mail.
   const migratesLast = running?.database === database && awaitsBackup(databasePlan.awaited);
@@ -270,12 +209,7 @@ function stepsOf(
     ],
     ['address', isAddressNew && `write ${environment.variable('PUBLIC_URL')} into wrangler.toml as PUBLIC_URL`],
     ['migrate', !migratesLast && migrate],
-    [
-      'secrets',
-      joinClauses(secretsByOrigin)
-        ? `give the Worker ${joinClauses([...secretsByOrigin, replaced && `this replaces its ${replaced}`])}`
-        : "keep the Worker's secrets",
-    ],
+    ['secrets', describeSecrets(facts, secrets)],
     ['reserve', isFirst && !isReservation(bindings) && `reserve the name ${config.name} with an empty Worker`],
     ['queues', missingQueues && `create the queues ${missingQueues}`],
     ['retire', databasePlan.retire && `close ${running?.database} to this and all earlier versions`],
@@ -285,7 +219,8 @@ function stepsOf(
     ['app', pendingApp && `${verbs[pendingApp.how]} the app ${pendingApp.worker}, which ${pendingApp.why}`],
     [
       'bind',
-      deferredBindings && `upload ${config.name} again, with ${deferredBindings}, once ${missingWorkers} exists`,
+      deferredBindings &&
+        `upload ${config.name} again, with ${deferredBindings}, once ${listOf(deferred, 'service')} exists`,
     ],
     [
       'retry',

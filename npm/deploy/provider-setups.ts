@@ -5,7 +5,9 @@ import { cloudflareSteps, resendSteps } from './events.ts';
 import { connectCloudflare, connectResend, moveResend } from './providers.ts';
 import type { SecretPlan } from './secret-plan.ts';
 import { sesSteps } from './ses.ts';
+import type { Settings } from './settings.ts';
 import type { Deploying } from './steps.ts';
+import { hostOf } from './url.ts';
 
 export interface ProviderSetup {
   /** The secrets that the user must supply, each with where to find it and an example of its form. */
@@ -53,7 +55,7 @@ export const PROVIDER_SETUPS: Record<string, ProviderSetup> = {
     neverPlain: ['SMTP_URL'],
     secretsFail: /unauthorized|tls_failed|unreachable/,
     warning: ({ saved }) =>
-      /^(127\.[\d.]+|localhost|\[::1\])$/i.test(URL.parse(saved.SMTP_URL ?? '')?.hostname ?? '')
+      /^(127\.[\d.]+|localhost|\[::1\])$/i.test(hostOf(saved.SMTP_URL))
         ? 'SMTP_URL names this machine, which a Worker at Cloudflare cannot reach: its mails will wait'
         : undefined,
   },
@@ -76,14 +78,12 @@ export const PROVIDER_SETUPS: Record<string, ProviderSetup> = {
 };
 
 /** Returns the entries of the providers in use: the one for each kind of mail (`providerOf`), and the fallback. */
-export function providersInUse({
-  providerOf,
-  fallback,
-}: {
-  providerOf: Record<string, string>;
-  fallback: string | null;
-}): ProviderSetup[] {
-  return Object.entries(PROVIDER_SETUPS).flatMap(([name, needs]) =>
-    name === fallback || Object.values(providerOf).includes(name) ? needs : [],
+export function providersInUse({ providerOf, fallback }: Settings): ProviderSetup[] {
+  return Object.entries(PROVIDER_SETUPS).flatMap(([name, setup]) =>
+    name === fallback || Object.values(providerOf).includes(name) ? setup : [],
   );
 }
+
+/** Maps each secret to an example of its value, for a command that the user is to complete. */
+export const exampleValues = (secrets: ProviderSetup['secrets'] = {}) =>
+  Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));

@@ -11,13 +11,14 @@ import {
   cloudflareSteps,
   dmarcWarning,
   domainOf,
-  EVENTS,
   leavesEventsToProduction,
   resendSteps,
   sendingStep,
+  subscribeArguments,
 } from './events.ts';
 import { writeDeployedFile } from './secrets.ts';
 import type { Deploying } from './steps.ts';
+import { trimUrl } from './url.ts';
 import { requestJson } from './worker.ts';
 
 /** The events of Resend that Sealpost reads. */
@@ -42,7 +43,7 @@ interface Webhook {
 }
 
 const webhooksApiUrl = (environment: Environment): string =>
-  `${environment.variable('PROVIDER_URL')?.trim().replace(/\/+$/, '')}/webhooks`;
+  `${trimUrl(environment.variable('PROVIDER_URL'))}/webhooks`;
 
 const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
 
@@ -59,8 +60,9 @@ export async function connectResend({ environment, secrets, running, url: worker
   const url = webhooksApiUrl(environment);
   const endpoint = resendEndpoint(workerUrl);
   for (const key of [secrets.saved.RESEND_API_KEY, secrets.saved.RESEND_ACCOUNT_KEY]) {
-    const listed = key ? await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key) : undefined;
-    if (listed?.status !== 200) continue;
+    if (!key) continue;
+    const listed = await requestJson<{ data: Webhook[] }>(`${url}?limit=100`, key);
+    if (listed.status !== 200) continue;
     // An interrupted deployment may have created the webhook already.
     const existingWebhook = listed.body.data?.find(
       (webhook) => webhook.endpoint === endpoint && webhook.status !== 'disabled',
@@ -71,18 +73,11 @@ export async function connectResend({ environment, secrets, running, url: worker
     // After any failure the secret stays unset, and `moveResend` then returns the manual instructions.
     if (!body.signing_secret) return;
     const missingEvents = existingWebhook ? RESEND_EVENTS.filter((event) => !body.events?.includes(event)) : [];
-    if (
-      missingEvents.length > 0 &&
-      (
-        await requestJson(
-          `${url}/${existingWebhook?.id}`,
-          key,
-          { events: [...(body.events ?? []), ...missingEvents] },
-          'PATCH',
-        )
-      ).status !== 200
-    )
-      return;
+    if (missingEvents.length > 0) {
+      const events = [...(body.events ?? []), ...missingEvents];
+      const { status } = await requestJson(`${url}/${existingWebhook?.id}`, key, { events }, 'PATCH');
+      if (status !== 200) return;
+    }
     // An existing webhook may be another deployment's, if PUBLIC_URL is wrong. Omitting its id keeps us from moving it.
     Object.assign(secrets.saved, {
       WEBHOOK_SECRETS: body.signing_secret,
@@ -144,7 +139,7 @@ export async function connectCloudflare({
   account,
   settings: { from },
 }: Deploying): Promise<string | undefined> {
-  const queue = environment.variable('EVENTS_QUEUE_NAME')?.trim();
+  const queue = environment.eventsQueue;
   const domain = domainOf(from);
   const api = await account.api();
   const zoneId = await api.zoneOf(domain);
@@ -157,7 +152,7 @@ export async function connectCloudflare({
     sayPart('warning', jurisdictionWarning);
   // A domain can have only one subscription, so production takes it over from any other environment.
   for (const other of environment.isProduction ? environment.others() : []) {
-    const otherQueue = other.variable('EVENTS_QUEUE_NAME')?.trim();
+    const otherQueue = other.eventsQueue;
     const id = otherQueue && (await api.emailSubscription(otherQueue, domain));
     if (!id) continue;
     const remove = ['queues', 'subscription', 'delete', otherQueue, '--id', id, '--force'];
@@ -168,17 +163,7 @@ export async function connectCloudflare({
     sayPart('events', `those of ${domain} no longer go to ${other.title}: give it a sender at a subdomain of its own`);
   }
   if (!(await api.emailSubscription(queue, domain))) {
-    const source = [
-      '--source',
-      'email.sending',
-      '--domain',
-      domain,
-      '--zone-id',
-      zoneId ?? '',
-      '--events',
-      EVENTS.join(','),
-    ];
-    if (!zoneId || !(await account.succeeds(['queues', 'subscription', 'create', queue, ...source])))
+    if (!zoneId || !(await account.succeeds(subscribeArguments(queue, domain, zoneId))))
       return cloudflareSteps(environment, from, zoneId);
     sayPart('events', `those of ${domain} come through ${queue}`);
   }

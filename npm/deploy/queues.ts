@@ -20,8 +20,7 @@ export async function createQueues(account: Account, environment: Environment, e
   for (const { queue } of environment.config.queues.consumers) {
     if (existing.includes(queue)) continue;
     // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
-    const jurisdiction =
-      queue === environment.variable('EVENTS_QUEUE_NAME')?.trim() ? environment.jurisdiction : undefined;
+    const jurisdiction = queue === environment.eventsQueue ? environment.jurisdiction : undefined;
     // With `mayBeTooLong`, `createQueue` returns false if Cloudflare refuses the settings.
     const justDetectedFreePlan: boolean =
       !isFreePlan && !(await account.createQueue(queue, RETENTION_S.paid, jurisdiction, { mayBeTooLong: true }));
@@ -49,28 +48,27 @@ export function freePlanWarnings({ object, config }: Environment): string[] {
 /** Lowers the limits in wrangler.toml, and reads the file again. If an edit has failed, the user must make it. */
 function fitFreePlan(environment: Environment): void {
   lower(environment.table('queues.consumers'), 'max_batch_size');
-  lower(environment.table('vars'), 'SUBREQUEST_BUDGET');
-  lower(environment.table('vars'), 'DATABASE_LIMIT_MB');
+  lower(environment.varsTable, 'SUBREQUEST_BUDGET');
+  lower(environment.varsTable, 'DATABASE_LIMIT_MB');
   if (environment.object && !('DATABASE_LIMIT_MB' in environment.config.vars))
     addTo(
-      environment.table('vars'),
+      environment.varsTable,
       `DATABASE_LIMIT_MB = "${FREE_MAX.DATABASE_LIMIT_MB}" # for the free plan; a paid one allows 10000`,
     );
   const fitted = new Environment(environment.name);
   const isTooLarge = fitted.config.queues.consumers.some(
     ({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size,
   );
-  if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {
-    const remedy = `set max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET} in wrangler.toml`;
-    throw new Failure(
-      `Your account is on Cloudflare's free plan: ${remedy}, and run \`${environment.command('deploy')}\` again.`,
+  const editByHand = (edit: string) =>
+    new Failure(
+      `Your account is on Cloudflare's free plan: set ${edit} in wrangler.toml, and run \`${environment.deployCommand}\` again.`,
     );
-  }
-  // The negation also catches a missing value, which is NaN.
-  if (fitted.object && !(Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB))
-    throw new Failure(
-      `Your account is on Cloudflare's free plan: set DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB} in wrangler.toml, and run \`${environment.command('deploy')}\` again.`,
+  if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET)
+    throw editByHand(
+      `max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET}`,
     );
+  const hasFittingLimit = Number(fitted.variable('DATABASE_LIMIT_MB')) <= FREE_MAX.DATABASE_LIMIT_MB;
+  if (fitted.object && !hasFittingLimit) throw editByHand(`DATABASE_LIMIT_MB to ${FREE_MAX.DATABASE_LIMIT_MB}`);
   sayPart(
     'plan',
     `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}. Commit that change. This plan is for trying Sealpost; production needs Workers Paid.`,

@@ -18,6 +18,5 @@ export function whoGetsMail(environment: Environment): string | undefined {
 }
 
 export function howToAllow(environment: Environment): string {
-  const where = `under [${environment.table('vars')}] in wrangler.toml`;
-  return `Name addresses or @domains in ALLOWED_RECIPIENTS ${where}, or set REDIRECT_TO there to your own address, and run \`${environment.command('deploy')}\`.`;
+  return `Name addresses or @domains in ALLOWED_RECIPIENTS ${environment.underVars}, or set REDIRECT_TO there to your own address, and run \`${environment.deployCommand}\`.`;
 }

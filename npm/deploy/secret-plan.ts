@@ -4,13 +4,13 @@
 // Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but never shows
 // their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker lacks, and
 // replacing one takes an environment variable.
-import { createHmac, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
-import type { Turso } from './database.ts';
+import { isCi, isWorkersBuilds } from './ci.ts';
 import type { Facts } from './facts.ts';
-import { providersInUse } from './provider-setups.ts';
+import { exampleValues, providersInUse } from './provider-setups.ts';
 import { type DeployedFile, deployedFilePath } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
@@ -21,25 +21,6 @@ const SECRET_BYTES = 32;
 const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
-
-/** Computes the same hash as `recipient_hash` in src/mail/proof/keys/. It is stored, so it can never change. */
-function recipientHash(secret: string, address: string): string {
-  const mac = createHmac('sha256', Buffer.from(secret, 'base64'));
-  // Each text is encoded as the tag `t`, its length in four bytes, and its bytes.
-  for (const text of ['sealpost/recipient/1', address])
-    mac.update('t').update(Buffer.byteLength(text).toString(16).padStart(8, '0'), 'hex').update(text);
-  return mac.digest('hex');
-}
-
-/** Whether this is Cloudflare's own CI. It keeps no file after a build, so generated secrets would be lost. */
-export const isWorkersBuilds = (shell: Facts['shell']): boolean =>
-  Boolean(shell.WORKERS_CI ?? shell.WRANGLER_CI_OVERRIDE_NAME);
-
-export const isCi = (shell: Facts['shell']): boolean =>
-  isWorkersBuilds(shell) ||
-  ['CI', 'GITHUB_ACTIONS', 'TF_BUILD', 'BUILD_NUMBER', 'CODEBUILD_BUILD_ID'].some(
-    (name) => !/^(0|false|)$/i.test(shell[name] ?? ''),
-  );
 
 /** The user must supply `secret`, and `source` explains where to find it. On a terminal, `deploy` prompts for it. */
 export class MissingSecret extends Failure {
@@ -71,7 +52,9 @@ export class SecretPlan {
   constructor(facts: Facts, settings: Settings) {
     this.#facts = facts;
     this.saved = { ...facts.saved };
-    this.#addCredentials(settings);
+    // Without a Durable Object, the database is at Turso.
+    if (!facts.environment.object) this.#addTursoToken();
+    this.#addProviderCredentials(settings);
     this.#addSigningSecrets();
     for (const kind of ['producer', 'operator']) this.#addFirstToken(kind);
   }
@@ -95,7 +78,7 @@ export class SecretPlan {
         throw new Failure(`${earlierMails}
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
 Whoever deployed it first has keySecrets and recipientSecret in ${deployedFilePath(environment)}. With those, run:
-  ${withVariables({ KEY_SECRETS: '…', RECIPIENT_SECRET: '…' }, environment.command('deploy'))}`);
+  ${withVariables({ KEY_SECRETS: '…', RECIPIENT_SECRET: '…' }, environment.deployCommand)}`);
       if (shell[name] && saved[key] && shell[name] !== saved[key])
         throw new Failure(`${name} of this shell is not ${key} of ${deployedFilePath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
 Unset the variable, or keep a copy of that file and remove the entry.`);
@@ -104,89 +87,55 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     }
   }
 
-  /**
-   * Tests the two hash secrets against the newest mail at Turso, as when a deleted Worker is deployed again. A mismatch
-   * is refused, and a value that cannot be tested gets a warning.
-   */
-  checkHashSecrets({ keyIds = [], recipient }: Turso): void {
-    const { environment, running, flag } = this.#facts;
-    const { KEY_SECRETS: keys, RECIPIENT_SECRET: secret } = this.upload;
-    // `keyIds` names the entries of KEY_SECRETS with which that mail was recorded.
-    const missingKeyIds = keyIds.filter((id) => keys?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
-    const recipientHashDiffers = secret && recipient && recipientHash(secret, recipient.address) !== recipient.hash;
-    const faults = [
-      missingKeyIds.length > 0 && `${missingKeyIds.join(' and ')}, which this KEY_SECRETS lacks`,
-      recipientHashDiffers && 'another RECIPIENT_SECRET',
-    ].filter(Boolean);
-    const fault =
-      faults.length > 0 && `newest mail in ${environment.database} was recorded with ${faults.join(', and with ')}`;
-    const harm =
-      'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
-    if (fault && flag !== 'leave-mails')
-      throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
-Pass that Worker's values: this copy may be from before a rotation, or another environment's.
-If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
-    // An uploaded KEY_SECRETS is untested, because only its ids were compared. An uploaded RECIPIENT_SECRET is untested
-    // if there is no recipient to hash. A secret that is not uploaded cannot be read from Cloudflare, so it counts as
-    // untested unless a running Worker already uses it.
-    const untestedNames = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET']
-      .filter(Boolean)
-      .join(' and ');
-    if (fault || untestedNames)
-      this.warnings.push(
-        `the ${fault || `mails in ${environment.database} cannot confirm the value of ${untestedNames}`}. ${harm}`,
-      );
-  }
-
-  /**
-   * Adds a secret to the upload, and to the file under `key`. `shellValue` is its environment variable's value, if any.
-   */
+  /** Adds a secret to the upload, and to the file under `key`. */
   #set(name: string, value: string, key = name, shellValue = this.#facts.shell[name]): void {
-    this.origins[name] = value === shellValue ? 'shell' : value === this.saved[key] ? 'file' : 'generated';
+    if (value === shellValue) this.origins[name] = 'shell';
+    else this.origins[name] = value === this.saved[key] ? 'file' : 'generated';
     this.upload[name] = value;
     this.saved[key] = value;
   }
 
-  /** Adds the credentials for Turso and the mail providers. */
-  #addCredentials(settings: Settings): void {
+  /**
+   * Adds a secret that only the user can supply. It is optional unless `source` says where to find it. `examples` are
+   * the variables in the command that is suggested if it is missing.
+   */
+  #addCredential(name: string, source?: string, examples = { [name]: '…' }): void {
     const { environment, shell, running } = this.#facts;
-    // A secret with a `source` is required. `forms` has the example values for the message if it is missing.
-    const addSecret = (name: string, source?: string, forms = { [name]: '…' }): void => {
-      // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
-      if (environment.variable(name)) return;
-      // The file fills in a missing secret if it is required, or if no Worker of this name runs yet. An optional secret
-      // that a running Worker lacks may have been deleted on purpose.
-      const mayUseFile = !this.has(name) && (source || running?.name !== environment.config.name);
-      const value = shell[name] ?? (mayUseFile && this.saved[name]);
-      if (value) this.#set(name, value);
-      // The database is read and migrated from here, so its token is needed even where the Worker has one.
-      if (source && !(name === 'DATABASE_TOKEN' ? this.saved[name] : this.has(name)))
-        throw new MissingSecret(name, source, withVariables(forms, environment.command('deploy')));
-    };
-    // Without a Durable Object, the database is at Turso, which needs a token.
-    if (!environment.object) {
-      addSecret('DATABASE_TOKEN', `\`turso db tokens create ${environment.config.name}\` prints it`);
-      // The Worker's token belongs to the old database, so here the file's value does replace it.
-      if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.saved.DATABASE_TOKEN ?? '');
-    }
-    // `providersInUse` describes the secrets of each provider in use.
+    // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
+    if (environment.variable(name)) return;
+    const mayBeDeletedOnPurpose = !source && running?.name === environment.workerName;
+    const savedValue = this.has(name) || mayBeDeletedOnPurpose ? undefined : this.saved[name];
+    const value = shell[name] ?? savedValue;
+    if (value) this.#set(name, value);
+    // The database is read and migrated from this machine, so its token is needed even if the Worker has one.
+    const isAvailable = name === 'DATABASE_TOKEN' ? this.saved[name] : this.has(name);
+    if (source && !isAvailable)
+      throw new MissingSecret(name, source, withVariables(examples, environment.deployCommand));
+  }
+
+  #addTursoToken(): void {
+    const { environment, running } = this.#facts;
+    this.#addCredential('DATABASE_TOKEN', `\`turso db tokens create ${environment.workerName}\` prints it`);
+    // After a change of database, the Worker's token belongs to the old one, so the file's value does replace it.
+    if (running?.database !== environment.database) this.#set('DATABASE_TOKEN', this.saved.DATABASE_TOKEN ?? '');
+  }
+
+  #addProviderCredentials(settings: Settings): void {
+    const { environment, shell } = this.#facts;
     for (const { secrets = {}, optionalSecrets = [], warning } of providersInUse(settings)) {
-      const forms = Object.fromEntries(Object.entries(secrets).map(([name, { form }]) => [name, form]));
-      for (const [name, { source }] of Object.entries(secrets)) addSecret(name, source, forms);
+      for (const [name, { source }] of Object.entries(secrets))
+        this.#addCredential(name, source, exampleValues(secrets));
       for (const name of optionalSecrets) {
         // A saved session token does not fit newly supplied credentials.
         if (Object.keys(secrets).some((each) => shell[each])) delete this.saved[name];
-        addSecret(name);
+        this.#addCredential(name);
       }
-      this.warnings.push(...[warning?.(this, environment) ?? []].flat());
+      const text = warning?.(this, environment);
+      if (text) this.warnings.push(text);
     }
-    addSecret(
-      'RESEND_ACCOUNT_KEY',
-      settings.needsAccountKey
-        ? 'the rule resend= needs a key with full access, from https://resend.com/api-keys'
-        : undefined,
-    );
-    addSecret('WEBHOOK_SECRETS');
+    const accountKeySource = 'the rule resend= needs a key with full access, from https://resend.com/api-keys';
+    this.#addCredential('RESEND_ACCOUNT_KEY', settings.needsAccountKey ? accountKeySource : undefined);
+    this.#addCredential('WEBHOOK_SECRETS');
     // An app that uses Resend's SDK with Sealpost has its own token in RESEND_API_KEY, which is easily passed here.
     const key = this.upload.RESEND_API_KEY;
     if (key && (key.startsWith('producer_') || key === shell.SEALPOST_PRODUCER_TOKEN))
@@ -223,18 +172,16 @@ If they are lost, or you have retired that secret since, \`${environment.command
         `${APP_WEBHOOK} lacks an endpoint that the Worker has, whose secret would be lost. Pass the whole list, or none. Nothing was uploaded.`,
       );
     this.hasSigningSecrets = Boolean(passedList) || isCurrent;
-    // Upload a trusted list if it was passed, is the first, or has changed. Otherwise warn of a skipped change.
-    if (
-      this.hasSigningSecrets &&
-      completeList &&
-      (passedList || !this.has(APP_WEBHOOK) || sha256(completeList) !== deployedHash)
-    )
-      this.#set(APP_WEBHOOK, completeList);
+    if (this.hasSigningSecrets) {
+      if (!completeList) return;
+      const isUnchanged = this.has(APP_WEBHOOK) && sha256(completeList) === deployedHash;
+      if (passedList || !isUnchanged) this.#set(APP_WEBHOOK, completeList);
+      return;
+    }
+    // The file's list may be outdated, so it is not uploaded. Warn if that skips a change.
     const addsEndpoint = deployedEndpoints.length < endpoints.length;
-    if (
-      !this.hasSigningSecrets &&
-      (addsEndpoint || (localList && sha256(completeList) !== (deployedHash ?? saved.appWebhookSha256)))
-    )
+    const listDiffers = localList && sha256(completeList) !== (deployedHash ?? saved.appWebhookSha256);
+    if (addsEndpoint || listDiffers)
       this.warnings.push(
         `the Worker keeps its ${APP_WEBHOOK}, because it does not confirm that this machine has the same list. An endpoint that is not in it gets no events until the current list is passed in ${APP_WEBHOOK}`,
       );
@@ -244,23 +191,22 @@ If they are lost, or you have retired that secret since, \`${environment.command
   #addFirstToken(kind: string): void {
     const { environment, shell, saved, secretNames } = this.#facts;
     const stem = `${kind.toUpperCase()}_TOKEN`;
+    const listName = `${stem}S`;
     const key = `${kind}Token`;
-    if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(`${stem}S`)) return;
+    if (secretNames.some((name) => name.startsWith(stem)) || environment.variable(listName)) return;
     // Only CI may supply the token, because a developer's shell may hold that of another deployment.
     const shellValue = isCi(shell) ? shell[`SEALPOST_${stem}`] : undefined;
-    if (
-      shellValue &&
-      (shellValue.length < SECRET_BYTES ||
-        /[^!-~]/.test(shellValue) ||
-        shell.SEALPOST_PRODUCER_TOKEN === shell.SEALPOST_OPERATOR_TOKEN)
-    )
+    const areTokensEqual = shell.SEALPOST_PRODUCER_TOKEN === shell.SEALPOST_OPERATOR_TOKEN;
+    if (shellValue && (shellValue.length < SECRET_BYTES || /[^!-~]/.test(shellValue) || areTokensEqual))
       throw new Failure(
         `SEALPOST_${stem} must be ${SECRET_BYTES} or more random characters without a space, and not the other token. Nothing was uploaded.`,
       );
-    const token = shellValue ?? saved[key] ?? (!isWorkersBuilds(shell) && `${kind}_${random('base64url')}`);
+    let token = shellValue ?? saved[key];
+    // Cloudflare's CI keeps no file, so a token that it generated would be lost.
+    if (!isWorkersBuilds(shell)) token ??= `${kind}_${random('base64url')}`;
     if (!token) return;
     // The file gets the token itself. The upload's value is then replaced by its hash, under the name `app` for an app.
-    this.#set(`${stem}S`, token, key, shellValue);
-    this.upload[`${stem}S`] = `${kind === 'producer' ? 'app:' : ''}${sha256(token)}`;
+    this.#set(listName, token, key, shellValue);
+    this.upload[listName] = `${kind === 'producer' ? 'app:' : ''}${sha256(token)}`;
   }
 }

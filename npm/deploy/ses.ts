@@ -13,7 +13,7 @@ const RETRIES = {
 
 export function sesSteps(environment: Environment, workerUrl: string, from: string): string {
   const [region, topic, givenSet] = ['SES_REGION', 'SES_TOPIC_ARN', 'SES_CONFIGURATION_SET'].map((name) =>
-    environment.variable(name)?.trim(),
+    environment.trimmedVariable(name),
   );
   const subscribe = (arn: string, topicRegion = region): string =>
     `  aws sns subscribe --region ${topicRegion} --topic-arn ${arn} --protocol https --notification-endpoint ${workerUrl}/v1/receipts/ses --attributes '${JSON.stringify({ DeliveryPolicy: JSON.stringify(RETRIES) })}'`;
@@ -39,6 +39,6 @@ For SES's events, run these with your own AWS login:
   aws sesv2 create-configuration-set --region ${region} --configuration-set-name ${set}
   TOPIC=$(aws sns create-topic --region ${region} --name ${name}-events --attributes SignatureVersion=2 --query TopicArn --output text); echo "$TOPIC"
   aws sesv2 create-configuration-set-event-destination --region ${region} --configuration-set-name ${set} --event-destination-name sealpost --event-destination "Enabled=true,MatchingEventTypes=[${EVENTS.join(',')}],SnsDestination={TopicArn=$TOPIC}"
-Under [${environment.table('vars')}] in wrangler.toml, set SES_CONFIGURATION_SET = "${set}", and SES_TOPIC_ARN to what was printed. Run \`${environment.command('deploy')}\`, and only then:
+Under [${environment.varsTable}] in wrangler.toml, set SES_CONFIGURATION_SET = "${set}", and SES_TOPIC_ARN to what was printed. Run \`${environment.deployCommand}\`, and only then:
 ${subscribe('"$TOPIC"')}`;
 }

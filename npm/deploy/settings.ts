@@ -9,6 +9,7 @@ import { envFiles, hiddenIn, readEnvFiles } from '../lib/wrangler.mjs';
 import { type Environment, findEnvironment, OBJECT_CLASS } from './environment.ts';
 import { PROVIDER_SETUPS } from './provider-setups.ts';
 import { freePlanWarnings } from './queues.ts';
+import { hostOf } from './url.ts';
 
 /** The settings as the Worker understands them. */
 export interface Settings {
@@ -32,6 +33,9 @@ export interface Settings {
 
 /** Stands in for a `MAIL_FROM` that cannot be read because it is stored as a secret. */
 export const UNKNOWN_SENDER = 'mail@your-domain.invalid';
+
+/** The Worker's parser only checks that a binding exists, so its name serves as its value. */
+export const bindingsAsSettings = (names: string[]) => Object.fromEntries(names.map((name) => [name, name]));
 
 /** Fails while a person still has to fill in a variable, and says where each value is found. */
 export function checkPlaceholders(environment: Environment): void {
@@ -81,8 +85,7 @@ export function readSettings(
   // Null marks a setting that exists as a secret, with an unknown value. Until the secrets are listed, MAIL_FROM may be
   // one.
   const secretSender = (deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: null };
-  // The parser only checks that a binding exists, so its name serves as its value.
-  const values = { ...secretSender, ...Object.fromEntries(bindings.map((name) => [name, name])), ...vars, ...secrets };
+  const values = { ...secretSender, ...bindingsAsSettings(bindings), ...vars, ...secrets };
   const { settings, fault } = checkSettings(values, compileProject().families);
   const warnings = unreadSettings(environment.name, deployed);
   if (fault && fault.setting in secrets) throw new Failure(`${fault.message}. Nothing was uploaded.`);
@@ -151,17 +154,13 @@ function bindingFaults(environment: Environment): string[] {
   const { queues, triggers } = environment.config;
   const faults: string[] = [];
   for (const variable of ['QUEUE_NAME', 'DEAD_LETTER_QUEUE_NAME', 'EVENTS_QUEUE_NAME']) {
-    const queue = environment.variable(variable)?.trim();
+    const queue = environment.trimmedVariable(variable);
     if (queue && !queues.consumers.some((consumer) => consumer.queue === queue))
       faults.push(`${variable} names a queue that no [[${environment.table('queues.consumers')}]] reads`);
   }
-  if (
-    !queues.producers.some(
-      ({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === environment.variable('QUEUE_NAME')?.trim(),
-    )
-  ) {
+  const mainQueue = environment.trimmedVariable('QUEUE_NAME');
+  if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === mainQueue))
     faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
-  }
   const { object, config } = environment;
   const isDeclared =
     config.exports?.[OBJECT_CLASS] ||
@@ -176,7 +175,7 @@ function bindingFaults(environment: Environment): string[] {
 }
 
 function addressFaults({ config }: Environment, { publicUrl }: Settings): string[] {
-  const host = URL.parse(publicUrl ?? '')?.hostname ?? '';
+  const host = hostOf(publicUrl);
   const isOfAnother = host.endsWith('.workers.dev') && !host.startsWith(`${config.name}.`);
   return isOfAnother
     ? [`PUBLIC_URL is the address of another Worker; this one's is https://${config.name}.SUBDOMAIN.workers.dev`]
@@ -190,7 +189,7 @@ function sharedWith(environment: Environment, other: Environment): string[] {
   const faults = shared.map(
     ({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`,
   );
-  if (environment.config.name === other.config.name)
+  if (environment.workerName === other.config.name)
     faults.push(
       `${other.title} has the same Worker name, ${other.config.name}, and would be replaced: give the one that is not deployed another \`name\``,
     );
@@ -212,6 +211,6 @@ export function sharedDatabase(environment: Environment, other: Environment): st
 function refusal(environment: Environment, faults: string[]): Failure {
   const list = faults.map((fault) => `  ${fault}`).join('\n');
   return new Failure(
-    `wrangler.toml waits for you, under [${environment.table('vars')}]:\n${list}\nNothing was uploaded. Then run \`${environment.command('deploy')}\` again.`,
+    `wrangler.toml waits for you, under [${environment.varsTable}]:\n${list}\nNothing was uploaded. Then run \`${environment.deployCommand}\` again.`,
   );
 }

@@ -17,17 +17,18 @@ import { RESERVATION } from './api.ts';
 import { findPendingApp, howToDeploy } from './app/plan.ts';
 import { deployApp } from './app/script.ts';
 import { uploadWithBucket } from './bucket.ts';
+import { isWorkersBuilds } from './ci.ts';
 import { execute, migrateTurso } from './database.ts';
 import type { Facts } from './facts.ts';
-import { awaitsBackup, copyAdvice } from './move.ts';
-import { type Plan, type Step, variablesOf } from './plan.ts';
+import { awaitsBackup } from './move.ts';
+import { copyAdvice } from './move-refusal.ts';
+import { type Plan, variablesOf } from './plan.ts';
 import { providersInUse } from './provider-setups.ts';
 import { createQueues } from './queues.ts';
-import { isWorkersBuilds } from './secret-plan.ts';
 import { adminTokens, writeDeployedFile } from './secrets.ts';
 import type { Settings } from './settings.ts';
 import { sha256 } from './tokens/token.ts';
-import { faultOf, type Health, type JsonResponse, requestJson, requestWithTokens } from './worker.ts';
+import { faultOf, type Health, type JsonResponse, reasonOf, requestJson, requestWithTokens } from './worker.ts';
 
 /** Time between two requests to a Worker that does not respond yet. */
 const POLL_MS = 2_000;
@@ -45,6 +46,20 @@ export interface Deploying extends Facts, Plan {
   manualSteps: string[];
 }
 
+export type Step =
+  | 'verify'
+  | 'address'
+  | 'migrate'
+  | 'secrets'
+  | 'reserve'
+  | 'queues'
+  | 'retire'
+  | 'upload'
+  | 'events'
+  | 'app'
+  | 'bind'
+  | 'retry';
+
 export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void> = {
   // Proves that a changed DATABASE_URL leads to the same database, and not to a copy. It writes a random backup id
   // through the new address, and requests any small table of that backup from the running Worker. That succeeds only if
@@ -54,12 +69,12 @@ export const STEPS: Record<Step, (deploying: Deploying) => Promise<void> | void>
     const update = (clauses: string) => execute(environment, saved.DATABASE_TOKEN, [`UPDATE outbox_backup ${clauses}`]);
     await update(`SET reading = '${backup}', read_at = ${now} WHERE reading IS NULL`);
     const page = { backup, table: 'relay_health', deployment: running?.state?.deployment };
-    const { status, body, error } = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(saved), page);
+    const response = await requestWithTokens(`${running?.url}/v1/backup/page`, adminTokens(saved), page);
     await update(`SET reading = NULL WHERE reading = '${backup}'`);
-    if (status !== 200)
-      throw new Failure(`${environment.database} may be a copy: the Worker did not see a test write to it (${body.code ?? error ?? status}). Nothing was uploaded.
+    if (response.status !== 200)
+      throw new Failure(`${environment.database} may be a copy: the Worker did not see a test write to it (${reasonOf(response)}). Nothing was uploaded.
 If it is the same database, run the command again while no backup is running.
-${copyAdvice(environment.command('deploy'))}`);
+${copyAdvice(environment.deployCommand)}`);
   },
 
   // Writes PUBLIC_URL into wrangler.toml.
@@ -96,14 +111,10 @@ ${copyAdvice(environment.command('deploy'))}`);
       move: { epoch, to: environment.database, awaited },
       ...retire,
     };
-    const { status, body, error } = await requestWithTokens(
-      `${running?.url}/v1/backup/retire`,
-      adminTokens(saved),
-      request,
-    );
-    if (status !== 200)
+    const response = await requestWithTokens(`${running?.url}/v1/backup/retire`, adminTokens(saved), request);
+    if (response.status !== 200)
       throw new Failure(
-        `The Worker did not give up its database (${body.code ?? error ?? status}). Nothing was uploaded; run the command again.`,
+        `The Worker did not give up its database (${reasonOf(response)}). Nothing was uploaded; run the command again.`,
       );
   },
 
@@ -113,30 +124,14 @@ ${copyAdvice(environment.command('deploy'))}`);
     await requireUnchanged(deploying);
     const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
     const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
-      const runStep = (step: string): Promise<unknown> =>
-        requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.saved), {
-          epoch: databasePlan.epoch,
-        });
-      // If the old version is certainly still deployed, it gets its database back as it was.
-      if (databasePlan.retire && (await isUnchangedSincePlan(deploying).catch(() => false)))
-        for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen']) await runStep(step);
+      if (databasePlan.retire) await undoRetirement(deploying);
       throw error;
     });
     deploying.url ||= `https://${hosts[0]}`;
-    const signingSecrets = secrets.hasSigningSecrets && secrets.saved.APP_WEBHOOK_SECRETS;
-    const deploymentNotes = {
-      workerUrl: deploying.url,
-      worker: environment.config.name,
-      filesAt: environment.filesAt,
-      database: environment.database,
-    };
-    writeDeployedFile(
-      environment,
-      Object.assign(secrets.saved, deploymentNotes, signingSecrets && { appWebhookSha256: sha256(signingSecrets) }),
-    );
+    saveUpload(deploying);
     sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
     // Wait for the new version to respond, whatever problems it reports.
-    await pollHealth(deploying, () => undefined);
+    await pollHealth(deploying);
     // A new `none_…` in `awaited` means that this version starts without the earlier mails. Its database may still be
     // closed from an earlier use. The Worker reopens it only if it is empty.
     if (
@@ -149,8 +144,10 @@ ${copyAdvice(environment.command('deploy'))}`);
 
   // Connects each provider's delivery events, and collects instructions for whatever cannot be done automatically.
   async events(deploying) {
-    for (const { afterUpload } of providersInUse(deploying.settings))
-      deploying.manualSteps.push(...[(await afterUpload?.(deploying)) ?? []].flat());
+    for (const { afterUpload } of providersInUse(deploying.settings)) {
+      const instructions = await afterUpload?.(deploying);
+      if (instructions) deploying.manualSteps.push(instructions);
+    }
   },
 
   // Deploys the user's app, if one needs it (`pendingApp`). The app can then send mail, but gets its delivery events only
@@ -169,7 +166,7 @@ ${copyAdvice(environment.command('deploy'))}`);
   async bind(deploying) {
     const { environment, account, databasePlan, pendingApp, deferred } = deploying;
     const api = await account.api();
-    const deployCommand = environment.command('deploy');
+    const { deployCommand } = environment;
     for (const { binding, service } of deferred) {
       if (await api.deployed(service)) continue;
       const remedy =
@@ -180,14 +177,13 @@ ${copyAdvice(environment.command('deploy'))}`);
         `The Worker was uploaded, but without ${binding}, since Cloudflare has no Worker ${service}. Its events wait. ${remedy} Then run:\n  ${deployCommand}`,
       );
     }
-    if (
-      (await api.bindings(environment.config.name))?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id
-    )
+    const bindings = await api.bindings(environment.workerName);
+    if (bindings?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id)
       throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${deployCommand}\` again.`);
     deploying.id = randomUUID();
     await uploadWithBucket(account, environment, { vars: variablesOf(databasePlan, deploying.id) }, deploying.hasFiles);
     sayPart('worker', `uploaded with ${deferred.map(({ binding }) => binding).join(', ')}`);
-    await pollHealth(deploying, () => undefined);
+    await pollHealth(deploying);
   },
 
   // Retries the events that the Worker gave up after a day. If this is skipped, an alarm asks an operator to do it.
@@ -200,6 +196,24 @@ ${copyAdvice(environment.command('deploy'))}`);
   },
 };
 
+/** After a failed upload, gives the previous version its database back, provided that it is certainly still deployed. */
+async function undoRetirement(deploying: Deploying): Promise<void> {
+  const { running, secrets, databasePlan } = deploying;
+  if (!(await isUnchangedSincePlan(deploying).catch(() => false))) return;
+  for (const step of running?.state?.isClosed ? ['unretire'] : ['unretire', 'reopen'])
+    await requestWithTokens(`${running?.url}/v1/backup/${step}`, adminTokens(secrets.saved), {
+      epoch: databasePlan.epoch,
+    });
+}
+
+/** Records the upload in this machine's file, where later commands look for the Worker and its database. */
+function saveUpload({ environment, url, secrets: { saved, hasSigningSecrets } }: Deploying): void {
+  const { workerName, filesAt, database } = environment;
+  Object.assign(saved, { workerUrl: url, worker: workerName, filesAt, database });
+  if (hasSigningSecrets && saved.APP_WEBHOOK_SECRETS) saved.appWebhookSha256 = sha256(saved.APP_WEBHOOK_SECRETS);
+  writeDeployedFile(environment, saved);
+}
+
 async function requireUnchanged(deploying: Deploying): Promise<void> {
   if (!(await isUnchangedSincePlan(deploying)))
     throw new Failure(
@@ -209,46 +223,47 @@ async function requireUnchanged(deploying: Deploying): Promise<void> {
 
 async function isUnchangedSincePlan({ account, environment, bindings }: Deploying): Promise<boolean> {
   const serialize = (all: Facts['bindings']): string => String(all?.map(({ name, text }) => `${name}=${text}`).sort());
-  return serialize(await (await account.api()).bindings(environment.config.name)) === serialize(bindings);
+  return serialize(await (await account.api()).bindings(environment.workerName)) === serialize(bindings);
 }
 
 /** Waits until `/health` reports no fatal problem beyond those that the plan expects. Returns all its problems. */
 export async function untilItWorks(deploying: Deploying): Promise<string[]> {
   const { url, databasePlan, shell } = deploying;
-  const expected = [
-    awaitsBackup(databasePlan.awaited) ? 'database_closed' : '',
-    // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
-    isWorkersBuilds(shell) ? 'producer_door_closed' : '',
-  ];
-  const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, ...expected));
+  const expected: string[] = [];
+  if (awaitsBackup(databasePlan.awaited)) expected.push('database_closed');
+  // Cloudflare's CI generates no tokens, so it is normal there that no app has one yet.
+  if (isWorkersBuilds(shell)) expected.push('producer_door_closed');
+  const { troubles = [] } = await pollHealth(deploying, (health) => faultOf(url, health, expected));
   return troubles;
 }
 
 /** Polls until the uploaded version responds and `faultIn` finds nothing. The previous one may respond for a while. */
 async function pollHealth(
   { environment, url, id, waitMs }: Deploying,
-  faultIn: (health: JsonResponse<Health>) => string | undefined,
+  faultIn?: (health: JsonResponse<Health>) => string | undefined,
 ): Promise<Partial<Health>> {
-  const otherVersionFault = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
   for (let deadline = Date.now() + waitMs, attempts = 0; ; attempts += 1) {
     const health = await requestJson<Health>(`${url}/health`);
     const isOurs = health.body.deployment === id;
-    const dnsHint =
-      health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '';
-    const fault = isOurs
-      ? faultIn(health)
-      : health.body.troubles
-        ? otherVersionFault
-        : `${faultOf(url, health) ?? otherVersionFault}${dnsHint}`;
+    const fault = isOurs ? faultIn?.(health) : explainOtherResponse(url, health);
     if (!fault) return health.body;
     // Once the new version responds, only database errors can be temporary, so other faults end the wait.
     const mayBeTemporary = /database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles));
     if (Date.now() >= deadline || (isOurs && !mayBeTemporary))
       throw new Failure(
-        `The Worker was uploaded, but ${fault}.\nThen run \`${environment.command('deploy')}\` again; --wait gives it more seconds.`,
+        `The Worker was uploaded, but ${fault}.\nThen run \`${environment.deployCommand}\` again; --wait gives it more seconds.`,
       );
     if (attempts % 10 === 0)
       sayPart('worker', `waiting up to ${Math.ceil((deadline - Date.now()) / 1_000)} s for the new version at ${url}`);
     await sleep(POLL_MS);
   }
+}
+
+/** Explains a response to `/health` that did not come from the uploaded version. */
+function explainOtherResponse(url: string, health: JsonResponse<Health>): string {
+  const otherVersionFault = `another Sealpost responds at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
+  if (health.body.troubles) return otherVersionFault;
+  const dnsHint =
+    health.status === 0 && health.error !== BOT_CHALLENGE ? '. A new name can take some minutes to work' : '';
+  return (faultOf(url, health) ?? otherVersionFault) + dnsHint;
 }

@@ -58,7 +58,7 @@ export async function requestJson<Body>(
     bytesMax: RESPONSE_BYTES_MAX,
   };
   try {
-    const { status, text } = (await exchange(url, request)) as { status: number; text: string };
+    const { status, text } = await exchange(url, request);
     return { status, body: parseBody<Body>(text) };
   } catch (error) {
     return { status: 0, body: {}, error: (error as { code?: string }).code ?? 'no response' };
@@ -75,22 +75,22 @@ export async function requestWithTokens<Body>(
   return [401, 403].includes(response.status) && others.length > 0 ? requestWithTokens(url, others, body) : response;
 }
 
+/** The most specific reason that a failed request offers, for a message. */
+export const reasonOf = ({ status, body, error }: JsonResponse<object>) => body.code ?? error ?? status;
+
 /** If the network or a firewall has blocked a request for `/health`, returns a message with the remedy. */
-export function obstacleOf({ status, error }: Pick<JsonResponse<Health>, 'status' | 'error'>): string | undefined {
+export function obstacleOf({ status, error }: JsonResponse<Health>): string | undefined {
   if (networkAdvice(error)) return `cannot be reached (${error}). ${networkAdvice(error)}`;
   if (status !== 403) return undefined;
   return "is refused (403) by something other than Sealpost. If a firewall rule or Cloudflare Access guards this host, it must let this command, apps and providers' webhooks pass";
 }
 
 /** Explains from its `/health` why a Worker cannot accept mail. Undefined if it can, apart from `expected` problems. */
-export function faultOf(
-  url: string,
-  { status, body, error }: JsonResponse<Health>,
-  ...expected: (string | undefined)[]
-): string | undefined {
+export function faultOf(url: string, health: JsonResponse<Health>, expected: string[] = []): string | undefined {
+  const { status, body, error } = health;
   if (body.code?.startsWith('setting')) return `${url} responds with 503 to everything: ${body.detail}`;
   if (body.status !== 'ok' && body.status !== 'troubled') {
-    const obstacle = obstacleOf({ status, error });
+    const obstacle = obstacleOf(health);
     if (obstacle) return `${url}/health ${obstacle}`;
     const what = error ? `does not respond (${error})` : `responds with ${status}, and not as Sealpost does`;
     return `${url}/health ${what}. PUBLIC_URL must be this Worker's address; a domain of your own needs routes = [{ pattern = "mail.example.com", custom_domain = true }] in wrangler.toml`;

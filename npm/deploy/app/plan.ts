@@ -13,9 +13,10 @@
 import { parseSettings } from '../../lib/parser.mjs';
 import { Failure } from '../../lib/say.mjs';
 import type { Deployed } from '../api.ts';
+import { isWorkersBuilds } from '../ci.ts';
 import { isHandler, type Service } from '../environment.ts';
 import type { Facts } from '../facts.ts';
-import { isWorkersBuilds } from '../secret-plan.ts';
+import { bindingsAsSettings } from '../settings.ts';
 import { type AppConfig, configFor, type LocalApp } from './facts.ts';
 
 const ENTRYPOINT = 'SealpostBinding';
@@ -108,7 +109,7 @@ function appFaults(
     if (typeof props?.app !== 'string')
       return `${app} needs "props": { "app": "${boundApps[0] ?? config.name}" } in its binding ${binding}.`;
     if (boundApps.includes(props.app)) return [];
-    return `${app} sends as "${props.app}", which BINDING_APPS under [${environment.table('vars')}] of wrangler.toml lacks, so its mails would be refused. Make the two agree, or remove its binding ${binding}.`;
+    return `${app} sends as "${props.app}", which BINDING_APPS under [${environment.varsTable}] of wrangler.toml lacks, so its mails would be refused. Make the two agree, or remove its binding ${binding}.`;
   });
 }
 
@@ -121,11 +122,12 @@ function checkRemovedBindings({ environment: { config }, bindings = [], running 
   const oldBindings = bindings.flatMap(({ name, service }) => (service ? name : []));
   const newBindings = config.services?.map(({ binding }) => binding) ?? [];
   if (!running?.vars.BINDING_APPS && !oldBindings.some(isHandler)) return [];
-  // The Worker's parser only checks that a binding exists, so its name serves as its value.
-  const parseWithBindings = (vars: object | undefined, names: string[]) =>
-    parseSettings({ ...vars, ...Object.fromEntries(names.map((name) => [name, name])) });
-  const before = parseWithBindings(running?.vars, oldBindings);
-  const after = parseWithBindings({ ...(config.keep_vars && running?.vars), ...config.vars }, newBindings);
+  const before = parseSettings({ ...running?.vars, ...bindingsAsSettings(oldBindings) });
+  const after = parseSettings({
+    ...(config.keep_vars && running?.vars),
+    ...config.vars,
+    ...bindingsAsSettings(newBindings),
+  });
   // Waiting events are stored under their endpoint's name, so a webhook of the same name can replace a handler.
   const removedHandlers = before.handlers.filter(
     ({ name }) => ![...after.handlers, ...after.endpoints].some((each) => each.name === name),
@@ -162,7 +164,7 @@ export function findPendingApp({ environment, shell, app }: Facts): PendingApp |
   if (!config || config.pages_build_output_dir) return undefined;
   const { name: worker, env } = config;
   const deployed = app.workers[config.name];
-  const senders = sendersOf(config).filter(({ service }) => service === environment.config.name);
+  const senders = sendersOf(config).filter(({ service }) => service === environment.workerName);
   const handlers = environment.handlers.filter(({ service }) => service === worker);
   if (deployed === undefined || senders.length + handlers.length === 0) return undefined;
   const why = deployed ? describeMissing(deployed, senders, handlers) : 'does not exist yet';
@@ -172,9 +174,10 @@ export function findPendingApp({ environment, shell, app }: Facts): PendingApp |
   // The app's environment must have the same name as Sealpost's. And the script must not run in Workers Builds
   // (Cloudflare's CI), where wrangler would upload the app in Sealpost's place.
   const mayRun = isScriptSafe && (env || 'production') === environment.title && !isWorkersBuilds(shell);
+  if (!mayRun) return { worker, env, folder, why, how: 'say' };
   // Even a new Worker can replace a live site, because it takes its routes from the Worker that has them.
   const mayBeLive = deployed || config.route || config.routes?.length;
-  return { worker, env, folder, why, how: !mayRun ? 'say' : mayBeLive ? 'ask' : 'run' };
+  return { worker, env, folder, why, how: mayBeLive ? 'ask' : 'run' };
 }
 
 /**
@@ -192,7 +195,10 @@ function describeMissing(
   // Cloudflare may leave the props out.
   const has = ({ service, props }: Service): boolean =>
     bindings.some(
-      (its) => its.service === service && its.entrypoint === ENTRYPOINT && (its.props ?? props)?.app === props?.app,
+      (deployed) =>
+        deployed.service === service &&
+        deployed.entrypoint === ENTRYPOINT &&
+        (deployed.props ?? props)?.app === props?.app,
     );
   const missingParts = [
     ...senders.flatMap((sender) => (has(sender) ? [] : `this binding ${sender.binding}`)),

@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { settingName } from '../../lib/parser.mjs';
 import { Failure, sayPart } from '../../lib/say.mjs';
+import { isCi } from '../ci.ts';
 import { agrees } from '../providers.ts';
-import { isCi } from '../secret-plan.ts';
 import type { Deploying } from '../steps.ts';
 import type { PendingApp } from './plan.ts';
 
@@ -22,7 +22,7 @@ export async function deployApp(
 ): Promise<boolean> {
   const question = `The app ${worker} ${why}. Build and deploy it from this working copy, with \`${COMMAND}\`? That replaces whatever its addresses serve now.`;
   if (how === 'say' || (how === 'ask' && (isCi(shell) || !(await agrees(question))))) return false;
-  const again = `\`${environment.command('deploy')}\` goes on from here`;
+  const again = `\`${environment.deployCommand}\` goes on from here`;
   // The plan skips the question only for an app that does not exist. Check that again, so as not to overwrite one.
   if (how === 'run' && (await (await account.api()).deployed(worker)))
     throw new Failure(

@@ -18,7 +18,7 @@ import { compileProject } from '../../lib/project.mjs';
 import { Failure, say } from '../../lib/say.mjs';
 import { findEnvironment } from '../environment.ts';
 import { loadEnvFiles, rulesFault } from '../settings.ts';
-import { type JsonResponse, requestJson, requestWithTokens } from '../worker.ts';
+import { type JsonResponse, reasonOf, requestWithTokens } from '../worker.ts';
 import { deployedStore } from './deployed.ts';
 import { localStore } from './local.ts';
 import {
@@ -86,16 +86,8 @@ export async function addToken({ name = '', role, rules: requestedRules, env, wa
   if (!env) report('For a deployment, add --env production.');
   // A GET on either path checks the token first and changes nothing, so it shows when the token works.
   const path = role ? '/v1/tokens' : '/v1/intents';
-  await untilApplied(store, wait, async (url) => {
-    const response = await requestJson(url + path, token);
-    return {
-      response,
-      // `door_closed` means that the Worker has no token of this kind yet.
-      isApplied: isWorkerResponse(response)
-        ? response.status !== 401 && response.body.code !== 'door_closed'
-        : undefined,
-    };
-  });
+  // `door_closed` means that the Worker has no token of this kind yet.
+  await untilApplied(store, wait, path, [token], ({ status, body }) => status !== 401 && body.code !== 'door_closed');
 }
 
 /** Lists the families (kinds of mail) whose content the role `support` can read. */
@@ -126,19 +118,17 @@ async function appRules(
 ): Promise<string> {
   // A string is the reason why the tokens could not be listed.
   const listing = await store.list();
-  // Without a listing, only the secrets' names show whether the app has a token. They do not show the token `app`,
-  // which `deploy` puts into PRODUCER_TOKENS, so that one is assumed to exist if rules are requested for it.
-  const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && requestedRules !== undefined);
-  if (typeof listing === 'string' && isTaken)
-    throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
-  if (typeof listing === 'string' && requestedRules)
-    report(
-      `If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`,
-    );
-  const existingToken =
-    typeof listing === 'string'
-      ? undefined
-      : listing.items.find((token) => token.kind === 'app' && token.name === name);
+  let existingToken: Token | undefined;
+  if (typeof listing === 'string') {
+    // Without a listing, only the secrets' names show whether the app has a token. They do not show the token `app`,
+    // which `deploy` puts into PRODUCER_TOKENS, so that one is assumed to exist if rules are requested for it.
+    const isTaken = hasOwnSecret(secrets, 'app', name) || (name === 'app' && requestedRules !== undefined);
+    if (isTaken) throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
+    if (requestedRules)
+      report(
+        `If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`,
+      );
+  } else existingToken = listing.items.find((token) => token.kind === 'app' && token.name === name);
   const { apps, boundApps } = parseSettings(store.vars);
   // The rules in force: '' for a known app without rules, and undefined for a new app.
   const currentRules =
@@ -152,11 +142,10 @@ async function appRules(
       `The app ${name} has ${currentRules ? `the rules "${currentRules}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
     );
   // Rules from PRODUCER_RULES are not copied into the token, where they would outlive that entry.
-  return normalizeRules(
-    requestedRules ??
-      (existingToken?.namedIn.includes('PRODUCER_RULES') ? existingToken.ownRules : existingToken?.rules) ??
-      '',
-  );
+  const inheritedRules = existingToken?.namedIn.includes('PRODUCER_RULES')
+    ? existingToken.ownRules
+    : existingToken?.rules;
+  return normalizeRules(requestedRules ?? inheritedRules ?? '');
 }
 
 export async function listTokens({ env }: Options): Promise<void> {
@@ -197,9 +186,9 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     const others = [...remainingTokens, ...placeholders].filter((other) => other.secret === secret);
     // A token's own secret is overwritten with its placeholder, if it gets one. A list keeps its other entries.
     const [placeholder] = isList(secret) ? [] : others;
-    await (placeholder
-      ? store.put(secret, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd())
-      : store.remove(secret, others));
+    if (placeholder)
+      await store.put(secret, `${placeholder.name}:${placeholder.hash} ${ownRulesOf(placeholder) ?? ''}`.trimEnd());
+    else await store.remove(secret, others);
   }
   store.forget?.(token.hash);
   report(`Removed from ${store.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
@@ -214,13 +203,13 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
       `${token.name} can still send through its service binding, until you take it out of BINDING_APPS. Remove its bindings then, too.`,
     );
   // While the Worker still lists the token, another removal from the same list would write it back.
-  await untilApplied(store, wait, async (url) => {
-    const response = await requestWithTokens<Listing>(`${url}/v1/tokens`, store.admins);
-    return {
-      response,
-      isApplied: isWorkerResponse(response) ? !response.body.items?.some(({ hash }) => hash === token.hash) : undefined,
-    };
-  });
+  await untilApplied(
+    store,
+    wait,
+    '/v1/tokens',
+    store.admins,
+    ({ body }) => !body.items?.some(({ hash }) => hash === token.hash),
+  );
   // The waiting mails are counted last, when the token can no longer add any. The Worker holds them back if the app has
   // a daily limit and only a placeholder is left.
   const areHeld =
@@ -294,28 +283,24 @@ function checkRemovable(store: TokenStore, token: Token, remainingTokens: Token[
     );
 }
 
-/** Polls until the Worker has applied a change. `isApplied` is undefined if its response is inconclusive. */
+/** Polls `path` with `tokens` until the Worker has applied a change. */
 async function untilApplied(
   store: TokenStore,
   wait: string,
-  poll: (url: string) => Promise<{ response: JsonResponse<object>; isApplied?: boolean }>,
+  path: string,
+  tokens: string[],
+  isApplied: (response: JsonResponse<Listing>) => boolean,
 ): Promise<void> {
   if (!store.url) return;
   for (const deadline = Date.now() + Number(wait) * 1_000; ; await sleep(POLL_MS)) {
-    const { response, isApplied } = await poll(store.url);
-    if (isApplied) return;
+    const response = await requestWithTokens<Listing>(store.url + path, tokens);
+    // The response of a proxy, or a server error, proves nothing.
+    const isConclusive = response.status === 200 || (response.status < 500 && response.body.code !== undefined);
+    if (isConclusive && isApplied(response)) return;
     if (Date.now() < deadline && (response.error !== 'ECONNREFUSED' || (await store.willListen?.()))) continue;
-    const why =
-      isApplied === false
-        ? `it has not after ${wait} s`
-        : `it does not tell (${response.body.code ?? response.error ?? response.status})`;
+    const why = isConclusive ? `it has not after ${wait} s` : `it does not tell (${reasonOf(response)})`;
     return report(`The change is stored, and the Worker at ${store.url} should follow it; ${why}.`);
   }
-}
-
-/** Whether the Worker itself has handled the request, as opposed to a proxy or a server error. */
-function isWorkerResponse({ status, body }: JsonResponse<object>): boolean {
-  return status === 200 || (status < 500 && body.code !== undefined);
 }
 
 async function storeOf(env: string | undefined): Promise<TokenStore> {

@@ -5,6 +5,7 @@ import { PLACEHOLDER } from '../../lib/settings.mjs';
 import { Account } from '../account.ts';
 import type { Environment } from '../environment.ts';
 import { adminTokens, deployedFilePath, readDeployedFile, writeDeployedFile } from '../secrets.ts';
+import { trimUrl } from '../url.ts';
 import { type Health, requestJson, requestWithTokens } from '../worker.ts';
 import { idOf, isList, type Listing, sha256, type TokenStore } from './token.ts';
 
@@ -13,8 +14,7 @@ import { idOf, isList, type Listing, sha256, type TokenStore } from './token.ts'
  * this machine is used while PUBLIC_URL is a placeholder, another environment's, or not live yet.
  */
 async function addressOf(environment: Environment, savedUrl: string | undefined): Promise<string | undefined> {
-  const publicUrlOf = (each: Environment): string | undefined =>
-    each.variable('PUBLIC_URL')?.trim().replace(/\/+$/, '');
+  const publicUrlOf = (each: Environment): string | undefined => trimUrl(each.variable('PUBLIC_URL'));
   const configuredUrl = publicUrlOf(environment);
   if (
     !configuredUrl ||
@@ -34,7 +34,7 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
   const url = await addressOf(environment, deployedFile.workerUrl);
   const admins = adminTokens(deployedFile);
   const command = (words: string): string => `npx sealpost ${words} --env ${environment.title}`;
-  const tooOld = `The Worker at ${url} is of an earlier release, which knows only lists of tokens. Run \`${environment.command('deploy')}\` first.`;
+  const tooOld = `The Worker at ${url} is of an earlier release, which knows only lists of tokens. Run \`${environment.deployCommand}\` first.`;
   return {
     title: environment.title,
     url,
@@ -45,7 +45,7 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
       const names = await account.secretNames();
       // No secrets means no deployment. Stop here, because storing a token would make wrangler create an empty Worker.
       if (names.length === 0)
-        throw new Failure(`${environment.title} is not deployed yet: run \`${environment.command('deploy')}\` first.`);
+        throw new Failure(`${environment.title} is not deployed yet: run \`${environment.deployCommand}\` first.`);
       const response = url ? await requestJson(`${url}/v1/tokens`) : undefined;
       // A 404 with an error code comes from a Sealpost that lacks this endpoint.
       if (response?.status === 404 && response.body.code) throw new Failure(tooOld);
@@ -54,8 +54,7 @@ export async function deployedStore(environment: Environment): Promise<TokenStor
     // Returns the tokens (`items`), the apps that use a service binding (`bound`) and the unreadable secrets
     // (`broken`). On failure it returns a message.
     async list() {
-      if (!url)
-        return `The Worker's address is not known: set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.`;
+      if (!url) return `The Worker's address is not known: set PUBLIC_URL ${environment.underVars}.`;
       const { status, body, error } = await requestWithTokens<Listing>(`${url}/v1/tokens`, admins);
       if (body.items) return { items: body.items, bound: body.bound ?? [], broken: body.broken ?? [] };
       if (status === 404 && body.code) return tooOld;

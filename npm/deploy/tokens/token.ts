@@ -87,8 +87,10 @@ export const placeholderOf = (token: Token): Token => ({
  * Returns the rules in a token's own secret. A Worker of 0.4.0 omits `ownRules`, so they are inferred: a token in a
  * list has none, and any other has the rules in force. If a setting replaces them, they are unknown (undefined).
  */
-export const ownRulesOf = ({ kind, ownRules, secret, namedIn, rules }: Token): string | undefined =>
-  ownRules ?? (isList(secret) ? '' : namedIn.includes(`${PREFIX[kind]}_RULES`) ? undefined : rules);
+export function ownRulesOf({ kind, ownRules, secret, namedIn, rules }: Token): string | undefined {
+  const unreplacedRules = namedIn.includes(`${PREFIX[kind]}_RULES`) ? undefined : rules;
+  return ownRules ?? (isList(secret) ? '' : unreplacedRules);
+}
 
 /** The name of a token's own secret, without the id at its end. */
 export const secretStem = (kind: Kind, name: string): string =>

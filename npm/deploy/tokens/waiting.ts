@@ -1,6 +1,6 @@
 // The notice of `sealpost token remove` about the app's waiting mails. Removing a token does not cancel them, which
 // matters if the token has leaked.
-import { requestWithTokens } from '../worker.ts';
+import { reasonOf, requestWithTokens } from '../worker.ts';
 import type { TokenStore } from './token.ts';
 
 /** The Worker stops counting at this number. */
@@ -21,11 +21,11 @@ export async function aboutWaitingMails(store: TokenStore, app: string, areHeld:
   const response = store.url
     ? await requestWithTokens<Purged>(`${store.url}/v1/queues/main/purge`, store.admins, trial)
     : undefined;
-  const { purged, remaining = 0, passedOver = 0, code } = response?.body ?? {};
+  const { purged, remaining = 0, passedOver = 0 } = response?.body ?? {};
   const advice = `${areHeld ? 'Its per_day holds them back until it has a token again' : 'Removing a token does not stop them'}. If the token has leaked, cancel them before you add another or change the app's rules, and repeat that until none remains. --recorded-from spares those from before the leak:
   ${store.command(`purge --app=${app} --scope all --note "leaked token"`)}`;
   if (purged === undefined)
-    return `Mails of ${app} may still wait: the Worker did not say how many (${code ?? response?.error ?? response?.status ?? 'it does not run'}). ${advice}`;
+    return `Mails of ${app} may still wait: the Worker did not say how many (${response ? reasonOf(response) : 'it does not run'}). ${advice}`;
   const mails = purged + remaining + passedOver;
   if (mails === 0) return `No mail of ${app} waits.`;
   const count = mails >= COUNTED_MAILS_MAX ? `at least ${COUNTED_MAILS_MAX}` : mails;

@@ -1,0 +1,98 @@
+// The checks that keep an upload from destroying something: another project's Worker, the Durable Object that holds
+// the mails, or the access to their attachments.
+//
+// `environment` is the part of wrangler.toml to deploy, `running` is the deployed version, and `saved` is this
+// machine's record of its last deployment. `turso` describes the database in wrangler.toml, if that is at Turso.
+import { Failure } from '../lib/say.mjs';
+import { isReservation, isSealpost } from './api.ts';
+import type { Turso } from './database.ts';
+import { OBJECT_CLASS } from './environment.ts';
+import type { Facts } from './facts.ts';
+import { awaitsBackup, type DatabasePlan } from './move.ts';
+import { deployedFilePath } from './secrets.ts';
+
+/** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */
+export function checkWorkerIsOurs({
+  environment,
+  shell,
+  bindings,
+  secretNames,
+  running,
+  saved,
+  isAddressNew,
+}: Facts): void {
+  const { name } = environment.config;
+  const ciWorkerName = shell.WRANGLER_CI_OVERRIDE_NAME;
+  if (ciWorkerName && ciWorkerName !== name)
+    throw new Failure(`This build belongs to the Worker ${ciWorkerName} (WRANGLER_CI_OVERRIDE_NAME), and wrangler would replace that with ${name}. Nothing was uploaded.
+Give ${environment.title} a build of its own, on a Worker named ${name}. docs/ci.md says how.`);
+  // Workers Builds (Cloudflare's CI) and `wrangler secret put` create a Worker that has only secrets before the first
+  // upload. It may be replaced, as may the empty Worker with which `deploy` reserves the name.
+  const isPrepared =
+    (ciWorkerName || secretNames.includes('KEY_SECRETS')) && bindings?.every(({ type }) => type === 'secret_text');
+  const isForeign = bindings && !isSealpost(bindings) && !isPrepared && !isReservation(bindings);
+  const differs = (variable: string): boolean => running?.vars[variable] !== environment.trimmedVariable(variable);
+  // The Worker is provably ours if it has accepted our admin token (`state`), or this machine has deployed it.
+  // Otherwise, another queue name or a project without an address yet suggests a clash of names.
+  const isProvablyOurs = running?.state || (saved.operatorToken && saved.workerUrl);
+  const looksLikeOtherProject = differs('QUEUE_NAME') || (isAddressNew && !ciWorkerName);
+  if (!isForeign && (!running || isProvablyOurs || !looksLikeOtherProject)) return;
+  const other = isForeign ? name : running?.name;
+  const clash = other === name ? 'would replace it' : `would take its queue ${environment.variable('QUEUE_NAME')}`;
+  const remedy = isForeign
+    ? 'It is no Sealpost. If it is an empty Worker that you made for this project, delete it.'
+    : `If it is the same project, set PUBLIC_URL and QUEUE_NAME under [${environment.varsTable}] as that Worker has them, or pass an admin's token in SEALPOST_OPERATOR_TOKEN.`;
+  throw new Failure(`Your Cloudflare account has a Worker ${other} already, and this project ${clash}. Nothing was uploaded.
+If this is another project, give the Worker (\`name\`), its queues and its bucket other names in wrangler.toml.
+${remedy}`);
+}
+
+/** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
+export function checkObjectStays(
+  { environment, running }: Facts,
+  turso: Turso | undefined,
+  { awaited }: DatabasePlan,
+): void {
+  if (!running) return;
+  const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited));
+  if (running.database === environment.database && isTursoReady) return;
+  const { migrations = [], exports = {} } = environment.config;
+  // Only the migrations after the last applied one will run.
+  const steps = migrations.slice(migrations.findIndex(({ tag }) => tag === running.migrationTag) + 1);
+  const removedClasses = steps.flatMap(({ deleted_classes: deleted = [], renamed_classes: renamed = [] }) => [
+    ...deleted,
+    ...renamed.map(({ from }) => from),
+  ]);
+  if (
+    removedClasses.includes(OBJECT_CLASS) ||
+    ['deleted', 'renamed', 'transferred'].includes(exports[OBJECT_CLASS]?.state ?? '')
+  )
+    throw new Failure(`wrangler.toml deletes or renames the class ${OBJECT_CLASS}, and with it the mails of ${environment.title}. Nothing was uploaded.
+Remove that entry. It may come back once the mails have been restored into Turso.`);
+}
+
+/** Fails if stored mails would lose access to their attachments in R2. Returns whether they may have any. */
+export function checkFilesStay(
+  { environment, running, saved, flag }: Facts,
+  turso: Turso | undefined,
+  { awaited }: DatabasePlan,
+): boolean {
+  const keepsDatabase = running?.database === environment.database;
+  const runningHasFiles = running?.state?.holdsFiles ?? Boolean(running?.filesAt);
+  // The running version's report of files matters in two cases: its Durable Object remains the database, or its mails
+  // move to another database and no `flag` abandons them. A Turso database that stays is read directly.
+  const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
+  if (!turso?.hasFiles && !inheritsFiles) return false;
+  const again = `run \`${environment.deployCommand}\` again`;
+  const currentLocation = running?.filesAt ?? saved.filesAt;
+  const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
+  if (!environment.bucket)
+    throw new Failure(
+      `Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${again}.`,
+    );
+  const wereCopied = saved.filesCopied === `${currentLocation} to ${environment.filesAt}`;
+  const comeWithRestore = !keepsDatabase && awaitsBackup(awaited);
+  if (!currentLocation || currentLocation === environment.filesAt || wereCopied || comeWithRestore) return true;
+  throw new Failure(`Mails in the database have files in ${currentLocation}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
+Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${currentLocation} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
+}

@@ -1,0 +1,47 @@
+// Stored idempotency keys are hashed with `KEY_SECRETS`, and addresses with `RECIPIENT_SECRET`. When a deleted Worker is
+// deployed again, its mails at Turso are still there, so `deploy` tests the two secrets against the newest mail.
+import { createHmac } from 'node:crypto';
+import { Failure } from '../lib/say.mjs';
+import type { Turso } from './database.ts';
+import type { Facts } from './facts.ts';
+
+/** Fails if the secrets in `upload` do not fit that mail. Returns a warning if that is overridden or cannot be tested. */
+export function checkHashSecrets(
+  { environment, running, flag }: Facts,
+  upload: Record<string, string>,
+  { keyIds = [], recipient }: Turso,
+): string[] {
+  const { KEY_SECRETS: keySecrets, RECIPIENT_SECRET: recipientSecret } = upload;
+  const harm =
+    'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
+  const mismatches = [];
+  // KEY_SECRETS is a list of `id:secret`, and `keyIds` names the entries with which the mail was recorded.
+  const missingIds = keyIds.filter((id) => keySecrets?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
+  if (missingIds.length > 0) mismatches.push(`${missingIds.join(' and ')}, which this KEY_SECRETS lacks`);
+  if (recipientSecret && recipient && recipientHash(recipientSecret, recipient.address) !== recipient.hash)
+    mismatches.push('another RECIPIENT_SECRET');
+  if (mismatches.length > 0) {
+    const fault = `newest mail in ${environment.database} was recorded with ${mismatches.join(', and with ')}`;
+    if (flag === 'leave-mails') return [`the ${fault}. ${harm}`];
+    throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
+Pass that Worker's values: this copy may be from before a rotation, or another environment's.
+If they are lost, or you have retired that secret since, \`${environment.deployCommand} --leave-mails\` gives up the keys and suppressions that depend on them. No mail is deleted.`);
+  }
+  // A secret that is not uploaded cannot be read from Cloudflare. It is trusted only if a running Worker uses it.
+  const untested = [];
+  // Of an uploaded KEY_SECRETS, only the ids were compared.
+  if (keySecrets || !running) untested.push('KEY_SECRETS');
+  const isRecipientSecretTrusted = recipientSecret ? recipient : running;
+  if (!isRecipientSecretTrusted) untested.push('RECIPIENT_SECRET');
+  if (untested.length === 0) return [];
+  return [`the mails in ${environment.database} cannot confirm the value of ${untested.join(' and ')}. ${harm}`];
+}
+
+/** Computes the same hash as `recipient_hash` in src/mail/proof/keys/. It is stored, so it can never change. */
+function recipientHash(secret: string, address: string): string {
+  const mac = createHmac('sha256', Buffer.from(secret, 'base64'));
+  // Each text is encoded as the tag `t`, its length in four bytes, and its bytes.
+  for (const text of ['sealpost/recipient/1', address])
+    mac.update('t').update(Buffer.byteLength(text).toString(16).padStart(8, '0'), 'hex').update(text);
+  return mac.digest('hex');
+}
