@@ -36,6 +36,13 @@ interface Changes {
   tables: Record<string, Rows>;
 }
 
+/** The source of a backup, its report on its database at the start, and the destination. */
+interface Copy {
+  worker: Worker;
+  state: State;
+  file: BackupFile;
+}
+
 export async function backup(options: Record<string, string>): Promise<void> {
   const { file: path = '', secrets } = options;
   const shouldClose = options.close === 'true';
@@ -58,28 +65,36 @@ export async function backup(options: Record<string, string>): Promise<void> {
   const scratch = new Scratch(path);
   ignore(path);
   ignore(scratch.part, '*.bkp_*.part');
-  const copy = new Copy(worker, state, scratch.file);
+  const { file } = scratch;
+  let mayHaveClosed = false;
   const stop = (): never => {
-    if (copy.mayHaveClosed) say(`\n${staysClosed}`);
+    if (mayHaveClosed) say(`\n${staysClosed}`);
     // 130 is the usual exit code after Ctrl-C.
     process.exit(130);
   };
   process.once('SIGHUP', stop).once('SIGINT', stop).once('SIGTERM', stop);
   let isSaved = false;
   try {
-    await copy.run(shouldClose);
+    const close = async () => {
+      // The request may take effect even if its response is lost.
+      mayHaveClosed = true;
+      await worker.step('close');
+      sayPart('database', 'is closed');
+    };
+    await copyDatabase({ worker, state, file }, shouldClose ? close : undefined);
     scratch.save();
     isSaved = true;
   } catch (error) {
-    if (!copy.mayHaveClosed) throw error;
+    if (!mayHaveClosed) throw error;
     throw new Failure(`${(error as Error).message}\n${staysClosed}`);
   } finally {
     // If this fails, the Worker's scheduled job ends the backup after an hour.
     await worker.step('end', { isSaved }).catch(() => {});
   }
-  sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
-  if (copy.missingFiles > 0)
-    sayPart('warning', `${counted(copy.missingFiles, 'file')} of its mails could not be found in R2`);
+  const summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
+  const missingFiles = file.missingFiles().length;
+  sayPart('backup', `${path} has ${summary}. It holds personal data: keep it safe.`);
+  if (missingFiles > 0) sayPart('warning', `${counted(missingFiles, 'file')} of its mails could not be found in R2`);
   // `secrets` has hashes of this machine's secrets. Report whether they include those that a restore will need.
   if (secrets) reportSecrets(state, secrets);
   // The mails have moved to another database. Failing keeps a nightly job from storing this as the newest backup.
@@ -91,114 +106,94 @@ export async function backup(options: Record<string, string>): Promise<void> {
 To stay, run ${command('restore --reopen')}.`);
 }
 
-/** Copies the Worker's tables and its attachments in R2 into the backup file. */
-class Copy {
-  /** Set before the request to close the database, which may take effect even if its response is lost. */
-  mayHaveClosed = false;
-  summary = '';
-  missingFiles = 0;
-  readonly #worker: Worker;
-  readonly #state: State;
-  readonly #file: BackupFile;
-  #lastChange = 0;
-
-  constructor(worker: Worker, state: State, file: BackupFile) {
-    this.#worker = worker;
-    this.#state = state;
-    this.#file = file;
+/** Copies the tables and the attachments in R2. If `close` is given, it is called before the last changes are read. */
+async function copyDatabase(copy: Copy, close?: () => Promise<void>): Promise<void> {
+  const { worker, state, file } = copy;
+  // The two secrets are only hashes, by which a restore checks that its Worker has the same ones.
+  const { migrations, keySecrets, recipientSecret } = state;
+  file.begin(migrations);
+  await worker.step('begin');
+  sayPart('backup', `reading ${worker.url}`);
+  await copyTables(copy);
+  // Files and changes are copied before closing too, so that the database is closed as briefly as possible.
+  await copyFiles(copy);
+  let changes = await copyChanges(copy, 0, ({ remaining }) => remaining === 0);
+  if (close) {
+    await close();
+    changes = await copyChanges(copy, changes.next, ({ isFinal }) => isFinal);
   }
+  await copyFiles(copy);
+  const info = {
+    id: worker.backup,
+    takenAt: new Date().toISOString(),
+    isFinal: changes.isFinal,
+    keySecrets,
+    recipientSecret,
+  };
+  file.finish(info, changes.sequences);
+}
 
-  async run(shouldClose: boolean): Promise<void> {
-    const worker = this.#worker;
-    const file = this.#file;
-    // The two secrets are only hashes, by which a restore checks that its Worker has the same ones.
-    const { migrations, keySecrets, recipientSecret } = this.#state;
-    file.begin(migrations);
-    await worker.step('begin');
-    sayPart('backup', `reading ${worker.url}`);
-    await this.#copyTables();
-    // Files and changes are copied before closing too, so that the database is closed as briefly as possible.
-    await this.#copyFiles();
-    let lastChanges = await this.#copyChanges(({ remaining }) => remaining === 0);
-    if (shouldClose) {
-      this.mayHaveClosed = true;
-      await worker.step('close');
-      sayPart('database', 'is closed');
-      lastChanges = await this.#copyChanges(({ isFinal }) => isFinal);
+async function copyTables({ worker, state, file }: Copy): Promise<void> {
+  const { tables } = state;
+  // `key` has the names of the table's primary key columns, separated by commas.
+  for (const [index, [table, key]] of tables.entries()) {
+    for (let after: Cell[] = [], count = 0; ; ) {
+      const page: Rows = await worker.step('page', { table, after });
+      // The first row holds the column names.
+      if (page.length === 1) break;
+      file.write(table, page);
+      // The next page starts after the primary key of this page's last row.
+      after = key.split(',').map((column) => page.at(-1)?.[page[0].indexOf(column)] ?? null);
+      count += page.length - 1;
+      worker.progress('backup', `table ${index + 1} of ${tables.length}, ${table}: ${counted(count, 'row')}`);
     }
-    await this.#copyFiles();
-    file.finish(
-      {
-        id: worker.backup,
-        takenAt: new Date().toISOString(),
-        isFinal: lastChanges.isFinal,
-        keySecrets,
-        recipientSecret,
-      },
-      lastChanges.sequences,
+  }
+}
+
+/** Fetches and applies the changes that follow the cursor `after`, until `isLast` accepts a response. */
+async function copyChanges(
+  { worker, state, file }: Copy,
+  after: number,
+  isLast: (changes: Changes) => boolean,
+): Promise<Changes> {
+  for (let smallestBacklog = Infinity, stalledReads = 0; stalledReads < STALLED_READS_MAX; ) {
+    const changes = await worker.step<Changes>('changes', { after });
+    // The last of `migrations` has the index of the version with which the backup began.
+    if (changes.schemaVersion && changes.schemaVersion !== state.migrations.length - 1)
+      throw new Failure('The database was migrated during the backup. Run the command again.');
+    for (const [table, key] of state.tables) {
+      const keys = changes.keys
+        .slice(1)
+        .flatMap(([name, values]) => (name === table ? [JSON.parse(String(values))] : []));
+      if (keys.length > 0) file.delete(table, key, keys);
+      if (changes.tables[table]) file.write(table, changes.tables[table]);
+    }
+    after = changes.next;
+    if (isLast(changes)) return changes;
+    const { remaining, claimed } = changes;
+    worker.progress(
+      'backup',
+      remaining > 0
+        ? `${counted(remaining, 'change')} to catch up with`
+        : `waiting for ${counted(claimed, 'mail')} being sent`,
     );
-    this.summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
-    this.missingFiles = file.missingFiles().length;
+    if (remaining === 0) await sleep(POLL_MS);
+    else if (remaining < smallestBacklog) {
+      smallestBacklog = remaining;
+      stalledReads = 0;
+    } else stalledReads += 1;
   }
+  throw new Failure(
+    'The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.',
+  );
+}
 
-  async #copyTables(): Promise<void> {
-    const { tables } = this.#state;
-    // `key` has the names of the table's primary key columns, separated by commas.
-    for (const [index, [table, key]] of tables.entries()) {
-      for (let after: Cell[] = [], count = 0; ; ) {
-        const page: Rows = await this.#worker.step('page', { table, after });
-        // The first row holds the column names.
-        if (page.length === 1) break;
-        this.#file.write(table, page);
-        // The next page starts after the primary key of this page's last row.
-        after = key.split(',').map((column) => page.at(-1)?.[page[0].indexOf(column)] ?? null);
-        count += page.length - 1;
-        this.#worker.progress('backup', `table ${index + 1} of ${tables.length}, ${table}: ${counted(count, 'row')}`);
-      }
-    }
-  }
-
-  /** Fetches and applies changed rows until `isLast` accepts a response. */
-  async #copyChanges(isLast: (changes: Changes) => boolean): Promise<Changes> {
-    for (let smallestBacklog = Infinity, stalledReads = 0; stalledReads < STALLED_READS_MAX; ) {
-      const changes = await this.#worker.step<Changes>('changes', { after: this.#lastChange });
-      // The last of `migrations` has the index of the version with which the backup began.
-      if (changes.schemaVersion && changes.schemaVersion !== this.#state.migrations.length - 1)
-        throw new Failure('The database was migrated during the backup. Run the command again.');
-      for (const [table, key] of this.#state.tables) {
-        const keys = changes.keys
-          .slice(1)
-          .flatMap(([name, values]) => (name === table ? [JSON.parse(String(values))] : []));
-        if (keys.length > 0) this.#file.delete(table, key, keys);
-        if (changes.tables[table]) this.#file.write(table, changes.tables[table]);
-      }
-      this.#lastChange = changes.next;
-      if (isLast(changes)) return changes;
-      const { remaining, claimed } = changes;
-      this.#worker.progress(
-        'backup',
-        remaining > 0
-          ? `${counted(remaining, 'change')} to catch up with`
-          : `waiting for ${counted(claimed, 'mail')} being sent`,
-      );
-      if (remaining === 0) await sleep(POLL_MS);
-      else if (remaining < smallestBacklog) {
-        smallestBacklog = remaining;
-        stalledReads = 0;
-      } else stalledReads += 1;
-    }
-    throw new Failure(
-      'The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.',
-    );
-  }
-
-  /** Downloads the attachments in R2 that the backup does not have yet. */
-  async #copyFiles(): Promise<void> {
-    const keys = this.#state.hasFileStore ? this.#file.missingFiles() : [];
-    for (const [index, key] of keys.entries()) {
-      const content = await this.#worker.file('GET', key);
-      if (content) this.#file.writeFile(key, content);
-      this.#worker.progress('backup', `file ${index + 1} of ${keys.length}`);
-    }
+/** Downloads the attachments in R2 that the backup does not have yet. */
+async function copyFiles({ worker, state, file }: Copy): Promise<void> {
+  const keys = state.hasFileStore ? file.missingFiles() : [];
+  for (const [index, key] of keys.entries()) {
+    const content = await worker.file('GET', key);
+    if (content) file.writeFile(key, content);
+    worker.progress('backup', `file ${index + 1} of ${keys.length}`);
   }
 }

@@ -81,11 +81,9 @@ async function findErasedPeople(worker: Worker, file: BackupFile): Promise<Cell[
     file.all("SELECT subject, at FROM operator_log WHERE action = 'person_forgotten'").map(String),
   );
   const hashes = new Set<Cell>();
-  for (let after: Cell | undefined = 0; after !== undefined; ) {
-    // Each row is `[seq, hash, time]`.
-    const [, ...rows]: Rows = await worker.step('erasures', { after });
+  // Each row is `[seq, hash, time]`.
+  for await (const rows of pagesOf(worker, 'erasures', 0)) {
     for (const [, hash = null, at] of rows) if (!erasuresInBackup.has(`${hash},${at}`)) hashes.add(hash);
-    after = rows.at(-1)?.[0];
   }
   return [...hashes];
 }
@@ -101,18 +99,28 @@ async function describeDroppedMails(
   // A Worker that omits `mayReopen` is too old to list its mails.
   if (mayReopen === undefined || isLoading || !holdsData)
     return 'Mails that were accepted after the backup would be missing; this Worker cannot count them.';
-  let [mails, waiting] = [0, 0];
-  for (let after: Cell | undefined = null; after !== undefined; ) {
-    // Each row is `[seq, id, isWaiting]`.
-    const [, ...rows]: Rows = await worker.step('mails', { after });
+  let mails = 0;
+  let waiting = 0;
+  // Each row is `[seq, id, isWaiting]`.
+  for await (const rows of pagesOf(worker, 'mails', null)) {
     const idsInBackup = new Set(
       file.all('SELECT id FROM outbox WHERE id IN (SELECT value ->> 1 FROM json_each(?))', JSON.stringify(rows)).flat(),
     );
     const missingMails = rows.filter(([, id = null]) => !idsInBackup.has(id));
     mails += missingMails.length;
     waiting += missingMails.filter(([, , isWaiting]) => isWaiting).length;
-    after = idsInBackup.size > 0 ? undefined : rows.at(-1)?.[0];
+    if (idsInBackup.size > 0) break;
   }
   const cost = `: ${waiting.toLocaleString('en')} of them still waiting, and a repeated request for a sent one would be a second mail`;
   return `${counted(mails, 'accepted mail')} would be dropped${mails > 0 ? cost : ''}.`;
+}
+
+/** Reads a list from the Worker until a page is empty. The first column is the cursor. */
+async function* pagesOf(worker: Worker, step: string, after?: Cell): AsyncGenerator<Cell[][]> {
+  while (after !== undefined) {
+    const page: Rows = await worker.step(step, { after });
+    const rows = page.slice(1);
+    yield rows;
+    after = rows.at(-1)?.[0];
+  }
 }

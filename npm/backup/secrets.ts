@@ -1,6 +1,6 @@
 // A backup is usable only with the secrets that its data was hashed with: KEY_SECRETS for idempotency keys, and
 // RECIPIENT_SECRET for email addresses. This file compares those secrets between the backup, the Worker and this
-// machine, by their hashes (`SecretHashes`). `State` is the Worker's report on its database, and includes its `SecretHashes`.
+// machine, by their hashes. `State` is the Worker's report on its database, and includes its hashes.
 import { findEnvironment } from '../deploy/environment.ts';
 import { Failure, sayPart } from '../lib/say.mjs';
 import type { SecretHashes, State } from './state.ts';

@@ -78,8 +78,8 @@ export class Worker {
   }
 
   /**
-   * Posts to any path below /v1. `body` is called for each attempt, since `rowsMax` may change. The `cause` of a failure
-   * is the Worker's error code.
+   * Posts to any path below /v1. `body` is called for each attempt, since `rowsMax` may change. The `cause` of a
+   * failure is the Worker's error code.
    */
   async post<Result>(path: string, body: () => object): Promise<Result> {
     return JSON.parse((await this.#request('POST', path, () => JSON.stringify(body()), [200])).text);

@@ -41,7 +41,7 @@ export function checkSubdomain(environment: Environment, subdomain: string | und
   const expectedHost = `${environment.workerName}.${subdomain}.workers.dev`;
   if (subdomain && host.endsWith('.workers.dev') && host !== expectedHost)
     throw new Failure(`PUBLIC_URL is not the Worker's address: that is https://${expectedHost}. Nothing was uploaded.
-If it is deployed in another account, check your login and account_id. Otherwise correct it ${environment.underVars}, and run \`${environment.deployCommand}\` again.`);
+If it is deployed in another account, check your login and account_id. Otherwise correct it ${environment.underVars}, and ${environment.deployAgain}.`);
 }
 
 /** The Worker's own domain, or else its address at workers.dev. */
@@ -53,7 +53,7 @@ export function addressOf(environment: Environment, subdomain: string | undefine
   const register =
     'If your Cloudflare account has no workers.dev subdomain yet, open Workers at dash.cloudflare.com to register one. Otherwise set';
   throw new Failure(`The Worker's address was not found. ${isAtWorkersDev ? register : 'Set'} PUBLIC_URL ${environment.underVars}.
-Nothing was uploaded. Then run \`${environment.deployCommand}\` again.`);
+Nothing was uploaded. Then ${environment.deployAgain}.`);
 }
 
 /**
@@ -69,7 +69,7 @@ export function writeAddress(environment: Environment): void {
   // Read the file again, to see whether the pattern matched.
   if (lacksAddress(new Environment(environment.name)))
     throw new Failure(`The Worker's address could not be written into wrangler.toml. Put this into its ${environment.varsTable}:\n  PUBLIC_URL = "${url}"
-Nothing was uploaded. Then run \`${environment.deployCommand}\` again.`);
+Nothing was uploaded. Then ${environment.deployAgain}.`);
   sayPart('address', `${url}; wrangler.toml now has it as PUBLIC_URL. Commit that change.`);
 }
 

@@ -66,7 +66,7 @@ interface Envelope<Result> {
 interface RequestOptions {
   /** The body of a PATCH request. Without it, the request is a GET. */
   patch?: object;
-  jurisdiction?: string | undefined;
+  jurisdiction?: string;
   /** The error codes that mean that the resource does not exist. */
   notFoundCodes?: number[];
 }

@@ -1,8 +1,8 @@
 // Uploads the Worker together with its R2 bucket for large attachments. R2 is optional, so an account or token that
 // cannot use it gets a Worker without the bucket.
 import { Failure, sayPart } from '../lib/say.mjs';
-import { type Account, BucketNotBound, type Upload } from './account.ts';
-import type { Environment } from './environment.ts';
+import { BucketNotBound, type Upload } from './account.ts';
+import type { Deploying } from './steps.ts';
 
 /** The reasons why a deployment gets no bucket, each with its remedy. */
 const NO_BUCKET_REASONS = {
@@ -18,10 +18,8 @@ const NO_BUCKET_REASONS = {
 
 /** Returns the Worker's host names. `hasFiles` means that stored mails need the bucket, which makes it mandatory. */
 export async function uploadWithBucket(
-  account: Account,
-  environment: Environment,
+  { account, environment, hasFiles }: Deploying,
   upload: Upload,
-  hasFiles: boolean,
 ): Promise<string[]> {
   const { bucket } = environment;
   if (!bucket?.bucket_name) return account.upload(upload);
@@ -42,7 +40,7 @@ export async function uploadWithBucket(
     }
   }
   const { why, remedy } = NO_BUCKET_REASONS[outcome];
-  const nextStep = `${remedy}, and run \`${environment.deployCommand}\` again`;
+  const nextStep = `${remedy}, and ${environment.deployAgain}`;
   if (hasFiles)
     throw new Failure(
       `Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${nextStep}.`,

@@ -196,8 +196,8 @@ async function checkWorker(
     throw new StageFailure('database', closedAdvice(await fetchState(), commands));
   const fault = faultOf(url, health);
   // An obstacle is a proxy or firewall in the way, which deploying again would not fix.
-  if (fault && obstacleOf(health)) throw new StageFailure('worker', `${fault}.`);
-  if (fault) throw new StageFailure('worker', `${fault}. Fix that, and run \`${environment.deployCommand}\`.`);
+  const remedy = obstacleOf(health) ? '' : ` Fix that, and run \`${environment.deployCommand}\`.`;
+  if (fault) throw new StageFailure('worker', `${fault}.${remedy}`);
   // Only a valid operator token gets `schemaVersion`.
   if (schemaVersion === undefined && others.length > 0) return checkWorker(environment, url, others);
   for (const [trouble, setting] of Object.entries(RULES_WITHOUT_TOKEN))

@@ -63,23 +63,23 @@ export function execute(environment: Environment, token: string | undefined, sta
   });
 }
 
-/** Returns the facts, or a message if the database cannot be used. Undefined if the project uses the Durable Object. */
+/** Returns the facts, or why the database cannot be used. Returns neither if the project uses the Durable Object. */
 export async function readTurso(
   environment: Environment,
   token: string,
   lacksSecret = false,
-): Promise<Turso | string | undefined> {
-  if (environment.object) return undefined;
+): Promise<{ turso?: Turso; tursoFault?: string }> {
+  if (environment.object) return {};
   const queries = lacksSecret ? [...STATE_QUERIES, ...SECRET_QUERIES] : STATE_QUERIES;
   const { status, body, error } = await execute(environment, token, queries);
   if (networkAdvice(error))
-    return `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.`;
+    return { tursoFault: `Nothing was uploaded: the database cannot be reached (${error}). ${networkAdvice(error)}.` };
   const results = queries.map((_, at) => body.results?.[at]);
   if (!results.every(isConclusive)) {
     const why = [400, 401, 403].includes(status)
       ? 'refuses the token'
       : `did not say whether it has mails (${error ?? status}); check DATABASE_URL`;
-    return `Nothing was uploaded: the database ${why}. ${newTokenAdvice(environment)}`;
+    return { tursoFault: `Nothing was uploaded: the database ${why}. ${newTokenAdvice(environment)}` };
   }
   const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map(
     (result) => result?.response?.result?.rows?.[0]?.[0]?.value,
@@ -88,8 +88,8 @@ export async function readTurso(
   // this machine. A copy of another environment's database has the same time, and is refused too.
   const other =
     createdAt && environment.others().find((each) => readDeployedFile(each).databaseCreatedAt === createdAt);
-  if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;
-  return {
+  if (other) return { tursoFault: `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.` };
+  const turso = {
     hasMails: Boolean(hasMails),
     hasFiles: Boolean(hasFiles),
     isOpen: Boolean(isOpen),
@@ -97,18 +97,19 @@ export async function readTurso(
     keyIds: ids?.split(','),
     recipient: sample && JSON.parse(sample),
   };
+  return { turso };
 }
 
 /** Returns the database's `createdAt`. */
 export async function migrateTurso(environment: Environment, url: string, token: string): Promise<string | undefined> {
   const output = await migrate(url, token).catch(({ message }: Error) => {
     throw new Failure(
-      `${message}.\n${message.includes('DATABASE_TOKEN') ? newTokenAdvice(environment) : `Then run \`${environment.deployCommand}\` again.`}`,
+      `${message}.\n${message.includes('DATABASE_TOKEN') ? newTokenAdvice(environment) : `Then ${environment.deployAgain}.`}`,
     );
   });
   sayPart('database', output);
-  const turso = await readTurso(environment, token);
-  if (typeof turso === 'string') throw new Failure(turso);
+  const { turso, tursoFault } = await readTurso(environment, token);
+  if (tursoFault) throw new Failure(tursoFault);
   return turso?.createdAt;
 }
 

@@ -86,7 +86,8 @@ async function planWithPrompts(facts: Facts): Promise<Plan> {
   const lacksSecret = ['KEY_SECRETS', 'RECIPIENT_SECRET'].some((name) => !facts.secretNames.includes(name));
   for (;;) {
     const token = shell.DATABASE_TOKEN ?? saved.DATABASE_TOKEN;
-    if (token) facts.turso ??= await readTurso(environment, token, lacksSecret);
+    if (token && !facts.turso && !facts.tursoFault)
+      Object.assign(facts, await readTurso(environment, token, lacksSecret));
     try {
       return makePlan(facts, (secrets) => readSettings(environment, secrets, facts.secretNames));
     } catch (error) {

@@ -138,6 +138,11 @@ export class Environment {
     return this.variable(name)?.trim();
   }
 
+  /** The queues that the Worker reads. */
+  get queueNames(): string[] {
+    return this.config.queues.consumers.map(({ queue }) => queue);
+  }
+
   /** The queue that receives the events of Cloudflare Email Service. */
   get eventsQueue(): string | undefined {
     return this.trimmedVariable('EVENTS_QUEUE_NAME');
@@ -159,6 +164,11 @@ export class Environment {
 
   get deployCommand(): string {
     return `npx sealpost deploy ${this.name}`.trimEnd();
+  }
+
+  /** The phrase with which a message asks for another run. */
+  get deployAgain(): string {
+    return `run \`${this.deployCommand}\` again`;
   }
 
   get checkCommand(): string {

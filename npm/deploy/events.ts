@@ -15,9 +15,11 @@ export function subscribeArguments(queue: string, domain: string, zoneId: string
   return ['queues', 'subscription', 'create', queue, ...source, '--events', EVENTS.join(',')];
 }
 
+export const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
+
 export function resendSteps(environment: Environment, workerUrl: string): string {
   return `At https://resend.com/webhooks add a webhook to
-  ${workerUrl}/v1/receipts/resend
+  ${resendEndpoint(workerUrl)}
 with all events that begin with "email.", and run this with the signing secret that it shows:
   ${withVariables({ WEBHOOK_SECRETS: 'whsec_…' }, environment.deployCommand)}`;
 }

@@ -31,14 +31,14 @@ export interface Running {
   /** Whether no version has been uploaded after this one. */
   isNewest?: boolean;
   /** The last of wrangler.toml's `[[migrations]]` that Cloudflare has applied. */
-  migrationTag?: string | undefined;
+  migrationTag?: string;
   /**
    * The Worker's URL, the `state` of its database and the `listing` of its tokens. They are set only if this exact
    * version has responded to an admin's token.
    */
   url?: string;
   state?: State;
-  listing?: Listing | undefined;
+  listing?: Listing;
 }
 
 export interface Facts {
@@ -73,8 +73,10 @@ export interface Facts {
   newest: Running | undefined;
   /** The facts about the user's app that contains this Sealpost project. */
   app: AppFacts;
-  /** The project's database at Turso, or a message if it could not be read. */
-  turso?: Turso | string | undefined;
+  /** The database in wrangler.toml, if that is at Turso. */
+  turso?: Turso;
+  /** Why that database cannot be used. */
+  tursoFault?: string;
 }
 
 export async function readFacts(environment: Environment, account: Account, flag: Facts['flag']): Promise<Facts> {
@@ -89,7 +91,7 @@ export async function readFacts(environment: Environment, account: Account, flag
   // `api.fault` is the error of the latest request, and `failUnread` stops the command with it.
   if (isAddressNew && api.fault && !customDomainOf(environment)) api.failUnread("the account's workers.dev subdomain");
   if (isAddressNew) config.vars.PUBLIC_URL = addressOf(environment, subdomain);
-  const queues = await api.queues(config.queues.consumers.map(({ queue }) => queue));
+  const queues = await api.queues(environment.queueNames);
   const bindings = await api.bindings(config.name);
   const consumerWorkers = queues.flatMap(({ consumers = [] }) =>
     consumers.map((consumer) => consumer.script ?? consumer.script_name),

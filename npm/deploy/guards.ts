@@ -3,9 +3,9 @@
 //
 // `environment` is the part of wrangler.toml to deploy, `running` is the deployed version, and `saved` is this
 // machine's record of its last deployment. `turso` describes the database in wrangler.toml, if that is at Turso.
+// `awaited` names the backup that the new version waits for, and `flag` is `--leave-mails` or `--await-backup`.
 import { Failure } from '../lib/say.mjs';
 import { isReservation, isSealpost } from './api.ts';
-import type { Turso } from './database.ts';
 import { OBJECT_CLASS } from './environment.ts';
 import type { Facts } from './facts.ts';
 import { awaitsBackup, type DatabasePlan } from './move.ts';
@@ -48,11 +48,7 @@ ${remedy}`);
 }
 
 /** Refuses a wrangler.toml that deletes or renames the Durable Object's class, unless the mails are safely at Turso. */
-export function checkObjectStays(
-  { environment, running }: Facts,
-  turso: Turso | undefined,
-  { awaited }: DatabasePlan,
-): void {
+export function checkObjectStays({ environment, running, turso }: Facts, { awaited }: DatabasePlan): void {
   if (!running) return;
   const isTursoReady = turso?.isOpen && (turso.hasMails || !awaitsBackup(awaited));
   if (running.database === environment.database && isTursoReady) return;
@@ -73,8 +69,7 @@ Remove that entry. It may come back once the mails have been restored into Turso
 
 /** Fails if stored mails would lose access to their attachments in R2. Returns whether they may have any. */
 export function checkFilesStay(
-  { environment, running, saved, flag }: Facts,
-  turso: Turso | undefined,
+  { environment, running, saved, flag, turso }: Facts,
   { awaited }: DatabasePlan,
 ): boolean {
   const keepsDatabase = running?.database === environment.database;
@@ -83,16 +78,15 @@ export function checkFilesStay(
   // move to another database and no `flag` abandons them. A Turso database that stays is read directly.
   const inheritsFiles = runningHasFiles && (keepsDatabase ? !turso : !flag);
   if (!turso?.hasFiles && !inheritsFiles) return false;
-  const again = `run \`${environment.deployCommand}\` again`;
   const currentLocation = running?.filesAt ?? saved.filesAt;
   const table = `[[${environment.table('r2_buckets')}]] with binding = "FILES"`;
   if (!environment.bucket)
     throw new Failure(
-      `Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${again}.`,
+      `Mails in the database have files in R2, and wrangler.toml has no ${table}. Nothing was uploaded. Put it back, and ${environment.deployAgain}.`,
     );
   const wereCopied = saved.filesCopied === `${currentLocation} to ${environment.filesAt}`;
   const comeWithRestore = !keepsDatabase && awaitsBackup(awaited);
   if (!currentLocation || currentLocation === environment.filesAt || wereCopied || comeWithRestore) return true;
   throw new Failure(`Mails in the database have files in ${currentLocation}, and the Worker would look for them in ${environment.filesAt}. Nothing was uploaded.
-Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${currentLocation} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${again}.`);
+Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and add "filesCopied": "${currentLocation} to ${environment.filesAt}" to ${deployedFilePath(environment)}. Then ${environment.deployAgain}.`);
 }

@@ -1,11 +1,11 @@
-// Stored idempotency keys are hashed with `KEY_SECRETS`, and addresses with `RECIPIENT_SECRET`. When a deleted Worker is
-// deployed again, its mails at Turso are still there, so `deploy` tests the two secrets against the newest mail.
+// Stored idempotency keys are hashed with `KEY_SECRETS`, and addresses with `RECIPIENT_SECRET`. When a deleted Worker
+// is deployed again, its mails at Turso are still there, so `deploy` tests the two secrets against the newest mail.
 import { createHmac } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import type { Turso } from './database.ts';
 import type { Facts } from './facts.ts';
 
-/** Fails if the secrets in `upload` do not fit that mail. Returns a warning if that is overridden or cannot be tested. */
+/** Fails if the secrets in `upload` do not fit. With `--leave-mails`, or if untestable, they only get a warning. */
 export function checkHashSecrets(
   { environment, running, flag }: Facts,
   upload: Record<string, string>,

@@ -12,7 +12,6 @@ import { randomBytes } from 'node:crypto';
 import { ANY_BACKUP, type Phase, phaseOf } from '../backup/state.ts';
 import { Failure } from '../lib/say.mjs';
 import { isReservation } from './api.ts';
-import type { Turso } from './database.ts';
 import type { Facts, Running } from './facts.ts';
 import { refuse } from './move-refusal.ts';
 
@@ -28,13 +27,13 @@ export interface DatabasePlan {
   /**
    * The new version's `AWAITED_BACKUP`: the id of the backup to wait for, `any_…` for any backup, or `none_…` for none.
    */
-  awaited?: string | undefined;
+  awaited?: string;
   /**
    * Set if the old database is to be retired before the upload, so that no earlier version can open it again. The
    * Worker first checks that `backup` still has all its mails or, without `backup`, that the database is still empty.
    * `force` skips that check.
    */
-  retire?: { backup?: string; force?: true } | undefined;
+  retire?: { backup?: string; force?: true };
   /** Set if only the database's address seems to change. The deployment then begins by ruling out a copy. */
   verifiesAddress?: true;
   /** The evidence that mails were lost, if `deploy` has discovered a loss by itself. */
@@ -79,9 +78,9 @@ const ON_CHANGE: Record<Phase, (change: DatabaseChange) => DatabasePlan> = {
 };
 
 /** `turso` describes the database in wrangler.toml. A Durable Object cannot be read before the upload. */
-export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePlan {
-  const { environment, running, flag } = facts;
-  const situation = situationOf(facts, turso);
+export function planDatabase(facts: Facts): DatabasePlan {
+  const { environment, running, flag, turso } = facts;
+  const situation = situationOf(facts);
   const phase = phaseOf(running?.state);
   const keepsDatabase = running?.database === environment.database;
   checkFollowsMove(facts);
@@ -101,8 +100,8 @@ export function planDatabase(facts: Facts, turso: Turso | undefined): DatabasePl
   return { epoch: situation.epoch, awaited: isOpen ? undefined : running.vars.AWAITED_BACKUP || undefined };
 }
 
-function situationOf(facts: Facts, turso: Turso | undefined): Situation {
-  const { environment, running, saved, now } = facts;
+function situationOf(facts: Facts): Situation {
+  const { environment, running, saved, now, turso } = facts;
   const epoch = Number(running?.vars.DATABASE_EPOCH ?? 0);
   // If the Worker does not report when its Turso database was created, this machine's record of it is used.
   const savedCreatedAt = saved.database === running?.database && !running?.isObject && saved.databaseCreatedAt;

@@ -1,7 +1,9 @@
+// Prints the end of `deploy`'s output: warnings, where the tokens are, and what the user still has to do.
 import { parseSettings } from '../lib/parser.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { howToDeploy } from './app/plan.ts';
 import { isCi } from './ci.ts';
+import type { Environment } from './environment.ts';
 import { appSteps } from './events.ts';
 import { awaitsAnyBackup, awaitsBackup } from './move.ts';
 import { whoGetsMail } from './recipients.ts';
@@ -32,7 +34,7 @@ const savedTokensApply = ({ saved, origins }: Deploying['secrets']) =>
   saved.producerToken && saved.operatorToken && origins.PRODUCER_TOKENS !== 'shell';
 
 /** Lists the apps that send over a service binding, and so need no token. */
-const boundAppsOf = ({ config }: Deploying['environment']) => parseSettings(config.vars).boundApps.join(', ');
+const boundAppsOf = ({ config }: Environment) => parseSettings(config.vars).boundApps.join(', ');
 
 /** `running` is the previous version, and has a `state` only if it accepted this machine's admin token. */
 function printTokenLocation({ environment, secrets, running, shell }: Deploying, troubles: string[]): void {
@@ -48,6 +50,7 @@ function printTokenLocation({ environment, secrets, running, shell }: Deploying,
     say(
       `\n${tokens} are in ${deployedFilePath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.`,
     );
+  // `producer_door_closed` means that the Worker has no app token.
   else if (troubles.includes('producer_door_closed'))
     say(
       `\nNo app has a token yet. On any machine, run:\n  npx sealpost token add app --app --env ${environment.title}\n  npx sealpost token add admin --role admin --env ${environment.title}`,

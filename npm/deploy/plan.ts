@@ -2,14 +2,13 @@
 // steps, or throws a refusal. It changes nothing, so `--dry-run` ends after it. steps.ts carries the steps out.
 //
 // In `Facts`, `environment` is wrangler.toml, `running` is the deployed version, `shell` holds the environment
-// variables, and `saved` is this machine's record of its last deployment. `flag` is `--leave-mails` or `--await-backup`,
-// either of which abandons the running version's database.
+// variables, and `saved` is this machine's record of its last deployment. `flag` is `--leave-mails` or
+// `--await-backup`, either of which abandons the running version's database.
 import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import { isReservation } from './api.ts';
 import { type AppPlan, planApp } from './app/plan.ts';
 import { isCi, isWorkersBuilds } from './ci.ts';
-import type { Turso } from './database.ts';
 import type { Service } from './environment.ts';
 import type { Facts } from './facts.ts';
 import { checkFilesStay, checkObjectStays, checkWorkerIsOurs } from './guards.ts';
@@ -51,14 +50,13 @@ export function makePlan(initialFacts: Facts, settingsWith: (secrets: Record<str
   checkSubdomain(environment, facts.subdomain);
   const app = planApp(facts);
   const secrets = new SecretPlan(facts, settingsWith({}));
-  // `turso` describes the project's Turso database, if it uses one. A string is the reason why it could not be read.
-  if (typeof turso === 'string') throw new Failure(turso);
-  const databasePlan = planDatabase(facts, turso);
+  if (facts.tursoFault) throw new Failure(facts.tursoFault);
+  const databasePlan = planDatabase(facts);
   // The upload must neither delete the Durable Object with the mails, nor cut them off from their attachments.
-  checkObjectStays(facts, turso, databasePlan);
-  const hasFiles = checkFilesStay(facts, turso, databasePlan);
+  checkObjectStays(facts, databasePlan);
+  const hasFiles = checkFilesStay(facts, databasePlan);
   // Stored mails are found by keyed hashes, so the secrets for those hashes must stay the same once there are mails.
-  secrets.addHashSecrets(earlierMails(facts, turso, databasePlan));
+  secrets.addHashSecrets(earlierMails(facts, databasePlan));
   if (turso?.hasMails) secrets.warnings.push(...checkHashSecrets(facts, secrets.upload, turso));
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
   const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
@@ -77,7 +75,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(
       `PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`,
     );
-  warnings.push(...takeoverWarnings(facts, turso, databasePlan));
+  warnings.push(...takeoverWarnings(facts, databasePlan));
   return {
     ...app,
     running,
@@ -91,8 +89,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
 
 /** Warns of what the new version does not take over from an earlier Worker or database. */
 function takeoverWarnings(
-  { environment, running, flag }: Facts,
-  turso: Turso | undefined,
+  { environment, running, flag, turso }: Facts,
   { awaited, loss, retire }: DatabasePlan,
 ): string[] {
   const warnings = [];
@@ -112,11 +109,7 @@ function takeoverWarnings(
 }
 
 /** Returns a sentence for the user if the database has, or will get, mails that were hashed with existing secrets. */
-function earlierMails(
-  { environment, running }: Facts,
-  turso: Turso | undefined,
-  { awaited, loss }: DatabasePlan,
-): string | undefined {
+function earlierMails({ environment, running, turso }: Facts, { awaited, loss }: DatabasePlan): string | undefined {
   if (turso?.hasMails) return "The database has mails already. If it is another environment's, take a new one.";
   if (loss) return `${loss}. To give up any mails that it had, run \`${environment.deployCommand} --leave-mails\`.`;
   if (awaitsBackup(awaited)) return 'The Worker waits for a backup.';
@@ -189,9 +182,7 @@ function stepsOf(
 ): Plan['steps'] {
   const { environment, isAddressNew, queues, running, bindings } = facts;
   const { config, database } = environment;
-  const missingQueues = config.queues.consumers
-    .flatMap(({ queue }) => (queues.includes(queue) ? [] : queue))
-    .join(', ');
+  const missingQueues = environment.queueNames.filter((queue) => !queues.includes(queue)).join(', ');
   const deferredBindings = listOf(deferred, 'binding');
   const migrate = !environment.object && `bring the schema of ${database} up to date`;
   // If the database was wiped, creating its tables before the upload would let the running version accept mail.

@@ -1,8 +1,8 @@
 // Connects the delivery events of Resend and Cloudflare Email Service to the Worker during `deploy`. Where the login or
 // API key does not allow that, the user gets instructions instead.
 //
-// `secrets.upload` goes to the Worker, and `secrets.saved` is saved on this machine for later deployments. `secrets.has`
-// is true if the Worker has a secret already, or gets it with this upload.
+// `secrets.upload` goes to the Worker, and `secrets.saved` is saved on this machine for later deployments.
+// `secrets.has` is true if the Worker has a secret already, or gets it with this upload.
 import { createInterface } from 'node:readline/promises';
 import { sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
@@ -12,6 +12,7 @@ import {
   dmarcWarning,
   domainOf,
   leavesEventsToProduction,
+  resendEndpoint,
   resendSteps,
   sendingStep,
   subscribeArguments,
@@ -45,8 +46,6 @@ interface Webhook {
 const webhooksApiUrl = (environment: Environment): string =>
   `${trimUrl(environment.variable('PROVIDER_URL'))}/webhooks`;
 
-const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/resend`;
-
 /**
  * Finds or creates Resend's webhook, and adds its signing secret (WEBHOOK_SECRETS) to the upload. This needs a Resend
  * API key with full access, so the key for sending is tried first, and then the optional RESEND_ACCOUNT_KEY.
@@ -54,7 +53,7 @@ const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/receipts/
 export async function connectResend({ environment, secrets, running, url: workerUrl }: Deploying): Promise<void> {
   // With a signing secret, a webhook exists already. If its URL was not saved, as when the user added it by hand,
   // assume the running Worker's URL. `moveResend` compares the saved URL with the new one.
-  const previousUrl = running?.vars.PUBLIC_URL?.replace(/\/+$/, '');
+  const previousUrl = trimUrl(running?.vars.PUBLIC_URL);
   if (previousUrl && secrets.has('WEBHOOK_SECRETS')) secrets.saved.webhookEndpoint ??= resendEndpoint(previousUrl);
   if (secrets.has('WEBHOOK_SECRETS')) return;
   const url = webhooksApiUrl(environment);

@@ -1,8 +1,8 @@
 // Creates an environment's queues during `deploy`. This is also how Cloudflare's free plan is detected: it refuses the
 // paid plan's message retention. The limits in wrangler.toml are then lowered to fit.
 import { Failure, sayPart } from '../lib/say.mjs';
-import type { Account } from './account.ts';
 import { Environment } from './environment.ts';
+import type { Deploying } from './steps.ts';
 import { addTo, replaceIn } from './toml.ts';
 
 /** The longest that a queue keeps a message on each plan, in seconds. */
@@ -15,9 +15,9 @@ const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50, DATABASE_LIMIT_MB: 1_000 };
 
 /** Creates the queues that are missing. */
-export async function createQueues(account: Account, environment: Environment, existing: string[]): Promise<void> {
+export async function createQueues({ account, environment, queues: existing }: Deploying): Promise<void> {
   let isFreePlan = false;
-  for (const { queue } of environment.config.queues.consumers) {
+  for (const queue of environment.queueNames) {
     if (existing.includes(queue)) continue;
     // The provider's events hold addresses and subjects, whereas the other queues hold only ids.
     const jurisdiction = queue === environment.eventsQueue ? environment.jurisdiction : undefined;
@@ -61,7 +61,7 @@ function fitFreePlan(environment: Environment): void {
   );
   const editByHand = (edit: string) =>
     new Failure(
-      `Your account is on Cloudflare's free plan: set ${edit} in wrangler.toml, and run \`${environment.deployCommand}\` again.`,
+      `Your account is on Cloudflare's free plan: set ${edit} in wrangler.toml, and ${environment.deployAgain}.`,
     );
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET)
     throw editByHand(

@@ -37,5 +37,5 @@ If the mails were moved and the Worker was rolled back, return to the last versi
   ${environment.wrangler('versions deploy')}
 If they have never left ${running.database}, as after the upload of a branch, name that in wrangler.toml, and make a newer version, which gets no requests:
   ${environment.wrangler('versions upload')}
-Then run \`${environment.deployCommand}\` again.`);
+Then ${environment.deployAgain}.`);
 }

@@ -1,9 +1,9 @@
 // Decides which secrets `deploy` uploads with the Worker.
 //
-// A value comes from an environment variable (`shell`), or else from this machine's `.sealpost/deployed.json` (`saved`).
-// Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but never shows
-// their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker lacks, and
-// replacing one takes an environment variable.
+// A value comes from an environment variable (`shell`), or else from this machine's `.sealpost/deployed.json`
+// (`saved`). Sealpost's own secrets are generated if neither has them. Cloudflare lists a Worker's secrets by name but
+// never shows their values, and the file may be outdated. So, as a rule, the file only fills in secrets that the Worker
+// lacks, and replacing one takes an environment variable.
 import { randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withVariables } from '../lib/shell.mjs';
@@ -103,6 +103,7 @@ Unset the variable, or keep a copy of that file and remove the entry.`);
     const { environment, shell, running } = this.#facts;
     // A name cannot be both a variable and a secret, and AWS_ACCESS_KEY_ID may be either.
     if (environment.variable(name)) return;
+    // The file does not bring back an optional secret that the running Worker lacks.
     const mayBeDeletedOnPurpose = !source && running?.name === environment.workerName;
     const savedValue = this.has(name) || mayBeDeletedOnPurpose ? undefined : this.saved[name];
     const value = shell[name] ?? savedValue;

@@ -142,11 +142,13 @@ export function rulesFault(rules: string): string | undefined {
 
 /** Fails if the Worker would start but send no mail, or would share resources with another environment. */
 export function checkWiring(environment: Environment, settings: Settings): void {
-  const faults = [
-    ...bindingFaults(environment),
-    ...addressFaults(environment, settings),
-    ...environment.others().flatMap((other) => sharedWith(environment, other)),
-  ];
+  const faults = bindingFaults(environment);
+  const host = hostOf(settings.publicUrl);
+  if (host.endsWith('.workers.dev') && !host.startsWith(`${environment.workerName}.`))
+    faults.push(
+      `PUBLIC_URL is the address of another Worker; this one's is https://${environment.workerName}.SUBDOMAIN.workers.dev`,
+    );
+  for (const other of environment.others()) faults.push(...sharedWith(environment, other));
   if (faults.length > 0) throw refusal(environment, faults);
 }
 
@@ -155,7 +157,7 @@ function bindingFaults(environment: Environment): string[] {
   const faults: string[] = [];
   for (const variable of ['QUEUE_NAME', 'DEAD_LETTER_QUEUE_NAME', 'EVENTS_QUEUE_NAME']) {
     const queue = environment.trimmedVariable(variable);
-    if (queue && !queues.consumers.some((consumer) => consumer.queue === queue))
+    if (queue && !environment.queueNames.includes(queue))
       faults.push(`${variable} names a queue that no [[${environment.table('queues.consumers')}]] reads`);
   }
   const mainQueue = environment.trimmedVariable('QUEUE_NAME');
@@ -174,24 +176,14 @@ function bindingFaults(environment: Environment): string[] {
   return faults;
 }
 
-function addressFaults({ config }: Environment, { publicUrl }: Settings): string[] {
-  const host = hostOf(publicUrl);
-  const isOfAnother = host.endsWith('.workers.dev') && !host.startsWith(`${config.name}.`);
-  return isOfAnother
-    ? [`PUBLIC_URL is the address of another Worker; this one's is https://${config.name}.SUBDOMAIN.workers.dev`]
-    : [];
-}
-
 function sharedWith(environment: Environment, other: Environment): string[] {
-  const shared = environment.config.queues.consumers.filter(({ queue }) =>
-    other.config.queues.consumers.some((consumer) => consumer.queue === queue),
-  );
+  const shared = environment.queueNames.filter((queue) => other.queueNames.includes(queue));
   const faults = shared.map(
-    ({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`,
+    (queue) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`,
   );
-  if (environment.workerName === other.config.name)
+  if (environment.workerName === other.workerName)
     faults.push(
-      `${other.title} has the same Worker name, ${other.config.name}, and would be replaced: give the one that is not deployed another \`name\``,
+      `${other.title} has the same Worker name, ${other.workerName}, and would be replaced: give the one that is not deployed another \`name\``,
     );
   else if (environment.database === other.database) faults.push(sharedDatabase(environment, other));
   if (environment.filesAt && environment.filesAt === other.filesAt)
@@ -205,12 +197,12 @@ function sharedWith(environment: Environment, other: Environment): string[] {
 export function sharedDatabase(environment: Environment, other: Environment): string {
   // The advice is to give the new database to a named environment, not to the top level.
   const second = environment.name ? environment : other;
-  return `DATABASE_URL is the database of ${other.title}, too, and each Worker would send the other's mails. \`turso db create ${second.config.name}\` makes one for ${second.title}`;
+  return `DATABASE_URL is the database of ${other.title}, too, and each Worker would send the other's mails. \`turso db create ${second.workerName}\` makes one for ${second.title}`;
 }
 
 function refusal(environment: Environment, faults: string[]): Failure {
   const list = faults.map((fault) => `  ${fault}`).join('\n');
   return new Failure(
-    `wrangler.toml waits for you, under [${environment.varsTable}]:\n${list}\nNothing was uploaded. Then run \`${environment.deployCommand}\` again.`,
+    `wrangler.toml waits for you, under [${environment.varsTable}]:\n${list}\nNothing was uploaded. Then ${environment.deployAgain}.`,
   );
 }

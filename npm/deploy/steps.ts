@@ -1,8 +1,8 @@
 // The last stage of `deploy`: carries out the steps that plan.ts has chosen. The command may crash after any step and
 // be run again, so the comment on a step describes the state that it leaves.
 //
-// `running` is the version that was deployed before, and `saved` is this machine's `.sealpost/deployed.json`. `databasePlan` is
-// the plan for the database:
+// `running` is the version that was deployed before, and `saved` is this machine's `.sealpost/deployed.json`.
+// `databasePlan` is the plan for the database:
 //
 // - `retire`: the old database is closed for good, because the mails move to another. It then accepts and sends none.
 // - `awaited`: the backup that must be restored before the new version accepts mail, or `none_…` to start empty.
@@ -101,7 +101,7 @@ ${copyAdvice(environment.deployCommand)}`);
     deploying.bindings = [...(deploying.bindings ?? []), RESERVATION];
   },
 
-  queues: ({ account, environment, queues }) => createQueues(account, environment, queues),
+  queues: createQueues,
 
   // Closes the old database of a move, so no mail is accepted until the new one opens. The destination is recorded too,
   // so that any machine can finish the move.
@@ -120,10 +120,10 @@ ${copyAdvice(environment.deployCommand)}`);
 
   // From here on, the new version's variables at Cloudflare hold all that the next run needs.
   async upload(deploying) {
-    const { environment, account, secrets, databasePlan, running, id } = deploying;
+    const { secrets, databasePlan, running, id } = deploying;
     await requireUnchanged(deploying);
     const upload = { secrets: secrets.upload, vars: variablesOf(databasePlan, id), deferred: deploying.deferred };
-    const hosts = await uploadWithBucket(account, environment, upload, deploying.hasFiles).catch(async (error) => {
+    const hosts = await uploadWithBucket(deploying, upload).catch(async (error) => {
       if (databasePlan.retire) await undoRetirement(deploying);
       throw error;
     });
@@ -150,8 +150,8 @@ ${copyAdvice(environment.deployCommand)}`);
     }
   },
 
-  // Deploys the user's app, if one needs it (`pendingApp`). The app can then send mail, but gets its delivery events only
-  // after the step `bind`. The next run does not deploy it again.
+  // Deploys the user's app, if one needs it (`pendingApp`). The app can then send mail, but gets its delivery events
+  // only after the step `bind`. The next run does not deploy it again.
   async app(deploying) {
     await untilItWorks(deploying);
     const { pendingApp, app, account } = deploying;
@@ -181,7 +181,7 @@ ${copyAdvice(environment.deployCommand)}`);
     if (bindings?.find(({ name }) => name === 'DEPLOYMENT_ID')?.text !== deploying.id)
       throw new Failure(`The Worker was uploaded, but somebody has replaced it since. Run \`${deployCommand}\` again.`);
     deploying.id = randomUUID();
-    await uploadWithBucket(account, environment, { vars: variablesOf(databasePlan, deploying.id) }, deploying.hasFiles);
+    await uploadWithBucket(deploying, { vars: variablesOf(databasePlan, deploying.id) });
     sayPart('worker', `uploaded with ${deferred.map(({ binding }) => binding).join(', ')}`);
     await pollHealth(deploying);
   },
@@ -196,7 +196,7 @@ ${copyAdvice(environment.deployCommand)}`);
   },
 };
 
-/** After a failed upload, gives the previous version its database back, provided that it is certainly still deployed. */
+/** After a failed upload, gives the previous version its database back, if it is certainly still deployed. */
 async function undoRetirement(deploying: Deploying): Promise<void> {
   const { running, secrets, databasePlan } = deploying;
   if (!(await isUnchangedSincePlan(deploying).catch(() => false))) return;
@@ -251,7 +251,7 @@ async function pollHealth(
     const mayBeTemporary = /database_(ambiguous|statement_failed)|schema_mismatch/.test(String(health.body.troubles));
     if (Date.now() >= deadline || (isOurs && !mayBeTemporary))
       throw new Failure(
-        `The Worker was uploaded, but ${fault}.\nThen run \`${environment.deployCommand}\` again; --wait gives it more seconds.`,
+        `The Worker was uploaded, but ${fault}.\nThen ${environment.deployAgain}; --wait gives it more seconds.`,
       );
     if (attempts % 10 === 0)
       sayPart('worker', `waiting up to ${Math.ceil((deadline - Date.now()) / 1_000)} s for the new version at ${url}`);

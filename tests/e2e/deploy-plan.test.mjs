@@ -3,8 +3,8 @@
 // accepts and sends mail, so two open ones could send a mail twice.
 //
 // The planner's input is `facts`, in which `running` is the deployed Worker and `saved` the machine's deployed.json. A
-// plan has `steps`, and `databasePlan` for the database: `loss` says why it counts as lost, `retire` closes the old one for a
-// move, `awaited` names the backup to restore, and `epoch` rises with each change of database.
+// plan has `steps`, and `databasePlan` for the database: `loss` says why it counts as lost, `retire` closes the old one
+// for a move, `awaited` names the backup to restore, and `epoch` rises with each change of database.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isFinal } from '../../npm/deploy/advice.ts';

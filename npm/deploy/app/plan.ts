@@ -41,7 +41,7 @@ export interface PendingApp {
 export interface AppPlan {
   /** The bindings whose Worker does not exist yet. */
   deferred: Service[];
-  pendingApp?: PendingApp | undefined;
+  pendingApp?: PendingApp;
   warnings: string[];
 }
 

@@ -60,14 +60,13 @@ const SETTINGS_WITH_NAMES: SettingWithNames[] = [
 const HOW_TO_LOOK = "With an admin's token in SEALPOST_OPERATOR_TOKEN, deploy can ask the Worker";
 
 export function tokenFindings({ config, title }: Environment, facts: TokenFacts) {
-  const findings: Pick<Review, 'refusals' | 'warnings'> = { refusals: [], warnings: [] };
   const before = parseSettings(facts.runningVars ?? {});
-  const review = { ...facts, ...findings, title, before, after: parseSettings(config.vars) };
+  const review: Review = { ...facts, title, before, after: parseSettings(config.vars), refusals: [], warnings: [] };
   checkOperatorRoles(review);
   checkAppRules(review);
   checkNewBoundApps(review);
   for (const setting of SETTINGS_WITH_NAMES) checkNamesHaveTokens(review, setting);
-  return findings;
+  return { refusals: review.refusals, warnings: review.warnings };
 }
 
 /** Returns the names that are known to have a token of this kind, or to need none. */
@@ -107,8 +106,8 @@ function checkNamesHaveTokens(review: Review, { setting, kind, namesIn, meanwhil
   ];
   for (const name of names) {
     if (tokenNames.includes(name)) continue;
-    // Without a listing, a secret's name is the only evidence. It does not show the token's exact spelling, so it counts
-    // only for a name in the usual lower case that has not just been respelt.
+    // Without a listing, a secret's name is the only evidence. It does not show the token's exact spelling, so it
+    // counts only for a name in the usual lower case that has not just been respelt.
     const hasSecret = !listing && hasOwnSecret(secretNames, kind, name);
     if (hasSecret && name === name.toLowerCase() && !includesSimilar(removedNames, name)) continue;
     const isNew = !oldNames.includes(name);

@@ -1,8 +1,9 @@
 // Finds the rights that apps and operators would gain by a deployment, perhaps by accident.
 //
-// A token may carry rules of its own, such as `per_day=100` or `role=support`. An entry under its name in PRODUCER_RULES
-// (for apps) or OPERATOR_RULES overrides them, so both adding and removing an entry can widen its rights. `before` and
-// `after` are the deployed and the new settings, and `listing` has the Worker's tokens if they could be read.
+// A token may carry rules of its own, such as `per_day=100` or `role=support`. An entry under its name in
+// PRODUCER_RULES (for apps) or OPERATOR_RULES overrides them, so both adding and removing an entry can widen its
+// rights. `before` and `after` are the deployed and the new settings, and `listing` has the Worker's tokens if they
+// could be read.
 import { droppedRules, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Review } from './findings.ts';
 import { droppedFromToken, hasOwnSecret, idOf, isUsable, ownRulesOf, type Token } from './token.ts';
