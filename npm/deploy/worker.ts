@@ -97,7 +97,7 @@ export function faultOf(url: string, health: JsonResponse<Health>, expected: str
   }
   const fatal = body.troubles?.find((trouble) => trouble in FATAL && !expected.includes(trouble));
   if (fatal === 'schema_mismatch' && body.troubles?.includes('database_full'))
-    return `the Worker at ${url} accepts and sends no mail, because its Durable Object is too full to be migrated. No mail is lost. Name a Turso database in wrangler.toml, and \`deploy\` prints the steps of a move. On the free plan, you can instead change to Workers Paid and set DATABASE_LIMIT_MB to 10000`;
+    return `the Worker at ${url} accepts and sends no mail, because its Durable Object is too full to be migrated. No mail is lost. Name a Turso database in wrangler.toml, and \`deploy\` prints the steps of a move. On the free plan, you can instead change to Workers Paid and set DATABASE_LIMIT_MB to 10000, or to 9999 if it was that already: only a changed value takes effect at once`;
   return fatal && `the Worker at ${url} runs, but ${FATAL[fatal]} (${fatal})`;
 }
 

@@ -179,7 +179,7 @@ test('an object of 0.5.0 that is too full for its migrations is backed up whole,
   const inserts = [ADD_SUPPRESSIONS];
   const { stack, operator } = await startOldObject(context, { schema: 21, inserts, freeBytes: 220_000 });
   // `deploy` and `check` judge the Worker by this function.
-  assert.match(faultOf('', await stack.fetch('/health')), /too full to be migrated/);
+  assert.match(faultOf('', await stack.fetch('/health')), /too full to be migrated.*only a changed value/);
   await sealpost(stack, 'backup --close --file first.db');
   await sealpost(stack, 'restore --reopen');
   await sealpost(stack, 'backup --close --file old.db');
