@@ -9,6 +9,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isFinal } from '../../npm/deploy/advice.ts';
 import { Api, RESERVATION } from '../../npm/deploy/api.ts';
+import { printNextSteps } from '../../npm/deploy/next-steps.ts';
 import { versionWithMails } from '../../npm/deploy/rollback.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 import { Failure } from '../../npm/lib/say.mjs';
@@ -373,4 +374,30 @@ test('the check after a deployment waits for a probe, and stops at a pause that 
   // `isFinal` says whether the check stops waiting. A pause is `probing` while a trial send may end it.
   for (state of ['in_force', 'probing', undefined])
     assert.equal(await isFinal({ url }, { id: 'a', status: 'retry', cause: 'paused' }), state === 'in_force', state);
+});
+
+/** Returns the end of `deploy`'s output, when the new version reports `troubles` at `/health`. */
+function closingOutput(context, facts, troubles = []) {
+  const write = context.mock.method(process.stdout, 'write', () => true);
+  try {
+    printNextSteps({ ...facts, ...planOf(facts), manualSteps: [] }, troubles);
+  } finally {
+    write.mock.restore();
+  }
+  return write.mock.calls.map((call) => call.arguments[0]).join('');
+}
+
+test('a deployment warns of a full database', (context) => {
+  const facts = deployedWith({});
+  assert.match(closingOutput(context, facts, ['database_full']), /^warning +the database is nearly full/);
+  assert.doesNotMatch(closingOutput(context, facts), /warning/);
+});
+
+test('a deployment warns of saved secrets that the Worker never got', (context) => {
+  const [world, interrupted, other] = [new World(), newMachine(PASSED_SECRETS), newMachine(PASSED_SECRETS)];
+  world.deploy(interrupted, { crashesAt: 'upload' });
+  assert.match(closingOutput(context, world.facts(interrupted)), /Keep a copy in a safe place/);
+  world.deploy(other);
+  assert.match(closingOutput(context, world.facts(interrupted)), /The Worker has not confirmed the secrets/);
+  assert.match(closingOutput(context, world.facts(other)), /Keep a copy in a safe place/);
 });
