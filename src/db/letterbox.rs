@@ -8,7 +8,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Guard, Statement};
+use crate::ports::database::{Database, DatabaseError, Guard};
 
 /// The most bytes of intents that one read returns, unless a single one is longer. They grow when the database encodes
 /// its response, and a Worker has only 128 MB of memory.
@@ -29,27 +29,6 @@ pub struct LetterboxRow {
     pub edits: i64,
     /// When the app wrote it, by the app's clock (Unix ms).
     pub created_at: i64,
-}
-
-/// Returns the statement that retries rows which were refused for an unknown family (kind of mail), if this deployment
-/// has that family. `templates_json` lists its families and templates as JSON.
-pub(in crate::db) fn reopen_refused_rows(templates_json: &str, now: Millis) -> Statement {
-    // Only rows that were refused by this time are reopened.
-    let since = now.get().saturating_sub(REOPENED_AFTER_MS);
-    query!(
-        "letterbox/reopen_rows",
-        known_templates = templates_json,
-        refused_until = since
-    )
-}
-
-/// How long a refused row waits before it is reopened, because an older deployment may still be running and refuse it
-/// again. Mails that were given up for an unknown family wait just as long.
-const REOPENED_AFTER_MS: i64 = 600_000;
-
-/// A statement that returns a row if any letterbox row is waiting.
-pub(in crate::db) fn any_waiting_row() -> Statement {
-    query!("letterbox/any_row")
 }
 
 /// Reads the waiting rows, oldest first.

@@ -100,7 +100,7 @@ pub async fn mark_published(
 }
 
 /// If one version of the Worker cannot render a mail, the mail is given up as a dead letter. This is how long it waits
-/// before another version retries it.
+/// before another version retries it. So does a letterbox row that was refused for an unknown family.
 ///
 /// Without the wait, two versions that run side by side would pass it back and forth every minute, with an alarm each
 /// time.
@@ -112,16 +112,16 @@ const DOMAINS_MAX: i64 = 40;
 /// The limits and settings for reserving one page of mails.
 #[derive(Clone, Debug)]
 pub struct PageRequest<'a> {
-    /// Now.
+    /// The current time.
     pub now: Millis,
     /// The most mails to reserve, apart from bulk mails.
     pub rows_max: usize,
     /// The most bulk mails to read for each family.
     pub bulk_rows_max: usize,
-    /// The first wait before a mail is published again, in ms; it doubles with each publication.
-    pub republish_base_ms: i64,
-    /// The longest such wait, in ms.
-    pub republish_cap_ms: i64,
+    /// The first wait before a mail is published again; it doubles with each publication.
+    pub republish_base: Duration,
+    /// The longest such wait.
+    pub republish_cap: Duration,
     /// JSON array of the `{family, template, version}` that this Worker can render.
     pub known_templates: &'a str,
     /// If set, mails that are held by their app's `per_day` are released first, as far as the quota allows.
@@ -151,7 +151,7 @@ pub struct Waiting {
 /// A count of bulk mails that are admitted to the queue and not yet finished.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
-pub struct Admitted {
+pub struct InFlight {
     /// Their family.
     pub family: String,
     /// The domain of their recipients.
@@ -162,7 +162,7 @@ pub struct Admitted {
     pub mails: i64,
 }
 
-/// A rate limit that has no free slot now.
+/// The state of one rate limit.
 #[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Bucket {
@@ -178,15 +178,15 @@ pub struct Page {
     /// The mails to publish, by the time at which they are due, then by priority, then by age.
     pub reserved: Vec<Reservation>,
     /// How many dead letters this page has put back to `retry`.
-    pub moved: usize,
+    pub retried_dead_letters: usize,
     /// Whether any row waits in the letterbox, the table into which apps insert mail requests.
-    pub letterbox_rows: bool,
+    pub has_letterbox_rows: bool,
     /// Bulk mails that may be admitted, the most urgent first.
     pub waiting: Vec<Waiting>,
     /// The bulk mails that were admitted earlier.
-    pub admitted: Vec<Admitted>,
+    pub in_flight: Vec<InFlight>,
     /// The rate limits that have no free slot.
-    pub full: Vec<Bucket>,
+    pub busy_buckets: Vec<Bucket>,
     /// All pauses.
     pub pauses: Vec<Pause>,
 }
@@ -207,6 +207,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         due_at: i64,
     }
     let now = request.now;
+    let given_up_until = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS);
     // The search for domains starts at this two-digit hex prefix of their hashes. It changes each minute, so that no
     // domain starves. 37 is odd, so steps of 37 visit all 256 prefixes.
     let first_domain = format!(
@@ -221,17 +222,21 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         "publish/retry_renderable",
         known_templates = request.known_templates,
         now = now,
-        dead_since = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS),
+        dead_since = given_up_until,
         rows_max = request.rows_max
     ));
     let reserved = transaction.fetch::<Reserved>(query!(
         "publish/reserve",
         now = now,
         rows_max = request.rows_max,
-        waits = doubling_waits(request.republish_base_ms, request.republish_cap_ms)
+        waits = doubling_waits(request.republish_base, request.republish_cap)
     ));
-    transaction.add(crate::db::letterbox::reopen_refused_rows(request.known_templates, now));
-    let letterbox_rows = transaction.fetch(crate::db::letterbox::any_waiting_row());
+    transaction.add(query!(
+        "letterbox/reopen_rows",
+        known_templates = request.known_templates,
+        refused_until = given_up_until
+    ));
+    let letterbox_rows = transaction.fetch(query!("letterbox/any_row"));
     let waiting = transaction.fetch(query!(
         "publish/bulk_waiting",
         now = now,
@@ -239,8 +244,8 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         domains_max = DOMAINS_MAX,
         first_domain = first_domain.as_str()
     ));
-    let admitted = transaction.fetch(query!("publish/bulk_admitted"));
-    let full = transaction.fetch(query!("publish/full_buckets", now = now));
+    let in_flight = transaction.fetch(query!("publish/bulk_admitted"));
+    let busy_buckets = transaction.fetch(query!("publish/full_buckets", now = now));
     let pauses = transaction.fetch(query!("pauses"));
     let results = transaction.run(database).await?;
     let mut reserved = results.all(&reserved)?;
@@ -256,11 +261,11 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
     });
     Ok(Page {
         reserved: reserved.collect(),
-        moved: results.count(&retried_dead_letters)?,
-        letterbox_rows: results.count(&letterbox_rows)? > 0,
+        retried_dead_letters: results.count(&retried_dead_letters)?,
+        has_letterbox_rows: results.count(&letterbox_rows)? > 0,
         waiting: results.all(&waiting)?,
-        admitted: results.all(&admitted)?,
-        full: results.all(&full)?,
+        in_flight: results.all(&in_flight)?,
+        busy_buckets: results.all(&busy_buckets)?,
         pauses: results.all(&pauses)?,
     })
 }

@@ -13,12 +13,11 @@ use std::collections::BTreeMap;
 use az::SaturatingAs;
 
 use crate::config::{Config, Timing};
-use crate::db::publish::InlineSend;
-use crate::db::publish::{Page, Reservation, Waiting};
+use crate::db::publish::{InlineSend, Page, Reservation, Waiting};
 use crate::mail::facts::{Conditions, Mail};
 use crate::mail::route::route;
-use crate::mail::sorting::{Gather, StableSort};
-use crate::mail::time::rate_limit::{Buckets, CallCost};
+use crate::mail::sorting::StableSort;
+use crate::mail::time::rate_limit::Buckets;
 use crate::mail::time::{Millis, whole_ms};
 
 /// The most bulk mails in flight, whatever the rate limit.
@@ -48,7 +47,7 @@ pub(super) struct Admission {
 }
 
 /// Chooses at most `mails_max` bulk mails to queue now. `page` is what the relay has read from the database: the
-/// candidates (`waiting`), and counts of the mails in flight (`admitted`).
+/// candidates (`waiting`), and counts of the mails in flight (`in_flight`).
 ///
 /// Mails that are already in flight come first in every bucket. A mail stays in the database if its slot is too far
 /// ahead, or if its family is paused or held.
@@ -58,134 +57,146 @@ pub(super) struct Admission {
 /// only, and each queue batch is well filled.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing_of(config.providers.usual);
-    let conditions = Conditions {
-        pauses: page.pauses.clone(),
-        suppressions: Vec::new(),
-        program: config.program(),
-        is_dequeued: false,
-    };
-    // Returns the provider that the family's mails would use now, or `None` if they have to wait.
-    let route_of = |family: &str| {
-        // Route a dummy mail of this family. The high `claim_count` keeps it from being chosen as the one mail that
-        // tests a paused provider, since we need the route of all the others.
-        let mail = Mail {
-            family: family.to_owned(),
-            bulk: true,
-            claim_count: u32::MAX,
-            ..Mail::default()
-        };
-        route(&mail, &conditions, now).ok()
-    };
-    let routes: BTreeMap<_, _> = config
-        .policy
-        .families()
-        .map(|family| (family.name, route_of(family.name)))
-        .gather();
-    let cached_route = |family: &str| routes.get(family).copied().unwrap_or_else(|| route_of(family));
-    let provider_of = |family: &str| cached_route(family).unwrap_or(config.providers.of_family(family));
-    let interval_ms = |family: &str| config.timing_of(provider_of(family)).call_interval_ms();
-    // The cost of one mail, in hundredths of a provider call. A mail that `goes_alone` may not join a batch.
-    let call_cost = |family: &str, goes_alone: bool| {
-        let is_batched = !goes_alone
-            && config.policy.family(family).is_some_and(|family| family.batch)
-            && config
-                .providers
-                .account(provider_of(family))
-                .is_some_and(|account| account.takes_batches);
-        if is_batched { 1 } else { BATCH_MAILS }
-    };
-    let family_cost = |family: &str| config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
-    let domain_cost = timing.domain_interval_ms().saturating_mul(BATCH_MAILS);
-
-    // First, compute for how long each bucket is occupied by the mails in flight, which come as counts per group.
-    let mut buckets = Buckets::default();
-    let mut occupied_for = BTreeMap::<String, i64>::new();
-    for mails in &page.admitted {
-        let mut occupy = |bucket: String, time: i64| {
-            let until = occupied_for.entry(bucket).or_default();
-            *until = until.saturating_add(mails.mails.saturating_mul(time));
-        };
-        occupy(
-            provider_of(&mails.family).to_owned(),
-            interval_ms(&mails.family).saturating_mul(call_cost(&mails.family, mails.goes_alone)),
-        );
-        occupy(format!("family:{}", mails.family), family_cost(&mails.family));
-        if let Some(domain) = &mails.domain_hash {
-            occupy(format!("domain:{domain}"), domain_cost);
-        }
-    }
-    // Consumers may have reserved slots even further ahead. `page.full` lists the buckets that are not free now.
-    for bucket in &page.full {
-        let until = occupied_for.entry(bucket.name.clone()).or_default();
-        *until = (*until).max(
-            bucket
-                .next_free_at
-                .saturating_sub(now.get())
-                .saturating_mul(BATCH_MAILS),
-        );
-    }
-    // Second, list the `(bucket, time)` pairs that each waiting mail needs. A time of 0 means no rate limit.
-    let waiting: Vec<&Waiting> = page
-        .waiting
-        .iter()
-        .filter(|mail| cached_route(&mail.family).is_some())
-        .collect();
-    let bucket_demands = waiting.iter().map(|mail| {
-        let mut bucket = |name: String| {
-            let free_at = occupied_for.get(&name).copied().unwrap_or(0);
-            buckets.named(name, free_at)
-        };
-        let provider = (
-            bucket(provider_of(&mail.family).to_owned()),
-            interval_ms(&mail.family).saturating_mul(call_cost(&mail.family, mail.goes_alone)),
-        );
-        let family = (bucket(format!("family:{}", mail.family)), family_cost(&mail.family));
-        let domain = mail
-            .domain_hash
-            .as_ref()
-            .map(|domain| (bucket(format!("domain:{domain}")), domain_cost));
-        let all = [Some(provider), Some(family), domain].into_iter().flatten();
-        all.filter(|(_, time)| *time > 0).collect()
-    });
-    let bucket_demands: Vec<CallCost> = bucket_demands.collect();
-    // Third, assign the slots, convert them to ms from now, and keep those that are near enough.
-    let start_times = buckets.start_times(&bucket_demands);
-    let mut scheduled: Vec<(i64, &Waiting)> = start_times
-        .into_iter()
-        .map(|at| at.div_euclid(BATCH_MAILS))
-        .zip(waiting)
-        .collect();
-    scheduled.retain(|(wait, _)| *wait < admission_horizon_ms(timing));
-    scheduled.order_by_key(|(wait, _)| *wait);
-    let in_flight: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
+    let planner = Planner::new(page, config, now);
+    let mut scheduled = planner.schedule(page);
+    scheduled.retain(|(wait_ms, _)| *wait_ms < admission_horizon_ms(timing));
+    scheduled.order_by_key(|(wait_ms, _)| *wait_ms);
+    let in_flight: i64 = page.in_flight.iter().map(|group| group.mails).sum();
     let capacity = ADMITTED_MAX.saturating_sub(in_flight).saturating_as::<usize>();
     let waits_for_capacity = scheduled.len() > capacity;
-    let reservations = scheduled.into_iter().take(capacity.min(mails_max)).map(|(wait, mail)| {
-        let at = now.get().saturating_add(wait);
-        // A cost of `BATCH_MAILS` is a whole call, so that mail is not batched.
-        let burst = match call_cost(&mail.family, mail.goes_alone) {
-            BATCH_MAILS => burst_ms(timing),
-            _ => burst_ms(timing).min(BATCH_BURST_MS_MAX),
-        };
-        let burst = burst.max(1);
-        // The message arrives one second before the start of the burst that contains its slot.
-        let arrives_at = at
-            .div_euclid(burst)
-            .saturating_mul(burst)
-            .saturating_sub(1_000)
-            .max(now.get());
-        Reservation {
-            id: mail.id.clone(),
-            publish_count: mail.publish_count,
-            claim_count: mail.claim_count,
-            due_at: arrives_at.max(mail.due_at),
-            admitted: true,
-            inline_send: InlineSend::None,
-        }
-    });
+    let reservations = scheduled
+        .into_iter()
+        .take(capacity.min(mails_max))
+        .map(|(wait_ms, mail)| {
+            let mut burst = burst_ms(timing).max(1);
+            if planner.is_batched(&mail.family, mail.goes_alone) {
+                burst = burst.min(BATCH_BURST_MS_MAX);
+            }
+            // The message arrives one second before the start of the burst that contains its slot.
+            let burst_start = now
+                .get()
+                .saturating_add(wait_ms)
+                .div_euclid(burst)
+                .saturating_mul(burst);
+            Reservation {
+                id: mail.id.clone(),
+                publish_count: mail.publish_count,
+                claim_count: mail.claim_count,
+                due_at: burst_start.saturating_sub(1_000).max(now.get()).max(mail.due_at),
+                admitted: true,
+                inline_send: InlineSend::None,
+            }
+        });
     Admission {
         mails: reservations.collect(),
         waits_for_capacity,
+    }
+}
+
+/// Predicts when the rate limits will allow each bulk mail.
+struct Planner<'a> {
+    config: &'a Config,
+    now: Millis,
+    /// The provider that each family of the page would use now, or `None` if its mails have to wait.
+    routes: BTreeMap<&'a str, Option<&'static str>>,
+}
+
+impl<'a> Planner<'a> {
+    fn new(page: &'a Page, config: &'a Config, now: Millis) -> Self {
+        let conditions = Conditions {
+            pauses: page.pauses.clone(),
+            suppressions: Vec::new(),
+            program: config.program(),
+            is_dequeued: false,
+        };
+        let mut routes = BTreeMap::new();
+        let waiting_families = page.waiting.iter().map(|mail| &mail.family);
+        for family in waiting_families.chain(page.in_flight.iter().map(|group| &group.family)) {
+            routes.entry(family.as_str()).or_insert_with(|| {
+                // Route a dummy mail. The high `claim_count` keeps it from being chosen as the one mail that tests a
+                // paused provider, since we need the route of all the others.
+                let mail = Mail {
+                    family: family.clone(),
+                    bulk: true,
+                    claim_count: u32::MAX,
+                    ..Mail::default()
+                };
+                route(&mail, &conditions, now).ok()
+            });
+        }
+        Self { config, now, routes }
+    }
+
+    /// Returns the waiting mails that have a route, each with the ms until its slot.
+    fn schedule(&self, page: &'a Page) -> Vec<(i64, &'a Waiting)> {
+        let mut buckets = self.occupied_buckets(page);
+        let mails = Vec::from_iter(page.waiting.iter().filter(|mail| self.route(&mail.family).is_some()));
+        let demands = Vec::from_iter(mails.iter().map(|mail| {
+            let costs = self.costs(&mail.family, mail.domain_hash.as_deref(), mail.goes_alone);
+            // A bucket that nothing occupies yet is free from time 0.
+            Vec::from_iter(costs.into_iter().map(|(name, time)| (buckets.named(name, 0), time)))
+        }));
+        let slots = buckets.start_times(&demands).into_iter();
+        slots.map(|slot| slot.div_euclid(BATCH_MAILS)).zip(mails).collect()
+    }
+
+    /// Returns the buckets as occupied by the mails in flight, or by consumers that have reserved even later slots.
+    fn occupied_buckets(&self, page: &Page) -> Buckets {
+        let mut occupied_for = BTreeMap::<String, i64>::new();
+        for group in &page.in_flight {
+            for (name, time) in self.costs(&group.family, group.domain_hash.as_deref(), group.goes_alone) {
+                let total = occupied_for.entry(name).or_default();
+                *total = total.saturating_add(group.mails.saturating_mul(time));
+            }
+        }
+        for bucket in &page.busy_buckets {
+            let reserved_ms = bucket.next_free_at.saturating_sub(self.now.get());
+            let total = occupied_for.entry(bucket.name.clone()).or_default();
+            *total = reserved_ms.saturating_mul(BATCH_MAILS).max(*total);
+        }
+        let mut buckets = Buckets::default();
+        for (name, time) in occupied_for {
+            buckets.named(name, time);
+        }
+        buckets
+    }
+
+    /// The buckets that limit one mail, each with the time for which the mail occupies it, in hundredths of a ms.
+    fn costs(&self, family: &str, domain: Option<&str>, goes_alone: bool) -> Vec<(String, i64)> {
+        let provider = self.provider(family);
+        let timing = self.config.timing_of(provider);
+        let call_share = if self.is_batched(family, goes_alone) {
+            1
+        } else {
+            BATCH_MAILS
+        };
+        let provider_time = timing.call_interval_ms().saturating_mul(call_share);
+        let family_time = self.config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
+        let domain_time = timing.domain_interval_ms().saturating_mul(BATCH_MAILS);
+        let mut costs = vec![
+            (provider.to_owned(), provider_time),
+            (format!("family:{family}"), family_time),
+        ];
+        costs.extend(domain.map(|domain| (format!("domain:{domain}"), domain_time)));
+        costs.retain(|(_, time)| *time > 0);
+        costs
+    }
+
+    /// Whether a mail will share a batch call. One that `goes_alone` may not.
+    fn is_batched(&self, family: &str, goes_alone: bool) -> bool {
+        let account = self.config.providers.account(self.provider(family));
+        !goes_alone
+            && self.config.policy.family(family).is_some_and(|family| family.batch)
+            && account.is_some_and(|account| account.takes_batches)
+    }
+
+    fn route(&self, family: &str) -> Option<&'static str> {
+        *self.routes.get(family)?
+    }
+
+    /// The provider whose rate limit the family's mails use, even while they have no route.
+    fn provider(&self, family: &str) -> &'static str {
+        self.route(family).unwrap_or(self.config.providers.of_family(family))
     }
 }
 
@@ -213,9 +224,7 @@ fn admission_horizon_ms(timing: &Timing) -> i64 {
 ///
 /// If the provider has no rate limit, the maximum applies, since families and domains may still have one.
 fn burst_ms(timing: &Timing) -> i64 {
-    let longest = whole_ms(timing.rate_limit_wait)
-        .checked_div(BURSTS_PER_RATE_LIMIT_WAIT)
-        .unwrap_or(0);
+    let longest = whole_ms(timing.rate_limit_wait) / BURSTS_PER_RATE_LIMIT_WAIT;
     let mails = timing.rows_per_invocation().saturating_as::<i64>();
     match timing.call_interval_ms() {
         0 => longest,

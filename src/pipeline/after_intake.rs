@@ -7,23 +7,24 @@
 use futures_util::future::join;
 
 use super::consume::send_inline;
-use super::publish::{publish_again, publish_new};
+use super::publish::{Publisher, publish, publish_again};
 use crate::config::Config;
 use crate::db::publish::{InlineSend, Reservation};
 use crate::ports::{Broker, World};
 
 /// Publishes all the mails, and concurrently sends those that are marked for an inline send.
 pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
-    let publication = publish_new(world, broker, config, mails);
+    let publication = publish(world, broker, config, mails, Publisher::Intake);
     // The database is a Durable Object, and has agreed to do the inline send itself (`send_offered` below).
     if world
         .database_object()
         .is_some_and(|object| object.has_accepted_offer())
     {
-        return publication.await;
+        publication.await;
+        return;
     }
     // Mails whose inline send needs a retry get a second queue message.
-    let (retried, ()) = join(send_inline(world, config, mails), publication).await;
+    let (retried, _) = join(send_inline(world, config, mails), publication).await;
     publish_again(world, broker, &retried).await;
 }
 

@@ -41,13 +41,10 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[ActiveAlarm]) {
 /// Posts the alarms to `ALARM_URL`, and records whether that succeeded. If the invocation has no subrequests left, the
 /// relay's next run posts them.
 pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, alarms: &[ActiveAlarm]) {
-    let Some(url) = config
-        .alarm_url
-        .as_deref()
-        .filter(|_| !alarms.is_empty() && subrequests.try_take(ALARMS))
-    else {
+    let Some(url) = &config.alarm_url else { return };
+    if alarms.is_empty() || !subrequests.try_take(ALARMS) {
         return;
-    };
+    }
     let body = body(url, config, alarms);
     let posted = if world.alarm_sink().post(url, &body.to_string()).await {
         Posted::Taken
@@ -93,7 +90,9 @@ fn body(url: &str, config: &Config, alarms: &[ActiveAlarm]) -> Value {
         "content": text,
         "allowed_mentions": { "parse": [] },
     });
-    if let (true, Value::Object(members)) = (path.ends_with("/triggers/manual/paths/invoke"), &mut body) {
+    if path.ends_with("/triggers/manual/paths/invoke")
+        && let Value::Object(members) = &mut body
+    {
         // A workflow of Teams shows only cards. Slack has its own meaning for `attachments`, so only Teams gets them.
         let blocks: Vec<Value> = text
             .lines()

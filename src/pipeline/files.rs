@@ -14,7 +14,7 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 
 use crate::config::Config;
 use crate::db::intake::record::{NewIntent, RecordedIntent};
-use crate::db::relay::objects::{sweep_position, unnamed};
+use crate::db::relay::objects::{sweep_position, unreferenced};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::attachment::Bytes;
 use crate::mail::problem::Problem;
@@ -55,12 +55,10 @@ fn objects(intent: &NewIntent) -> impl Iterator<Item = &(String, Bytes)> {
 /// # Errors
 /// The refusal, if a file could not be written. Nothing is recorded then.
 pub(crate) async fn write<W: World>(world: &W, intents: &[NewIntent]) -> Result<(), Problem> {
-    let Some(store) = world
-        .file_store()
-        .filter(|_| intents.iter().flat_map(objects).next().is_some())
-    else {
+    let Some(store) = world.file_store() else { return Ok(()) };
+    if intents.iter().flat_map(objects).next().is_none() {
         return Ok(());
-    };
+    }
     let began = world.clock().now();
     let puts = stream::iter(intents.iter().flat_map(objects)).map(|(key, bytes)| store.put(key, bytes));
     let written: Result<(), StoreError> = puts.buffer_unordered(CONNECTIONS_MAX).try_collect().await;
@@ -89,9 +87,10 @@ pub(crate) async fn delete_unreferenced<W: World>(world: &W, keys: &[String]) ->
 /// Deletes the unreferenced objects in the next page of the store. `subrequests` is the invocation's remaining budget
 /// of outgoing requests. The sweep is skipped unless `FILE_SWEEP` of them are left.
 pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests) {
-    let Some(store) = world.file_store().filter(|_| subrequests.has(FILE_SWEEP)) else {
+    let Some(store) = world.file_store() else { return };
+    if !subrequests.has(FILE_SWEEP) {
         return;
-    };
+    }
     let prefix = format!("{}/", config.sender.environment);
     // List from the start first. If everything fits on one page, the saved position need not be read.
     let mut listed = store.list(&prefix, "", SWEEP_OBJECTS_MAX).await;
@@ -107,11 +106,11 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
         // Charge one subrequest if the position was read from the database. Requests to the store are not charged.
         return subrequests.take(usize::from(has_several_pages));
     };
-    let next_position = page
-        .objects
-        .last()
-        .filter(|_| page.has_more)
-        .map(|object| object.key.clone());
+    let next_position = match page.objects.last() {
+        Some(last) if page.has_more => last.key.clone(),
+        // After the last page, the next sweep starts over.
+        _ => String::new(),
+    };
     let written_until = world.clock().now().minus(GRACE);
     let old = page
         .objects
@@ -120,19 +119,13 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mu
     let keys: Vec<String> = old.map(|object| object.key).collect();
     if !keys.is_empty() || has_several_pages {
         subrequests.take(FILE_SWEEP);
-        // After the last page the saved position is empty, so the next sweep starts over.
-        delete_if_unreferenced(
-            world,
-            &keys,
-            has_several_pages.then(|| next_position.unwrap_or_default()).as_deref(),
-        )
-        .await;
+        delete_if_unreferenced(world, &keys, has_several_pages.then_some(&next_position)).await;
     }
 }
 
 /// Deletes the unreferenced objects among `keys`. If `sweep_after` is given, it is saved as the sweep's position.
 async fn delete_if_unreferenced<W: World>(world: &W, keys: &[String], sweep_after: Option<&str>) -> bool {
-    match unnamed(world.database(), keys, sweep_after).await {
+    match unreferenced(world.database(), keys, sweep_after).await {
         Ok(keys) => delete(world, &keys).await,
         Err(error) => {
             world.log().warn(LogCode::PruneFailed, error.code());

@@ -19,9 +19,8 @@ use crate::config::Config;
 use crate::db::intake::record::NewIntent;
 use crate::db::letterbox::{LetterboxRow, Refused, ValidRow, adopt, named, waiting};
 use crate::db::publish::Reservation;
-use crate::mail::codes::FieldCode;
-use crate::mail::codes::LogCode;
-use crate::mail::intent::{Intent, parse_intent};
+use crate::mail::codes::{FieldCode, LogCode};
+use crate::mail::intent::{FamilyLookup, Intent, parse_intent};
 use crate::mail::json;
 use crate::mail::problem::Problem;
 use crate::mail::time::Millis;
@@ -84,13 +83,13 @@ pub async fn adopt_letterbox_rows<W: World>(
     let families = Families::of(world, config).without_file_store();
     let (mut intents, mut parsed_row_ids, mut refused) = (Vec::new(), Vec::new(), Vec::new());
     // When the app wrote each row. A mail's default deadline counts from then.
-    let mut asked_at = Vec::new();
+    let mut written_at = Vec::new();
     for letterbox_row in &letterbox_rows {
         match parse_row(letterbox_row, &families) {
             Ok(intent) => {
                 intents.push(intent);
                 let is_plausible = (CREATED_AT_MIN_MS..now.get()).contains(&letterbox_row.created_at);
-                asked_at.push(if is_plausible {
+                written_at.push(if is_plausible {
                     Millis::new(letterbox_row.created_at)
                 } else {
                     now
@@ -106,7 +105,7 @@ pub async fn adopt_letterbox_rows<W: World>(
     // The loop below merges exact copies, and pairs each valid row with the position of its mail in `unique`.
     let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
     let mut valid_rows = Vec::with_capacity(intents.len());
-    let new = new_intents_without_store(world, config, &intents, &asked_at, now);
+    let new = new_intents_without_store(world, config, &intents, &written_at, now);
     // For each intent, why the current settings refuse it, if they do. A repeat of a recorded mail is not refused.
     let refusals = refusals(world, &intents, &new).await?;
     for ((intent, letterbox_row), refusal) in new.into_iter().zip(parsed_row_ids).zip(refusals) {
@@ -114,24 +113,17 @@ pub async fn adopt_letterbox_rows<W: World>(
             refused.push(Refused { letterbox_row, code });
             continue;
         }
-        let same_key_position = unique
+        let same_key = unique
             .iter()
             .position(|other| other.idempotency_key == intent.idempotency_key);
-        let position = match same_key_position {
-            Some(position) => {
-                // This row has an earlier row's idempotency key. If its content or its one-time codes differ, it is
-                // left for the next page, which can compare it with the recorded mail.
-                let same = unique.get(position).is_some_and(|other| is_exact_copy(other, &intent));
-                if !same {
-                    continue;
-                }
-                position
-            }
-            None => {
-                unique.push(intent);
-                unique.len().saturating_sub(1)
-            }
-        };
+        let position = same_key.unwrap_or(unique.len());
+        match unique.get(position) {
+            None => unique.push(intent),
+            Some(earlier) if is_exact_copy(earlier, &intent) => {}
+            // The row differs from an earlier one with its key, in content or one-time codes. It is left for the next
+            // page, which can compare it with the recorded mail.
+            Some(_) => continue,
+        }
         valid_rows.push(ValidRow {
             letterbox_row,
             position,
@@ -151,9 +143,9 @@ pub async fn adopt_letterbox_rows<W: World>(
         ("letters", Field::count(valid_rows.len())),
         ("refused", Field::count(refused.len())),
     ];
-    let valid_row_ids = valid_rows.iter().map(|letterbox_row| letterbox_row.letterbox_row);
+    let valid_row_ids = valid_rows.iter().map(|row| row.letterbox_row);
     let closed = valid_row_ids
-        .chain(refused.iter().map(|letterbox_row| letterbox_row.letterbox_row))
+        .chain(refused.iter().map(|row| row.letterbox_row))
         .map(str::to_owned)
         .collect();
     let level = if refused.is_empty() { Level::Info } else { Level::Alarm };
@@ -168,10 +160,7 @@ pub async fn adopt_letterbox_rows<W: World>(
 }
 
 /// Parses a row into an intent, or returns the code of its first error. A row without a key uses its own id as the key.
-fn parse_row(
-    letterbox_row: &LetterboxRow,
-    families: &dyn crate::mail::intent::FamilyLookup,
-) -> Result<Intent, &'static str> {
+fn parse_row(letterbox_row: &LetterboxRow, families: &dyn FamilyLookup) -> Result<Intent, &'static str> {
     let mut value = json::read(&letterbox_row.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
     if let Value::Object(members) = &mut value
         && !members.contains_key("key")

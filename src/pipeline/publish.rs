@@ -18,8 +18,8 @@ use core::time::Duration;
 
 use az::SaturatingAs;
 
+use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
-use crate::config::{Config, Timing};
 use crate::db::publish::{Reservation, mark_published};
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
@@ -31,8 +31,9 @@ const INTAKE_ATTEMPTS: u32 = 3;
 /// The wait before the second attempt; it doubles after that.
 const INTAKE_PAUSE: Duration = Duration::from_millis(200);
 
+/// Who is publishing.
 #[derive(Clone, Copy)]
-enum Publisher {
+pub(super) enum Publisher {
     Intake,
     Relay,
 }
@@ -41,16 +42,11 @@ enum Publisher {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Published {
     /// The number of messages that the queue accepted.
-    pub taken: usize,
+    pub accepted: usize,
     /// Why the queue refused the rest, if it did.
-    pub refused: Option<BrokerError>,
+    pub queue_error: Option<BrokerError>,
     /// The code of the database error, if the mails could not be marked `enqueued`.
-    pub unmarked: Option<&'static str>,
-}
-
-/// Publishes what an intake has just recorded.
-pub(super) async fn publish_new<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
-    publish(world, broker, &config.timing, mails, Publisher::Intake).await;
+    pub database_error: Option<&'static str>,
 }
 
 /// Queues another message for each `(mail id, delay in seconds)`, after an attempt to send those mails without the
@@ -67,67 +63,59 @@ pub(super) async fn publish_again<W: World>(world: &W, broker: &impl Broker, mai
     }
 }
 
-/// Publishes a page of the relay.
-pub(crate) async fn publish_page<W: World>(
+/// Sends the mails to the queue, and marks those that it has accepted.
+pub(super) async fn publish<W: World>(
     world: &W,
     broker: &impl Broker,
     config: &Config,
-    reservations: &[Reservation],
-) -> Published {
-    publish(world, broker, &config.timing, reservations, Publisher::Relay).await
-}
-
-async fn publish<W: World>(
-    world: &W,
-    broker: &impl Broker,
-    timing: &Timing,
     reservations: &[Reservation],
     publisher: Publisher,
 ) -> Published {
     // `may_share` lets concurrent invocations mark their mails in one transaction. The relay opts out, because it
     // budgets every subrequest and a failed shared transaction costs an extra one.
-    let (tries, may_share) = match publisher {
+    let (attempts_max, may_share) = match publisher {
         Publisher::Intake => (INTAKE_ATTEMPTS, true),
         Publisher::Relay => (1, false),
     };
     let mut published = Published::default();
     for chunk in reservations.chunks(BATCH_MAX) {
-        if let Err(error) = send(world, broker, chunk, tries).await {
+        if let Err(error) = send(world, broker, chunk, attempts_max).await {
             world.log().warn(LogCode::PublishRefused, error.code());
-            published.refused = Some(error);
+            published.queue_error = Some(error);
             // A queue that refuses one chunk refuses the next as well.
             break;
         }
-        published.taken = published.taken.saturating_add(chunk.len());
+        published.accepted = published.accepted.saturating_add(chunk.len());
     }
-    let (taken, _) = reservations.split_at(published.taken);
+    let (accepted, _) = reservations.split_at(published.accepted);
     // `enqueued_patience` is the time after which a queue message counts as lost.
-    if !taken.is_empty()
-        && let Err(error) = mark_published(world, taken, timing.enqueued_patience, may_share).await
+    if !accepted.is_empty()
+        && let Err(error) = mark_published(world, accepted, config.timing.enqueued_patience, may_share).await
     {
-        published.unmarked = Some(error.code());
+        published.database_error = Some(error.code());
         world.log().warn(LogCode::MarkPublishedFailed, error.code());
     }
     published
 }
 
-async fn send<W: World>(world: &W, broker: &impl Broker, chunk: &[Reservation], tries: u32) -> Result<(), BrokerError> {
+async fn send<W: World>(
+    world: &W,
+    broker: &impl Broker,
+    chunk: &[Reservation],
+    attempts_max: u32,
+) -> Result<(), BrokerError> {
     let mut pause = INTAKE_PAUSE;
-    let mut tried = 0u32;
+    let mut attempt = 1;
     loop {
-        tried = tried.saturating_add(1);
         let now = world.clock().now();
         let messages = chunk.iter().map(|row| message(&row.id, delay(row.due_at, now)));
         #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
         match broker.send_batch(messages.collect()).await {
-            Ok(()) => return Ok(()),
-            Err(BrokerError::NotConfigured) => return Err(BrokerError::NotConfigured),
-            Err(BrokerError::Refused) if tried >= tries => return Err(BrokerError::Refused),
-            Err(BrokerError::Refused) => {
-                world.clock().sleep(pause).await;
-                pause = pause.saturating_mul(2);
-            }
+            Err(BrokerError::Refused) if attempt < attempts_max => world.clock().sleep(pause).await,
+            result => return result,
         }
+        attempt += 1;
+        pause = pause.saturating_mul(2);
     }
 }
 

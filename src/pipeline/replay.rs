@@ -191,12 +191,19 @@ pub async fn replay<W: World>(
         }
         Replayed::Facts(facts) => (ReplayMode::Backfill, backfill_rows(world, config, facts)),
     };
-    let work = ReplayIntents::of(new, now);
+    let first_of = first_positions(&new);
+    let unique = distinct_intents(&new, &first_of);
+    let intents = ReplayIntents {
+        all: new,
+        first_of,
+        unique,
+        now,
+    };
     let responded = if dry_run {
-        let foreseen = predict_replay(world.database(), &work.unique, now).await?;
-        Responded::Forecast(Box::new(work.forecast(mode, &foreseen)))
+        let predictions = predict_replay(world.database(), &intents.unique, now).await?;
+        Responded::Forecast(Box::new(intents.forecast(mode, &predictions)))
     } else {
-        Responded::Done(record(world, config, &work, &batch, mode).await?)
+        Responded::Done(record(world, config, &intents, &batch, mode).await?)
     };
     Ok((batch, mode, responded))
 }
@@ -204,18 +211,16 @@ pub async fn replay<W: World>(
 async fn record<W: World>(
     world: &W,
     config: &Config,
-    work: &ReplayIntents,
+    intents: &ReplayIntents,
     batch: &str,
     mode: ReplayMode,
 ) -> Result<Done, IntakeError> {
     let replay = Replay { batch, mode };
     // Large attachments are stored before the rows that refer to them. Those of duplicates are deleted afterwards.
-    files::write(world, &work.unique).await?;
-    let recorded = record_replay(world.database(), &work.unique, work.now, &replay).await?;
-    files::delete_duplicates(world, &work.unique, &recorded).await;
-    let done = work
-        .done(config, &recorded)
-        .ok_or(IntakeError::Database(DatabaseError::Shape))?;
+    files::write(world, &intents.unique).await?;
+    let recorded = record_replay(world.database(), &intents.unique, intents.now, &replay).await?;
+    files::delete_duplicates(world, &intents.unique, &recorded).await;
+    let done = intents.results(config, &recorded).ok_or(DatabaseError::Shape)?;
     let count = |outcome| Field::count(done.count(outcome));
     let fields = [
         ("batch", Field::Id(batch)),
@@ -241,10 +246,10 @@ fn backfill_rows<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<Ne
                 String::new()
             });
             let recipients = hash_recipients(config, &fact.recipients);
-            let first = recipients
+            let (recipient_hash, domain_hash) = recipients
                 .first()
-                .map(|first| (first.hash.clone(), first.domain_hash.clone()));
-            let (recipient_hash, domain_hash) = first.unwrap_or_default();
+                .map(|first| (first.hash.clone(), first.domain_hash.clone()))
+                .unwrap_or_default();
             NewIntent {
                 id: outbox_id(&fact.prefix, world.clock().now(), world.random()),
                 family: fact.family.clone(),
@@ -298,7 +303,7 @@ fn backfill_rows<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<Ne
 
 /// The intents of a request, and which of them repeat each other.
 struct ReplayIntents {
-    new: Vec<NewIntent>,
+    all: Vec<NewIntent>,
     /// For each intent, the position of the first identical one.
     first_of: Vec<usize>,
     /// The intents without exact repetitions. Two different intents with one key both stay, so that each is compared
@@ -308,46 +313,37 @@ struct ReplayIntents {
 }
 
 impl ReplayIntents {
-    fn of(new: Vec<NewIntent>, now: Millis) -> Self {
-        let first_of = first_positions(&new);
-        let unique = distinct_intents(&new, &first_of);
-        Self {
-            new,
-            first_of,
-            unique,
-            now,
-        }
-    }
-
     /// Returns the index in `unique` of the intent at `position`.
     fn unique_index(&self, position: usize) -> Option<usize> {
-        let first = self.new.get(*self.first_of.get(position)?)?;
+        let first = self.all.get(*self.first_of.get(position)?)?;
         self.unique.iter().position(|other| other.id == first.id)
     }
 
     /// Builds the result from the recorded rows; `None` if the database did not return a row for every intent.
-    fn done(&self, config: &Config, recorded: &[RecordedIntent]) -> Option<Done> {
+    fn results(&self, config: &Config, recorded: &[RecordedIntent]) -> Option<Done> {
         let Accepted { mails, to_publish } =
-            build_response(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
-        let items = mails.into_iter().enumerate().map(|(position, accepted_intent)| {
+            build_response(&self.all, &self.unique, &self.first_of, recorded, config, self.now)?;
+        let items = mails.into_iter().enumerate().map(|(position, mail)| {
             let unique_index = self.unique_index(position);
             let is_changed = recorded
                 .iter()
                 .any(|row| row.changed && Some(row.position) == unique_index);
-            let outcome = match (is_changed, accepted_intent.duplicate) {
-                (true, _) => Outcome::Changed,
-                (false, true) => Outcome::Known,
-                (false, false) => Outcome::New,
+            let (outcome, duplicate_of) = if is_changed {
+                (Outcome::Changed, None)
+            } else if mail.duplicate {
+                (Outcome::Known, mail.duplicate_of)
+            } else {
+                (Outcome::New, None)
             };
             Item {
                 outcome,
-                id: accepted_intent.id,
-                seq: accepted_intent.seq,
-                status: accepted_intent.status,
-                cause: accepted_intent.cause,
-                duplicate_of: accepted_intent.duplicate_of.filter(|_| outcome == Outcome::Known),
+                id: mail.id,
+                seq: mail.seq,
+                status: mail.status,
+                cause: mail.cause,
+                duplicate_of,
                 // Whether the mail's one-time codes and links are this request's (`stored`) or earlier ones (`reused`).
-                secret: accepted_intent.secret,
+                secret: mail.secret,
             }
         });
         Some(Done {
@@ -356,62 +352,68 @@ impl ReplayIntents {
         })
     }
 
-    /// Counts the outcomes of a dry run. `foreseen` holds the database's prediction for each intent of `unique`.
-    fn forecast(&self, mode: ReplayMode, foreseen: &[ReplayPrediction]) -> Forecast {
+    /// Counts the outcomes of a dry run. `predictions` holds the database's prediction for each intent of `unique`.
+    fn forecast(&self, mode: ReplayMode, predictions: &[ReplayPrediction]) -> Forecast {
         let mut forecast = Forecast::default();
-        // An app can give intents the same `send_id` to merge them into one mail. This lists the ids seen so far, each
-        // with whether its mail would be recorded as already ended, for example as expired (no `relay_at`). Such a mail
-        // is not merged with one that is still to be sent.
-        let mut seen_send_ids: Vec<(&str, bool)> = Vec::new();
-        for (position, intent) in self.new.iter().enumerate() {
+        let mut new_mails: Vec<&NewIntent> = Vec::new();
+        for (position, intent) in self.all.iter().enumerate() {
             let unique_index = self.unique_index(position);
-            let row = foreseen.iter().find(|row| Some(row.position) == unique_index);
+            let row = predictions.iter().find(|row| Some(row.position) == unique_index);
             let sample = Sample {
                 position,
                 id: row.and_then(|row| row.id.clone()),
                 status: row.and_then(|row| row.status),
             };
-            // `again` marks an intent that is never inserted, for example because an earlier one has its key.
-            let is_first = self.first_of.get(position) == Some(&position)
-                && unique_index
-                    .and_then(|at| self.unique.get(at))
-                    .is_some_and(|distinct_intent| !distinct_intent.again);
-            let merge_key = intent
-                .send_id
-                .as_deref()
-                .map(|merge_key| (merge_key, intent.relay_at.is_none()));
             if row.is_some_and(|row| row.changed) {
-                forecast.changed.add(sample);
+                forecast.changed.add(&sample);
             } else if sample.id.is_some()
-                || !is_first
-                || merge_key.is_some_and(|merge_key| seen_send_ids.contains(&merge_key))
+                || self.is_repetition(position)
+                || new_mails.iter().any(|earlier| are_merged(earlier, intent))
             {
-                forecast.known.add(sample);
+                forecast.known.add(&sample);
             } else {
-                seen_send_ids.extend(merge_key);
+                new_mails.push(intent);
+                forecast.new.add(&sample);
                 if mode == ReplayMode::Send {
-                    let closed = intent.not_after.is_some_and(|at| at <= self.now.get());
-                    if closed || intent.status == Status::Expired {
-                        forecast.outside_window.closed.add(sample.clone());
-                    } else if intent.not_before.is_some_and(|at| at > self.now.get()) {
-                        forecast.outside_window.not_yet_open.add(sample.clone());
-                    }
+                    forecast.outside_window.add_if_outside(intent, self.now, &sample);
                     if row.is_some_and(|row| row.suppressed) {
-                        forecast.suppressed.add(sample.clone());
+                        forecast.suppressed.add(&sample);
                     }
                 }
-                forecast.new.add(sample);
             }
         }
         forecast
     }
+
+    /// Whether the intent is identical to an earlier one, or is marked as never to be inserted (`again`), for example
+    /// because an earlier one has its key.
+    fn is_repetition(&self, position: usize) -> bool {
+        let intent = self.unique_index(position).and_then(|at| self.unique.get(at));
+        self.first_of.get(position) != Some(&position) || intent.is_none_or(|intent| intent.again)
+    }
+}
+
+/// Whether two intents become one mail because the app gave them the same `send_id`. One that is recorded as already
+/// ended, for example as expired, has no `relay_at`, and is not merged with one that is still to be sent.
+fn are_merged(one: &NewIntent, other: &NewIntent) -> bool {
+    one.send_id.is_some() && one.send_id == other.send_id && one.relay_at.is_none() == other.relay_at.is_none()
+}
+
+impl OutsideWindow {
+    fn add_if_outside(&mut self, intent: &NewIntent, now: Millis, sample: &Sample) {
+        if intent.status == Status::Expired || intent.not_after.is_some_and(|at| at <= now.get()) {
+            self.closed.add(sample);
+        } else if intent.not_before.is_some_and(|at| at > now.get()) {
+            self.not_yet_open.add(sample);
+        }
+    }
 }
 
 impl OutcomeGroup {
-    fn add(&mut self, sample: Sample) {
+    fn add(&mut self, sample: &Sample) {
         self.count = self.count.saturating_add(1);
         if self.samples.len() < SAMPLES_MAX {
-            self.samples.push(sample);
+            self.samples.push(sample.clone());
         }
     }
 }

@@ -76,64 +76,46 @@ impl<'a> Batch<'a> {
 
     /// Stores and acknowledges messages. Each entry is a message's index and the reason for its quarantine.
     async fn quarantine(&mut self, world: &impl World, entries: &[(usize, &'static str)]) {
-        for chunk in chunks(self.messages, entries) {
-            match quarantine_chunk(world, self.source, self.messages, &chunk).await {
-                Ok(()) => chunk
-                    .iter()
-                    .for_each(|(index, _)| self.decide(&[*index], AckOrRetry::Acknowledge)),
-                Err(error) => world.log().warn(LogCode::QuarantineFailed, error.code()),
+        // Split the entries into chunks that one statement can carry. Usually there is one.
+        let (mut chunk, mut chunk_bytes) = (Vec::new(), 0);
+        for &(index, reason) in entries {
+            let bytes = self.body(index).len().min(BODY_BYTES_MAX) * ESCAPED_BYTES_MAX + ENTRY_BYTES;
+            if chunk_bytes + bytes > STATEMENT_BYTES_MAX {
+                self.quarantine_chunk(world, &chunk).await;
+                (chunk, chunk_bytes) = (Vec::new(), 0);
+            }
+            chunk.push((index, reason));
+            chunk_bytes += bytes;
+        }
+        self.quarantine_chunk(world, &chunk).await;
+    }
+
+    async fn quarantine_chunk(&mut self, world: &impl World, entries: &[(usize, &'static str)]) {
+        let mut inputs: Vec<UnreadableInput> = Vec::new();
+        for &(index, reason) in entries {
+            let body = self.body(index);
+            // The origin is the id of the missing mail. A body that is no envelope has none.
+            let origin = Envelope::read(Some(body)).ok().map(|envelope| envelope.outbox_id);
+            let input = quarantined_body(self.source, reason, origin, body);
+            log_quarantined(world, reason);
+            if inputs.iter().all(|other| other.hash != input.hash) {
+                inputs.push(input);
+            }
+        }
+        if !inputs.is_empty() && store(world, &inputs).await.is_ok() {
+            for &(index, _) in entries {
+                self.decide(&[index], AckOrRetry::Acknowledge);
             }
         }
     }
-}
 
-/// Splits the entries into chunks that one statement can carry. Usually there is one.
-fn chunks(messages: &[ReceivedMessage], entries: &[(usize, &'static str)]) -> Vec<Vec<(usize, &'static str)>> {
-    let mut chunks: Vec<Vec<(usize, &'static str)>> = Vec::new();
-    let mut capacity = 0usize;
-    for (index, reason) in entries {
-        let body = messages.get(*index).and_then(|message| message.body.as_deref());
-        let stored_bytes = body.map_or(0, |body| body.len().min(BODY_BYTES_MAX));
-        let bytes = stored_bytes
-            .saturating_mul(ESCAPED_BYTES_MAX)
-            .saturating_add(ENTRY_BYTES);
-        match (chunks.last_mut(), capacity.checked_sub(bytes)) {
-            (Some(chunk), Some(left)) => {
-                chunk.push((*index, *reason));
-                capacity = left;
-            }
-            (_, _) => {
-                chunks.push(vec![(*index, *reason)]);
-                capacity = STATEMENT_BYTES_MAX.saturating_sub(bytes);
-            }
-        }
-    }
-    chunks
-}
-
-async fn quarantine_chunk<W: World>(
-    world: &W,
-    source: &'static str,
-    messages: &[ReceivedMessage],
-    entries: &[(usize, &'static str)],
-) -> Result<(), DatabaseError> {
-    let mut quarantined: Vec<UnreadableInput> = Vec::new();
-    for (index, reason) in entries {
-        let body = messages
-            .get(*index)
+    /// The body of a message; empty if it is not text.
+    fn body(&self, index: usize) -> &str {
+        self.messages
+            .get(index)
             .and_then(|message| message.body.as_deref())
-            .unwrap_or_default();
-        // The origin is the id of the missing mail. A body that is no envelope has none.
-        let origin = Envelope::read(Some(body)).ok().map(|envelope| envelope.outbox_id);
-        let entry = quarantined_body(source, reason, origin, body);
-        log_quarantined(world, reason);
-        if quarantined.iter().all(|other| other.hash != entry.hash) {
-            quarantined.push(entry);
-        }
+            .unwrap_or_default()
     }
-    quarantine(world.database(), &quarantined, world.clock().now())
-        .await
-        .map(drop)
 }
 
 /// Quarantines a correctly signed provider event that cannot be parsed or has an unknown type.
@@ -153,11 +135,13 @@ pub(crate) async fn quarantine_provider_event<W: World>(
     let origin = event_id.get(..event_id.floor_char_boundary(EVENT_ID_BYTES_MAX));
     let entry = quarantined_body(PROVIDER_EVENTS, reason, origin.map(str::to_owned), &body);
     log_quarantined(world, reason);
-    let result = quarantine(world.database(), &[entry], world.clock().now()).await;
-    if let Err(error) = &result {
-        world.log().warn(LogCode::QuarantineFailed, error.code());
-    }
-    result
+    store(world, &[entry]).await
+}
+
+async fn store(world: &impl World, inputs: &[UnreadableInput]) -> Result<(), DatabaseError> {
+    quarantine(world.database(), inputs, world.clock().now())
+        .await
+        .inspect_err(|error| world.log().warn(LogCode::QuarantineFailed, error.code()))
 }
 
 fn log_quarantined<W: World>(world: &W, reason: &'static str) {
@@ -170,12 +154,7 @@ fn log_quarantined<W: World>(world: &W, reason: &'static str) {
 
 /// Builds a quarantine entry. Its hash identifies repeats of the same input; zero bytes separate the hashed fields.
 fn quarantined_body(source: &'static str, reason: &'static str, origin: Option<String>, body: &str) -> UnreadableInput {
-    let mut hash = Sha256::new();
-    hash.update(source.as_bytes());
-    hash.update([0]);
-    hash.update(reason.as_bytes());
-    hash.update([0]);
-    hash.update(body.as_bytes());
+    let hash = Sha256::new_with_prefix(format!("{source}\0{reason}\0")).chain_update(body);
     let bytes_max = if source == PROVIDER_EVENTS {
         EVENT_BODY_BYTES_MAX
     } else {

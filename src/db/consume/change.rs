@@ -4,6 +4,7 @@
 use serde::Serialize;
 
 use super::mail_states::{self, MailState};
+use crate::db::provider_events::events::{match_early_events, record_smtp_bounces};
 use crate::db::query::json;
 use crate::db::transaction::{Handle, TransactionBuilder};
 use crate::mail::attempt::{DiscardReason, Outcome, Refusals};
@@ -16,12 +17,10 @@ use crate::mail::wait::Wait;
 pub struct Change {
     /// The mail.
     pub id: String,
-    /// The attempt to close, if one was planned.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub attempt: Option<String>,
+    /// The attempt to close, in case it was opened.
+    pub attempt: String,
     /// How the attempt ended.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub outcome: Option<Outcome>,
+    pub outcome: Outcome,
     /// The provider's HTTP status, where one arrived.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub http_status: Option<u16>,
@@ -49,29 +48,30 @@ pub struct Change {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
     /// Whether the attempt counts towards the family's `retry_limit`.
-    pub counts_as_try: bool,
+    #[serde(rename = "counts_as_try")]
+    pub counts_as_attempt: bool,
     /// The template version that failed to render. The mail is retried once another version is deployed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub template_version: Option<&'static str>,
     /// If set, the mail's stored provider request is discarded for this reason, and a later attempt builds a new one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[serde(rename = "gives_up")]
+    #[serde(skip_serializing_if = "Option::is_none", rename = "gives_up")]
     pub discards_request: Option<DiscardReason>,
     /// For each provider, how often it has refused this mail. Set only if this attempt added a refusal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refusals: Option<Vec<Refusals>>,
-    /// The recipients who do not get the mail, as indexes into `to`, `cc` and `bcc` concatenated.
-    ///
-    /// If `discards_request` is set, the rebuilt request omits them. Otherwise the list is filled only if the provider refused
-    /// some recipients, and then names everyone who was left out.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub leaves_out: Vec<usize>,
+    /// For `retry`: the recipients whom the new request omits, as indexes into `to`, `cc` and `bcc` concatenated.
+    #[serde(skip_serializing_if = "Vec::is_empty", rename = "leaves_out")]
+    pub omitted_from_retry: Vec<usize>,
+    /// For a mail that was, or may have been, accepted with `bounces`: the indexes of all recipients who did not get it.
+    /// It is never set for `retry`, so it can share its JSON name with the field above.
+    #[serde(skip_serializing_if = "Vec::is_empty", rename = "leaves_out")]
+    pub unreached_recipients: Vec<usize>,
     /// The recipients whom the provider has refused one by one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bounces: Vec<Bounce>,
     /// Whether the response proves that no earlier attempt of the request was accepted.
     #[serde(skip)]
-    pub rules_out: bool,
+    pub proves_unsent: bool,
 }
 
 /// A mail server's refusal of one recipient.
@@ -130,19 +130,18 @@ pub(in crate::db) fn add(
         (!selected.is_empty()).then(|| json(&selected))
     };
     let all = matching(|_| true)?;
-    let accepted = matching(|change| change.outcome == Some(Outcome::Accepted));
+    let accepted = matching(|change| change.outcome == Outcome::Accepted);
     // Mark mails as sent first. Closing an attempt rewrites its mail's row, which is cheaper once the mail has left the
     // indexes of unfinished mails.
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
     }
-    if let Some(partly_refused) = matching(|change| change.discards_request.is_none() && !change.leaves_out.is_empty())
-    {
+    if let Some(partly_refused) = matching(|change| !change.unreached_recipients.is_empty()) {
         transaction.add(query!("consume/leave_out", changes = partly_refused));
     }
     if let Some(refused) = matching(|change| !change.bounces.is_empty()) {
         transaction.add(query!("consume/suppress", changes = &refused, now = now));
-        transaction.add_all(crate::db::provider_events::events::record_smtp_bounces(&refused, now));
+        transaction.add_all(record_smtp_bounces(&refused, now));
     }
     transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {
@@ -150,7 +149,7 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
         transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
-    if let Some(proven_unsent) = matching(|change| change.rules_out) {
+    if let Some(proven_unsent) = matching(|change| change.proves_unsent) {
         transaction.add(query!(
             "consume/rule_out",
             changes = proven_unsent,
@@ -158,7 +157,7 @@ pub(in crate::db) fn add(
             now = now
         ));
     }
-    if let Some(others) = matching(|change| change.outcome != Some(Outcome::Accepted)) {
+    if let Some(others) = matching(|change| change.outcome != Outcome::Accepted) {
         // `without_backoff` lists the reasons for waiting that do not lengthen the mail's next backoff.
         transaction.add(query!(
             "consume/change",
@@ -168,8 +167,8 @@ pub(in crate::db) fn add(
             now = now
         ));
     }
-    if let Some(given_up) = matching(|change| change.discards_request.is_some()) {
-        transaction.add(query!("consume/discard_requests", changes = given_up, now = now));
+    if let Some(discarded) = matching(|change| change.discards_request.is_some()) {
+        transaction.add(query!("consume/discard_requests", changes = discarded, now = now));
     }
     if let Some(ended) = matching(|change| matches!(change.status, Status::Unknown | Status::Failed)) {
         // A stored batch request has the text of several mails. It is kept while one of them is `unknown` (possibly
@@ -181,7 +180,7 @@ pub(in crate::db) fn add(
     let states = transaction.fetch(mail_states::of(&ids, token, now));
     if let Some(accepted) = &accepted {
         // The provider may have reported a delivery or bounce before the message id was stored.
-        transaction.add_all(crate::db::provider_events::events::match_early_events(accepted, now));
+        transaction.add_all(match_early_events(accepted, now));
     }
     Some(states)
 }

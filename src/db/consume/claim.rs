@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use super::mail_states::{self, MailState};
 use crate::db::daily::{self, Allowance};
 use crate::db::facts::Facts;
+use crate::db::publish::Bucket;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
@@ -64,7 +65,7 @@ pub struct ClaimRequest<'a> {
 }
 
 /// The stored content of a claimed mail.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 #[derive_with(row)]
 pub struct StoredContent {
     /// The mail.
@@ -140,12 +141,7 @@ pub async fn claim<'a>(
     request: &ClaimRequest<'_>,
     program: Program<'a>,
 ) -> Result<Claimed<'a>, DatabaseError> {
-    #[derive_with(row)]
-    struct Bucket {
-        name: String,
-        next_free_at: i64,
-    }
-    let token = request.token;
+    let (token, crashes_max) = (request.token, program.isolated_crashes_max);
     // Each configured provider has two rate limits (lanes), one for ordinary and one for urgent mail.
     let buckets_of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
     let lanes: Vec<String> = program.providers.open().flat_map(buckets_of_provider).collect();
@@ -171,17 +167,17 @@ pub async fn claim<'a>(
     let contents = transaction.fetch(query!(
         "consume/contents",
         token = token,
-        isolated_crashes_max = program.isolated_crashes_max
+        isolated_crashes_max = crashes_max
     ));
     let files = transaction.fetch(query!(
         "consume/attachments",
         token = token,
-        isolated_crashes_max = program.isolated_crashes_max
+        isolated_crashes_max = crashes_max
     ));
     let requests = transaction.fetch(query!(
         "consume/requests",
         token = token,
-        isolated_crashes_max = program.isolated_crashes_max
+        isolated_crashes_max = crashes_max
     ));
     let buckets = transaction.fetch::<Bucket>(query!("consume/rate_limit", lanes = json(&lanes), token = token));
     let states = transaction.fetch(mail_states::of(request.ids, token, request.now));

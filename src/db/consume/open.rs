@@ -40,7 +40,7 @@ pub struct Opening<'a> {
     /// Whether it uses the urgent or the ordinary rate limits. The two lanes share no bucket.
     pub lane: Lane,
     /// The slots that it reserves, one in each rate limit that applies.
-    pub takes: &'a [SlotReservation],
+    pub slots: &'a [SlotReservation],
     /// Its unfinished mails, in the order of the request.
     pub mails: Vec<OpeningMail<'a>>,
 }
@@ -129,21 +129,9 @@ pub struct Opened {
     pub states: Vec<MailState>,
 }
 
-impl<'a> OpenRequest<'a> {
-    /// The mails that are to be sent, each with its request and its place in it.
-    fn mails(&self) -> impl Iterator<Item = (&'a Opening<'a>, usize, &'a OpeningMail<'a>)> + use<'a> {
-        let mails_of_request = |opening: &'a Opening<'a>| {
-            opening
-                .mails
-                .iter()
-                .enumerate()
-                .map(move |(at, mail)| (opening, at, mail))
-        };
-        self.openings.iter().flat_map(mails_of_request)
-    }
-
-    /// The same list as JSON for the statements. Each mail repeats its request's members, because the engine reads
-    /// nested lists far more slowly.
+impl OpenRequest<'_> {
+    /// The mails that are to be sent, as JSON. Each repeats its request's members, because the database reads nested
+    /// lists far more slowly.
     fn mails_as_json(&self) -> Value {
         #[derive(Serialize)]
         struct Item<'a> {
@@ -159,18 +147,23 @@ impl<'a> OpenRequest<'a> {
             #[serde(flatten)]
             mail: &'a OpeningMail<'a>,
         }
-        let item = |(opening, position, mail): (&'a Opening<'a>, usize, &'a OpeningMail<'a>)| Item {
-            request: opening.id,
-            provider: opening.provider,
-            sha256: opening.sha256,
-            has_dialogue: opening.has_dialogue,
-            is_new: opening.body.is_some(),
-            planned_at: opening.planned_at,
-            urgent_lane: opening.lane == Lane::Urgent,
-            position,
-            mail,
-        };
-        json(&self.mails().map(item).collect::<Vec<_>>())
+        let mut items = Vec::new();
+        for opening in self.openings {
+            for (position, mail) in opening.mails.iter().enumerate() {
+                items.push(Item {
+                    request: opening.id,
+                    provider: opening.provider,
+                    sha256: opening.sha256,
+                    has_dialogue: opening.has_dialogue,
+                    is_new: opening.body.is_some(),
+                    planned_at: opening.planned_at,
+                    urgent_lane: opening.lane == Lane::Urgent,
+                    position,
+                    mail,
+                });
+            }
+        }
+        json(&items)
     }
 
     /// The reserved slots as JSON. Each identifies its call by the attempt of the call's first mail.
@@ -180,18 +173,19 @@ impl<'a> OpenRequest<'a> {
             attempt: &'a str,
             urgent_lane: bool,
             #[serde(flatten)]
-            take: &'a SlotReservation,
+            slot: &'a SlotReservation,
         }
-        let first = self.mails().filter(|(_, position, _)| *position == 0);
-        let items = first.flat_map(|(opening, _, mail)| {
-            let (attempt, urgent_lane) = (mail.attempt, opening.lane == Lane::Urgent);
-            opening.takes.iter().map(move |take| Item {
-                attempt,
-                urgent_lane,
-                take,
-            })
-        });
-        json(&items.collect::<Vec<_>>())
+        let mut items = Vec::new();
+        for opening in self.openings {
+            if let Some(first_mail) = opening.mails.first() {
+                items.extend(opening.slots.iter().map(|slot| Item {
+                    attempt: first_mail.attempt,
+                    urgent_lane: opening.lane == Lane::Urgent,
+                    slot,
+                }));
+            }
+        }
+        json(&items)
     }
 }
 
@@ -217,8 +211,9 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         };
         Some((members, opening.body?))
     }));
-    let mail_ids: Vec<&str> = request.mails().map(|(_, _, mail)| mail.id).collect();
-    let (mails, takes) = (request.mails_as_json(), request.slots_as_json());
+    let all_mails = request.openings.iter().flat_map(|opening| &opening.mails);
+    let mail_ids = Vec::from_iter(all_mails.clone().map(|mail| mail.id));
+    let (mails, slots) = (request.mails_as_json(), request.slots_as_json());
     // The transaction that claimed the mails has already checked the schema's version.
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     transaction.set_kind(Kind::OpensAttempts(mail_ids.len()));
@@ -240,10 +235,9 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         ));
     }
     if !request.probed_pauses.is_empty() {
-        let scopes = json(&request.probed_pauses);
         transaction.add(query!(
             "consume/start_probe",
-            scopes = scopes,
+            scopes = json(&request.probed_pauses),
             token = token,
             now = now,
             probe_ends = request.probe_ends
@@ -252,19 +246,15 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     transaction.add(query!(
         "consume/open_attempts",
         mails = &mails,
-        takes = &takes,
+        takes = &slots,
         token = token,
         now = now,
         latest = request.latest
     ));
-    if request.openings.iter().any(|opening| !opening.takes.is_empty()) {
-        transaction.add(query!("consume/take_slots", takes = takes));
+    if request.openings.iter().any(|opening| !opening.slots.is_empty()) {
+        transaction.add(query!("consume/take_slots", takes = slots));
     }
-    daily::count(
-        &mut transaction,
-        request.daily_limits,
-        request.mails().map(|(_, _, mail)| mail),
-    );
+    daily::count(&mut transaction, request.daily_limits, all_mails);
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
     let states = transaction.fetch(mail_states::of(&mail_ids, token, now));
     // Make mails due whose pause has ended. This comes last, so that it sees the probes started above.
@@ -293,7 +283,11 @@ pub async fn hand_over(
 ) -> Result<Vec<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     // Skip mails with refused recipients. They must not become `sent` until settling also records who was left out.
-    let finished = Vec::from_iter(finished.iter().filter(|change| change.leaves_out.is_empty()));
+    let finished = Vec::from_iter(
+        finished
+            .iter()
+            .filter(|change| change.unreached_recipients.is_empty() && change.omitted_from_retry.is_empty()),
+    );
     if !finished.is_empty() {
         let accepted = Vec::from_iter(finished.iter().filter(|change| change.message_id.is_some()));
         transaction.add(query!("consume/accept", changes = json(&accepted), now = now));

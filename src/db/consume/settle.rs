@@ -19,7 +19,7 @@ use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode;
 use crate::mail::findings::{Findings, NewPause};
 use crate::mail::providers::{Providers, pause_scope};
-use crate::mail::time::{Millis, whole_ms};
+use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// The result of settling.
@@ -110,7 +110,7 @@ impl SettleStatements {
                 scopes = json(&pause.scopes),
                 reason = pause.reason,
                 now = now,
-                waits = doubling_waits(whole_ms(pause.first), whole_ms(pause.max)),
+                waits = doubling_waits(pause.first, pause.max),
                 mail = pause.mail.as_deref(),
                 mail_probes_at = pause.mail_probes_at,
                 passing = passing(),
@@ -143,13 +143,16 @@ impl SettleStatements {
     /// Makes mails due again that no pause holds any more. Call it last, so that it sees the pauses and probes that the
     /// same transaction starts.
     pub(super) fn wake(&mut self, transaction: &mut TransactionBuilder, now: Millis) {
-        self.woken
-            .extend(self.concerns_pauses.then(|| transaction.fetch(wake(None, now))));
+        if self.concerns_pauses {
+            self.woken.push(transaction.fetch(wake(None, now)));
+        }
     }
 
     pub(super) fn read(self, results: &Results, now: Millis) -> Result<Settled, DatabaseError> {
-        let woken: Result<Vec<_>, _> = self.woken.iter().map(|ids| results.all(ids)).collect();
-        let woken = woken?.concat();
+        let mut woken = Vec::new();
+        for ids in &self.woken {
+            woken.extend(results.all(ids)?);
+        }
         let mut states = self.states.map_or(Ok(Vec::new()), |states| results.all(&states))?;
         // If a mail's pause was lifted meanwhile, the mail was woken after its state was read, so correct its due time.
         for mail in states.iter_mut().filter(|mail| woken.contains(&mail.id)) {

@@ -4,5 +4,4 @@
 pub mod delete;
 pub mod objects;
 pub mod prune;
-pub mod release;
 pub mod tick;

@@ -10,7 +10,7 @@ use crate::ports::database::{Database, DatabaseError};
 ///
 /// Safe to retry. It is a write transaction even without `sweep_after`, so that it checks the schema version, and waits
 /// for the commit of a new mail that may refer to one of the objects.
-pub async fn unnamed(
+pub async fn unreferenced(
     database: &impl Database,
     keys: &[String],
     sweep_after: Option<&str>,
@@ -19,8 +19,8 @@ pub async fn unnamed(
     if let Some(after_key) = sweep_after {
         transaction.add(query!("relay/move_sweep", after_key = after_key));
     }
-    let unnamed = transaction.fetch(query!("relay/unreferenced_objects", keys = json(&keys)));
-    transaction.run(database).await?.all(&unnamed)
+    let unreferenced = transaction.fetch(query!("relay/unreferenced_objects", keys = json(&keys)));
+    transaction.run(database).await?.all(&unreferenced)
 }
 
 /// Returns the key after which the sweep resumes; empty if it starts from the beginning.

@@ -18,17 +18,18 @@ use crate::ports::database::{Database, DatabaseError};
 
 /// How many mails one transaction may prune regardless of their size. It is small because pruning blocks other writers.
 pub const FEW_MAILS: i64 = 100;
-/// How many mails one transaction may prune if their content and attachments are within [`BYTES_MAX`].
+/// How many mails one transaction may prune if they are small.
 const MAILS_MAX: i64 = 500;
+/// How many bytes of content and attachments one transaction should prune.
 const BYTES_MAX: i64 = 16_000_000;
-/// How many provider events one transaction deletes at most. A mail has several. Webhook deliveries have the same
-/// limit.
+/// How many provider events one transaction deletes at most. A mail has several.
 const PROVIDER_EVENTS_MAX: i64 = 1_500;
+/// How many records of webhook deliveries one transaction deletes at most.
+const WEBHOOK_DELIVERIES_MAX: i64 = 1_500;
 /// How many rows of `events` one transaction drops from the apps' event feed at most. `MAILS_MAX` mails have fewer.
 const FEED_ROWS_MAX: i64 = 5_000;
-/// How many closed quarantine entries one transaction deletes at most: as many as ten operator requests can discard.
-/// Ids of operator requests and records of refused mails have the same limit.
-const CLOSED_ENTRIES_MAX: i64 = 1_000;
+/// How many closed quarantine entries, ids of operations, or records of refused mails one transaction deletes at most.
+const SMALL_ROWS_MAX: i64 = 1_000;
 /// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
 const QUARANTINED_BODIES_MAX: i64 = 200;
 /// How long the ids of operator requests and ended dashboard sessions are kept, in ms. A request is retried promptly if
@@ -38,7 +39,7 @@ const OPERATION_ID_KEPT_MS: i64 = 2 * 86_400_000;
 /// weeks later.
 const UNMATCHED_BOUNCE_KEPT_MS: i64 = 90 * 86_400_000;
 
-/// Prunes up to `mails_max` mails that were finished by `settled_until`. If more is due, returns the `mails_max` for
+/// Prunes up to `mails_max` mails that were finished by `cutoff`. If more is due, returns the `mails_max` for
 /// the next call.
 ///
 /// # Errors
@@ -46,48 +47,48 @@ const UNMATCHED_BOUNCE_KEPT_MS: i64 = 90 * 86_400_000;
 pub async fn prune(
     database: &impl Database,
     now: Millis,
-    settled_until: Millis,
+    cutoff: Millis,
     mails_max: i64,
 ) -> Result<Option<i64>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    let pruned = add(&mut transaction, now, settled_until, mails_max);
-    pruned.next(&transaction.run(database).await?)
+    let remaining = add(&mut transaction, now, cutoff, mails_max);
+    remaining.next_mails_max(&transaction.run(database).await?)
 }
 
 /// Prunes the oldest finished mails before their retention is over, to free space in the database. Returns how many.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
-pub async fn prune_early(database: &impl Database, now: Millis, settled_until: Millis) -> Result<u64, DatabaseError> {
+pub async fn prune_early(database: &impl Database, now: Millis, cutoff: Millis) -> Result<u64, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "relay/prune_provider_events_early",
-        settled_until = settled_until,
+        settled_until = cutoff,
         rows_max = FEW_MAILS
     ));
     // Update the delivery statistics first, because events that they have not counted cannot be deleted.
     rates::count(&mut transaction);
-    let mails = add_mails(&mut transaction, now, settled_until, FEW_MAILS);
+    let mails = add_mails(&mut transaction, now, cutoff, FEW_MAILS);
     transaction.run(database).await?.affected(&mails)
 }
 
 /// The number and total size of the next mails to prune.
 #[derive_with(row)]
-struct Due {
+struct DueMails {
     mails: i64,
     bytes: i64,
 }
 
 /// The handles of the two statements whose results show whether more is due.
-pub(super) struct Pruned {
-    due: Handle<Due>,
+pub(super) struct RemainingWork {
+    due: Handle<DueMails>,
     provider_events: Handle<()>,
 }
 
-impl Pruned {
+impl RemainingWork {
     /// How many mails the next transaction may prune, judging by their average size; `None` if nothing is due.
-    pub(super) fn next(&self, results: &Results) -> Result<Option<i64>, DatabaseError> {
-        let Due { mails, bytes } = results.one(&self.due)?;
+    pub(super) fn next_mails_max(&self, results: &Results) -> Result<Option<i64>, DatabaseError> {
+        let DueMails { mails, bytes } = results.one(&self.due)?;
         let has_more = mails > 0 || results.affected(&self.provider_events)? >= PROVIDER_EVENTS_MAX.unsigned_abs();
         // This is `BYTES_MAX` divided by the average size.
         let fitting = mails.saturating_mul(BYTES_MAX).checked_div(bytes).unwrap_or(0);
@@ -95,122 +96,128 @@ impl Pruned {
     }
 }
 
-/// Adds the statements that prune the next mails settled at or before `settled_until`.
-///
-/// Their order matters: `mark_pruned` and `mark_contents_gone` remove the mails from the selection that the statements
-/// before them share.
+/// Adds the statements that prune one page of every kind of data that dates from `cutoff` or earlier.
 ///
 /// Safe to retry: a second run prunes the next rows.
-pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, mails_max: i64) -> Pruned {
-    // Advance the start of the event feed that apps read, and delete the events and webhook deliveries before it.
-    // Deliveries that began within `FAILING_FOR` stay, because an alarm still counts them.
+pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, cutoff: Millis, mails_max: i64) -> RemainingWork {
+    add_event_feed(transaction, now, cutoff);
+    add_mails(transaction, now, cutoff, mails_max);
+    // `grave_until` is the earlier cut-off for serious events: complaints and permanent bounces that match no mail.
+    let provider_events = transaction.fetch(query!(
+        "relay/prune_provider_events",
+        received_until = cutoff,
+        rows_max = PROVIDER_EVENTS_MAX,
+        grave_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
+    ));
+    add_resolved_mails(transaction, cutoff);
+    transaction.add(query!(
+        "relay/prune_quarantine",
+        closed_until = cutoff,
+        rows_max = SMALL_ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_quarantined_bodies",
+        seen_until = cutoff,
+        rows_max = QUARANTINED_BODIES_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_operations",
+        given_until = now.get().saturating_sub(OPERATION_ID_KEPT_MS),
+        rows_max = SMALL_ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_refused_mails",
+        refused_until = cutoff,
+        rows_max = SMALL_ROWS_MAX
+    ));
+    let due = transaction.fetch(query!(
+        "relay/next_to_prune",
+        settled_until = cutoff,
+        rows_max = MAILS_MAX
+    ));
+    RemainingWork { due, provider_events }
+}
+
+/// Prunes the oldest finished mails, and returns a handle that counts them. Every statement selects the same mails,
+/// those not yet marked as pruned, so the one that marks them must come last.
+fn add_mails(transaction: &mut TransactionBuilder, now: Millis, cutoff: Millis, mails_max: i64) -> Handle<()> {
+    transaction.add(query!(
+        "relay/prune_contents",
+        settled_until = cutoff,
+        rows_max = mails_max
+    ));
+    // "Secret links" are the rows through which a corrected mail finds the one-time codes of an earlier version.
+    transaction.add(query!(
+        "relay/prune_secret_links",
+        settled_until = cutoff,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_attachments",
+        settled_until = cutoff,
+        rows_max = mails_max
+    ));
+    // The stored body of a batch request to the provider contains the mail too.
+    transaction.add(query!(
+        "relay/prune_in_requests",
+        settled_until = cutoff,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_attempts",
+        settled_until = cutoff,
+        rows_max = mails_max
+    ));
+    transaction.add(query!(
+        "relay/prune_events",
+        settled_until = cutoff,
+        rows_max = mails_max
+    ));
+    transaction.fetch(query!(
+        "relay/mark_pruned",
+        settled_until = cutoff,
+        rows_max = mails_max,
+        now = now
+    ))
+}
+
+/// Prunes the mails whose outcome was unknown, and that an operator has resolved. They keep the state `unknown` and
+/// never count as finished, so `add_mails` misses them. As there, the statement that marks them must come last.
+fn add_resolved_mails(transaction: &mut TransactionBuilder, cutoff: Millis) {
+    transaction.add(query!(
+        "relay/prune_resolved_contents",
+        settled_until = cutoff,
+        rows_max = FEW_MAILS
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_attachments",
+        settled_until = cutoff,
+        rows_max = FEW_MAILS
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_secret_links",
+        settled_until = cutoff,
+        rows_max = FEW_MAILS
+    ));
+    transaction.add(query!(
+        "relay/mark_contents_gone",
+        settled_until = cutoff,
+        rows_max = FEW_MAILS
+    ));
+}
+
+/// Advances the start of the event feed that apps read, and deletes the events and webhook deliveries before it.
+/// Deliveries that began within `FAILING_FOR` stay, because an alarm still counts them.
+fn add_event_feed(transaction: &mut TransactionBuilder, now: Millis, cutoff: Millis) {
     transaction.add(query!(
         "relay/move_feed",
-        settled_until = settled_until,
+        settled_until = cutoff,
         rows_max = FEED_ROWS_MAX
     ));
     transaction.add(query!("relay/prune_feed_events", rows_max = FEED_ROWS_MAX));
     transaction.add(query!(
         "relay/prune_deliveries",
         tried_until = now.minus(FAILING_FOR),
-        rows_max = PROVIDER_EVENTS_MAX
+        rows_max = WEBHOOK_DELIVERIES_MAX
     ));
-    add_mails(transaction, now, settled_until, mails_max);
-    // `grave_until` is the earlier cut-off for serious events: complaints and permanent bounces that match no mail.
-    let provider_events = transaction.fetch(query!(
-        "relay/prune_provider_events",
-        received_until = settled_until,
-        rows_max = PROVIDER_EVENTS_MAX,
-        grave_until = now.get().saturating_sub(UNMATCHED_BOUNCE_KEPT_MS)
-    ));
-    // The next four statements prune mails whose outcome was unknown, and that an operator has resolved. They keep the
-    // state `unknown` and are never settled, so `add_mails` misses them.
-    transaction.add(query!(
-        "relay/prune_resolved_contents",
-        settled_until = settled_until,
-        rows_max = FEW_MAILS
-    ));
-    transaction.add(query!(
-        "relay/prune_resolved_attachments",
-        settled_until = settled_until,
-        rows_max = FEW_MAILS
-    ));
-    transaction.add(query!(
-        "relay/prune_resolved_secret_links",
-        settled_until = settled_until,
-        rows_max = FEW_MAILS
-    ));
-    transaction.add(query!(
-        "relay/mark_contents_gone",
-        settled_until = settled_until,
-        rows_max = FEW_MAILS
-    ));
-    transaction.add(query!(
-        "relay/prune_quarantine",
-        closed_until = settled_until,
-        rows_max = CLOSED_ENTRIES_MAX
-    ));
-    transaction.add(query!(
-        "relay/prune_quarantined_bodies",
-        seen_until = settled_until,
-        rows_max = QUARANTINED_BODIES_MAX
-    ));
-    transaction.add(query!(
-        "relay/prune_operations",
-        given_until = now.get().saturating_sub(OPERATION_ID_KEPT_MS),
-        rows_max = CLOSED_ENTRIES_MAX
-    ));
-    transaction.add(query!(
-        "relay/prune_refused_mails",
-        refused_until = settled_until,
-        rows_max = CLOSED_ENTRIES_MAX
-    ));
-    let due = transaction.fetch(query!(
-        "relay/next_to_prune",
-        settled_until = settled_until,
-        rows_max = MAILS_MAX
-    ));
-    Pruned { due, provider_events }
-}
-
-/// Adds the statements for the mails' own rows. The handle counts the mails.
-fn add_mails(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis, mails_max: i64) -> Handle<()> {
-    transaction.add(query!(
-        "relay/prune_contents",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    // "Secret links" are the rows through which a corrected mail finds the one-time codes of an earlier version.
-    transaction.add(query!(
-        "relay/prune_secret_links",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_attachments",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    // The stored body of a batch request to the provider contains the mail too.
-    transaction.add(query!(
-        "relay/prune_in_requests",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_attempts",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.add(query!(
-        "relay/prune_events",
-        settled_until = settled_until,
-        rows_max = mails_max
-    ));
-    transaction.fetch(query!(
-        "relay/mark_pruned",
-        settled_until = settled_until,
-        rows_max = mails_max,
-        now = now
-    ))
 }

@@ -1,7 +1,6 @@
 //! The last transaction of a *tick*, one run of the relay, which queues due mails every minute. It records that the
 //! tick ran, for `/health`, and does a bounded amount of each housekeeping task in the same round trip.
 
-use super::release::{self, Sender};
 use super::{delete, prune};
 use crate::db::backup;
 use crate::db::monitoring::alarms::{ActiveAlarm, AlarmCheck, AlarmSettings};
@@ -29,11 +28,15 @@ pub struct TickRecord<'a> {
     pub prune_settled_until: Millis,
     /// Whether old mails are deleted.
     pub deletes: bool,
-    /// The configuration that decides which held mails can be released.
-    pub sender: Sender<'a>,
+    /// A JSON object with the known families (kinds of mail) as keys. The value is 1 if its sending is switched off.
+    pub held_families: &'a str,
+    /// The providers that this deployment can send through.
+    pub providers: &'a [&'a str],
+    /// The name of the provider account: `PROVIDER_SCOPE`.
+    pub provider_scope: &'a str,
     /// The pause scopes (`provider:NAME`) that are currently valid. Pauses of other providers are deleted.
     pub pause_scopes: &'a [String],
-    /// The families (kinds of mail) that are paused if too many of their mails bounce: `pause_on_bounces`.
+    /// The families that are paused if too many of their mails bounce: `pause_on_bounces`.
     pub guarded_families: &'a [&'a str],
     /// The inputs of the alarm check.
     pub alarm_settings: AlarmSettings,
@@ -47,7 +50,7 @@ pub struct TickRecord<'a> {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Cleanup {
     /// How many mails the next transaction may prune; `None` if nothing is past its retention.
-    pub prunes: Option<i64>,
+    pub mails_to_prune: Option<i64>,
     /// Whether this tick should run the deletion of old mails (`DELETE_AFTER_DAYS`).
     pub deletes: bool,
 }
@@ -112,9 +115,18 @@ pub async fn record_tick(
         scopes = json(&tick.pause_scopes),
         now = now
     ));
-    // Make mails due that are no longer held back by a pause (`None`: of any scope) or by the configuration.
+    // Make mails due that are no longer held back by a pause (`None`: of any scope).
     transaction.add(pauses::wake(None, now));
-    transaction.add(release::release_held_mails(&tick.sender, now));
+    // A mail whose family is switched off, or whose provider account is not configured, was postponed for an hour. If a
+    // deployment has changed that, the mail need not wait out the hour.
+    transaction.add(query!(
+        "relay/release",
+        held_families = tick.held_families,
+        providers = json(&tick.providers),
+        provider_scope = tick.provider_scope,
+        now = now,
+        rows_max = pauses::WAKE_ROWS_MAX
+    ));
     let day_due = transaction.fetch(reconciliations::due(now));
     samples::record_sample(&mut transaction, now);
     let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, tick.daily_limits);
@@ -125,7 +137,7 @@ pub async fn record_tick(
     Ok(TickFollowUp {
         remaining: results.one(&remaining)?,
         cleanup: Cleanup {
-            prunes: pruned.next(&results)?,
+            mails_to_prune: pruned.next_mails_max(&results)?,
             deletes: deletion.map_or(Ok(0), |leased| results.count(&leased))? > 0,
         },
         is_reconciliation_due: results.count(&day_due)? > 0,

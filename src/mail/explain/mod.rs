@@ -11,9 +11,10 @@ use core::time::Duration;
 
 use serde::Serialize;
 
+use super::codes::Cause;
 use super::delivery::EventKind;
 use super::facts::{Conditions, Mail, Pause};
-use super::next_step::{NextStep, StopCause, if_future, next_step};
+use super::next_step::{NextStep, if_future, next_step};
 use super::rates::{PAUSED_FOR_RATE, is_rate_reason};
 use super::route::route;
 use super::status::Status;
@@ -52,7 +53,7 @@ pub struct Explanation<'a> {
     /// When that changes by itself, where the time is known.
     pub until: Option<Millis>,
     /// Why the consumer will stop the mail instead of sending it.
-    pub stop: Option<StopCause>,
+    pub stop: Option<Cause>,
     /// The pause that blocks the mail.
     pub pause: Option<&'a Pause>,
     /// The operations that apply to the mail.
@@ -92,61 +93,53 @@ pub const INVALID_DATA_CAUSES: [&str; 7] = [
 
 /// Explains a mail. `conditions` holds the current pauses, suppressions and settings.
 pub fn explain<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> Explanation<'a> {
-    let final_explanation = |why, may: &[May]| Explanation {
+    let why = match mail.status {
+        Status::Pending | Status::Enqueued | Status::Processing | Status::Retry => {
+            return explain_unfinished(mail, conditions, now);
+        }
+        Status::Sent => explain_delivery(mail, conditions),
+        Status::Failed => Why::Refused,
+        Status::Suppressed if mail.cause == "recipient_limit" => Why::RecipientLimit,
+        Status::Suppressed => Why::Suppressed,
+        Status::Expired => Why::Expired,
+        // Both causes come from an operator's resend: the copy proved unnecessary, or it replaced this mail.
+        Status::Canceled if mail.cause == "first_was_sent" => Why::FirstWasSent,
+        Status::Canceled if mail.cause == "replaced_by_copy" => Why::Replaced,
+        Status::Canceled => Why::Canceled,
+        // Sealpost only recorded these mails, and sending them is up to another system.
+        Status::External | Status::Shadowed => Why::NotOurs,
+        Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => Why::Incomplete,
+        Status::DeadLetter => Why::Dead,
+        // An operator's verdict changes the status, so a resolved mail that is still unknown was resent.
+        Status::Unknown if mail.resolved_at.is_some() => Why::SentAgain,
+        Status::Unknown => Why::Unknown,
+    };
+    let may = match (why, conditions.suppression_of(mail, now)) {
+        (Why::NotDelivered | Why::RecipientLimit | Why::Suppressed, Some(_)) => vec![May::LiftSuppression],
+        (Why::Incomplete, _) => vec![May::Cancel],
+        (Why::Dead, _) => vec![May::RetryDead, May::Cancel],
+        (Why::Unknown, _) => vec![May::LookUp, May::Resolve],
+        _ => Vec::new(),
+    };
+    Explanation {
         why,
         until: None,
         stop: None,
         pause: None,
-        may: may.to_vec(),
-    };
-    let lift_if_suppressed: &[May] = if conditions.suppression_of(mail, now).is_some() {
-        &[May::LiftSuppression]
-    } else {
-        &[]
-    };
-    match mail.status {
-        Status::Pending | Status::Enqueued | Status::Processing | Status::Retry => {
-            explain_unfinished(mail, conditions, now)
-        }
-        Status::Sent => match mail.delivery {
-            Some(EventKind::Delivered | EventKind::Opened | EventKind::Clicked) => {
-                final_explanation(Why::Delivered, &[])
-            }
-            Some(EventKind::Complained) => final_explanation(Why::Unwanted, &[]),
-            Some(EventKind::Failed | EventKind::Suppressed | EventKind::Bounced) => {
-                final_explanation(Why::NotDelivered, lift_if_suppressed)
-            }
-            // SMTP reports no deliveries, so acceptance (`Taken`) is the last thing that will be known.
-            None if !conditions
-                .program
-                .providers
-                .reports_delivery(mail.provider.as_deref().unwrap_or_default()) =>
-            {
-                final_explanation(Why::TakenWithoutReports, &[])
-            }
-            None | Some(EventKind::Scheduled | EventKind::Sent | EventKind::Delayed) => {
-                final_explanation(Why::Taken, &[])
-            }
-        },
-        Status::Failed => final_explanation(Why::Refused, &[]),
-        Status::Suppressed if mail.cause == "recipient_limit" => {
-            final_explanation(Why::RecipientLimit, lift_if_suppressed)
-        }
-        Status::Suppressed => final_explanation(Why::Suppressed, lift_if_suppressed),
-        Status::Expired => final_explanation(Why::Expired, &[]),
-        // Both causes come from an operator's resend: the copy proved unnecessary, or it replaced this mail.
-        Status::Canceled if mail.cause == "first_was_sent" => final_explanation(Why::FirstWasSent, &[]),
-        Status::Canceled if mail.cause == "replaced_by_copy" => final_explanation(Why::Replaced, &[]),
-        Status::Canceled => final_explanation(Why::Canceled, &[]),
-        // Sealpost only recorded these mails, and sending them is up to another system.
-        Status::External | Status::Shadowed => final_explanation(Why::NotOurs, &[]),
-        Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => {
-            final_explanation(Why::Incomplete, &[May::Cancel])
-        }
-        Status::DeadLetter => final_explanation(Why::Dead, &[May::RetryDead, May::Cancel]),
-        // An operator's verdict changes the status, so a resolved mail that is still unknown was resent.
-        Status::Unknown if mail.resolved_at.is_some() => final_explanation(Why::SentAgain, &[]),
-        Status::Unknown => final_explanation(Why::Unknown, &[May::LookUp, May::Resolve]),
+        may,
+    }
+}
+
+/// Explains a sent mail by what its provider has reported.
+fn explain_delivery(mail: &Mail, conditions: &Conditions<'_>) -> Why {
+    let provider = mail.provider.as_deref().unwrap_or_default();
+    match mail.delivery {
+        Some(EventKind::Delivered | EventKind::Opened | EventKind::Clicked) => Why::Delivered,
+        Some(EventKind::Complained) => Why::Unwanted,
+        Some(EventKind::Failed | EventKind::Suppressed | EventKind::Bounced) => Why::NotDelivered,
+        // SMTP reports no deliveries, so acceptance (`Taken`) is the last thing that will be known.
+        None if !conditions.program.providers.reports_delivery(provider) => Why::TakenWithoutReports,
+        None | Some(EventKind::Scheduled | EventKind::Sent | EventKind::Delayed) => Why::Taken,
     }
 }
 

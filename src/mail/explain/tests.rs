@@ -104,7 +104,39 @@ fn cancel_is_offered_only_after_the_claim_expires() {
 
 #[test]
 fn every_reason_has_a_text() {
-    for why in Why::ALL {
+    let all = [
+        Why::BeingSent,
+        Why::ClaimLost,
+        Why::Stopped,
+        Why::TooEarly,
+        Why::WaitsForTry,
+        Why::WillExpire,
+        Why::Paused,
+        Why::OnHold,
+        Why::AppLimit,
+        Why::OtherAccount,
+        Why::WaitsForRateLimit,
+        Why::ToBePublished,
+        Why::Queued,
+        Why::Taken,
+        Why::TakenWithoutReports,
+        Why::Delivered,
+        Why::Unwanted,
+        Why::NotDelivered,
+        Why::Refused,
+        Why::Suppressed,
+        Why::RecipientLimit,
+        Why::Expired,
+        Why::Canceled,
+        Why::FirstWasSent,
+        Why::Replaced,
+        Why::NotOurs,
+        Why::Dead,
+        Why::Incomplete,
+        Why::Unknown,
+        Why::SentAgain,
+    ];
+    for why in all {
         assert!(why.text().ends_with('.'), "{why:?}");
     }
 }

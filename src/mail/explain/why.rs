@@ -80,40 +80,6 @@ pub enum Why {
 }
 
 impl Why {
-    /// Every reason.
-    pub const ALL: [Self; 30] = [
-        Self::BeingSent,
-        Self::ClaimLost,
-        Self::Stopped,
-        Self::TooEarly,
-        Self::WaitsForTry,
-        Self::WillExpire,
-        Self::Paused,
-        Self::OnHold,
-        Self::AppLimit,
-        Self::OtherAccount,
-        Self::WaitsForRateLimit,
-        Self::ToBePublished,
-        Self::Queued,
-        Self::Taken,
-        Self::TakenWithoutReports,
-        Self::Delivered,
-        Self::Unwanted,
-        Self::NotDelivered,
-        Self::Refused,
-        Self::Suppressed,
-        Self::RecipientLimit,
-        Self::Expired,
-        Self::Canceled,
-        Self::FirstWasSent,
-        Self::Replaced,
-        Self::NotOurs,
-        Self::Dead,
-        Self::Incomplete,
-        Self::Unknown,
-        Self::SentAgain,
-    ];
-
     /// Returns the text for a waiting mail that the provider may already have accepted; `None` if the usual text
     /// applies.
     pub const fn text_if_maybe_accepted(self) -> Option<&'static str> {

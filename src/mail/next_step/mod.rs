@@ -28,7 +28,7 @@ pub enum NextStep<'a> {
     /// The mail is held back, for example by a pause or a daily limit.
     Wait(Waiting<'a>),
     /// The mail must not be sent any more, and ends in this state.
-    Stop(Status, StopCause),
+    Stop(Status, Cause),
     /// The mail is finished, or waits for an operator's decision.
     Nothing,
 }
@@ -46,61 +46,7 @@ pub enum Payload {
 }
 
 /// Why a mail must not be sent any more.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StopCause {
-    /// The provider may have accepted the mail and forgotten its idempotency key, so a retry could send it twice.
-    ProviderWindowClosed,
-    /// The mail is an operator's resend, and the original turned out to have been sent.
-    FirstWasSent,
-    /// It was a dead letter, and an operator has sent it again as a new mail.
-    ReplacedByCopy,
-    /// The mail was a dead letter, and an operator resent it to some of its recipients, who would get it twice.
-    PartlySentAgain,
-    /// The app canceled the mail while a consumer was processing it.
-    CanceledByProducer,
-    /// The recipient is on the suppression list.
-    RecipientSuppressed,
-    /// The mail's deadline has passed.
-    WindowMissed,
-    /// The Worker crashed too often while processing only this mail, so the mail is probably the cause.
-    ClaimsExhausted,
-    /// The deployed version cannot render the mail, because it lacks the family or the template. "Unclaimed" means that
-    /// no family recognises the mail as its own.
-    OutboxIdUnclaimed,
-}
-
-impl StopCause {
-    /// The cause that is stored with the stopped mail.
-    pub const fn cause(self) -> Cause {
-        match self {
-            Self::ProviderWindowClosed => Cause::ProviderWindowClosed,
-            Self::FirstWasSent => Cause::FirstWasSent,
-            Self::ReplacedByCopy => Cause::ReplacedByCopy,
-            Self::PartlySentAgain => Cause::PartlySentAgain,
-            Self::CanceledByProducer => Cause::CanceledByProducer,
-            Self::RecipientSuppressed => Cause::RecipientSuppressed,
-            Self::WindowMissed => Cause::WindowMissed,
-            Self::ClaimsExhausted => Cause::ClaimsExhausted,
-            Self::OutboxIdUnclaimed => Cause::OutboxIdUnclaimed,
-        }
-    }
-
-    /// The code in the database and in responses.
-    pub const fn as_str(self) -> &'static str {
-        self.cause().as_str()
-    }
-
-    /// The final state of the stopped mail, provided that no provider can have accepted it.
-    const fn state(self) -> Status {
-        match self {
-            Self::ProviderWindowClosed => Status::Unknown,
-            Self::FirstWasSent | Self::ReplacedByCopy | Self::CanceledByProducer => Status::Canceled,
-            Self::RecipientSuppressed => Status::Suppressed,
-            Self::WindowMissed => Status::Expired,
-            Self::PartlySentAgain | Self::ClaimsExhausted | Self::OutboxIdUnclaimed => Status::DeadLetter,
-        }
-    }
-}
+pub type StopCause = Cause;
 
 /// Decides what happens to a mail next.
 pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -> NextStep<'a> {
@@ -110,12 +56,12 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     if let Some(end) = if_future(mail.claim_expires_at, now) {
         return NextStep::NotDue(Why::BeingSent, Some(end));
     }
-    if let Some(cause) = stop_cause(mail, conditions, now) {
+    if let Some((state_if_unsent, cause)) = reason_to_stop(mail, conditions, now) {
         // `first_copy_provider` is set if a request that a `SecondCopy` replaced may have been accepted.
         let state = if mail.may_have_been_accepted() || mail.first_copy_provider.is_some() {
             Status::Unknown
         } else {
-            cause.state()
+            state_if_unsent
         };
         return NextStep::Stop(state, cause);
     }
@@ -156,8 +102,9 @@ pub fn next_step<'a>(mail: &Mail, conditions: &'a Conditions<'_>, now: Millis) -
     )
 }
 
-/// Returns the first reason why the mail must not be sent any more, if there is one.
-fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<StopCause> {
+/// Returns the first reason why the mail must not be sent any more, with the state in which it ends unless a
+/// provider may have accepted it.
+fn reason_to_stop(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<(Status, Cause)> {
     let program = &conditions.program;
     let is_due = if_future(mail.due_at(), now).is_none();
     // An outdated frozen request is replaced only when the mail is due, so no template is needed before then.
@@ -170,23 +117,29 @@ fn stop_cause(mail: &Mail, conditions: &Conditions<'_>, now: Millis) -> Option<S
     let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
     if program.deduplicated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
-        Some(StopCause::ProviderWindowClosed)
+        // The provider may have accepted the mail and forgotten its idempotency key, so a retry could send it twice.
+        Some((Status::Unknown, Cause::ProviderWindowClosed))
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
-        Some(StopCause::FirstWasSent)
+        // The mail is an operator's resend, and the original turned out to have been sent.
+        Some((Status::Canceled, Cause::FirstWasSent))
     } else if is_copied && mail.copied_recipients >= mail.recipients.len() {
-        Some(StopCause::ReplacedByCopy)
+        Some((Status::Canceled, Cause::ReplacedByCopy))
     } else if can_be_stopped && mail.called_off_at.is_some() {
-        Some(StopCause::CanceledByProducer)
+        // The app canceled the mail while a consumer was processing it.
+        Some((Status::Canceled, Cause::CanceledByProducer))
     } else if can_be_stopped && conditions.suppression_of(mail, now).is_some() {
-        Some(StopCause::RecipientSuppressed)
+        Some((Status::Suppressed, Cause::RecipientSuppressed))
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
-        Some(StopCause::WindowMissed)
+        Some((Status::Expired, Cause::WindowMissed))
     } else if is_copied {
-        Some(StopCause::PartlySentAgain)
+        // Some of its recipients would get it twice.
+        Some((Status::DeadLetter, Cause::PartlySentAgain))
     } else if mail.isolated_crashes >= program.isolated_crashes_max {
-        Some(StopCause::ClaimsExhausted)
+        // The Worker crashed too often while processing only this mail, so the mail is probably the cause.
+        Some((Status::DeadLetter, Cause::ClaimsExhausted))
     } else if needs_a_request && !program.can_render(mail) {
-        Some(StopCause::OutboxIdUnclaimed)
+        // The deployed version lacks the mail's family or template.
+        Some((Status::DeadLetter, Cause::OutboxIdUnclaimed))
     } else {
         None
     }

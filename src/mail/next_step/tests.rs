@@ -297,16 +297,16 @@ fn each_reason_to_stop_a_mail_gives_its_final_state() {
     check(
         &conditions,
         vec![
-            ("first sent", repeats_a_sent_one, stopped(Status::Canceled, StopCause::FirstWasSent)),
-            ("canceled", canceled, stopped(Status::Canceled, StopCause::CanceledByProducer)),
-            ("suppressed", to("eve", mail()), stopped(Status::Suppressed, StopCause::RecipientSuppressed)),
+            ("first sent", repeats_a_sent_one, stopped(Status::Canceled, Cause::FirstWasSent)),
+            ("canceled", canceled, stopped(Status::Canceled, Cause::CanceledByProducer)),
+            ("suppressed", to("eve", mail()), stopped(Status::Suppressed, Cause::RecipientSuppressed)),
             ("suppressed for another family", to("kim", mail()), sent),
             ("a lifted suppression", to("bob", mail()), sent),
-            ("too late", too_late, stopped(Status::Expired, StopCause::WindowMissed)),
-            ("crashes Workers", crashing, stopped(Status::DeadLetter, StopCause::ClaimsExhausted)),
-            ("unknown", of_family("gone", mail()), stopped(Status::DeadLetter, StopCause::OutboxIdUnclaimed)),
-            ("key forgotten", key_expired, stopped(Status::Unknown, StopCause::ProviderWindowClosed)),
-            ("suppressed too late", maybe_sent_to_eve, stopped(Status::Unknown, StopCause::RecipientSuppressed)),
+            ("too late", too_late, stopped(Status::Expired, Cause::WindowMissed)),
+            ("crashes Workers", crashing, stopped(Status::DeadLetter, Cause::ClaimsExhausted)),
+            ("unknown", of_family("gone", mail()), stopped(Status::DeadLetter, Cause::OutboxIdUnclaimed)),
+            ("key forgotten", key_expired, stopped(Status::Unknown, Cause::ProviderWindowClosed)),
+            ("suppressed too late", maybe_sent_to_eve, stopped(Status::Unknown, Cause::RecipientSuppressed)),
         ],
     );
 }

@@ -39,6 +39,20 @@ const PROBE_INTERVAL_GROWTH_MAX: u32 = 8;
 /// because only the health check may be broken.
 const TRUSTED_CHECK_PAUSES: u32 = 45;
 
+/// The end of the wait for a provider that is passed over in favour of a safer one.
+const FOREVER: Millis = Millis::new(i64::MAX);
+
+/// The risk of an attempt at a provider, from lowest to highest.
+#[derive(PartialEq, PartialOrd)]
+enum Risk {
+    NotPaused,
+    PartiallyPaused,
+    /// Its pause has expired, and a real mail should probe it from this time on (Unix ms). Sooner is safer.
+    AwaitsProbe(i64),
+    /// Its pause blocks the mail, or its health checks fail.
+    Down,
+}
+
 /// The inputs for routing one mail.
 #[derive(Clone, Copy, Debug)]
 pub struct Route<'m, 'a> {
@@ -135,7 +149,7 @@ impl<'a> Route<'_, 'a> {
             let checked_at = providers
                 .is_for_ambiguous_failure(pause)
                 .then(|| self.now.plus(HEALTH_CHECK_POLL));
-            self.for_pause(Wait::ProviderDown, pause, other)
+            self.pause_wait(Wait::ProviderDown, pause, other)
                 .map_or(checked_at, |waiting| waiting.until)
         });
         Some(until.unwrap_or(self.now).since(self.now))
@@ -146,22 +160,21 @@ impl<'a> Route<'_, 'a> {
     fn family_wait(&self, provider: &str) -> Option<Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
         let waits =
-            ["*", &mail.family].map(|scope| self.for_pause(Wait::Paused, self.conditions.pause(scope)?, provider));
+            ["*", &mail.family].map(|scope| self.pause_wait(Wait::Paused, self.conditions.pause(scope)?, provider));
         // `max_by_key` returns the last of equals, so `rev` makes the pause of all mail win a tie.
         if let Some(longest) = waits.into_iter().flatten().rev().max_by_key(|waiting| waiting.until) {
             return Some(longest);
         }
         // A mail's provider request is stored before its first attempt. `keeps_its_request` means that it will be
         // reused.
-        let (mode, keeps_its_request) = (program.mode_of(&mail.family), program.keeps_request_of(mail));
-        // A family whose sending is switched off (its mode is not `Live`) holds all its mails.
-        //
-        // If this version lacks the family (`mode` is `None`), its quiet hours and rate limit are unknown, so a mail
-        // that keeps its request is held too, unless it is in doubt. Retrying such a mail cannot create a duplicate,
-        // and must happen before the provider forgets the idempotency key.
-        if mode.map_or(keeps_its_request && !mail.may_have_been_accepted(), |mode| {
-            mode != Mode::Live
-        }) {
+        let keeps_its_request = program.keeps_request_of(mail);
+        let is_on_hold = match program.mode_of(&mail.family) {
+            Some(mode) => mode != Mode::Live,
+            // This version lacks the family, so its quiet hours and rate limit are unknown. A mail in doubt is retried
+            // anyway: that cannot create a duplicate, and must happen before the provider forgets the idempotency key.
+            None => keeps_its_request && !mail.may_have_been_accepted(),
+        };
+        if is_on_hold {
             return Some(Waiting::open_ended(Wait::OnHold));
         }
         // A stored request can be repeated only through the provider account for which it was built.
@@ -169,7 +182,7 @@ impl<'a> Route<'_, 'a> {
     }
 
     /// Returns the wait caused by one pause, or `None` if the mail is exempt from the pause or may be its probe.
-    fn for_pause(&self, wait: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
+    fn pause_wait(&self, wait: Wait, pause: &'a Pause, provider: &str) -> Option<Waiting<'a>> {
         let (mail, program) = (self.mail, &self.conditions.program);
         if pause.is_partial() && program.passes_partial_pause(mail, provider) {
             return None;
@@ -200,64 +213,69 @@ impl<'a> Route<'_, 'a> {
 
     /// Returns the wait caused by the pause of `provider`. `providers` are all candidates for this mail.
     fn provider_wait(&self, provider: &str, providers: &[&str]) -> Option<Waiting<'a>> {
-        let (mail, now) = (self.mail, self.now);
         let pause = self.conditions.pause(&pause_scope(provider))?;
-        let wait_until = |until| Waiting::for_pause(Wait::ProviderDown, pause, until);
-        if let Some(waiting) = self.for_pause(Wait::ProviderDown, pause, provider) {
+        if let Some(waiting) = self.pause_wait(Wait::ProviderDown, pause, provider) {
             return Some(waiting);
         }
-        // The pause would let this mail through. The rest decides whether the mail should risk being the probe. If
-        // health checks cannot detect the fault, `mail_probes_at` says when a real mail is needed. Otherwise one is
-        // needed when `trusted_for` has passed since a real mail last failed; that time grows with the length of the
-        // outage.
+        // The pause would let this mail through, so the question is whether the mail should risk being its probe.
+        let is_safer = |other: &&str| !has_failed(self.mail, other) && self.risk(other) < self.risk(provider);
+        let until = if providers.iter().any(is_safer) {
+            // Only a mail in its first claim passes up the safer provider. A consumer sends probes last and may run
+            // out of rate limit before them, so a mail that was the probe in every claim might never be sent.
+            if self.needs_mail_as_probe(pause) && self.mail.claim_count <= 1 {
+                return None;
+            }
+            FOREVER
+        } else if providers.len() > 1 && self.is_probe_too_risky(pause) {
+            self.now.plus(HEALTH_CHECK_POLL)
+        } else {
+            return None;
+        };
+        Some(Waiting::for_pause(Wait::ProviderDown, pause, until))
+    }
+
+    /// Whether it is time to test a paused provider with a real mail instead of health checks.
+    fn needs_mail_as_probe(&self, pause: &Pause) -> bool {
+        // This time is set if health checks cannot detect the fault.
+        if let Some(at) = pause.mail_probes_at {
+            return at <= self.now.get();
+        }
         let failed_at = Millis::new(pause.mail_failed_at);
-        let trusted_for = probe_interval(
+        let checks_trusted_for = probe_interval(
             self.conditions.program.pause.saturating_mul(TRUSTED_CHECK_PAUSES),
             failed_at.since(Millis::new(pause.created_at)),
         );
-        let needs_real_probe = pause.mail_probes_at.map_or(failed_at.plus(trusted_for), Millis::new) <= now;
-        let is_safer = |other: &&str| !has_failed(mail, other) && self.risk(other) < self.risk(provider);
-        if providers.iter().any(is_safer) {
-            // Skip this provider, by an endless wait, so that `choose` picks the safer one. The exception is a mail in
-            // its first claim when a real probe is needed. A consumer sends probes last and may run out of rate limit
-            // before them, so a mail that was chosen as the probe in every claim might never be sent.
-            return (!needs_real_probe || mail.claim_count > 1).then(|| wait_until(Millis::new(i64::MAX)));
-        }
-        // No provider is safer. If the pause followed a failure such as a timeout, probing could leave the mail in
-        // doubt, so a mail that has another provider still avoids this one: as long as health checks fail, or for its
-        // first few claims if they cannot detect the fault.
-        let avoids_probing =
-            !needs_real_probe && (pause.mail_probes_at.is_none() || mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE);
-        (avoids_probing && providers.len() > 1 && self.conditions.program.providers.is_for_ambiguous_failure(pause))
-            .then(|| wait_until(now.plus(HEALTH_CHECK_POLL)))
+        failed_at.plus(checks_trusted_for) <= self.now
     }
 
-    /// Ranks a provider by the risk of an attempt there; lower is safer. The order is: not paused, partially paused,
-    /// expired pauses by how soon a mail should probe them, and last a provider that is blocked or fails its health
-    /// checks.
-    fn risk(&self, provider: &str) -> i64 {
+    /// Whether probing could leave the mail in doubt, as after a timeout, and can still be put off.
+    fn is_probe_too_risky(&self, pause: &Pause) -> bool {
+        let checks_detect_fault = pause.mail_probes_at.is_none();
+        self.conditions.program.providers.is_for_ambiguous_failure(pause)
+            && !self.needs_mail_as_probe(pause)
+            && (checks_detect_fault || self.mail.claim_count <= CLAIMS_BEFORE_RISKY_PROBE)
+    }
+
+    fn risk(&self, provider: &str) -> Risk {
         match self.conditions.pause(&pause_scope(provider)) {
-            None => i64::MIN,
-            Some(pause) if self.for_pause(Wait::ProviderDown, pause, provider).is_some() => i64::MAX,
-            // -1 sorts before the timestamps of the next case.
-            Some(pause) if pause.is_partial() => -1,
-            Some(pause) => pause.mail_probes_at.unwrap_or(i64::MAX),
+            None => Risk::NotPaused,
+            Some(pause) if self.pause_wait(Wait::ProviderDown, pause, provider).is_some() => Risk::Down,
+            Some(pause) if pause.is_partial() => Risk::PartiallyPaused,
+            Some(pause) => pause.mail_probes_at.map_or(Risk::Down, Risk::AwaitsProbe),
         }
     }
 
     /// Returns when a mail that this pause blocks should check again, or `None` if the pause has expired and has no
     /// probe yet.
     fn in_force_until(&self, pause: &Pause) -> Option<Millis> {
-        // The tuple is: not expired yet, a probe is running, the caller has chosen another mail as the probe.
-        match (
-            pause.until > self.now.get(),
-            pause.probing,
-            self.probes.contains(&pause.scope),
-        ) {
-            (true, false, _) => Some(Millis::new(pause.until)),
-            (false, _, false) => None,
-            // Another mail or a health check is probing, so the pause may end at any moment.
-            _ => Some(self.now.plus(PROBE_POLL)),
+        // While another mail or a health check is probing, the pause may end at any moment.
+        let next_poll = self.now.plus(PROBE_POLL);
+        if pause.until <= self.now.get() {
+            self.probes.contains(&pause.scope).then_some(next_poll)
+        } else if pause.probing {
+            Some(next_poll)
+        } else {
+            Some(Millis::new(pause.until))
         }
     }
 }

@@ -24,15 +24,15 @@ pub(super) fn merge_into_batches(
 ) -> Vec<ProviderRequest> {
     // Requests with the same key may share a call. `None` means that the request must be sent alone.
     let key_of = |request: &ProviderRequest| {
-        let claimed = request.mails.first().filter(|_| !request.is_frozen())?;
+        let claimed = request.mails.first()?;
         let (mail, family) = (&claimed.mail, claimed.family?);
         // `at_least_once` permits a second copy after an unclear result, which is never done for a batch.
         let goes_alone = mail.goes_alone || claimed.has_files || family.at_least_once;
-        if goes_alone || !config.providers.takes_batches_of(family.name) {
+        if request.is_frozen() || goes_alone || !config.providers.takes_batches_of(family.name) {
             return None;
         }
         // Unless the family sets `batch`, only mails that the app submitted together share a call.
-        let app_batch_id = mail.batch_of.clone().filter(|_| !family.batch);
+        let app_batch_id = if family.batch { None } else { mail.batch_of.clone() };
         // The window is how long the provider honours an idempotency key, and so how long retries may go on.
         let window = config.providers.window(request.provider);
         let (hours, retry_period) = (claimed.hours.as_ref(), (now, now.plus(window.usable())));

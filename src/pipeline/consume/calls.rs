@@ -54,7 +54,7 @@ struct CallRound<'a, 'claim, W> {
 pub(super) async fn call_all<W: World>(
     world: &W,
     config: &Config,
-    (claim, conditions): (&Claim, &Conditions<'_>),
+    claim: &Claim,
     breaker: &mut Breaker<'_>,
     round: Vec<(&ProviderRequest, Millis, Lane)>,
 ) -> Vec<Change> {
@@ -62,7 +62,7 @@ pub(super) async fn call_all<W: World>(
         world,
         config,
         claim,
-        conditions,
+        conditions: breaker.conditions,
         breaker: RefCell::new(breaker),
         handovers: Handovers::default(),
         next_call_at: RefCell::default(),
@@ -168,7 +168,7 @@ impl<W: World> CallRound<'_, '_, W> {
             return release(request, NotCalled::LeaseTooShort, &history, config);
         }
         let mut breaker = self.breaker.borrow_mut();
-        let (changes, signal) = after_response((request, history), (provider, &response), &breaker, config);
+        let (changes, signal) = after_response(request, history, provider, &response, &breaker, config);
         breaker.observe(signal, &claimed.mail, request.provider, now);
         if provider.has_dialogue() {
             // Let the next handover transaction store these results early, in case this Worker crashes.

@@ -41,38 +41,37 @@ impl DailyQuota {
             return None;
         }
         // Count on a copy. `take` updates the real counts, once the request is certain to go out.
-        let (mut added_by_app, mut reasons, is_urgent) = (self.added_by_app.clone(), Vec::new(), request.is_urgent());
-        for claimed in &mut request.mails {
+        let mut added_by_app = self.added_by_app.clone();
+        let is_urgent = request.is_urgent();
+        // A mail that is within the limit waits only if another mail of its batch is not.
+        let mut reasons = vec![NotCalled::BatchStopped; request.mails.len()];
+        for (claimed, reason) in request.mails.iter_mut().zip(&mut reasons) {
+            let Some(allowance) = self.allowance_of(&claimed.mail.id) else {
+                continue;
+            };
             // A deliberate second copy of a mail is exempt, since its first copy was counted.
-            let allowance = self
-                .allowance_of(&claimed.mail.id)
-                .filter(|_| claimed.mail.first_copy_provider.is_none());
-            // Give the mail its place, and keep the allowance only if that place is at or above the limit (`ceiling`).
-            let exceeded_allowance = allowance.filter(|allowance| {
-                let next_place = || {
-                    allowance
-                        .used
-                        .saturating_add(fetch_and_add(&mut added_by_app, allowance.app, claimed.recipients()))
-                };
-                let used_before = allowance.place.unwrap_or_else(next_place);
-                claimed.place = Some(Place {
-                    app: allowance.app,
-                    day: allowance.day,
-                    used_before,
-                });
-                used_before >= allowance.ceiling
+            if claimed.mail.first_copy_provider.is_some() {
+                continue;
+            }
+            let used_before = allowance.place.unwrap_or_else(|| {
+                let added = fetch_and_add(&mut added_by_app, allowance.app, claimed.recipients());
+                allowance.used.saturating_add(added)
             });
-            reasons.push(match exceeded_allowance {
+            claimed.place = Some(Place {
+                app: allowance.app,
+                day: allowance.day,
+                used_before,
+            });
+            if used_before >= allowance.ceiling {
                 // `counted` is the app's stored count, and `used` adds the mails that other consumers hold. If only
                 // those exceed the limit, they may yet be released, so an urgent mail checks again shortly.
-                Some(allowance) if is_urgent && allowance.counted < allowance.ceiling.min(allowance.used) => {
+                *reason = if is_urgent && allowance.counted < allowance.ceiling.min(allowance.used) {
                     NotCalled::Waits(Wait::RateLimited, now.plus(SHORT_WAIT))
-                }
-                // The mail gets no due time. The scheduled job wakes it when quota is available.
-                Some(_) => NotCalled::Waits(Wait::AppLimit, NEVER),
-                // This mail is within the limit, and waits only if another mail of its batch is not.
-                None => NotCalled::BatchStopped,
-            });
+                } else {
+                    // The mail gets no due time. The scheduled job wakes it when quota is available.
+                    NotCalled::Waits(Wait::AppLimit, NEVER)
+                };
+            }
         }
         reasons
             .iter()
@@ -86,7 +85,7 @@ impl DailyQuota {
             let is_new = self
                 .allowance_of(&claimed.mail.id)
                 .is_some_and(|allowance| allowance.place.is_none());
-            if let Some(place) = claimed.place.filter(|_| is_new) {
+            if is_new && let Some(place) = claimed.place {
                 fetch_and_add(&mut self.added_by_app, place.app, claimed.recipients());
             }
         }

@@ -19,7 +19,7 @@ use crate::mail::codes::Cause;
 use crate::mail::message::attachment::{Bytes, StoredFile};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::mail::time::backoff::{backoff, doubled};
+use crate::mail::time::backoff::doubled;
 use crate::mail::wait::Wait;
 use crate::pipeline::files::{CONNECTIONS_MAX, log_failure};
 use crate::ports::file_store::FileStore;
@@ -77,13 +77,13 @@ pub(super) async fn load_files<W: World>(
             Err(cause) => cause,
         };
         let history = request.history(world);
-        let (now, random) = (history.now, history.random);
+        let now = history.now;
         let reason = if cause == Cause::WorkerBusy {
             NotCalled::Waits(Wait::WorkerBusy, now.plus(BUSY_WAIT))
         } else if cause == Cause::FilesUnavailable {
             // Skip the store for the remaining requests: each could run into the timeout and use up the lease.
             store = None;
-            let wait = backoff(UNAVAILABLE_WAIT, history.idle_claims.saturating_add(1), random);
+            let wait = history.backoff(UNAVAILABLE_WAIT, history.uncounted_attempts);
             NotCalled::Waits(Wait::FilesUnavailable, now.plus(wait))
         } else {
             // A file is missing or corrupt, which no retry can fix.

@@ -55,22 +55,20 @@ impl<W: World> Handover for Dialogue<'_, W> {
     /// uses this to decide when to send without them.
     fn waited(&self) -> Waited {
         let mail = &self.claimed.mail;
-        let (now, deferrals) = (
-            self.world.clock().now(),
-            mail.refusals.iter().find_map(|refusals| refusals.deferrals),
-        );
-        let (tries, time) = deferrals.map_or_else(Default::default, |(tries, since)| {
-            (tries, now.since(Millis::new(since)))
+        let now = self.world.clock().now();
+        let deferrals = mail.refusals.iter().find_map(|refusals| refusals.deferrals);
+        let (attempts, time) = deferrals.map_or_else(Default::default, |(attempts, since)| {
+            (attempts, now.since(Millis::new(since)))
         });
         // The time until the mail expires, minus one run of the scheduled job, by which a retry may be late.
         let time_left = mail
             .not_after
             .map(|end| Millis::new(end).since(now).saturating_sub(self.timing.tick));
         Waited::of(
-            tries,
+            attempts,
             time,
             time_left,
-            self.claimed.is_last_try(),
+            self.claimed.is_last_attempt(),
             self.timing.backoff_base,
         )
     }
@@ -98,9 +96,7 @@ impl<W: World> Handover for Dialogue<'_, W> {
             *recorded_attempts = Some(result.unwrap_or_default());
         }
         let claim_time_left = self.claim.expires_at.minus(self.timing.skew).since(clock.now());
-        let is_recorded = recorded_attempts
-            .as_ref()
-            .is_some_and(|recorded_attempts| recorded_attempts.contains(attempt));
+        let is_recorded = recorded_attempts.as_ref().is_some_and(|ids| ids.contains(attempt));
         let may_proceed = is_recorded && claim_time_left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
         self.is_aborted.set(!may_proceed);
         may_proceed.then(|| claim_time_left.min(self.timing.last_reply_time()))

@@ -9,7 +9,7 @@ use core::time::Duration;
 
 use futures_util::future::join_all;
 
-use super::breaker::{Failure, Signal};
+use super::breaker::Signal;
 use super::decide::{Case, Role, decide};
 use super::settle::log_pauses;
 use crate::config::Config;
@@ -53,25 +53,21 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
     // Collects the pauses to renew (`pauses`), to end (`ended`), and to free for another probe (`probed`).
     let mut findings = Findings::default();
     for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
-        if let Some(Signal::Fails(failure)) = signal {
+        if let Some(Signal::Fails(mut failure)) = signal {
             // With each renewal, a pause's length doubles from `first` up to `max`. A fault that ends by itself, such
             // as an outage, stays at `first`, so that every run rechecks it. Other faults back off, since repeating a
             // wrong password could lock the account.
-            let max = if ends_by_itself(failure.reason) {
-                failure.first
-            } else {
-                failure.max
-            };
+            if ends_by_itself(failure.reason) {
+                failure.max = failure.first;
+            }
             // The two `None`s mean that no mail caused this pause, and that no real mail needs to probe it: checks
             // detect this fault, so they will also detect its end.
-            findings
-                .pauses
-                .push(Failure { max, ..failure }.pause(vec![scope], None, None));
+            findings.pauses.push(failure.pause(vec![scope], None, None));
         } else {
             // `is_proof` is false if a check might miss the fault that caused the pause. Passing then ends nothing.
-            findings
-                .ended
-                .extend((is_proof && passes(signal)).then(|| scope.clone()));
+            if is_proof && passes(signal) {
+                findings.ended.insert(scope.clone());
+            }
             findings.probed.push(scope);
         }
     }
@@ -84,10 +80,7 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
 /// Whether the check passed. A request without a recipient is expected to be refused, so refusals (`Works`,
 /// `Unexplained`) pass unless they point to a fault of the provider or account.
 const fn passes(signal: Option<Signal>) -> bool {
-    matches!(
-        signal,
-        Some(Signal::Accepted | Signal::Works | Signal::Unexplained { .. })
-    )
+    matches!(signal, Some(Signal::Accepted | Signal::Works | Signal::Unexplained(_)))
 }
 
 /// Checks the provider up to `PASSES` times, stopping at the first failure, and returns the last result.
@@ -116,7 +109,7 @@ async fn call<W: World>(world: &W, config: &Config, scope: &str) -> Option<Signa
     let responses = provider.classify(&response, &body, None, world.clock().now());
     // Interpret the response as for a single mail at its primary provider, and keep only the health signal.
     let case = Case {
-        role: Role::Own,
+        role: Role::Primary,
         ..Case::default()
     };
     Some(decide(responses.first()?, case, config.timing_of(provider.name())).1)

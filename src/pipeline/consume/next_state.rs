@@ -66,10 +66,12 @@ pub(super) fn due_after(waiting: &Waiting<'_>, request: &ProviderRequest, now: M
     // time would use up the daily limits of Cloudflare's free plan. So the backlog also sleeps for as long as the pause
     // has lasted, and `wake.sql` wakes mails for the tests.
     let is_backlog = waiting.wait == Wait::Paused && !request.is_urgent();
-    let quota = waiting
-        .pause
-        .filter(|pause| is_backlog && pause.is_for_a_quota() && pause.until == until.get());
-    quota.map_or(until, |pause| until.plus(now.since(Millis::new(pause.created_at))))
+    match waiting.pause {
+        Some(pause) if is_backlog && pause.is_for_a_quota() && pause.until == until.get() => {
+            until.plus(now.since(Millis::new(pause.created_at)))
+        }
+        _ => until,
+    }
 }
 
 /// The changes that end the claim on a request's mails without a call.
@@ -113,19 +115,21 @@ pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &His
         ),
         NotCalled::InvocationFull => with_error(Cause::InvocationFull, SHORT_WAIT),
     };
-    let ends = matches!(reason, NotCalled::Ends(..));
-    Change {
+    let mut change = change(claimed, &decision, history, timing);
+    if let NotCalled::Ends(..) = reason {
         // If the mail becomes a dead letter, the fault is on our side, since no provider was called.
-        dead_class: ends.then_some("pipeline"),
-        template_version: claimed.template_version.filter(|_| ends),
-        ..change(claimed, &decision, history, timing)
+        change.dead_class = Some("pipeline");
+        change.template_version = claimed.template_version;
     }
+    change
 }
 
 /// Returns the next states of a request's mails after its call, and the signal for the circuit breaker.
 pub(super) fn after_response(
-    (request, history): (&ProviderRequest, History),
-    (provider, raw): (&dyn Provider, &CallResult),
+    request: &ProviderRequest,
+    history: History,
+    provider: &dyn Provider,
+    raw: &CallResult,
     breaker: &Breaker<'_>,
     config: &Config,
 ) -> (Vec<Change>, Signal) {
@@ -148,7 +152,7 @@ pub(super) fn after_response(
         };
         let (decision, signal) = decide(
             response,
-            case(claimed, history, (provider, &sent), breaker, config),
+            case(claimed, history, provider, &sent, breaker, config),
             timing,
         );
         let change = Change {
@@ -173,11 +177,46 @@ pub(super) fn after_response(
 fn case(
     claimed: &ClaimedMail,
     history: History,
-    (provider, sent): (&dyn Provider, &[MailSummary]),
+    provider: &dyn Provider,
+    sent: &[MailSummary],
     breaker: &Breaker<'_>,
     config: &Config,
 ) -> Case {
     let (mail, name, providers) = (&claimed.mail, provider.name(), &config.providers);
+    let addresses = sent.iter().flat_map(|mail| &mail.recipients);
+    let addresses: BTreeSet<String> = addresses.map(|address| address.to_ascii_lowercase()).gather();
+    let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
+    Case {
+        history,
+        role: match providers
+            .candidates_for(&mail.family)
+            .position(|candidate| candidate == name)
+        {
+            None => Role::Former,
+            Some(_) if providers.fallback.is_none() => Role::Only,
+            Some(0) => Role::Primary,
+            Some(_) => Role::Fallback,
+        },
+        sender: classify_sender(claimed, provider, sent, config),
+        recipients: if addresses.len() < 2 {
+            Recipients::One
+        } else if claimed.copies().all(|at| claimed.left_out.contains(&at)) {
+            Recipients::Several
+        } else {
+            Recipients::WithCopies
+        },
+        is_probe: breaker.probed_by(mail, name).next().is_some(),
+        is_last_attempt: claimed.is_last_attempt(),
+        was_refused: refused_at.is_some(),
+        others_accepted_since: breaker.has_accepted_others_since(mail, name),
+        may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
+        other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
+        may_go_twice: config.program().may_go_twice(mail) && !history.is_a_batch,
+    }
+}
+
+/// Compares the sender of the request that was `sent` with the configured ones.
+fn classify_sender(claimed: &ClaimedMail, provider: &dyn Provider, sent: &[MailSummary], config: &Config) -> Sender {
     // The part of a sender that this provider verifies: the whole address, or only its domain.
     let identity = |mailbox: &str| {
         let email = address::parse(mailbox).ok()?.hash_input();
@@ -188,61 +227,18 @@ fn case(
             domain
         })
     };
-    let configured_senders = [
-        Some(config.sender.from.as_str()),
-        claimed.family.and_then(|family| family.from),
-    ];
-    let is_usual = |sender: &str| {
-        configured_senders
-            .iter()
-            .flatten()
-            .any(|configured_senders| identity(sender) == identity(configured_senders))
+    let is_configured = |sender| {
+        let is_same = |configured| identity(sender) == identity(configured);
+        is_same(config.sender.from.as_str()) || claimed.family.and_then(|family| family.from).is_some_and(is_same)
     };
-    let addresses = sent.iter().flat_map(|mail| &mail.recipients);
-    let addresses: BTreeSet<String> = addresses.map(|address| address.to_ascii_lowercase()).gather();
-    let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
-    Case {
-        history,
-        // The candidates are the family's primary provider (position 0, `Own`), and then the fallback. Any other
-        // provider is one that the family used earlier.
-        role: match (
-            providers
-                .candidates_for(&mail.family)
-                .position(|candidate| candidate == name),
-            providers.fallback,
-        ) {
-            (None, _) => Role::Former,
-            (Some(_), None) => Role::Only,
-            (Some(0), Some(_)) => Role::Own,
-            (Some(_), Some(_)) => Role::Fallback,
-        },
-        // Matches on whether the request has the configured sender, and whether the mail specifies a sender itself.
-        // `Foreign` is a sender in another domain, and `Former` one that was configured when the request was frozen.
-        sender: match (
-            sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_usual),
-            claimed.own_sender,
-        ) {
-            (true, _) => Sender::Usual,
-            (false, true) if provider.authorises_each_sender() => Sender::Own,
-            (false, true) => Sender::Foreign,
-            (false, false) => Sender::Former,
-        },
-        // Matches on the number of recipients, and whether the request is free of `cc` and `bcc` recipients.
-        recipients: match (
-            addresses.len(),
-            claimed.copies().all(|at| claimed.left_out.contains(&at)),
-        ) {
-            (..2, _) => Recipients::One,
-            (_, true) => Recipients::Several,
-            (_, false) => Recipients::WithCopies,
-        },
-        is_probe: breaker.probed_by(mail, name).next().is_some(),
-        is_last_try: claimed.is_last_try(),
-        was_refused: refused_at.is_some(),
-        others_accepted_since: breaker.has_accepted_others_since(mail, name),
-        may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
-        other_provider_in: breaker.route(mail, history.now).other_provider_in(name),
-        may_go_twice: config.program().may_go_twice(mail) && !history.is_a_batch,
+    if sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_configured) {
+        Sender::Usual
+    } else if !claimed.own_sender {
+        Sender::Former
+    } else if provider.authorises_each_sender() {
+        Sender::CustomAddress
+    } else {
+        Sender::CustomDomain
     }
 }
 
@@ -266,8 +262,8 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
     });
     Change {
         id: claimed.mail.id.clone(),
-        attempt: Some(claimed.attempt.clone()),
-        outcome: Some(decision.outcome),
+        attempt: claimed.attempt.clone(),
+        outcome: decision.outcome,
         http_status: None,
         reply: None,
         message_id: None,
@@ -278,18 +274,16 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         dead_class: (status == Status::DeadLetter).then_some("recipient"),
         next_attempt_at: due_at.map(Millis::get),
         relay_at: relay_at.map(Millis::get),
-        counts_as_try: decision.counts_as_try,
+        counts_as_attempt: decision.counts_as_attempt,
         template_version: None,
         discards_request: decision.discards_request,
         refusals: None,
-        // `Copies` means that the retry omits the `cc` and `bcc` recipients.
-        leaves_out: Vec::from_iter(
-            claimed
-                .copies()
-                .filter(|_| decision.discards_request == Some(DiscardReason::Copies)),
-        ),
+        omitted_from_retry: match decision.discards_request {
+            Some(DiscardReason::Copies) => claimed.copies().collect(),
+            _ => Vec::new(),
+        },
+        unreached_recipients: Vec::new(),
         bounces: Vec::new(),
-        // Whether the response proves that no earlier attempt was accepted.
-        rules_out: decision.rules_out,
+        proves_unsent: decision.proves_unsent,
     }
 }

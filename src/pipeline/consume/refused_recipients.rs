@@ -28,12 +28,12 @@ pub(super) fn with_refused(
         is_unknown: recipient.is_unknown,
         reply: Reply::of(&recipient.reply),
     }));
-    if matches!(change.outcome, Some(Outcome::Accepted | Outcome::Ambiguous)) {
+    if matches!(change.outcome, Outcome::Accepted | Outcome::Ambiguous) {
         let is_refused = |hash: &str| change.bounces.iter().any(|bounce| bounce.hash == hash);
         let recipients = claimed.mail.recipients.iter().enumerate();
         let left_out =
             recipients.filter(|(at, recipient)| claimed.left_out.contains(at) || is_refused(&recipient.hash));
-        change.leaves_out = left_out.map(|(at, _)| at).collect();
+        change.unreached_recipients = left_out.map(|(at, _)| at).collect();
     }
     change
 }

@@ -30,74 +30,83 @@ use crate::render::{Draft, RenderError};
 pub(super) fn route_and_render(
     request: &mut ProviderRequest,
     breaker: &Breaker<'_>,
-    conditions: &Conditions<'_>,
     config: &Config,
     now: Millis,
 ) -> Result<(), NotCalled> {
-    // Unless `may_move` is set, the request's current provider is the only candidate. A request always has a mail, so
-    // the error `BatchStopped` does not occur.
-    let choose = |request: &ProviderRequest, may_move: bool| {
+    // Without `may_switch`, the request's current provider is the only candidate.
+    let choose_provider = |request: &ProviderRequest, may_switch: bool| {
+        // A request always has a mail, so this error does not occur.
         let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
-        let chosen = breaker.route(&claimed.mail, now).choose(may_move);
+        let chosen = breaker.route(&claimed.mail, now).choose(may_switch);
         chosen.map_err(|waiting| NotCalled::Waits(waiting.wait, due_after(&waiting, request, now)))
     };
-    // A request that its provider may have accepted must not move to another one, which could send it a second time.
-    let chosen = choose(request, !request.is_in_doubt())?;
-    // Move the body out. `Unusable` is only a placeholder until a body is put back.
-    let content = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::ContentMissing)) {
-        RequestBody::Unrendered(content) => content,
-        body @ (RequestBody::Ready(_) | RequestBody::Unusable(_)) => {
-            request.body = body;
-            let stays = chosen == request.provider;
-            return stays.then_some(()).ok_or(NotCalled::RequestOutdated);
+    // A request that its provider may have accepted must not switch to another one, which could send it a second time.
+    let chosen = choose_provider(request, !request.is_in_doubt())?;
+    let is_switching = chosen != request.provider;
+    let RequestBody::Unrendered(content) = &mut request.body else {
+        return if is_switching {
+            Err(NotCalled::RequestOutdated)
+        } else {
+            Ok(())
+        };
+    };
+    let content = core::mem::take(content);
+    // An unrendered request starts with its primary provider, so a switch leads to the fallback. Keep a copy of the
+    // content, to return to the primary provider if the fallback does not support this mail.
+    let content_copy = is_switching.then(|| content.clone());
+    let mut rendered = render(request, content, chosen, breaker.conditions, config, now);
+    if let Err(Cause::NotCarried | Cause::ContentTooLarge) = rendered
+        && let Some(content) = content_copy
+    {
+        let primary = choose_provider(request, false)?;
+        rendered = render(request, content, primary, breaker.conditions, config, now);
+    }
+    match rendered {
+        Ok(()) => Ok(()),
+        Err(cause @ (Cause::RecipientSuppressed | Cause::RecipientNotAllowed)) => {
+            Err(NotCalled::Ends(Status::Suppressed, cause))
         }
-    };
-    let render_for = |request: &mut ProviderRequest, content, provider| {
-        let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
-        let template = claimed.mail.template.as_deref();
-        claimed.template_version = template.and_then(|name| config.policy.version_of(name));
-        // Unsubscribe links of older releases need a database row to identify their recipient. A newly rendered one
-        // does not.
-        claimed.link_needs_row = false;
-        // The positions of the recipients to omit: those who are suppressed (blocked), and those who were already left
-        // out.
-        let mut suppressed = conditions.suppressed_positions(&claimed.mail, now);
-        suppressed.extend(&claimed.left_out);
-        let (body, left_out) = render(claimed, content, &suppressed, provider, config, now)?;
-        // `freeze` hashes the exact bytes that every retry will send.
-        let frozen = freeze(body);
-        let files = frozen.files().iter().map(|file| base64_len(file.bytes));
-        claimed.size = files.fold(frozen.body().len(), usize::saturating_add);
-        claimed.left_out = left_out;
-        (request.body, request.provider) = (RequestBody::Ready(frozen), provider);
-        Ok(())
-    };
-    // An unrendered request starts with its family's provider, so a different choice is the fallback. Keep a copy of
-    // the content, to return to the family's provider if the fallback does not support this mail.
-    let content_copy = (chosen != request.provider).then(|| content.clone());
-    let rendered = match (render_for(request, content, chosen), content_copy) {
-        (Err(Cause::NotCarried | Cause::ContentTooLarge), Some(content)) => {
-            let primary = choose(request, false)?;
-            render_for(request, content, primary)
-        }
-        (rendered, _) => rendered,
-    };
-    rendered.map_err(
-        |cause| match [Cause::RecipientSuppressed, Cause::RecipientNotAllowed].contains(&cause) {
-            true => NotCalled::Ends(Status::Suppressed, cause),
-            false => NotCalled::Ends(Status::DeadLetter, cause),
-        },
-    )
+        Err(cause) => Err(NotCalled::Ends(Status::DeadLetter, cause)),
+    }
 }
 
-/// Renders a mail's content. Returns the request body, and the positions of the recipients that it leaves out.
+/// Renders the request's only mail for a provider, and sets the request's body and provider.
 ///
 /// # Errors
 /// The cause, if the content, attachments or template are unusable, or if no recipient may receive the mail.
 fn render(
+    request: &mut ProviderRequest,
+    stored: StoredContent,
+    provider: &'static str,
+    conditions: &Conditions<'_>,
+    config: &Config,
+    now: Millis,
+) -> Result<(), Cause> {
+    let claimed = request.mails.first_mut().ok_or(Cause::ContentMissing)?;
+    let template = claimed.mail.template.as_deref();
+    claimed.template_version = template.and_then(|name| config.policy.version_of(name));
+    // Only the unsubscribe links of older releases need a database row to identify their recipient.
+    claimed.link_needs_row = false;
+    // Omit the recipients who are suppressed (blocked), and those whom an earlier attempt has left out.
+    let mut omitted = conditions.suppressed_positions(&claimed.mail, now);
+    omitted.extend(&claimed.left_out);
+    let (body, left_out) = build_body(claimed, stored, &omitted, provider, config, now)?;
+    // `freeze` hashes the exact bytes that every retry will send.
+    let frozen = freeze(body);
+    let file_sizes = frozen.files().iter().map(|file| base64_len(file.bytes));
+    claimed.size = file_sizes.fold(frozen.body().len(), usize::saturating_add);
+    claimed.left_out = left_out;
+    request.body = RequestBody::Ready(frozen);
+    request.provider = provider;
+    Ok(())
+}
+
+/// Returns the request body, and the positions of the recipients that it leaves out: the `omitted` ones, and those
+/// outside `ALLOWED_RECIPIENTS`.
+fn build_body(
     claimed: &ClaimedMail,
     stored: StoredContent,
-    suppressed: &[usize],
+    omitted: &[usize],
     provider: &str,
     config: &Config,
     now: Millis,
@@ -105,9 +114,9 @@ fn render(
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
     let mut content =
         MailContent::from_json(&stored.content.ok_or(Cause::ContentMissing)?).map_err(|_| Cause::ContentUnreadable)?;
-    let selected = content.recipients.select(suppressed, config.allowed.as_ref());
+    let selected = content.recipients.select(omitted, config.allowed.as_ref());
     // If no `to` recipient remains, select again without `ALLOWED_RECIPIENTS` to find out whether that is the cause.
-    let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(suppressed, None) {
+    let (recipients, left_out) = selected.ok_or_else(|| match content.recipients.select(omitted, None) {
         Some(_) => Cause::RecipientNotAllowed,
         // Each `to` recipient is either suppressed or over `max_per_recipient`.
         None => Cause::RecipientSuppressed,
@@ -121,7 +130,7 @@ fn render(
     let template = claimed.mail.template.as_deref();
     // Template data needs a template that exists, and ready-made HTML or text must have none.
     match (&content.body, template) {
-        (Body::Data(_), Some(name)) if config.policy.version_of(name).is_none() => return Err(Cause::TemplateMissing),
+        (Body::Data(_), Some(_)) if claimed.template_version.is_none() => return Err(Cause::TemplateMissing),
         (Body::Data(_), None) | (Body::Ready(_), Some(_)) => return Err(Cause::ContentUnreadable),
         _ => {}
     }
@@ -130,22 +139,22 @@ fn render(
     if let Some(allowed) = &config.allowed {
         let headers = &mut content.head.headers;
         if allowed.redirect_to.is_some() {
-            let replaced = Vec::from_iter(left_out.iter().copied().filter(|at| !suppressed.contains(at)));
+            let replaced = Vec::from_iter(left_out.iter().copied().filter(|at| !omitted.contains(at)));
             headers.extend(redirect::headers(&content.recipients, &replaced, &recipients));
         }
         headers.retain(|name, value| allowed.admits_header(name, value));
     }
     content.recipients = recipients;
-    // When the mail was recorded, its headers were validated only for the primary provider, not for the fallback. This
-    // outline is empty apart from the headers, so that only they are checked.
-    let head = Outline {
+    // When the mail was recorded, its headers were validated only for the primary provider, not for the fallback.
+    let headers_only = Outline {
         head: &content.head,
         has_unsubscribe_link: unsubscribe.is_some(),
         reply_addresses: 0,
         parts: Some(["", ""]),
         attachments: &[],
     };
-    if config.providers.is_fallback_of(&claimed.mail.family, provider.name()) && provider.cannot_carry(&head).is_some()
+    if config.providers.is_fallback_of(&claimed.mail.family, provider.name())
+        && provider.cannot_carry(&headers_only).is_some()
     {
         return Err(Cause::NotCarried);
     }
@@ -201,8 +210,8 @@ fn unsubscribe_link(claimed: &ClaimedMail, content: &MailContent, config: &Confi
     let token = unsubscribe::token(secret, &mail.id);
     // The link carries the language, because the content may be deleted by the time the recipient opens the page.
     let mut query = Vec::from_iter(content.locale.iter().map(|locale| format!("lang={locale}")));
-    // This is not the mail's subject line: it identifies who unsubscribes, and from which family.
-    let subject = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
-    query.push(format!("{}={subject}", unsubscribe::SUBJECT_PARAMETER));
+    // This identifies who unsubscribes, and from which family.
+    let subscription = unsubscribe::subject(secret, &mail.id, &mail.family, &mail.recipient_hash);
+    query.push(format!("{}={subscription}", unsubscribe::SUBJECT_PARAMETER));
     Ok(Some(format!("{public_url}/v1/unsubscribe/{token}?{}", query.join("&"))))
 }

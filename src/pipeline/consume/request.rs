@@ -120,16 +120,18 @@ pub(super) fn group_by_request(read: &mut Claimed<'_>, world: &impl World, confi
             existing_request.mails.push(claimed);
             continue;
         }
-        let mut earlier = frozen.remove(&id).filter(|_| claimed.mail.request_sha256.is_some());
+        let mut earlier = FrozenRequest::default();
         // A mail has a `request_sha256` once its request is frozen. The `Seal` causes mean that the stored body is
         // missing, or does not match that hash.
-        let body = match (&claimed.mail.request_sha256, &mut earlier) {
+        let body = match (&claimed.mail.request_sha256, frozen.remove(&id)) {
             (None, _) => content.map_or(RequestBody::Unusable(Cause::ContentMissing), RequestBody::Unrendered),
             (Some(_), None) => RequestBody::Unusable(Cause::SealMissing),
-            (Some(sha256), Some(earlier)) => FrozenBody::verify(core::mem::take(&mut earlier.body), sha256)
-                .map_or(RequestBody::Unusable(Cause::SealCorrupt), RequestBody::Ready),
+            (Some(sha256), Some(stored)) => {
+                earlier = stored;
+                FrozenBody::verify(core::mem::take(&mut earlier.body), sha256)
+                    .map_or(RequestBody::Unusable(Cause::SealCorrupt), RequestBody::Ready)
+            }
         };
-        let earlier = earlier.unwrap_or_default();
         requests.push(ProviderRequest {
             id,
             provider,
@@ -201,8 +203,7 @@ impl ProviderRequest {
         let most = |count: fn(&Mail) -> u32| self.mails.iter().map(|claimed| count(&claimed.mail)).max().unwrap_or(0);
         History {
             attempt_count: most(|mail| mail.attempt_count),
-            // Claims that did not count as an attempt.
-            idle_claims: most(|mail| mail.idle_claims),
+            uncounted_attempts: most(|mail| mail.idle_claims),
             is_in_doubt: self.is_in_doubt(),
             // Whether a response or an event suggests that the provider has accepted the request.
             shows_acceptance: self.earlier.shows_acceptance,
@@ -238,8 +239,8 @@ impl ProviderRequest {
     /// The arguments for the transaction that freezes the request and records its attempts; `None` if it has no body.
     ///
     /// `at` is the planned time of the call, `lane` the urgent or ordinary share of the provider's rate limit, and
-    /// `takes` how much it uses of each rate limit.
-    pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, takes: &'a [SlotReservation]) -> Option<Opening<'a>> {
+    /// `slots` how much it uses of each rate limit.
+    pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, slots: &'a [SlotReservation]) -> Option<Opening<'a>> {
         let frozen = self.ready()?;
         Some(Opening {
             id: &self.id,
@@ -250,7 +251,7 @@ impl ProviderRequest {
             body: (!self.is_frozen()).then(|| frozen.body()),
             planned_at: at.get(),
             lane,
-            takes,
+            slots,
             mails: self
                 .mails
                 .iter()
@@ -277,7 +278,7 @@ impl ClaimedMail {
     }
 
     /// Whether this is the last attempt that the family's retry limit allows.
-    pub(super) fn is_last_try(&self) -> bool {
+    pub(super) fn is_last_attempt(&self) -> bool {
         self.mail.attempt_count.saturating_add(1)
             >= self.family.map_or(RETRY_LIMIT_DEFAULT, |family| family.retry_limit)
     }

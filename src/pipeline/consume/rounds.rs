@@ -61,7 +61,9 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
     let (ready, too_long): (Vec<_>, Vec<_>) = ready.into_iter().partition(|request| {
         let together = bytes.saturating_add(request.body().len());
         let fits = bytes == 0 || together <= BODIES_BYTES_MAX;
-        bytes = if fits { together } else { bytes };
+        if fits {
+            bytes = together;
+        }
         fits
     });
     let is_safe = |one: &ProviderRequest| one.has_dialogue() || one.can_be_repeated(config, now, lease_end);

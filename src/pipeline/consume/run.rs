@@ -31,7 +31,7 @@ use crate::provider::{self, Provider};
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most poison messages that one invocation runs. Each costs three round trips and a call.
 const POISON_MESSAGES_MAX: usize = 4;
-/// The cap on `Claim::took`. A rate-limited call is delayed by up to that estimate, because a database
+/// The cap on `Claim::round_trip`. A rate-limited call is delayed by up to that estimate, because a database
 /// transaction has to finish before the call can start.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 
@@ -64,7 +64,7 @@ pub(super) struct Claim {
     /// When the lease expires. This is later than `ends` if time is reserved for an SMTP server's final reply.
     pub(super) expires_at: Millis,
     /// How long the claim's round trip took: the estimate for the next one.
-    pub(super) took: Duration,
+    pub(super) round_trip: Duration,
 }
 
 /// One run of the consumer over a queue batch. Its methods are the steps, in this file, `send.rs` and `settle.rs`.
@@ -115,7 +115,7 @@ impl<'a, W: World> Run<'a, W> {
         let Some((claimed, claim)) = self.claim(ids, ClaimKind::Ordinary).await else {
             return;
         };
-        let poison_ids = self.decide_unclaimed(ids, &claimed);
+        let poison_ids = self.set_first_outcomes(ids, &claimed);
         // Reserve the subrequests for one poison message. Ordinary mails could otherwise use them all, since a batch
         // request that the claim counted as one call may be split into several by the mails' time zones.
         let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE };
@@ -130,7 +130,7 @@ impl<'a, W: World> Run<'a, W> {
             if self.subrequests.has(POISON_MESSAGE)
                 && let Some((claimed, claim)) = self.claim(&[id], ClaimKind::Isolated).await
             {
-                self.decide_unclaimed(&[id], &claimed);
+                self.set_first_outcomes(&[id], &claimed);
                 self.send(claimed, &claim, self.calls_max).await;
             }
         }
@@ -145,7 +145,7 @@ impl<'a, W: World> Run<'a, W> {
             token: claim_token(self.world.random()),
             ends: now.plus(self.claim_time).minus(self.last_reply_time),
             expires_at: now.plus(self.claim_time),
-            took: Duration::ZERO,
+            round_trip: Duration::ZERO,
         };
         let (calls_max, slot_by) = match kind {
             ClaimKind::Ordinary => (self.calls_max, None),
@@ -172,7 +172,7 @@ impl<'a, W: World> Run<'a, W> {
         self.subrequests.take(REQUEST);
         match claim(self.world.database(), &request, self.config.program()).await {
             Ok(claimed) => {
-                lease.took = self.world.clock().now().since(now).min(ROUND_TRIP_LEAD_MAX);
+                lease.round_trip = self.world.clock().now().since(now).min(ROUND_TRIP_LEAD_MAX);
                 Some((claimed, lease))
             }
             Err(error) => {
@@ -183,7 +183,7 @@ impl<'a, W: World> Run<'a, W> {
     }
 
     /// Sets a first outcome for every id from the state that the claim read. Returns the ids of the poison messages.
-    fn decide_unclaimed(&mut self, ids: &[&str], claimed: &Claimed<'_>) -> Vec<String> {
+    fn set_first_outcomes(&mut self, ids: &[&str], claimed: &Claimed<'_>) -> Vec<String> {
         let now = self.world.clock().now();
         let timing = &self.config.timing;
         // Assume that every mail is missing. The loop overwrites that for those that the database returned.
@@ -210,12 +210,17 @@ impl<'a, W: World> Run<'a, W> {
         poison_ids
     }
 
+    /// Decides about the messages of a mail on which this run holds no claim.
+    pub(super) fn decide_by_state(&mut self, mail: &MailState, now: Millis) {
+        let decision = ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing);
+        self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
+    }
+
     /// Logs the mails that others have claimed or changed since our claim, and decides about their messages.
     pub(super) fn report_lost_claims(&mut self, states: &[MailState]) {
         let now = self.world.clock().now();
         for mail in states.iter().filter(|mail| !mail.is_ours) {
-            let decision = ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing);
-            self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
+            self.decide_by_state(mail, now);
             self.world
                 .log()
                 .write(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&mail.id))]);

@@ -25,7 +25,6 @@ use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, open};
 use crate::mail::codes::LogCode;
-use crate::mail::facts::Conditions;
 use crate::mail::providers::pause_scope;
 use crate::mail::sorting::StableSort;
 use crate::mail::time::Millis;
@@ -58,7 +57,7 @@ impl<W: World> Run<'_, W> {
                 changes.extend(next);
             } else if let Some(reasons) = daily_quota.place(&mut request, now) {
                 changes.extend(release_each(&request, reasons, world, config));
-            } else if let Err(reason) = route_and_render(&mut request, &breaker, conditions, config, now) {
+            } else if let Err(reason) = route_and_render(&mut request, &breaker, config, now) {
                 changes.extend(release(&request, reason, &request.history(world), config));
             } else if let Some(claimed) = request.mails.first() {
                 breaker.register_call(&claimed.mail, request.provider);
@@ -77,17 +76,16 @@ impl<W: World> Run<'_, W> {
         }
         let calls = ready.len().min(calls_max);
         // Probes of a paused provider go last, because they may hang until their timeout and would delay other mails.
-        let (last, first): (Vec<_>, Vec<_>) = ready
+        let (probes, others): (Vec<_>, Vec<_>) = ready
             .into_iter()
             .partition(|request| request.probes(&breaker).contains(&pause_scope(request.provider)));
-        let plan = rounds::plan_in_turn(first, last, calls_max, now, self);
+        let plan = rounds::plan_in_turn(others, probes, calls_max, now, self);
         let mut dispatch = Dispatch {
             run: self,
             claim,
             breaker,
             rate_limit: RateLimits(claimed.free_at),
             changes,
-            conditions,
         };
         holding(memory_reservation.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
         drop(memory_reservation);
@@ -104,7 +102,6 @@ impl<W: World> Run<'_, W> {
 struct Dispatch<'a, 'run, W> {
     run: &'a mut Run<'run, W>,
     claim: &'a Claim,
-    conditions: &'a Conditions<'a>,
     breaker: Breaker<'a>,
     rate_limit: RateLimits,
     /// The changes that are not stored yet. The next round's transaction writes them, or else the final settle does.
@@ -150,10 +147,8 @@ impl<W: World> Dispatch<'_, '_, W> {
         let opened = opened?;
         // The transaction has stored the pending changes and the circuit breaker's findings (such as new pauses), so
         // clear them. The next transaction must report which pauses this round has probed.
-        let (changes, findings) = (
-            core::mem::take(&mut self.changes),
-            core::mem::take(&mut self.breaker.findings),
-        );
+        let changes = core::mem::take(&mut self.changes);
+        let findings = core::mem::take(&mut self.breaker.findings);
         self.breaker.findings.probed = probed;
         self.run.report(&opened.settled, &changes, &findings, now);
         self.run.report_lost_claims(&opened.states);
@@ -174,12 +169,12 @@ impl<W: World> Dispatch<'_, '_, W> {
     /// Assigns each request a slot, and releases those whose slot is too far ahead.
     fn plan_slots<'r>(&mut self, round: &'r [ProviderRequest], now: Millis) -> Vec<PlannedCall<'r>> {
         let config = self.run.config;
-        // No call can start until the attempts are recorded, which takes about as long as the claim did (`claim.took`).
+        // No call can start until the attempts are recorded, which takes about as long as the claim did.
         // So the slots begin that much later. Otherwise every call would miss its slot, and the last one would come too
         // close to the first call of the next queue batch.
         let is_rate_limited = |request: &ProviderRequest| config.timing_of(request.provider).call_interval_ms() > 0;
         let lead = if round.iter().any(is_rate_limited) {
-            self.claim.took.min(config.timing.rate_limit_wait)
+            self.claim.round_trip.min(config.timing.rate_limit_wait)
         } else {
             Duration::ZERO
         };
@@ -202,7 +197,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let config = self.run.config;
         let openings: Vec<_> = planned
             .iter()
-            .filter_map(|call| call.request.opening(call.at, call.lane, &call.takes))
+            .filter_map(|call| call.request.opening(call.at, call.lane, &call.slots))
             .collect();
         let probes = planned
             .iter()
@@ -244,7 +239,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;
         self.run.subrequests.take(calls.len());
-        let changes = call_all(world, config, (self.claim, self.conditions), &mut self.breaker, calls).await;
+        let changes = call_all(world, config, self.claim, &mut self.breaker, calls).await;
         self.changes.extend(changes);
     }
 

@@ -73,14 +73,19 @@ fn why_not_called(
     world: &impl World,
     config: &Config,
 ) -> Option<Withheld> {
-    let (now, mails) = (world.clock().now(), request.mails.iter());
-    let steps = Vec::from_iter(mails.map(|claimed| next_step(&claimed.mail, conditions, now)));
+    let now = world.clock().now();
+    let steps = Vec::from_iter(
+        request
+            .mails
+            .iter()
+            .map(|claimed| next_step(&claimed.mail, conditions, now)),
+    );
     // A single mail in doubt whose settings (`at_least_once`) prefer a duplicate to a loss gets a new request.
     if steps == [NextStep::Send(Payload::SecondCopy)] {
         return Some(Withheld::All(NotCalled::SecondCopy));
     }
     let stops = steps.iter().map(|step| match step {
-        NextStep::Stop(status, stop) => Some((*status, stop.cause())),
+        NextStep::Stop(status, cause) => Some((*status, *cause)),
         NextStep::Send(_) | NextStep::NotDue(..) | NextStep::Wait(_) | NextStep::Nothing => None,
     });
     let stops: Vec<_> = stops.collect();
@@ -111,13 +116,17 @@ fn why_not_called(
     let is_forbidden = request.is_frozen() && has_forbidden_recipient(request, config);
     // `Payload::New` means that a mail has to be rendered again.
     let is_outdated = is_forbidden || (request.is_frozen() && steps.contains(&NextStep::Send(Payload::New)));
-    Some(Withheld::All(match (request.is_in_doubt(), &request.body) {
+    let reason = if is_forbidden && request.is_in_doubt() {
         // The request must not be retried, and may already have been accepted.
-        (true, _) if is_forbidden => NotCalled::Ends(Status::Unknown, Cause::RecipientNotAllowed),
-        (false, _) if is_outdated => NotCalled::RequestOutdated,
-        (_, RequestBody::Unusable(cause)) => NotCalled::Ends(Status::DeadLetter, *cause),
-        _ => return wait_for_quiet_hours(request, world, now),
-    }))
+        NotCalled::Ends(Status::Unknown, Cause::RecipientNotAllowed)
+    } else if is_outdated && !request.is_in_doubt() {
+        NotCalled::RequestOutdated
+    } else if let RequestBody::Unusable(cause) = request.body {
+        NotCalled::Ends(Status::DeadLetter, cause)
+    } else {
+        return wait_for_quiet_hours(request, world, now);
+    };
+    Some(Withheld::All(reason))
 }
 
 /// Whether a stored request has a recipient outside `ALLOWED_RECIPIENTS`. The request may be older than the setting, or

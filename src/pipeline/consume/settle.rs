@@ -1,11 +1,9 @@
 //! Step 4 of the consumer: *settles* the claimed (leased) mails by storing their new states. It then logs the results,
 //! and decides whether each queue message is acknowledged or retried.
 
-use az::SaturatingAs;
-
-use super::ack_or_retry;
-use super::run::{Claim, MessageOutcome, Run};
+use super::run::{Claim, Run};
 use crate::db::consume::change::Change;
+use crate::db::consume::mail_states::MailState;
 use crate::db::consume::settle::{Settled, settle};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::{Cause, LogCode};
@@ -73,62 +71,64 @@ impl<W: World> Run<'_, W> {
         let (now, log) = (self.world.clock().now(), self.world.log());
         let mut sent = 0;
         for change in changes {
-            let id = [("outboxId", Field::Id(&change.id))];
             let Some(mail) = settled.states.iter().find(|mail| mail.id == change.id) else {
-                log.write(Level::Warn, LogCode::ClaimLost, &id);
+                log.write(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&change.id))]);
                 continue;
             };
-            self.outcomes.insert(
-                mail.id.clone(),
-                MessageOutcome::Decided(ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing)),
-            );
-            let is_accepted = change.message_id.is_some();
-            // The row has our change if it has our time and cause. That also holds if the transaction was retried.
-            let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
-            // The mail was given up without a provider call, which usually means that its row is corrupt.
-            let is_dead_without_call = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
-            // Two message ids for one mail indicate a duplicate, unless it was sent twice on purpose.
-            if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
-                log.write(Level::Alarm, LogCode::MessageIdConflict, &id);
-            } else if !is_accepted && !is_changed {
-                log.write(Level::Warn, LogCode::ClaimLost, &id);
-            } else if is_dead_without_call && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
-                let [id] = id;
-                log.write(
-                    Level::Alarm,
-                    LogCode::RowUnreadable,
-                    &[id, ("reason", Field::Code(change.cause))],
-                );
-            } else if mail.status == Status::DeadLetter {
-                log.write(Level::Alarm, LogCode::DeadLettered, &id);
-            } else if Cause::CopiesLeftOut == change.cause {
-                // The provider blocks one of the recipients, so the mail is retried without `cc` and `bcc`.
-                log.write(Level::Warn, LogCode::CopiesLeftOut, &id);
-            }
-            if mail.status == Status::Unknown && !is_dead_without_call {
-                log.write(Level::Alarm, LogCode::OutcomeUnknown, &id);
-            }
+            self.decide_by_state(mail, now);
+            log_anomalies(self.world, change, mail, at);
             sent += i64::from(mail.status == Status::Sent);
         }
-        let count = |is_counted: &dyn Fn(&Change) -> bool| {
-            let rows = changes.iter().filter(|change| is_counted(change)).count();
-            rows.saturating_as::<i64>()
-        };
         for (cause, code) in [
             (Cause::RateLimited, LogCode::RowsWithoutSlot),
             (Cause::OutsideHours, LogCode::RowsOutsideHours),
         ] {
-            let rows = count(&|change| cause == change.cause);
+            let rows = changes.iter().filter(|change| cause == change.cause).count();
             if rows > 0 {
-                log.write(Level::Info, code, &[("rows", Field::Number(rows))]);
+                log.write(Level::Info, code, &[("rows", Field::count(rows))]);
             }
         }
-        let called = count(&|change| change.outcome != Some(Outcome::NotSent));
+        let called = changes
+            .iter()
+            .filter(|change| change.outcome != Outcome::NotSent)
+            .count();
         if called > 0 {
-            let fields = [("rows", Field::Number(called)), ("sent", Field::Number(sent))];
+            let fields = [("rows", Field::count(called)), ("sent", Field::Number(sent))];
             log.write(Level::Info, LogCode::BatchSettled, &fields);
         }
         log_pauses(self.world, findings, settled);
+    }
+}
+
+/// Logs anything unusual about a change that was written at the time `at`. `mail` is the state that resulted.
+fn log_anomalies(world: &impl World, change: &Change, mail: &MailState, at: Millis) {
+    let log = world.log();
+    let id = [("outboxId", Field::Id(&change.id))];
+    let is_accepted = change.message_id.is_some();
+    // The row has our change if it has our time and cause. That also holds if the transaction was retried.
+    let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
+    // The mail was given up without a provider call, which usually means that its row is corrupt.
+    let is_dead_without_call = change.status == Status::DeadLetter && change.outcome == Outcome::NotSent;
+    // Two message ids for one mail indicate a duplicate, unless it was sent twice on purpose.
+    if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
+        log.write(Level::Alarm, LogCode::MessageIdConflict, &id);
+    } else if !is_accepted && !is_changed {
+        log.write(Level::Warn, LogCode::ClaimLost, &id);
+    } else if is_dead_without_call && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
+        let [id] = id;
+        log.write(
+            Level::Alarm,
+            LogCode::RowUnreadable,
+            &[id, ("reason", Field::Code(change.cause))],
+        );
+    } else if mail.status == Status::DeadLetter {
+        log.write(Level::Alarm, LogCode::DeadLettered, &id);
+    } else if Cause::CopiesLeftOut == change.cause {
+        // The provider blocks one of the recipients, so the mail is retried without `cc` and `bcc`.
+        log.write(Level::Warn, LogCode::CopiesLeftOut, &id);
+    }
+    if mail.status == Status::Unknown && !is_dead_without_call {
+        log.write(Level::Alarm, LogCode::OutcomeUnknown, &id);
     }
 }
 
@@ -159,14 +159,5 @@ pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Set
 
 /// Whether a single row could have caused this failure of the whole transaction.
 fn may_be_one_row(error: &DatabaseError) -> bool {
-    match error {
-        DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } => true,
-        DatabaseError::Busy
-        | DatabaseError::Refused { .. }
-        | DatabaseError::Full
-        | DatabaseError::SchemaMismatch
-        | DatabaseError::Closed
-        | DatabaseError::Ambiguous
-        | DatabaseError::Shape => false,
-    }
+    matches!(error, DatabaseError::Constraint { .. } | DatabaseError::Failed { .. })
 }

@@ -1,7 +1,7 @@
 //! Schedules a consumer's provider calls within the rate limits.
 //!
 //! Each limit is a *bucket*: one for the provider, one for each family (kind of mail) and one for each recipient
-//! domain. A call occupies each of its buckets for some time (a `SlotReservation`), such as 100 ms at ten calls a second. Its
+//! domain. A call occupies each of its buckets for some time, such as 100 ms at ten calls a second. Its
 //! *slot* is a time at which all of them are free. The provider's limit is split into two *lanes*, so that urgent mails
 //! need not wait behind ordinary ones.
 
@@ -23,7 +23,7 @@ pub(super) struct PlannedCall<'a> {
     pub(super) at: Millis,
     pub(super) lane: Lane,
     /// How long the call occupies each bucket.
-    pub(super) takes: Vec<SlotReservation>,
+    pub(super) slots: Vec<SlotReservation>,
 }
 
 /// The time from which each bucket is free (Unix ms). A bucket that is not listed is free now.
@@ -45,27 +45,30 @@ impl RateLimits {
         let (mut buckets, mut planned, mut demands) = (Buckets::default(), Vec::new(), Vec::<CallCost>::new());
         for (request, lane) in requests.iter().zip(self.lanes(requests, config, now)) {
             let costs = bucket_costs(request, lane, config).into_iter();
-            let takes = Vec::from_iter(costs.filter(|(_, ms)| *ms > 0).map(|(bucket, ms)| SlotReservation {
+            let slots = Vec::from_iter(costs.filter(|(_, ms)| *ms > 0).map(|(bucket, ms)| SlotReservation {
                 begins_at: self.free_at(&bucket, now),
                 bucket,
                 ms,
             }));
             // The scheduler, `Buckets`, needs each call as a list of `(bucket index, ms)`.
-            let to_demand = |take: &SlotReservation| (buckets.named(take.bucket.clone(), take.begins_at), take.ms);
-            demands.push(takes.iter().map(to_demand).collect());
+            let to_demand = |slot: &SlotReservation| (buckets.named(slot.bucket.clone(), slot.begins_at), slot.ms);
+            demands.push(slots.iter().map(to_demand).collect());
             planned.push(PlannedCall {
                 request,
                 at: now,
                 lane,
-                takes,
+                slots,
             });
         }
         // The scheduler returns one slot for each call.
         for (call, at) in planned.iter_mut().zip(buckets.start_times(&demands)) {
             call.at = Millis::new(at).max(now);
-            for take in call.takes.iter().filter(|_| call.at <= latest) {
-                let free_at = self.0.entry(take.bucket.clone()).or_default();
-                *free_at = (*free_at).max(call.at.get().saturating_add(take.ms));
+            if call.at > latest {
+                continue;
+            }
+            for slot in &call.slots {
+                let free_at = self.0.entry(slot.bucket.clone()).or_default();
+                *free_at = (*free_at).max(call.at.get().saturating_add(slot.ms));
             }
         }
         planned
@@ -115,15 +118,18 @@ fn bucket_costs(request: &ProviderRequest, lane: Lane, config: &Config) -> BTree
         lane.bucket(request.provider),
         config.timing_of(request.provider).slot_interval_ms(lane),
     )]);
-    let mut take = |bucket: String, ms: i64| {
-        let taken = ms_by_bucket.entry(bucket).or_default();
-        *taken = taken.saturating_add(ms);
+    let mut occupy = |bucket: String, ms: i64| {
+        let total = ms_by_bucket.entry(bucket).or_default();
+        *total = total.saturating_add(ms);
     };
     for ClaimedMail { mail, .. } in &request.mails {
         let family = &mail.family;
-        take(format!("family:{family}"), config.policy.interval_ms(family));
-        for domain in mail.domain_hashes().into_iter().filter(|_| !request.is_urgent()) {
-            take(format!("domain:{domain}"), config.timing.domain_interval_ms());
+        occupy(format!("family:{family}"), config.policy.interval_ms(family));
+        if request.is_urgent() {
+            continue;
+        }
+        for domain in mail.domain_hashes() {
+            occupy(format!("domain:{domain}"), config.timing.domain_interval_ms());
         }
     }
     ms_by_bucket

@@ -103,7 +103,7 @@ pub(super) async fn clean_up<W: World>(
     };
     let warn = |error: &DatabaseError| world.log().warn(LogCode::PruneFailed, error.code());
     let mut delete_after = config.timing.delete_after.filter(|_| pending_work.deletes);
-    while delete_after.is_some() || pending_work.prunes.is_some() {
+    while delete_after.is_some() || pending_work.mails_to_prune.is_some() {
         if let Some(age) = delete_after {
             let Some(now) = wait_for_turn().await else { return };
             let has_more = delete_page(world.database(), now, age, mails_per_transaction)
@@ -112,11 +112,14 @@ pub(super) async fn clean_up<W: World>(
             // Stop deleting after the last page or an error.
             delete_after = (has_more == Ok(true)).then_some(age);
         }
-        // `prunes` is how many mails the next transaction may prune, and `None` once none is left.
-        if let Some(mails_max) = pending_work.prunes.map(|fitting| fitting.min(mails_per_transaction)) {
+        // `mails_to_prune` is how many mails the next transaction may prune, and `None` once none is left.
+        if let Some(mails_max) = pending_work
+            .mails_to_prune
+            .map(|fitting| fitting.min(mails_per_transaction))
+        {
             let Some(now) = wait_for_turn().await else { return };
             let next = prune(world.database(), now, now.minus(config.timing.retention), mails_max).await;
-            pending_work.prunes = next.inspect_err(warn).unwrap_or(None);
+            pending_work.mails_to_prune = next.inspect_err(warn).unwrap_or(None);
         }
     }
     while let Some(age) = world

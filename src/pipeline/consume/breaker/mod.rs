@@ -38,15 +38,8 @@ pub(super) enum Signal {
     Accepted,
     /// The provider refused this particular mail, which shows that the API key and account work.
     Works,
-    /// A refusal with no clear cause. It adds to the streak, and a long enough streak is treated as `failure`.
-    Unexplained {
-        failure: Failure,
-        /// Whether this is the provider's first refusal of the mail.
-        is_new: bool,
-        /// Set if the mail may have been delivered despite the error. Then even first attempts are risky, so a long
-        /// streak starts this full pause.
-        outage: Option<Failure>,
-    },
+    /// A refusal with no clear cause, which adds to the streak.
+    Unexplained(UnexplainedRefusal),
     /// A failure of the provider or account, which starts a pause.
     Fails(Failure),
     /// An error that starts no pause, but renews an existing one if the call was its probe.
@@ -54,6 +47,18 @@ pub(super) enum Signal {
     /// A short rate limit. Like `StillFails`, and this claim also stops calling the provider for the failure's `first`
     /// duration.
     SlowDown(Failure),
+}
+
+/// A refusal for which either the recipient or our account may be at fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct UnexplainedRefusal {
+    /// The partial pause that a long enough streak starts.
+    pub(super) failure: Failure,
+    /// Whether this is the provider's first refusal of the mail.
+    pub(super) is_new: bool,
+    /// Set if the mail may have been delivered despite the error. Then even first attempts are risky, so a long streak
+    /// starts this full pause.
+    pub(super) outage: Option<Failure>,
 }
 
 /// Why a provider is paused, and for how long.
@@ -83,7 +88,7 @@ impl Failure {
 
     /// Builds the pause for this failure. `mail` is the mail whose call failed.
     pub(super) fn pause(self, scopes: Vec<String>, mail: Option<&Mail>, mail_probes_at: Option<i64>) -> NewPause {
-        let (reason, first, max) = (self.reason, self.first, self.max);
+        let Self { reason, first, max, .. } = self;
         NewPause {
             scopes,
             reason,
@@ -97,8 +102,8 @@ impl Failure {
 
 pub(super) struct Breaker<'a> {
     config: &'a Config,
-    /// The pauses as the claim has read them.
-    conditions: &'a Conditions<'a>,
+    /// The pauses, suppressions and settings, as the claim has read them.
+    pub(super) conditions: &'a Conditions<'a>,
     streaks: Vec<Streak>,
     /// The scopes for which the claim has chosen a probe.
     probes: Vec<String>,
@@ -136,12 +141,10 @@ impl<'a> Breaker<'a> {
 
     /// The pauses that a call of this mail probes: all in its scopes, except a partial pause that lets it pass anyway.
     pub(super) fn probed_by(&self, mail: &Mail, provider: &str) -> impl Iterator<Item = &'a Pause> + use<'a> {
-        let (scopes_of, passes) = (
-            scopes_of(mail, provider),
-            self.conditions.program.passes_partial_pause(mail, provider),
-        );
+        let scopes = scopes_of(mail, provider);
+        let passes = self.conditions.program.passes_partial_pause(mail, provider);
         let pauses = self.conditions.pauses.iter();
-        pauses.filter(move |pause| scopes_of.contains(&pause.scope) && !(passes && pause.is_partial()))
+        pauses.filter(move |pause| scopes.contains(&pause.scope) && !(passes && pause.is_partial()))
     }
 
     /// Registers that a mail will be sent to this provider. If it is a probe, other mails under the same pauses must
@@ -177,100 +180,96 @@ impl<'a> Breaker<'a> {
 
     /// Updates pauses, streaks and cooldowns with the signal from one call.
     pub(super) fn observe(&mut self, signal: Signal, mail: &Mail, provider: &'static str, now: Millis) {
-        let probed = self.probed_by(mail, provider);
         match signal {
             Signal::Nothing => {}
-            Signal::Works => self.findings.ended.extend(probed.map(|pause| pause.scope.clone())),
+            Signal::Works => {
+                let probed = self.probed_by(mail, provider);
+                self.findings.ended.extend(probed.map(|pause| pause.scope.clone()));
+            }
             Signal::Accepted => self.observe_acceptance(mail, provider),
-            Signal::Unexplained {
-                failure,
-                is_new,
-                outage,
-            } => {
-                // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address
-                // would keep renewing the pause before any other mail could probe.
-                let may_affect_pause = is_new || !self.conditions.program.passes_partial_pause(mail, provider);
-                // A mail is overtaken if the provider has accepted another since it last refused this one.
-                let is_overtaken = may_affect_pause && self.has_accepted_others_since(mail, provider);
-                let streak = self.extend_streak(provider, is_new.then_some(&mail.recipient_hash), is_overtaken, now);
-                match (
-                    streak.recipients.len() >= STREAK_RECIPIENTS,
-                    streak.mails >= STREAK_MAILS,
-                    outage,
-                ) {
-                    _ if !may_affect_pause => {}
-                    // Many mails to several people, each of which may have been delivered: start the full pause.
-                    (true, true, Some(outage)) => self.observe(Signal::Fails(outage), mail, provider, now),
-                    // Several different people were refused: start a partial pause.
-                    (true, ..) => self.pause(failure, mail, provider, now),
-                    // Many mails, but few new recipients: a partial pause too, with a reason that raises no alarm.
-                    (_, true, _) => {
-                        let reason = Cause::ProviderRefuses.as_str();
-                        self.pause(Failure { reason, ..failure }, mail, provider, now);
-                    }
-                    // If the provider has accepted other mail, the probe itself is at fault, and the partial pause can
-                    // end.
-                    _ => self.findings.ended.extend(
-                        probed
-                            .filter(|pause| is_overtaken && pause.is_partial())
-                            .map(|pause| pause.scope.clone()),
-                    ),
-                }
-            }
-            Signal::Fails(mut failure) => {
-                // A probe during an outage with ambiguous responses puts its mail at risk, so probes get rarer as the
-                // outage lasts.
-                let provider_pause = self.conditions.pause(&pause_scope(provider));
-                if let Some(pause) =
-                    provider_pause.filter(|pause| self.config.providers.is_for_ambiguous_failure(pause))
-                {
-                    failure.mail_probes_after = failure
-                        .mail_probes_after
-                        .map(|time| probe_interval(time, now.since(Millis::new(pause.created_at))));
-                }
-                self.pause(failure, mail, provider, now);
-            }
-            Signal::StillFails(failure) => {
-                let renewed =
-                    |pause: &Pause| failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
-                // While all mail is paused, the family's pause is not renewed. Its back-off would grow, and would still
-                // block the family after the global pause is lifted.
-                let is_covered = |pause: &Pause| pause.scope == mail.family && self.conditions.pause("*").is_some();
-                let probed = probed.filter(|pause| !pause.is_partial() && !is_covered(pause));
-                self.findings.pauses.extend(probed.map(renewed));
-            }
+            Signal::Unexplained(refusal) => self.observe_unexplained(refusal, mail, provider, now),
+            Signal::Fails(failure) => self.observe_failure(failure, mail, provider, now),
+            Signal::StillFails(failure) => self.renew_probed_pauses(failure, mail, provider),
             Signal::SlowDown(failure) => {
                 let until = self.cooldowns.entry(provider).or_insert(now);
                 *until = now.plus(failure.first).max(*until);
-                self.observe(Signal::StillFails(failure), mail, provider, now);
+                self.renew_probed_pauses(failure, mail, provider);
             }
         }
     }
 
-    /// Adds a refusal to the provider's streak. `person` is the recipient's hash for a first refusal, and `None` for a
-    /// retry.
-    ///
-    /// A retry counts only if its previous refusal was before this streak (`is_overtaken`), so each mail counts once.
-    fn extend_streak(
-        &mut self,
-        provider: &'static str,
-        person: Option<&String>,
-        is_overtaken: bool,
-        now: Millis,
-    ) -> Streak {
-        let empty_streak = || Streak {
+    /// Adds the refusal to the provider's streak, and starts a pause if the streak is long enough.
+    fn observe_unexplained(&mut self, refusal: UnexplainedRefusal, mail: &Mail, provider: &'static str, now: Millis) {
+        let UnexplainedRefusal {
+            failure,
+            is_new,
+            outage,
+        } = refusal;
+        let mut streak = self.streak(provider).cloned().unwrap_or_else(|| Streak {
             provider: provider.to_owned(),
             since: now.get(),
             mails: 0,
             recipients: Vec::new(),
-        };
-        let mut streak = self.streak(provider).cloned().unwrap_or_else(empty_streak);
-        streak.mails = streak.mails.saturating_add((person.is_some() || is_overtaken).into());
-        let new_recipient = person.filter(|person| !streak.recipients.contains(person));
-        streak.recipients.extend(new_recipient.cloned());
+        });
+        if is_new && !streak.recipients.contains(&mail.recipient_hash) {
+            streak.recipients.push(mail.recipient_hash.clone());
+        }
         streak.recipients.truncate(STREAK_RECIPIENTS);
-        self.set_streak(provider, Some(streak.clone()));
-        streak
+        // Retries that bypass a partial pause must not renew it. Otherwise an urgent mail to an invalid address would
+        // keep renewing the pause before any other mail could probe.
+        if !is_new && self.conditions.program.passes_partial_pause(mail, provider) {
+            return self.set_streak(provider, Some(streak));
+        }
+        // A retry counts only if its previous refusal was before this streak, so that each mail counts once.
+        let others_accepted_since = self.has_accepted_others_since(mail, provider);
+        if is_new || others_accepted_since {
+            streak.mails = streak.mails.saturating_add(1);
+        }
+        let has_several_recipients = streak.recipients.len() >= STREAK_RECIPIENTS;
+        let has_many_mails = streak.mails >= STREAK_MAILS;
+        self.set_streak(provider, Some(streak));
+
+        if has_several_recipients
+            && has_many_mails
+            && let Some(outage) = outage
+        {
+            self.observe_failure(outage, mail, provider, now);
+        } else if has_several_recipients {
+            self.pause(failure, mail, provider, now);
+        } else if has_many_mails {
+            // A few invalid addresses could explain this, so the pause gets a reason that raises no alarm.
+            let reason = Cause::ProviderRefuses.as_str();
+            self.pause(Failure { reason, ..failure }, mail, provider, now);
+        } else if others_accepted_since {
+            // The mail itself is at fault, so a partial pause that it has probed can end.
+            let partial = self.probed_by(mail, provider).filter(|pause| pause.is_partial());
+            self.findings.ended.extend(partial.map(|pause| pause.scope.clone()));
+        }
+    }
+
+    /// Starts a pause. A probe during an outage with ambiguous responses puts its mail at risk, so probes get rarer as
+    /// such an outage lasts.
+    fn observe_failure(&mut self, mut failure: Failure, mail: &Mail, provider: &str, now: Millis) {
+        if let Some(pause) = self.conditions.pause(&pause_scope(provider))
+            && self.config.providers.is_for_ambiguous_failure(pause)
+            && let Some(interval) = &mut failure.mail_probes_after
+        {
+            *interval = probe_interval(*interval, now.since(Millis::new(pause.created_at)));
+        }
+        self.pause(failure, mail, provider, now);
+    }
+
+    /// Renews the full pauses that this call has probed.
+    fn renew_probed_pauses(&mut self, failure: Failure, mail: &Mail, provider: &str) {
+        for pause in self.probed_by(mail, provider) {
+            // While all mail is paused, the family's pause is not renewed. Its back-off would grow, and would still
+            // block the family after the global pause is lifted.
+            let is_covered = pause.scope == mail.family && self.conditions.pause("*").is_some();
+            if !pause.is_partial() && !is_covered {
+                let renewed = failure.pause(vec![pause.scope.clone()], Some(mail), pause.mail_probes_at);
+                self.findings.pauses.push(renewed);
+            }
+        }
     }
 
     fn set_streak(&mut self, provider: &'static str, streak: Option<Streak>) {
@@ -336,10 +335,8 @@ impl<'a> Breaker<'a> {
         let rank = |pause: &NewPause| (!Code::is_partial_pause(pause.reason), pause.first, pause.mail_probes_at);
         let pauses = &mut self.findings.pauses;
         pauses.retain(|other| other.scopes != new.scopes || rank(other) >= rank(&new));
-        if pauses
-            .iter()
-            .all(|other| !new.scopes.iter().all(|scope| other.scopes.contains(scope)))
-        {
+        let covers_new = |other: &NewPause| new.scopes.iter().all(|scope| other.scopes.contains(scope));
+        if !pauses.iter().any(covers_new) {
             self.stopped
                 .extend(new.scopes.iter().map(|scope| (scope.clone(), stop)));
             pauses.push(new);

@@ -87,10 +87,12 @@ fn respond(breaker: &mut Breaker<'_>, responses: &str) {
         first: Duration::from_secs(60),
         ..FAILURE
     };
-    let refusal = |is_new| Signal::Unexplained {
-        failure,
-        is_new,
-        outage: None,
+    let refusal = |is_new| {
+        Signal::Unexplained(UnexplainedRefusal {
+            failure,
+            is_new,
+            outage: None,
+        })
     };
     for response in responses.chars() {
         let (signal, mail) = match response {
@@ -230,12 +232,12 @@ fn a_long_streak_that_leaves_mails_in_doubt_pauses_everything() {
     };
     for expected in ["notice", "notice *"] {
         breaker.observe(
-            Signal::Unexplained {
+            Signal::Unexplained(UnexplainedRefusal {
                 failure,
                 // `outage` is set if the mail may have been delivered despite the error, and so is "in doubt".
                 is_new: true,
                 outage: Some(FAILURE),
-            },
+            }),
             &mail("d"),
             "resend",
             NOW,

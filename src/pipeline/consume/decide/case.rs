@@ -12,7 +12,7 @@ pub(crate) struct History {
     pub(crate) attempt_count: u32,
     /// How often a consumer has rescheduled the mail without counting an attempt, other than for a pause. The back-off
     /// grows with it.
-    pub(crate) idle_claims: u32,
+    pub(crate) uncounted_attempts: u32,
     /// Whether the provider may have accepted an earlier call with this request.
     pub(crate) is_in_doubt: bool,
     /// Whether an earlier response or a provider event suggests that the request was accepted.
@@ -37,7 +37,7 @@ pub(crate) struct Case {
     /// Whether the call tested if a pause of sending can end.
     pub(crate) is_probe: bool,
     /// Whether this is the last attempt that the family's retry limit allows.
-    pub(crate) is_last_try: bool,
+    pub(crate) is_last_attempt: bool,
     /// Whether this provider has refused the mail before.
     pub(crate) was_refused: bool,
     /// Whether the provider has accepted other mail since that refusal, which suggests that this mail is at fault.
@@ -58,7 +58,7 @@ pub(crate) enum Role {
     #[default]
     Only,
     /// Its family's provider, in a deployment with a fallback.
-    Own,
+    Primary,
     /// The provider that takes over when the primary one fails.
     Fallback,
     /// One that its family used earlier. Its failures pause nothing.
@@ -73,9 +73,9 @@ pub(crate) enum Sender {
     Usual,
     /// A sender that the mail specifies, at a provider that verifies each address. A refusal may still concern the
     /// whole account.
-    Own,
+    CustomAddress,
     /// A sender in another domain that the mail specifies, at a provider that verifies only domains.
-    Foreign,
+    CustomDomain,
     /// The sender that was configured when the request was stored, and has been changed since.
     Former,
 }
@@ -100,6 +100,6 @@ impl Case {
 
 impl Role {
     pub(super) const fn has_fallback(self) -> bool {
-        matches!(self, Self::Own | Self::Fallback)
+        matches!(self, Self::Primary | Self::Fallback)
     }
 }

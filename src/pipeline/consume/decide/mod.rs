@@ -3,30 +3,21 @@
 //!
 //! The main rule concerns a request that is *in doubt*, meaning that the provider may have accepted an earlier call. It
 //! may only be retried unchanged at the same provider, or the mail could arrive twice. Any other request can be
-//! discarded (`discards_request`), so that the mail is rendered again, possibly for the fallback provider. A *probe* is a mail
-//! that tests whether a pause can end.
-//!
-//! A mail in doubt that cannot be retried safely ends as `unknown` (possibly sent).
+//! discarded, so that the mail is rendered again, possibly for the fallback provider. A mail in doubt that cannot be
+//! retried safely ends as `unknown` (possibly sent).
 //!
 //! Among the signals, `Works` means that the provider is healthy although it refused this mail, `Fails` starts a pause,
 //! and `StillFails` only renews one. Their `Failure` describes the pause: its length doubles from `first` up to `max`.
-//! If a health check might miss the fault, `mail_probes_after` is the time after which a real mail must probe.
-//!
-//! `Role` is what the called provider is to the mail's family (kind of mail): its `Only` provider, its `Own` primary
-//! one beside a fallback, the `Fallback`, or a `Former` one that is not configured for it any more.
-//!
-//! A back-off grows with the number of earlier attempts. `attempt_count` has those that counted towards the retry
-//! limit, and `idle_claims` those that did not.
+//! A *probe* is a mail that tests whether a pause can end.
 
 mod case;
 
 use core::time::Duration;
 
 pub(super) use self::case::{Case, History, Recipients, Role, Sender};
-use super::breaker::{Failure, Signal};
+use super::breaker::{Failure, Signal, UnexplainedRefusal};
 use crate::config::Timing;
-use crate::mail::attempt::RATE_LIMITS_PER_REFUSAL;
-use crate::mail::attempt::{DiscardReason, Outcome, Refusal};
+use crate::mail::attempt::{DiscardReason, Outcome, RATE_LIMITS_PER_REFUSAL, Refusal};
 use crate::mail::codes::Cause;
 use crate::mail::codes::provider::ProviderCode as Code;
 use crate::mail::status::Status;
@@ -73,13 +64,13 @@ pub(super) struct Decision {
     pub(super) cause: &'static str,
     pub(super) error: Option<&'static str>,
     /// Whether the attempt counts towards the family's retry limit.
-    pub(super) counts_as_try: bool,
+    pub(super) counts_as_attempt: bool,
     /// Set if the stored request is discarded, with the reason.
     pub(super) discards_request: Option<DiscardReason>,
     /// The refusal to store with the mail, which affects the choice of provider for its next attempt.
     pub(super) refusal: Option<Refusal>,
     /// Whether the response proves that no earlier call with this request was accepted.
-    pub(super) rules_out: bool,
+    pub(super) proves_unsent: bool,
 }
 
 impl Decision {
@@ -91,10 +82,10 @@ impl Decision {
             outcome,
             cause: code,
             error: Some(code),
-            counts_as_try: false,
+            counts_as_attempt: false,
             discards_request: None,
             refusal: None,
-            rules_out: false,
+            proves_unsent: false,
         }
     }
 
@@ -106,7 +97,7 @@ impl Decision {
     }
 
     const fn counting_as_attempt(mut self) -> Self {
-        self.counts_as_try = true;
+        self.counts_as_attempt = true;
         self
     }
 
@@ -127,27 +118,40 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
         timing.backoff_base = timing.backoff_base.min(PROBE_BACKOFF_BASE);
     }
     // Earlier calls sent the same malformed bytes, so they were refused too, unless there is evidence of an acceptance.
-    let rules_out = matches!(response, ProviderResponse::Malformed { .. })
+    let proves_unsent = matches!(response, ProviderResponse::Malformed { .. })
         && case.history.is_in_doubt
         && !case.history.shows_acceptance;
-    case.history.is_in_doubt &= !rules_out;
-    let (case, history, timing) = (&case, &case.history, &timing);
+    case.history.is_in_doubt &= !proves_unsent;
+    let (decision, mut signal) = after_response(response, &case, &timing);
+    // A provider that is no longer configured for this mail must not start or end pauses.
+    if case.role == Role::Former {
+        signal = Signal::Nothing;
+    }
+    (
+        Decision {
+            proves_unsent,
+            ..decision
+        },
+        signal,
+    )
+}
+
+fn after_response(response: &ProviderResponse, case: &Case, timing: &Timing) -> (Decision, Signal) {
     let ends = |status, outcome, cause: Cause| {
         Decision::new(Next::Ends(status), outcome, cause.as_str()).counting_as_attempt()
     };
-    let paused = |outcome, failure: Failure| {
-        (
-            after_provider_failure(outcome, &failure, case, timing),
-            Signal::Fails(failure),
-        )
-    };
-    let (decision, signal) = match *response {
+    match *response {
         ProviderResponse::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
         ProviderResponse::Refused { code } | ProviderResponse::Malformed { code } => {
             (after_permanent_refusal(code, case), Signal::Works)
         }
-        // A temporary refusal for which this mail is known to be at fault (`true`).
-        ProviderResponse::Declined { code } => (after_temporary_refusal(code, true, case, timing), Signal::Works),
+        ProviderResponse::Declined { code } => {
+            let is_mail_at_fault = true;
+            (
+                after_temporary_refusal(code, is_mail_at_fault, case, timing),
+                Signal::Works,
+            )
+        }
         // The fault may be the mail's or the account's. Blame the mail only if others were accepted since its last
         // refusal.
         ProviderResponse::Unexplained { code }
@@ -157,62 +161,19 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
             after_temporary_refusal(code, case.others_accepted_since, case, timing),
             unexplained_signal(code, None, case, timing),
         ),
-        ProviderResponse::Misconfigured { code } => match (code, case.sender) {
-            // The configured sender has changed since the request was stored, so render the mail with the new one.
-            (Code::DomainNotVerified, Sender::Former) if !history.is_in_doubt => {
-                let cause = Cause::SenderChanged.as_str();
-                (
-                    Decision::with_new_request(DiscardReason::Outdated, Outcome::NotSent, cause),
-                    Signal::Nothing,
-                )
-            }
-            // The app chose a sender in an unverified domain, and no other provider can send the mail.
-            (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => {
-                (after_permanent_refusal(code, case), Signal::Works)
-            }
-            // The sender is one that the app chose (`Own`, `Foreign`), or an outdated one. Mails from the usual sender
-            // may still work, so nothing is paused. An operator can still verify the sender, so the mail is not at
-            // fault (`false`).
-            (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
-                (after_temporary_refusal(code, false, case, timing), Signal::Nothing)
-            }
-            _ => paused(
-                Outcome::NotSent,
-                Failure::of_account(code.as_str(), timing.pause, PAUSE_MAX, timing),
-            ),
-        },
-        ProviderResponse::Unavailable { code } => paused(Outcome::NotSent, outage(code.as_str(), OUTAGE_PAUSE)),
-        ProviderResponse::Throttled {
-            kind: ThrottleKind::Rate,
-            wait,
-        } if wait < RATE_PAUSE_MIN => {
-            let code = Cause::ProviderRateLimited.as_str();
-            // A mail that will switch to its other provider after a few rate limits needs no back-off.
-            let retry_wait = if case.can_switch_provider() && history.idle_claims < RATE_LIMITS_PER_REFUSAL {
-                wait.max(SHORT_WAIT)
-            } else {
-                history.throttled_wait(wait, timing)
-            };
-            let decision = Decision::new(Next::Waits(retry_wait), Outcome::Throttled, code);
-            (
-                decision.with_refusal(Refusal::RateLimit),
-                Signal::SlowDown(outage(code, wait)),
-            )
+        ProviderResponse::Misconfigured { code } if code == Code::DomainNotVerified && case.sender != Sender::Usual => {
+            after_unverified_sender(code, case, timing)
         }
-        ProviderResponse::Throttled { kind, wait } => {
-            // With a fallback, frequent probes delay no mail, and they notice sooner if the limit has been raised.
-            let wait = if case.role.has_fallback() {
-                wait.min(PAUSE_MAX)
-            } else {
-                wait
-            };
-            paused(
-                Outcome::Throttled,
-                Failure::of_account(kind.cause().as_str(), wait, wait, timing),
-            )
+        ProviderResponse::Misconfigured { code } => {
+            let failure = Failure::of_account(code.as_str(), timing.pause, PAUSE_MAX, timing);
+            after_provider_failure(Outcome::NotSent, failure, case, timing)
         }
+        ProviderResponse::Unavailable { code } => {
+            after_provider_failure(Outcome::NotSent, outage(code.as_str(), OUTAGE_PAUSE), case, timing)
+        }
+        ProviderResponse::Throttled { kind, wait } => after_throttling(kind, wait, case, timing),
         ProviderResponse::InProgress { wait } => {
-            let next = history.retry_while_key_is_valid(wait, timing);
+            let next = case.history.retry_while_key_is_valid(wait, timing);
             (
                 Decision::new(next, Outcome::InProgress, Cause::ProviderInProgress.as_str()),
                 Signal::Nothing,
@@ -226,14 +187,50 @@ pub(super) fn decide(response: &ProviderResponse, mut case: Case, mut timing: Ti
         ProviderResponse::Ambiguous { code, wait } => {
             after_ambiguous_result(code.as_str(), wait.unwrap_or_default(), case, timing)
         }
-    };
-    // A provider that is no longer configured for this mail must not start or end pauses.
-    let signal = if case.role == Role::Former {
-        Signal::Nothing
+    }
+}
+
+/// Decides after the refusal of a sender other than the configured one. That one may still work, so nothing is paused.
+fn after_unverified_sender(code: Code, case: &Case, timing: &Timing) -> (Decision, Signal) {
+    if case.sender == Sender::Former && !case.history.is_in_doubt {
+        // The configured sender has changed since the request was stored, so render the mail with the new one.
+        let cause = Cause::SenderChanged.as_str();
+        (
+            Decision::with_new_request(DiscardReason::Outdated, Outcome::NotSent, cause),
+            Signal::Nothing,
+        )
+    } else if case.sender == Sender::CustomDomain && !case.may_fall_back {
+        // The app chose a sender in an unverified domain, and no other provider can send the mail.
+        (after_permanent_refusal(code, case), Signal::Works)
     } else {
-        signal
+        // An operator can still verify the sender.
+        let is_mail_at_fault = false;
+        (
+            after_temporary_refusal(code, is_mail_at_fault, case, timing),
+            Signal::Nothing,
+        )
+    }
+}
+
+/// Decides after the provider has asked for a `wait`. A quota or a long rate limit pauses sending.
+fn after_throttling(kind: ThrottleKind, mut wait: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
+    if kind != ThrottleKind::Rate || wait >= RATE_PAUSE_MIN {
+        // With a fallback, frequent probes delay no mail, and they notice sooner if the limit has been raised.
+        if case.role.has_fallback() {
+            wait = wait.min(PAUSE_MAX);
+        }
+        let failure = Failure::of_account(kind.cause().as_str(), wait, wait, timing);
+        return after_provider_failure(Outcome::Throttled, failure, case, timing);
+    }
+    let code = Cause::ProviderRateLimited.as_str();
+    // A mail that will switch to its other provider after a few rate limits needs no back-off.
+    let retry_wait = if case.can_switch_provider() && case.history.uncounted_attempts < RATE_LIMITS_PER_REFUSAL {
+        wait.max(SHORT_WAIT)
+    } else {
+        case.history.throttled_wait(wait, timing)
     };
-    (Decision { rules_out, ..decision }, signal)
+    let decision = Decision::new(Next::Waits(retry_wait), Outcome::Throttled, code).with_refusal(Refusal::RateLimit);
+    (decision, Signal::SlowDown(outage(code, wait)))
 }
 
 /// The signal for a refusal that may be caused by the recipient or by our account. The breaker distinguishes the two by
@@ -250,11 +247,11 @@ fn unexplained_signal(code: Code, outage: Option<Failure>, case: &Case, timing: 
     };
     let mut failure = Failure::of_account(reason.as_str(), timing.pause, timing.pause, timing);
     failure.mail_probes_after = outage.map_or(failure.mail_probes_after, |outage| outage.mail_probes_after);
-    Signal::Unexplained {
+    Signal::Unexplained(UnexplainedRefusal {
         failure,
         outage,
         is_new: !case.was_refused && !case.history.is_a_batch,
-    }
+    })
 }
 
 /// Decides after a permanent refusal: the provider will never accept this request.
@@ -304,50 +301,67 @@ fn after_temporary_refusal(code: Code, is_mail_at_fault: bool, case: &Case, timi
     if history.is_a_batch {
         return Decision::with_new_request(DiscardReason::Refused, Outcome::Refused, code.as_str());
     }
-    let counts_as_try = is_mail_at_fault && !code.is_account_fault() && case.role != Role::Fallback;
-    let wait = |base, earlier: u32| backoff(base, earlier.saturating_add(1), history.random);
-    let wait = match (code.is_account_fault(), counts_as_try) {
-        // A configuration error gets a long wait, but not if there is a second provider, which may become available
-        // much sooner.
-        (true, _) if !case.role.has_fallback() => wait(timing.pause, history.idle_claims).min(PAUSE_MAX),
-        (_, true) => wait(timing.backoff_base, history.attempt_count),
-        _ => wait(timing.backoff_base, history.idle_claims).min(OUTAGE_WAIT_MAX),
+    let counts_as_attempt = is_mail_at_fault && !code.is_account_fault() && case.role != Role::Fallback;
+    let wait = if counts_as_attempt {
+        history.backoff(timing.backoff_base, history.attempt_count)
+    } else if code.is_account_fault() && !case.role.has_fallback() {
+        // A configuration error gets a long wait, unless a second provider may become available much sooner.
+        history.backoff(timing.pause, history.uncounted_attempts).min(PAUSE_MAX)
+    } else {
+        history
+            .backoff(timing.backoff_base, history.uncounted_attempts)
+            .min(OUTAGE_WAIT_MAX)
     };
     let next = match case.other_provider_in {
         // Retry as soon as the other provider is available. The exception is a mail that came back here although the
         // other provider is not paused: that provider does not support it.
-        Some(pause) if !case.was_refused || !pause.is_zero() => Next::Waits(wait.min(pause).max(SHORT_WAIT)),
-        _ if counts_as_try && case.is_last_try => Next::Ends(Status::DeadLetter),
+        Some(available_in) if !case.was_refused || !available_in.is_zero() => {
+            Next::Waits(wait.min(available_in).max(SHORT_WAIT))
+        }
+        _ if counts_as_attempt && case.is_last_attempt => Next::Ends(Status::DeadLetter),
         _ => Next::Waits(wait),
     };
-    let deferral = (code == Code::DeferredByServer).then_some(Refusal::Deferral);
+    let refusal = if code == Code::DeferredByServer {
+        Refusal::Deferral
+    } else {
+        Refusal::ForNow
+    };
+    // Retries that were brought forward for the other provider do not count, or they would exhaust the limit within
+    // minutes.
+    let is_early_retry = case.was_refused && matches!(next, Next::Waits(actual_wait) if actual_wait < wait);
     Decision {
-        // Retries that were brought forward for the other provider do not count, or they would exhaust the limit within
-        // minutes.
-        counts_as_try: counts_as_try && !(case.was_refused && matches!(next, Next::Waits(early) if early < wait)),
+        counts_as_attempt: counts_as_attempt && !is_early_retry,
         // Render the mail again if its next attempt may use another provider, or if the fix may be to configure another
         // sender.
-        discards_request: (case.role.has_fallback() || !counts_as_try).then_some(DiscardReason::Outdated),
-        ..Decision::new(next, Outcome::Refused, code.as_str()).with_refusal(deferral.unwrap_or(Refusal::ForNow))
+        discards_request: (case.role.has_fallback() || !counts_as_attempt).then_some(DiscardReason::Outdated),
+        ..Decision::new(next, Outcome::Refused, code.as_str()).with_refusal(refusal)
     }
 }
 
 /// Decides about a mail whose provider accepts nothing at present and is being paused.
-fn after_provider_failure(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> Decision {
+fn after_provider_failure(outcome: Outcome, failure: Failure, case: &Case, timing: &Timing) -> (Decision, Signal) {
     let waits = |wait| Decision::new(Next::Waits(wait), outcome, failure.reason);
-    match case.role {
+    let decision = match case.role {
         Role::Only => waits(failure.first).with_cause(Cause::Paused),
         Role::Former => waits(case.history.throttled_wait(failure.first, timing)),
-        Role::Own | Role::Fallback if case.history.is_in_doubt => waits(failure.first).with_cause(Cause::ProviderDown),
-        Role::Own | Role::Fallback => {
+        Role::Primary | Role::Fallback if case.history.is_in_doubt => {
+            waits(failure.first).with_cause(Cause::ProviderDown)
+        }
+        Role::Primary | Role::Fallback => {
             Decision::with_new_request(DiscardReason::Outdated, outcome, failure.reason).with_cause(Cause::ProviderDown)
         }
-    }
+    };
+    (decision, Signal::Fails(failure))
 }
 
-/// Decides after an ambiguous result, such as a timeout. `asked` is the wait that the provider requested, if any.
-fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
-    let next = case.history.retry_while_key_is_valid(asked, timing);
+/// Decides after an ambiguous result, such as a timeout. `requested_wait` is the provider's, or zero.
+fn after_ambiguous_result(
+    code: &'static str,
+    requested_wait: Duration,
+    case: &Case,
+    timing: &Timing,
+) -> (Decision, Signal) {
+    let next = case.history.retry_while_key_is_valid(requested_wait, timing);
     let is_repeated = matches!(next, Next::Waits(_));
     // With `at_least_once`, send a second copy if a safe retry is impossible or the other provider is available.
     let decision = if case.may_go_twice && (!is_repeated || case.can_switch_provider()) {
@@ -356,37 +370,32 @@ fn after_ambiguous_result(code: &'static str, asked: Duration, case: &Case, timi
     } else {
         Decision::new(next, Outcome::Ambiguous, code)
     };
-    let failure = outage(code, OUTAGE_PAUSE);
-    let signal = if case.role.has_fallback() && !case.history.is_in_doubt {
-        // Pause at once, since each further mail with this result could not switch to the other provider. A failed
-        // retry does not count, because that request itself may be the cause.
-        let mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
-        Signal::Fails(Failure {
-            mail_probes_after,
-            ..failure
-        })
+    (decision.counting_as_attempt(), ambiguous_signal(code, case, timing))
+}
+
+/// An ambiguous result starts a pause only if further mails would be harmed by the same result.
+fn ambiguous_signal(code: &'static str, case: &Case, timing: &Timing) -> Signal {
+    let mut failure = outage(code, OUTAGE_PAUSE);
+    if case.role.has_fallback() && !case.history.is_in_doubt {
+        // They could no longer switch to the other provider. A failed retry does not count, because that request itself
+        // may be the cause. Health checks might miss this fault, so a real mail has to probe eventually.
+        failure.mail_probes_after = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
     } else if timing.window.usable().is_zero() {
-        // This provider has no idempotency keys, so each further mail with this result would become `unknown`.
-        Signal::Fails(Failure {
-            max: PAUSE_MAX,
-            ..failure
-        })
+        // This provider has no idempotency keys, so they would become `unknown`.
+        failure.max = PAUSE_MAX;
     } else {
-        Signal::StillFails(Failure {
+        return Signal::StillFails(Failure {
+            first: PROBE_PAUSE,
             max: PROBE_PAUSE_MAX,
-            ..outage(code, PROBE_PAUSE)
-        })
-    };
-    // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
-    if let Signal::Fails(outage) = signal
-        && Code::UnclearDelivery == code
-    {
-        return (
-            decision.counting_as_attempt(),
-            unexplained_signal(Code::UnclearDelivery, Some(outage), case, timing),
-        );
+            ..failure
+        });
     }
-    (decision.counting_as_attempt(), signal)
+    // `UnclearDelivery` may be caused by a single recipient, so the breaker pauses only after a series of them.
+    if Code::UnclearDelivery == code {
+        unexplained_signal(Code::UnclearDelivery, Some(failure), case, timing)
+    } else {
+        Signal::Fails(failure)
+    }
 }
 
 /// Describes the pause for an outage, whose end a health check can detect. `first` is its initial length.
@@ -400,27 +409,36 @@ const fn outage(reason: &'static str, first: Duration) -> Failure {
 }
 
 impl History {
+    /// A wait that doubles with each of the `earlier` attempts.
+    pub(super) fn backoff(&self, base: Duration, earlier: u32) -> Duration {
+        backoff(base, earlier.saturating_add(1), self.random)
+    }
+
     /// Schedules the retry of a request in doubt while its idempotency key is valid, whatever the retry limit.
     ///
-    /// The wait that the provider `asked` for is capped, since waiting a day would let the key expire without any
-    /// retry.
-    fn retry_while_key_is_valid(&self, asked: Duration, timing: &Timing) -> Next {
+    /// The provider's `requested_wait` is capped, since waiting a day would let the key expire without any retry.
+    fn retry_while_key_is_valid(&self, requested_wait: Duration, timing: &Timing) -> Next {
         let Repetition::OpenUntil(end) = timing.window.repetition(self.key_first_seen_at, self.now) else {
             return Next::Ends(Status::Unknown);
         };
-        let backoff_wait = backoff(timing.backoff_base, self.attempt_count.saturating_add(1), self.random);
-        Next::Waits(backoff_wait.max(asked.min(BACKOFF_CAP)).min(end.since(self.now)))
+        let backoff_wait = self.backoff(timing.backoff_base, self.attempt_count);
+        Next::Waits(
+            backoff_wait
+                .max(requested_wait.min(BACKOFF_CAP))
+                .min(end.since(self.now)),
+        )
     }
 
     /// The wait after hitting the provider's rate limit or our own.
     ///
-    /// It is `asked`, or a growing back-off if that is longer, so that the mail does not return every second. The
-    /// back-off is at most half of the time until the mail expires.
-    pub(super) fn throttled_wait(&self, asked: Duration, timing: &Timing) -> Duration {
-        let backoff_wait =
-            backoff(timing.backoff_base, self.idle_claims.saturating_add(1), self.random).min(THROTTLED_WAIT_MAX);
+    /// It is `requested_wait`, or a growing back-off if that is longer, so that the mail does not return every second.
+    /// The back-off is at most half of the time until the mail expires.
+    pub(super) fn throttled_wait(&self, requested_wait: Duration, timing: &Timing) -> Duration {
+        let backoff_wait = self
+            .backoff(timing.backoff_base, self.uncounted_attempts)
+            .min(THROTTLED_WAIT_MAX);
         let backoff_wait = backoff_wait.min(self.not_after.map_or(backoff_wait, |end| end.since(self.now) / 2));
-        spread(asked, timing.backoff_base, self.random).max(backoff_wait)
+        spread(requested_wait, timing.backoff_base, self.random).max(backoff_wait)
     }
 }
 

@@ -1,27 +1,24 @@
 //! A table test of `decide`: for each provider response and situation, the mail's next state and the signal to the
 //! circuit breaker.
 //!
-//! Each row is `(situation, expected)`. The situation is a list of keywords, explained in `describe_decision`. Without
+//! Each row is `(situation, expected)`. The situation is a list of keywords, explained in `decide_in`. Without
 //! any, it is the first attempt of a single mail at Resend, with no fallback provider.
 //!
-//! For example, `refused: Waits(5s) security_error try Outdated ForNow; Works` consists of:
+//! The expected text is `attempt's outcome: next state, cause and flags; signal`. The flags are:
 //!
-//! - `refused`: the outcome that is recorded for the attempt.
-//! - `Waits(5s) security_error`: the mail's next state, and its cause.
-//! - `try`, if the attempt counts towards the retry limit.
-//! - `Outdated`, if the stored request is discarded and rendered again. Other reasons for that are `Refused` (a batch
-//!   is split up), `Copies` (`cc` and `bcc` are dropped) and `FirstCopy` (a second copy follows).
-//! - `ForNow`, if a temporary refusal is stored with the mail. Other kinds are `ForGood`, `Deferral` and `RateLimit`.
-//! - `rules_out` (absent here), if the response proves that no earlier call was accepted.
-//! - `Works`: the signal, here that the provider is healthy.
+//! - `counted`: the attempt counts towards the retry limit.
+//! - `discard=`: why the stored request is discarded and rendered again. It is `Outdated`, or a `Refused` batch is split
+//!   up, or the `Copies` (`cc` and `bcc`) are dropped, or a second copy follows the `FirstCopy`.
+//! - `refusal=`: the kind of refusal that is stored with the mail.
+//! - `proven_unsent`: the response proves that no earlier call was accepted.
 //!
-//! The signal `Fails 5s..300s` pauses sending for 5 s, growing to 300 s. `StillFails` only renews a pause, and
-//! `SlowDown` is a short rate limit. `New` and `Known` are a mail's first and a later unexplained refusal. `hidden
-//! 180s` means that health checks might miss the fault, so a real mail tests the provider after 180 s.
+//! The signals are:
 //!
-//! The signal `Nothing` is no evidence about the provider. `Ends` gives the state in which attempts stop: an `Unknown`
-//! mail may have been sent, and a `DeadLetter` waits for an operator. The cause `frozen_anew` means that the stored
-//! request is built again.
+//! - `Works` or `Accepted`: the provider is healthy. `Nothing` is no evidence either way.
+//! - `Fails 5s..300s`: sending pauses for 5 s, growing to 300 s. With `mail_probe=180s`, health checks might miss the
+//!   fault, so a real mail tests the provider after 180 s.
+//! - `StillFails` only renews a pause, and `SlowDown` is a short rate limit.
+//! - `Unexplained` and `UnexplainedAgain`: a mail's first and a later refusal with no clear cause.
 //!
 //! The jitter is zero, so back-offs start at 5 s (30 s for a fault of the account) and double with each attempt.
 
@@ -33,20 +30,20 @@ const fn seconds(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
 }
 
-/// Runs `decide` for the situation that the keywords describe, and formats the result as in the table.
-fn describe_decision(response: &ProviderResponse, words: &str) -> String {
+/// Runs `decide` for the situation that the keywords describe.
+fn decide_in(words: &str, response: &ProviderResponse) -> (Decision, Signal) {
     let (mut case, mut provider) = (Case::default(), "resend");
     for word in words.split_whitespace() {
         match word {
             // The provider has no idempotency keys.
-            "keyless" => provider = "smtp",
+            "no_idempotency" => provider = "smtp",
             // The call went to the primary of two providers, to the fallback, or to one that is no longer configured.
-            "own" => (case.role, case.may_fall_back) = (Role::Own, true),
+            "primary" => (case.role, case.may_fall_back) = (Role::Primary, true),
             "fallback" => case.role = Role::Fallback,
-            "former" => case.role = Role::Former,
+            "former_provider" => case.role = Role::Former,
             // The mail specifies its own sender address, or one in another domain, or the configured one has changed.
-            "own_sender" => case.sender = Sender::Own,
-            "foreign_sender" => case.sender = Sender::Foreign,
+            "custom_address" => case.sender = Sender::CustomAddress,
+            "custom_domain" => case.sender = Sender::CustomDomain,
             "former_sender" => case.sender = Sender::Former,
             // The mail has several `to` recipients, or some in `cc` or `bcc`.
             "several" => case.recipients = Recipients::Several,
@@ -54,23 +51,23 @@ fn describe_decision(response: &ProviderResponse, words: &str) -> String {
             // The call tested whether a pause can end.
             "probe" => case.is_probe = true,
             // This is the last attempt that the retry limit allows.
-            "last_try" => case.is_last_try = true,
-            // The provider has refused this mail before. With `overtaken`, it has accepted other mail since.
-            "refused" => case.was_refused = true,
-            "overtaken" => (case.was_refused, case.others_accepted_since) = (true, true),
+            "last_attempt" => case.is_last_attempt = true,
+            // The provider has refused this mail before. With `others_accepted`, it has accepted other mail since.
+            "refused_before" => case.was_refused = true,
+            "others_accepted" => (case.was_refused, case.others_accepted_since) = (true, true),
             // The mail's other provider is available now, or in 3 s.
             "other_free" => case.other_provider_in = Some(Duration::ZERO),
             "other_paused" => case.other_provider_in = Some(seconds(3)),
             // The setting `at_least_once` allows a second copy.
-            "twice" => case.may_go_twice = true,
-            // An earlier call may have been accepted. With `sign`, there is evidence that it was.
-            "doubt" => case.history.is_in_doubt = true,
-            "sign" => case.history.shows_acceptance = true,
+            "at_least_once" => case.may_go_twice = true,
+            // An earlier call may have been accepted. With `shows_acceptance`, there is evidence that it was.
+            "in_doubt" => case.history.is_in_doubt = true,
+            "shows_acceptance" => case.history.shows_acceptance = true,
             "batch" => case.history.is_a_batch = true,
-            // Earlier retries lengthen the back-off. Only those of `tried` counted towards the retry limit.
-            "tried" => case.history.attempt_count = 8,
-            "idle" => case.history.idle_claims = 8,
-            "slowed_thrice" => case.history.idle_claims = 3,
+            // Earlier attempts lengthen the back-off, whether or not they counted towards the retry limit.
+            "8_counted" => case.history.attempt_count = 8,
+            "8_uncounted" => case.history.uncounted_attempts = 8,
+            "3_uncounted" => case.history.uncounted_attempts = 3,
             // The mail expires in 40 s.
             "expiring" => case.history.not_after = Some(Millis::new(40_000)),
             // The idempotency key, which is relied on for 23 hours, expires in 3 s.
@@ -78,27 +75,31 @@ fn describe_decision(response: &ProviderResponse, words: &str) -> String {
             _ => panic!("{word}"),
         }
     }
-    let (decision, signal) = decide(response, case, config("").timing_of(provider));
+    decide(response, case, config("").timing_of(provider))
+}
+
+/// Formats a result as in the table.
+fn describe((decision, signal): (Decision, Signal)) -> String {
     let Decision {
         next,
         outcome,
         cause,
         error,
-        counts_as_try,
+        counts_as_attempt,
         discards_request,
         refusal,
-        rules_out,
+        proves_unsent,
     } = decision;
-    let format_failure = |name,
-                          Failure {
-                              reason,
-                              first,
-                              max,
-                              mail_probes_after,
-                          }| {
+    let format_failure = |name, failure| {
+        let Failure {
+            reason,
+            first,
+            max,
+            mail_probes_after,
+        } = failure;
         // The table omits the reason of the pause, so check it here. It is the mail's error, except that most
         // unexplained refusals share one reason.
-        let is_partial = matches!(name, "New" | "Known") && error != Some("testing_recipient");
+        let is_partial = matches!(name, "Unexplained" | "UnexplainedAgain") && error != Some("testing_recipient");
         assert_eq!(
             Some(reason),
             if is_partial { Some("refusal_unexplained") } else { error }
@@ -106,23 +107,25 @@ fn describe_decision(response: &ProviderResponse, words: &str) -> String {
         format!(
             "{name} {first:?}..{max:?}{}",
             mail_probes_after
-                .map(|time| format!(" hidden {time:?}"))
+                .map(|time| format!(" mail_probe={time:?}"))
                 .unwrap_or_default()
         )
     };
     let signal = match signal {
         Signal::Nothing | Signal::Accepted | Signal::Works => format!("{signal:?}"),
-        Signal::Unexplained { failure, is_new, .. } => format_failure(if is_new { "New" } else { "Known" }, failure),
+        Signal::Unexplained(UnexplainedRefusal { failure, is_new, .. }) => {
+            format_failure(if is_new { "Unexplained" } else { "UnexplainedAgain" }, failure)
+        }
         Signal::Fails(failure) => format_failure("Fails", failure),
         Signal::StillFails(failure) => format_failure("StillFails", failure),
         Signal::SlowDown(failure) => format_failure("SlowDown", failure),
     };
     let parts = [
         Some(format!("{}: {next:?} {cause}", outcome.as_str())),
-        counts_as_try.then(|| "try".to_owned()),
-        discards_request.map(|why| format!("{why:?}")),
-        refusal.map(|how| format!("{how:?}")),
-        rules_out.then(|| "rules_out".to_owned()),
+        counts_as_attempt.then(|| "counted".to_owned()),
+        discards_request.map(|why| format!("discard={why:?}")),
+        refusal.map(|how| format!("refusal={how:?}")),
+        proves_unsent.then(|| "proven_unsent".to_owned()),
     ];
     format!("{}; {signal}", Vec::from_iter(parts.into_iter().flatten()).join(" "))
 }
@@ -133,111 +136,135 @@ fn each_response_has_one_decision() {
     let throttled = |kind, wait| ProviderResponse::Throttled { kind, wait: seconds(wait) };
     let table: &[(ProviderResponse, &[(&str, &str)])] = &[
         (ProviderResponse::Accepted { message_id: "a".to_owned() }, &[
-            ("", "accepted: Ends(Sent) accepted try; Accepted"),
-            ("former", "accepted: Ends(Sent) accepted try; Nothing"),
+            ("", "accepted: Ends(Sent) accepted counted; Accepted"),
+            ("former_provider", "accepted: Ends(Sent) accepted counted; Nothing"),
         ]),
         (ProviderResponse::Refused { code: Code::BadRequest }, &[
-            ("own other_free copies", "refused: Ends(Failed) bad_request try; Works"),
-            ("batch", "refused: Waits(1s) bad_request Refused; Works"),
-            ("fallback", "refused: Waits(1s) fallback_refused Outdated ForGood; Works"),
-            ("fallback batch doubt", "refused: Ends(Failed) bad_request try; Works"),
+            ("primary other_free copies", "refused: Ends(Failed) bad_request counted; Works"),
+            ("batch", "refused: Waits(1s) bad_request discard=Refused; Works"),
+            ("fallback", "refused: Waits(1s) fallback_refused discard=Outdated refusal=ForGood; Works"),
+            ("fallback batch in_doubt", "refused: Ends(Failed) bad_request counted; Works"),
         ]),
         (ProviderResponse::Refused { code: Code::RecipientUnknown }, &[
-            ("fallback", "refused: Ends(Failed) recipient_unknown try; Works"),
+            ("fallback", "refused: Ends(Failed) recipient_unknown counted; Works"),
         ]),
         (ProviderResponse::Refused { code: Code::SuppressedByProvider }, &[
-            ("", "refused: Ends(Failed) suppressed_by_provider try; Works"),
-            ("copies", "refused: Waits(1s) copies_left_out Copies; Works"),
-            ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear try Outdated; Works"),
+            ("", "refused: Ends(Failed) suppressed_by_provider counted; Works"),
+            ("copies", "refused: Waits(1s) copies_left_out discard=Copies; Works"),
+            ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear counted discard=Outdated; Works"),
         ]),
         (ProviderResponse::Malformed { code: Code::BadRequest }, &[
-            ("", "refused: Ends(Failed) bad_request try; Works"),
-            ("batch doubt", "refused: Waits(1s) bad_request Refused rules_out; Works"),
-            ("former doubt", "refused: Waits(1s) frozen_anew Outdated rules_out; Nothing"),
-            ("batch doubt sign", "refused: Ends(Failed) bad_request try; Works"),
+            ("", "refused: Ends(Failed) bad_request counted; Works"),
+            ("batch in_doubt", "refused: Waits(1s) bad_request discard=Refused proven_unsent; Works"),
+            ("former_provider in_doubt", "refused: Waits(1s) frozen_anew discard=Outdated proven_unsent; Nothing"),
+            ("batch in_doubt shows_acceptance", "refused: Ends(Failed) bad_request counted; Works"),
         ]),
         (ProviderResponse::Declined { code: Code::SecurityError }, &[
-            ("", "refused: Waits(5s) security_error try ForNow; Works"),
-            ("tried", "refused: Waits(1280s) security_error try ForNow; Works"),
-            ("last_try", "refused: Ends(DeadLetter) security_error try ForNow; Works"),
-            ("last_try doubt", "refused: Waits(5s) security_error try; Works"),
-            ("last_try own other_free", "refused: Waits(1s) security_error try Outdated ForNow; Works"),
-            ("last_try fallback", "refused: Waits(5s) security_error Outdated ForNow; Works"),
-            ("refused own other_free", "refused: Waits(5s) security_error try Outdated ForNow; Works"),
-            ("refused fallback other_paused", "refused: Waits(3s) security_error Outdated ForNow; Works"),
+            ("", "refused: Waits(5s) security_error counted refusal=ForNow; Works"),
+            ("8_counted", "refused: Waits(1280s) security_error counted refusal=ForNow; Works"),
+            ("last_attempt", "refused: Ends(DeadLetter) security_error counted refusal=ForNow; Works"),
+            ("last_attempt in_doubt", "refused: Waits(5s) security_error counted; Works"),
+            ("last_attempt primary other_free",
+             "refused: Waits(1s) security_error counted discard=Outdated refusal=ForNow; Works"),
+            ("last_attempt fallback", "refused: Waits(5s) security_error discard=Outdated refusal=ForNow; Works"),
+            ("refused_before primary other_free",
+             "refused: Waits(5s) security_error counted discard=Outdated refusal=ForNow; Works"),
+            ("refused_before fallback other_paused",
+             "refused: Waits(3s) security_error discard=Outdated refusal=ForNow; Works"),
         ]),
         (ProviderResponse::Declined { code: Code::DeferredByServer }, &[
-            ("refused own other_paused", "refused: Waits(3s) deferred_by_server Outdated Deferral; Works"),
+            ("refused_before primary other_paused",
+             "refused: Waits(3s) deferred_by_server discard=Outdated refusal=Deferral; Works"),
         ]),
         (ProviderResponse::Unexplained { code: Code::RefusalUnexplained }, &[
-            ("last_try", "refused: Waits(5s) refusal_unexplained Outdated ForNow; New 60s..60s hidden 180s"),
-            ("own other_free", "refused: Waits(1s) refusal_unexplained Outdated ForNow; New 60s..60s hidden 180s"),
-            ("batch", "refused: Waits(1s) refusal_unexplained Refused; Known 60s..60s hidden 180s"),
-            ("refused idle", "refused: Waits(300s) refusal_unexplained Outdated ForNow; Known 60s..60s hidden 180s"),
-            ("overtaken last_try", "refused: Ends(DeadLetter) refusal_unexplained try ForNow; Known 60s..60s hidden 180s"),
+            ("last_attempt",
+             "refused: Waits(5s) refusal_unexplained discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
+            ("primary other_free",
+             "refused: Waits(1s) refusal_unexplained discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
+            ("batch",
+             "refused: Waits(1s) refusal_unexplained discard=Refused; UnexplainedAgain 60s..60s mail_probe=180s"),
+            ("refused_before 8_uncounted",
+             "refused: Waits(300s) refusal_unexplained discard=Outdated refusal=ForNow; UnexplainedAgain 60s..60s mail_probe=180s"),
+            ("others_accepted last_attempt",
+             "refused: Ends(DeadLetter) refusal_unexplained counted refusal=ForNow; UnexplainedAgain 60s..60s mail_probe=180s"),
         ]),
         (ProviderResponse::Unexplained { code: Code::Forbidden }, &[
-            ("overtaken last_try", "refused: Waits(30s) forbidden Outdated ForNow; Known 60s..60s hidden 180s"),
+            ("others_accepted last_attempt",
+             "refused: Waits(30s) forbidden discard=Outdated refusal=ForNow; UnexplainedAgain 60s..60s mail_probe=180s"),
         ]),
         (ProviderResponse::Misconfigured { code: Code::DomainNotVerified }, &[
-            ("", "not_sent: Waits(60s) paused; Fails 60s..900s hidden 180s"),
-            ("own", "not_sent: Waits(1s) provider_down Outdated; Fails 60s..900s hidden 180s"),
-            ("own doubt", "not_sent: Waits(60s) provider_down; Fails 60s..900s hidden 180s"),
-            ("former", "not_sent: Waits(60s) domain_not_verified; Nothing"),
-            ("former_sender", "not_sent: Waits(1s) sender_changed Outdated; Nothing"),
-            ("former_sender doubt", "refused: Waits(5s) domain_not_verified try; Nothing"),
-            ("foreign_sender", "refused: Ends(Failed) domain_not_verified try; Works"),
-            ("foreign_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
-            ("foreign_sender own", "refused: Waits(5s) domain_not_verified Outdated ForNow; Nothing"),
-            ("own_sender last_try", "refused: Waits(30s) domain_not_verified Outdated ForNow; Nothing"),
-            ("own_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
+            ("", "not_sent: Waits(60s) paused; Fails 60s..900s mail_probe=180s"),
+            ("primary", "not_sent: Waits(1s) provider_down discard=Outdated; Fails 60s..900s mail_probe=180s"),
+            ("primary in_doubt", "not_sent: Waits(60s) provider_down; Fails 60s..900s mail_probe=180s"),
+            ("former_provider", "not_sent: Waits(60s) domain_not_verified; Nothing"),
+            ("former_sender", "not_sent: Waits(1s) sender_changed discard=Outdated; Nothing"),
+            ("former_sender in_doubt", "refused: Waits(5s) domain_not_verified counted; Nothing"),
+            ("custom_domain", "refused: Ends(Failed) domain_not_verified counted; Works"),
+            ("custom_domain primary other_free",
+             "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
+            ("custom_domain primary",
+             "refused: Waits(5s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
+            ("custom_address last_attempt",
+             "refused: Waits(30s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
+            ("custom_address primary other_free",
+             "refused: Waits(1s) domain_not_verified discard=Outdated refusal=ForNow; Nothing"),
         ]),
         (ProviderResponse::Misconfigured { code: Code::TestingRecipient }, &[
-            ("idle", "refused: Waits(900s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
-            ("idle fallback", "refused: Waits(300s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
-            ("", "refused: Waits(30s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
-            ("fallback other_paused", "refused: Waits(3s) testing_recipient Outdated ForNow; New 60s..60s hidden 180s"),
+            ("8_uncounted",
+             "refused: Waits(900s) testing_recipient discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
+            ("8_uncounted fallback",
+             "refused: Waits(300s) testing_recipient discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
+            ("",
+             "refused: Waits(30s) testing_recipient discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
+            ("fallback other_paused",
+             "refused: Waits(3s) testing_recipient discard=Outdated refusal=ForNow; Unexplained 60s..60s mail_probe=180s"),
         ]),
         (ProviderResponse::Unavailable { code: Code::Unreachable }, &[
             ("", "not_sent: Waits(5s) paused; Fails 5s..300s"),
-            ("fallback", "not_sent: Waits(1s) provider_down Outdated; Fails 5s..300s"),
+            ("fallback", "not_sent: Waits(1s) provider_down discard=Outdated; Fails 5s..300s"),
         ]),
         (throttled(ThrottleKind::Rate, 9), &[
-            ("own", "throttled: Waits(9s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
-            ("idle", "throttled: Waits(120s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
-            ("idle expiring", "throttled: Waits(20s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
+            ("primary", "throttled: Waits(9s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
+            ("8_uncounted", "throttled: Waits(120s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
+            ("8_uncounted expiring",
+             "throttled: Waits(20s) provider_rate_limited refusal=RateLimit; SlowDown 9s..300s"),
         ]),
         (throttled(ThrottleKind::Rate, 2), &[
-            ("own other_free", "throttled: Waits(2s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
-            ("own other_paused", "throttled: Waits(5s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
-            ("own other_free slowed_thrice", "throttled: Waits(40s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
+            ("primary other_free", "throttled: Waits(2s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
+            ("primary other_paused", "throttled: Waits(5s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
+            ("primary other_free 3_uncounted",
+             "throttled: Waits(40s) provider_rate_limited refusal=RateLimit; SlowDown 2s..300s"),
         ]),
-        (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s hidden 130s")]),
+        (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s mail_probe=130s")]),
         (throttled(ThrottleKind::Rate, 7_200), &[
-            ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s hidden 7320s"),
-            ("own", "throttled: Waits(1s) provider_down Outdated; Fails 900s..900s hidden 1020s"),
+            ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s mail_probe=7320s"),
+            ("primary", "throttled: Waits(1s) provider_down discard=Outdated; Fails 900s..900s mail_probe=1020s"),
         ]),
         (ProviderResponse::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; Nothing")]),
         (ProviderResponse::Ambiguous { code: Code::UnclearDelivery, wait: None }, &[
-            ("keyless", "ambiguous: Ends(Unknown) unclear_delivery try; New 60s..60s"),
-            ("keyless own", "ambiguous: Ends(Unknown) unclear_delivery try; New 60s..60s hidden 1800s"),
+            ("no_idempotency", "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s"),
+            ("no_idempotency primary",
+             "ambiguous: Ends(Unknown) unclear_delivery counted; Unexplained 60s..60s mail_probe=1800s"),
         ]),
-        (ProviderResponse::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict try; Works")]),
+        (ProviderResponse::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict counted; Works")]),
         (ProviderResponse::Ambiguous { code: Code::TimedOut, wait: None }, &[
-            ("last_try", "ambiguous: Waits(5s) timed_out try; StillFails 2s..45s"),
-            ("probe", "ambiguous: Waits(2s) timed_out try; StillFails 2s..45s"),
-            ("key_ending", "ambiguous: Waits(3s) timed_out try; StillFails 2s..45s"),
-            ("keyless", "ambiguous: Ends(Unknown) timed_out try; Fails 5s..900s"),
-            ("own other_free", "ambiguous: Waits(5s) timed_out try; Fails 5s..300s hidden 1800s"),
-            ("own doubt", "ambiguous: Waits(5s) timed_out try; StillFails 2s..45s"),
-            ("own twice other_free", "ambiguous: Waits(1s) second_copy try FirstCopy; Fails 5s..300s hidden 1800s"),
-            ("own twice other_paused", "ambiguous: Waits(5s) timed_out try; Fails 5s..300s hidden 1800s"),
-            ("own twice other_paused keyless", "ambiguous: Waits(1s) second_copy try FirstCopy; Fails 5s..300s hidden 1800s"),
+            ("last_attempt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
+            ("probe", "ambiguous: Waits(2s) timed_out counted; StillFails 2s..45s"),
+            ("key_ending", "ambiguous: Waits(3s) timed_out counted; StillFails 2s..45s"),
+            ("no_idempotency", "ambiguous: Ends(Unknown) timed_out counted; Fails 5s..900s"),
+            ("primary other_free", "ambiguous: Waits(5s) timed_out counted; Fails 5s..300s mail_probe=1800s"),
+            ("primary in_doubt", "ambiguous: Waits(5s) timed_out counted; StillFails 2s..45s"),
+            ("primary at_least_once other_free",
+             "ambiguous: Waits(1s) second_copy counted discard=FirstCopy; Fails 5s..300s mail_probe=1800s"),
+            ("primary at_least_once other_paused",
+             "ambiguous: Waits(5s) timed_out counted; Fails 5s..300s mail_probe=1800s"),
+            ("primary at_least_once other_paused no_idempotency",
+             "ambiguous: Waits(1s) second_copy counted discard=FirstCopy; Fails 5s..300s mail_probe=1800s"),
         ]),
     ];
     for (response, rows) in table {
         for (case, expected) in *rows {
-            assert_eq!(describe_decision(response, case), *expected, "{response:?}, {case}");
+            assert_eq!(describe(decide_in(case, response)), *expected, "{response:?}, {case}");
         }
     }
 }
