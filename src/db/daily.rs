@@ -12,6 +12,7 @@ use super::operate::pauses::WAKE_ROWS_MAX;
 use super::query::json;
 use super::row::{derive_with, row};
 use super::transaction::{Handle, TransactionBuilder};
+use crate::config::Config;
 use crate::mail::daily::{DailyLimit, NEVER, Place, day_of};
 use crate::mail::time::Millis;
 use crate::mail::wait::Wait;
@@ -20,7 +21,6 @@ use crate::mail::wait::Wait;
 const PRUNED_ROWS_MAX: i64 = 5_000;
 
 /// The use of an app's quota, as read for one claimed mail.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Allowance {
     /// The mail.
@@ -103,36 +103,27 @@ pub(super) fn count<'a>(
     }
 }
 
-/// The settings that decide which held mails may be released.
-#[derive(Clone, Debug)]
-pub struct Release<'a> {
-    /// The apps that have `per_day`.
-    pub limits: &'a [DailyLimit],
-    /// The names and ids of all apps' API tokens. If an app's quota was removed, its mails are released only if their
-    /// token is among these, because a removed token may have leaked.
-    pub tokens: Vec<String>,
-    /// A JSON object that maps each family (kind of mail) to 0 if it is configured to send, and otherwise to 1.
-    pub held_families: &'a str,
-}
-
 /// Makes held mails due again, as far as their apps' quotas allow.
-pub(super) fn release(transaction: &mut TransactionBuilder, settings: &Release<'_>, now: Millis) {
-    let (has_limits, limits, day) = (!settings.limits.is_empty(), json(&settings.limits), day_of(now));
+pub(super) fn release(transaction: &mut TransactionBuilder, config: &Config, now: Millis) {
+    let has_limits = !config.daily_limits.is_empty();
+    let (limits, day) = (json(&config.daily_limits), day_of(now));
     if has_limits {
         // First clean up the quotas' bookkeeping. `kept_back` lists the reason codes of intentional waits, which do not
         // make a mail late.
         transaction.add(query!(
             "daily/prune",
             kept_back = json(&Wait::causes(|entry| !entry.is_late)),
-            held_families = settings.held_families,
+            held_families = config.policy.held_families(),
             day = day,
             rows_max = PRUNED_ROWS_MAX
         ));
     }
+    // If an app's quota was removed, its mails are released only if their API token is still among `tokens`, because a
+    // removed token may have leaked.
     transaction.add(query!(
         "daily/release",
         limits = &limits,
-        tokens = json(&settings.tokens),
+        tokens = json(&config.producers.usable_names()),
         day = day,
         now = now,
         rows_max = WAKE_ROWS_MAX

@@ -15,7 +15,6 @@ use crate::ports::database::{Database, DatabaseError, Guard};
 const LETTERBOX_BYTES_MAX: i64 = 2 * 1024 * 1024;
 
 /// A row as the app wrote it. It has no `Debug`, because it is personal data.
-#[derive(Clone)]
 #[derive_with(row)]
 pub struct LetterboxRow {
     /// The id that the app gave the row.
@@ -59,7 +58,7 @@ pub async fn named(database: &impl Database, ids: &[&str]) -> Result<Vec<Letterb
 }
 
 /// A row with a valid intent.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Serialize)]
 pub struct ValidRow<'a> {
     /// The row's id.
     #[serde(rename = "letter")]
@@ -69,7 +68,7 @@ pub struct ValidRow<'a> {
 }
 
 /// A row with an invalid intent.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Serialize)]
 pub struct Refused<'a> {
     /// The row's id.
     #[serde(rename = "letter")]

@@ -8,6 +8,8 @@ use core::time::Duration;
 
 use serde::Serialize;
 
+use crate::config::Config;
+use crate::config::timing::BATCH_MAX;
 use crate::db::daily;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -108,28 +110,12 @@ const RETRY_UNRENDERABLE_AFTER_MS: i64 = 600_000;
 /// The most recipient domains from which waiting bulk mails are read. They are read for each domain as well as for each
 /// family (kind of mail), so that a backlog for one domain does not hold up the others.
 const DOMAINS_MAX: i64 = 40;
-
-/// The limits and settings for reserving one page of mails.
-#[derive(Clone, Debug)]
-pub struct PageRequest<'a> {
-    /// The current time.
-    pub now: Millis,
-    /// The most mails to reserve, apart from bulk mails.
-    pub rows_max: usize,
-    /// The most bulk mails to read for each family.
-    pub bulk_rows_max: usize,
-    /// The first wait before a mail is published again; it doubles with each publication.
-    pub republish_base: Duration,
-    /// The longest such wait.
-    pub republish_cap: Duration,
-    /// JSON array of the `{family, template, version}` that this Worker can render.
-    pub known_templates: &'a str,
-    /// If set, mails that are held by their app's `per_day` are released first, as far as the quota allows.
-    pub releases: Option<daily::Release<'a>>,
-}
+/// The first wait before a mail is published again; it doubles with each publication.
+const REPUBLISH_BASE: Duration = Duration::from_secs(30);
+/// The longest such wait: an outage's end is noticed within a quarter of an hour.
+const REPUBLISH_CAP: Duration = Duration::from_secs(900);
 
 /// A bulk mail that waits for its admission.
-#[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migrations"
@@ -149,7 +135,6 @@ pub struct Waiting {
 }
 
 /// A count of bulk mails that are admitted to the queue and not yet finished.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct InFlight {
     /// Their family.
@@ -163,7 +148,6 @@ pub struct InFlight {
 }
 
 /// The state of one rate limit.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct Bucket {
     /// Its name.
@@ -173,7 +157,6 @@ pub struct Bucket {
 }
 
 /// The result of reserving a page.
-#[derive(Clone, Debug, Default)]
 pub struct Page {
     /// The mails to publish, by the time at which they are due, then by priority, then by age.
     pub reserved: Vec<Reservation>,
@@ -194,9 +177,18 @@ pub struct Page {
 /// Reserves the next page of mails for publication. It also retries dead letters that this version can read, and reads
 /// what the admission of bulk mails depends on. The consumer decides whether a mail may still be sent.
 ///
+/// `bulk_rows_max` is the most bulk mails to read for each family. The first page of a run also releases mails that are
+/// held by their app's daily quota.
+///
 /// Not retried if the database's response is lost. The relay finds the reserved mails again once their reservation has
 /// expired.
-pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -> Result<Page, DatabaseError> {
+pub async fn reserve_page(
+    database: &impl Database,
+    config: &Config,
+    now: Millis,
+    bulk_rows_max: usize,
+    is_first_page: bool,
+) -> Result<Page, DatabaseError> {
     #[derive_with(row)]
     struct Reserved {
         id: String,
@@ -206,7 +198,12 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         claim_count: i64,
         due_at: i64,
     }
-    let now = request.now;
+    let known_templates = config.policy.known_templates();
+    // The waits are capped by the configured ones, so that a profile with short times also republishes soon.
+    let republish_waits = doubling_waits(
+        REPUBLISH_BASE.min(config.timing.pending_grace),
+        REPUBLISH_CAP.min(config.timing.enqueued_patience),
+    );
     let given_up_until = now.get().saturating_sub(RETRY_UNRENDERABLE_AFTER_MS);
     // The search for domains starts at this two-digit hex prefix of their hashes. It changes each minute, so that no
     // domain starves. 37 is odd, so steps of 37 visit all 256 prefixes.
@@ -215,32 +212,32 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
     );
     let mut transaction = TransactionBuilder::write();
-    if let Some(release) = &request.releases {
-        daily::release(&mut transaction, release, now);
+    if is_first_page {
+        daily::release(&mut transaction, config, now);
     }
     let retried_dead_letters = transaction.fetch(query!(
         "publish/retry_renderable",
-        known_templates = request.known_templates,
+        known_templates = known_templates,
         now = now,
         dead_since = given_up_until,
-        rows_max = request.rows_max
+        rows_max = BATCH_MAX
     ));
     let reserved = transaction.fetch::<Reserved>(query!(
         "publish/reserve",
         now = now,
-        rows_max = request.rows_max,
-        waits = doubling_waits(request.republish_base, request.republish_cap)
+        rows_max = BATCH_MAX,
+        waits = republish_waits
     ));
     transaction.add(query!(
         "letterbox/reopen_rows",
-        known_templates = request.known_templates,
+        known_templates = known_templates,
         refused_until = given_up_until
     ));
     let letterbox_rows = transaction.fetch(query!("letterbox/any_row"));
     let waiting = transaction.fetch(query!(
         "publish/bulk_waiting",
         now = now,
-        rows_max = request.bulk_rows_max,
+        rows_max = bulk_rows_max,
         domains_max = DOMAINS_MAX,
         first_domain = first_domain.as_str()
     ));

@@ -13,28 +13,20 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The replay that a request belongs to.
-#[derive(Clone, Copy, Debug)]
-pub struct Replay<'a> {
-    /// The name of the replay.
-    pub batch: &'a str,
-    /// Whether new facts are sent or only recorded.
-    pub mode: ReplayMode,
-}
-
 /// Records the new intents, and returns the mail of each intent. A key that is reused for a different mail skips only
-/// its own intent, instead of refusing the request.
+/// its own intent, instead of refusing the request. `batch` is the name of the replay.
 ///
 /// Safe to repeat: a second run finds the keys of the first.
 pub async fn record_replay(
     database: &impl Database,
     intents: &[NewIntent],
     now: Millis,
-    replay: &Replay<'_>,
+    batch: &str,
+    mode: ReplayMode,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
-    let is_backfill = replay.mode == ReplayMode::Backfill;
+    let is_backfill = mode == ReplayMode::Backfill;
     let options = Options {
-        replay_batch: Some(replay.batch),
+        replay_batch: Some(batch),
         // Another system has sent these mails, so they must not count as mails that Sealpost held back.
         skips_counters: is_backfill,
         ..Options::default()
@@ -62,8 +54,8 @@ pub async fn record_replay(
     transaction.add(query!(
         "replays/replay_line",
         intents = recording.identities(),
-        batch = replay.batch,
-        mode = replay.mode.as_str(),
+        batch = batch,
+        mode = mode.as_str(),
         now = now
     ));
     let (recorded, _) = recording.commit(transaction, database).await?;
@@ -71,7 +63,6 @@ pub async fn record_replay(
 }
 
 /// The predicted result for one intent of a replay.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct ReplayPrediction {
     /// Its position in the list.

@@ -39,7 +39,6 @@ const BATCH_MAILS: i64 = 100;
 const BATCH_BURST_MS_MAX: i64 = 5_000;
 
 /// The bulk mails that are admitted now.
-#[derive(Debug, Default)]
 pub(super) struct Admission {
     pub(super) mails: Vec<Reservation>,
     /// Whether `ADMITTED_MAX` held mails back, so that more can be admitted once earlier ones are finished.

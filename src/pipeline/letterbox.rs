@@ -45,7 +45,7 @@ pub enum RowSelection<'a> {
 }
 
 /// The result of adopting one page of rows.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Default)]
 pub struct Adopted {
     /// The number of rows that were read; 0 if none is waiting.
     pub letterbox_rows: usize,
@@ -54,8 +54,6 @@ pub struct Adopted {
     pub closed: Vec<String>,
     /// The ids of the rows that were adopted.
     pub adopted: Vec<String>,
-    /// The number of rows that were refused.
-    pub refused: usize,
     /// To be published now.
     pub to_publish: Vec<Reservation>,
 }
@@ -152,7 +150,6 @@ pub async fn adopt_letterbox_rows<W: World>(
     world.log().write(level, LogCode::LetterboxRowsAdopted, &fields);
     Ok(Adopted {
         letterbox_rows: letterbox_rows.len(),
-        refused: refused.len(),
         adopted,
         closed,
         to_publish: response.to_publish,

@@ -39,7 +39,7 @@ pub(super) enum Publisher {
 }
 
 /// The result of publishing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Default)]
 pub struct Published {
     /// The number of messages that the queue accepted.
     pub accepted: usize,

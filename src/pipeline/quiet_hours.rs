@@ -12,7 +12,6 @@ pub(crate) fn is_zone(zones: &impl Zones, name: &str) -> bool {
 }
 
 /// The quiet hours of one mail.
-#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct QuietHours {
     /// The local start and end of the quiet hours, in minutes since midnight.
     quiet: (u16, u16),

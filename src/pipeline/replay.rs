@@ -20,7 +20,7 @@ use serde::Serialize;
 use crate::config::{Config, Owners};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
-use crate::db::replays::{Replay, ReplayPrediction, predict_replay, record_replay};
+use crate::db::replays::{ReplayPrediction, predict_replay, record_replay};
 use crate::mail::codes::LogCode;
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{Fact, ReplayMode, ReplayRequest, Replayed, parse_replay};
@@ -65,7 +65,7 @@ pub enum Outcome {
 }
 
 /// The response for one intent.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, Serialize)]
 #[cfg_attr(
     feature = "schemas",
     derive(schemars::JsonSchema),
@@ -92,7 +92,7 @@ pub struct Item {
 }
 
 /// The result of one request of a replay.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug)]
 pub struct Done {
     /// One for each intent, in the order of the request.
     pub items: Vec<Item>,
@@ -108,7 +108,7 @@ impl Done {
 }
 
 /// One intent that a dry run names.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct Sample {
     /// Its position in the request.
@@ -122,7 +122,7 @@ pub struct Sample {
 }
 
 /// How many intents are of one kind, and the first of them.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct OutcomeGroup {
     /// How many.
@@ -132,7 +132,7 @@ pub struct OutcomeGroup {
 }
 
 /// The result of a dry run. Intents outside their window and suppressed ones also count as new.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Forecast {
@@ -149,7 +149,7 @@ pub struct Forecast {
 }
 
 /// On which side of its window an intent is.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct OutsideWindow {
@@ -160,7 +160,7 @@ pub struct OutsideWindow {
 }
 
 /// The result of a replay request, which may be a dry run.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub enum Responded {
     /// A dry run: nothing was written.
     Forecast(Box<Forecast>),
@@ -215,10 +215,9 @@ async fn record<W: World>(
     batch: &str,
     mode: ReplayMode,
 ) -> Result<Done, IntakeError> {
-    let replay = Replay { batch, mode };
     // Large attachments are stored before the rows that refer to them. Those of duplicates are deleted afterwards.
     files::write(world, &intents.unique).await?;
-    let recorded = record_replay(world.database(), &intents.unique, intents.now, &replay).await?;
+    let recorded = record_replay(world.database(), &intents.unique, intents.now, batch, mode).await?;
     files::delete_duplicates(world, &intents.unique, &recorded).await;
     let done = intents.results(config, &recorded).ok_or(DatabaseError::Shape)?;
     let count = |outcome| Field::count(done.count(outcome));

@@ -62,7 +62,7 @@ pub struct Change {
     /// For `retry`: the recipients whom the new request omits, as indexes into `to`, `cc` and `bcc` concatenated.
     #[serde(skip_serializing_if = "Vec::is_empty", rename = "leaves_out")]
     pub omitted_from_retry: Vec<usize>,
-    /// For a mail that was, or may have been, accepted with `bounces`: the indexes of all recipients who did not get it.
+    /// For a mail that was, or may have been, accepted with `bounces`: the indexes of everyone who did not get it.
     /// It is never set for `retry`, so it can share its JSON name with the field above.
     #[serde(skip_serializing_if = "Vec::is_empty", rename = "leaves_out")]
     pub unreached_recipients: Vec<usize>,

@@ -30,7 +30,6 @@ const MAILS_MAX: i64 = 500;
 const CLAIMED_MAILS_MAX: i64 = 4;
 
 /// The mails to claim, and the limits of the claim.
-#[derive(Clone, Debug)]
 pub struct ClaimRequest<'a> {
     /// The mails that the dequeued messages point to, each once.
     pub ids: &'a [&'a str],
@@ -65,7 +64,7 @@ pub struct ClaimRequest<'a> {
 }
 
 /// The stored content of a claimed mail.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 #[derive_with(row)]
 pub struct StoredContent {
     /// The mail.
@@ -82,7 +81,7 @@ pub struct StoredContent {
 
 /// A provider request that an earlier attempt stored (froze), so that a retry sends the same bytes. The claim holds all
 /// its unfinished mails.
-#[derive(Clone, Debug, Default)]
+#[derive(Default)]
 #[derive_with(row)]
 pub struct FrozenRequest {
     /// Its idempotency key.
@@ -110,7 +109,6 @@ row!(Streak {
 });
 
 /// The result of a claim.
-#[derive(Clone, Debug)]
 pub struct Claimed<'a> {
     /// The claimed mails, the most urgent first. Only this list proves that a mail is claimed.
     pub mails: Vec<Mail>,

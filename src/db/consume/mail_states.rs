@@ -8,7 +8,6 @@ use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
 /// A mail's state, as the consumer needs it to ack or retry its queue message.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct MailState {
     /// Its id.

@@ -23,7 +23,6 @@ use crate::mail::time::rate_limit::Lane;
 use crate::ports::database::{Database, DatabaseError, Kind, Mode, Repeat};
 
 /// A request to the provider, for one mail or a batch, that is about to be sent.
-#[derive(Clone, Debug)]
 pub struct Opening<'a> {
     /// Its idempotency key.
     pub id: &'a str,
@@ -46,7 +45,7 @@ pub struct Opening<'a> {
 }
 
 /// One mail of a request.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Serialize)]
 pub struct OpeningMail<'a> {
     /// The mail.
     pub id: &'a str,
@@ -72,7 +71,7 @@ pub struct OpeningMail<'a> {
 }
 
 /// The slot that a call reserves in one rate limit.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Serialize)]
 pub struct SlotReservation {
     /// The name of the rate limit.
     pub bucket: String,
@@ -83,7 +82,6 @@ pub struct SlotReservation {
 }
 
 /// The input of [`open`].
-#[derive(Clone, Debug)]
 pub struct OpenRequest<'a> {
     /// The token that proves this consumer's claim on the mails.
     pub token: &'a str,
@@ -109,7 +107,6 @@ pub struct OpenRequest<'a> {
 }
 
 /// An attempt that is open now: the call may be made, at `planned_at` or later.
-#[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
 pub struct OpenedAttempt {
     /// The attempt.
@@ -119,7 +116,6 @@ pub struct OpenedAttempt {
 }
 
 /// The result of [`open`].
-#[derive(Clone, Debug, Default)]
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,

@@ -23,7 +23,6 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// The result of settling.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settled {
     /// The mails' states after the settle.
     pub states: Vec<MailState>,
@@ -172,7 +171,6 @@ impl SettleStatements {
 }
 
 /// A provider's pause that is tested with a health check instead of a real mail.
-#[derive(Clone, Debug)]
 #[derive_with(row)]
 pub struct HealthCheck {
     /// Its scope.

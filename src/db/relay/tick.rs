@@ -2,6 +2,7 @@
 //! tick ran, for `/health`, and does a bounded amount of each housekeeping task in the same round trip.
 
 use super::{delete, prune};
+use crate::config::Config;
 use crate::db::backup;
 use crate::db::monitoring::alarms::{ActiveAlarm, AlarmCheck, AlarmSettings};
 use crate::db::monitoring::{rates, samples};
@@ -11,43 +12,23 @@ use crate::db::provider_events::{events, reconciliations};
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::alarm::Alarm;
-use crate::mail::daily::DailyLimit;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// The tick's results, and the settings that the housekeeping needs.
-#[derive(Clone, Copy, Debug)]
-pub struct TickRecord<'a> {
+/// What the tick has done and observed.
+pub struct TickRecord {
     /// The number of mails that were queued.
     pub published: usize,
     /// The number of mails whose state the tick changed without queueing them.
     pub moved: usize,
     /// The error code, if the queue rejected a message.
-    pub broker_error: Option<&'static str>,
-    /// Mails that finished at or before this time lose their content, attempts and events.
-    pub prune_settled_until: Millis,
-    /// Whether old mails are deleted.
-    pub deletes: bool,
-    /// A JSON object with the known families (kinds of mail) as keys. The value is 1 if its sending is switched off.
-    pub held_families: &'a str,
-    /// The providers that this deployment can send through.
-    pub providers: &'a [&'a str],
-    /// The name of the provider account: `PROVIDER_SCOPE`.
-    pub provider_scope: &'a str,
-    /// The pause scopes (`provider:NAME`) that are currently valid. Pauses of other providers are deleted.
-    pub pause_scopes: &'a [String],
-    /// The families that are paused if too many of their mails bounce: `pause_on_bounces`.
-    pub guarded_families: &'a [&'a str],
+    pub queue_error: Option<&'static str>,
     /// The inputs of the alarm check.
     pub alarm_settings: AlarmSettings,
-    /// The apps that have a daily quota (`per_day`).
-    pub daily_limits: &'a [DailyLimit],
-    /// Whether the app has an endpoint for events.
-    pub has_webhook: bool,
 }
 
 /// The removal of old data that is left for further transactions.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Default)]
 pub struct Cleanup {
     /// How many mails the next transaction may prune; `None` if nothing is past its retention.
     pub mails_to_prune: Option<i64>,
@@ -56,7 +37,6 @@ pub struct Cleanup {
 }
 
 /// The follow-up work that the transaction found for its caller.
-#[derive(Clone, Debug)]
 pub struct TickFollowUp {
     /// Mails that are still due, counted up to 1000. Bulk mails that wait for their turn are excluded.
     pub remaining: i64,
@@ -85,34 +65,46 @@ pub struct TickFollowUp {
 /// [`DatabaseError`]; the next tick writes it again.
 pub async fn record_tick(
     database: &impl Database,
+    config: &Config,
     now: Millis,
-    tick: &TickRecord<'_>,
+    tick: &TickRecord,
 ) -> Result<TickFollowUp, DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add_all(events::match_late_events(now));
     rates::count(&mut transaction);
-    rates::pause_bouncing(&mut transaction, tick.guarded_families, now);
+    let guarded = config.policy.families().filter(|family| family.pause_on_bounces);
+    let guarded_families = Vec::from_iter(guarded.map(|family| family.name));
+    rates::pause_bouncing(&mut transaction, &guarded_families, now);
     let remaining = transaction.fetch(query!(
         "relay/tick",
         now = now,
         published = tick.published,
         moved = tick.moved,
-        broker_error = tick.broker_error
+        broker_error = tick.queue_error
     ));
     transaction.add(query!(
         "relay/prune_buckets",
         full_since = now.get().saturating_sub(BUCKET_IDLE_MS),
         rows_max = BUCKETS_MAX
     ));
-    if !tick.has_webhook {
+    if config.app_endpoints.is_empty() {
         transaction.add(query!("app_events/stop_webhook"));
     }
-    let pruned = prune::add(&mut transaction, now, tick.prune_settled_until, prune::FEW_MAILS);
+    let pruned = prune::add(
+        &mut transaction,
+        now,
+        now.minus(config.timing.retention),
+        prune::FEW_MAILS,
+    );
     // This statement returns a row if a round of deletion is due, and reserves that round for this tick.
-    let deletion = tick.deletes.then(|| transaction.fetch(delete::lease(now)));
+    let deletion = config
+        .timing
+        .delete_after
+        .map(|_| transaction.fetch(delete::lease(now)));
+    // Delete the pauses of all providers but these.
     transaction.add(query!(
         "relay/forget_provider_pauses",
-        scopes = json(&tick.pause_scopes),
+        scopes = json(&config.providers.pause_scopes()),
         now = now
     ));
     // Make mails due that are no longer held back by a pause (`None`: of any scope).
@@ -121,15 +113,15 @@ pub async fn record_tick(
     // deployment has changed that, the mail need not wait out the hour.
     transaction.add(query!(
         "relay/release",
-        held_families = tick.held_families,
-        providers = json(&tick.providers),
-        provider_scope = tick.provider_scope,
+        held_families = config.policy.held_families(),
+        providers = json(&Vec::from_iter(config.providers.open())),
+        provider_scope = config.provider_scope.as_str(),
         now = now,
         rows_max = pauses::WAKE_ROWS_MAX
     ));
     let day_due = transaction.fetch(reconciliations::due(now));
     samples::record_sample(&mut transaction, now);
-    let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, tick.daily_limits);
+    let alarms = AlarmCheck::add(&mut transaction, now, tick.alarm_settings, &config.daily_limits);
     let unlinked = transaction.fetch(operator_log::unlinked());
     let abandoned = transaction.fetch(backup::read::abandoned(now));
     let results = transaction.run(database).await?;

@@ -54,7 +54,6 @@ enum Risk {
 }
 
 /// The inputs for routing one mail.
-#[derive(Clone, Copy, Debug)]
 pub struct Route<'m, 'a> {
     /// The mail.
     pub mail: &'m Mail,

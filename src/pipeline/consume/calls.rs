@@ -24,7 +24,6 @@ use super::send_or_wait::changes_if_withheld;
 use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::mail::codes::{Cause, LogCode};
-use crate::mail::facts::Conditions;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::rate_limit::Lane;
 use crate::mail::time::{Millis, whole_ms};
@@ -41,8 +40,6 @@ struct CallRound<'a, 'claim, W> {
     world: &'a W,
     config: &'a Config,
     claim: &'a Claim,
-    /// Everything besides a mail's own row that affects whether it is sent.
-    conditions: &'a Conditions<'a>,
     breaker: RefCell<&'a mut Breaker<'claim>>,
     handovers: Handovers,
     /// The earliest time of each provider's next call in each lane. It keeps calls apart even if earlier ones were late.
@@ -62,7 +59,6 @@ pub(super) async fn call_all<W: World>(
         world,
         config,
         claim,
-        conditions: breaker.conditions,
         breaker: RefCell::new(breaker),
         handovers: Handovers::default(),
         next_call_at: RefCell::default(),
@@ -136,7 +132,8 @@ impl<W: World> CallRound<'_, '_, W> {
             return release(request, reason, &history, config);
         }
         // During the wait for the slot, a mail or the idempotency key may have expired, or quiet hours may have begun.
-        if let Some(changes) = changes_if_withheld(request, self.conditions, world, config) {
+        let conditions = self.breaker.borrow().conditions;
+        if let Some(changes) = changes_if_withheld(request, conditions, world, config) {
             return changes;
         }
         let Some((provider, claimed)) = provider::named(request.provider).zip(request.mails.first()) else {

@@ -30,7 +30,6 @@ use crate::provider::{self, Provider};
 const RETRY_LIMIT_DEFAULT: u32 = 12;
 
 /// One call to the provider with the mails that it carries; never empty.
-#[derive(Debug)]
 pub(super) struct ProviderRequest {
     /// The idempotency key.
     pub(super) id: String,
@@ -49,7 +48,6 @@ pub(super) struct ProviderRequest {
 }
 
 /// The body of a request, before or after rendering.
-#[derive(Debug)]
 pub(super) enum RequestBody {
     /// The content of the request's single mail, which still has to be rendered.
     Unrendered(StoredContent),
@@ -60,7 +58,6 @@ pub(super) enum RequestBody {
 }
 
 /// A mail that this claim has leased, with what the consumer needs to send it.
-#[derive(Debug)]
 pub(super) struct ClaimedMail {
     pub(super) mail: Mail,
     /// Its family (the kind of mail, with its settings), unless that has been removed from the configuration.

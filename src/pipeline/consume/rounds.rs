@@ -18,7 +18,7 @@ use crate::mail::time::Millis;
 const BODIES_BYTES_MAX: usize = 6 * 1024 * 1024;
 
 /// The rounds in order, and the requests that exceed the invocation's subrequests or `BODIES_BYTES_MAX`.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(super) struct RoundPlan {
     pub(super) rounds: Vec<Vec<ProviderRequest>>,
     pub(super) left_over: Vec<ProviderRequest>,

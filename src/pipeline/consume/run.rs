@@ -36,7 +36,6 @@ const POISON_MESSAGES_MAX: usize = 4;
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 
 /// How the queue messages of one mail are to be handled.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum MessageOutcome {
     /// The mail's state is known, and its messages get this decision.
     Decided(AckOrRetry),

@@ -27,7 +27,6 @@ pub(super) struct PlannedCall<'a> {
 }
 
 /// The time from which each bucket is free (Unix ms). A bucket that is not listed is free now.
-#[derive(Debug)]
 pub(super) struct RateLimits(pub(super) BTreeMap<String, i64>);
 
 impl RateLimits {

@@ -4,9 +4,9 @@
 //! A tick has these steps:
 //!
 //! 1. *Publish* page after page until nothing is due, within bounds on pages and time. One transaction reserves a page
-//!    of due mails, `admission.rs` adds bulk mails, and [`crate::pipeline::publish`] queues them. Requests that apps have
-//!    inserted into the letterbox table are *adopted*, that is, recorded as mails and published too. Meanwhile, paused
-//!    providers get a health check.
+//!    of due mails, `admission.rs` adds bulk mails, and [`crate::pipeline::publish`] queues them. Requests that apps
+//!    have inserted into the letterbox table are *adopted*, that is, recorded as mails and published too. Meanwhile,
+//!    paused providers get a health check.
 //! 2. *Record* the tick for `/health`, in a transaction that also prunes old content, wakes waiting mails and raises
 //!    alarms.
 //! 3. *Follow up* on what that transaction found, for example by posting the alarms.
@@ -14,8 +14,8 @@
 //!    more old data (`maintenance.rs`).
 //!
 //! After a crash the reservations expire, and the next tick catches up. Only two tasks wait longer: a look-up ten
-//! minutes, and a deletion whose first page did not run an hour, or a day the first time. Two ticks may overlap, since a
-//! reserved mail is in no other page.
+//! minutes, and a deletion whose first page did not run an hour, or a day the first time. Two ticks may overlap, since
+//! a reserved mail is in no other page.
 //!
 //! Cloudflare limits an invocation's subrequests (outgoing calls). The constants imported from `subrequests` say how
 //! many each task needs; `TICK_END` covers steps 2 and 3.
@@ -30,11 +30,10 @@ use futures_util::future::{Either, join, select};
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::backup;
-use crate::db::daily::Release;
 use crate::db::monitoring::alarms::AlarmSettings;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::provider_events::reconciliations::reconcile;
-use crate::db::publish::{PageRequest, Reservation, reserve_page};
+use crate::db::publish::{Reservation, reserve_page};
 use crate::db::relay::tick::{Cleanup, TickFollowUp, TickRecord, record_tick};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
@@ -67,10 +66,6 @@ const BULK_WAITS: &str = "bulk_mails_wait";
 /// The most mails in a page that includes bulk mails. Each page reads all bulk mails in flight, so pages should be few.
 /// A thousand queue messages are 100 kB.
 const BULK_ROWS_MAX: usize = 1_000;
-/// The first wait before a row is published again; it doubles with each publication.
-const REPUBLISH_BASE: Duration = Duration::from_secs(30);
-/// The longest such wait: an outage's end is noticed within a quarter of an hour.
-const REPUBLISH_CAP: Duration = Duration::from_secs(900);
 /// The timeout for reading the queue's backlog.
 const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
 
@@ -161,8 +156,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
             // `PAGE` covers the first hundred mails. Each further hundred need one more request to the queue.
             self.subrequests.take(PAGE);
             let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(self.subrequests.left.saturating_add(1)));
-            let request = page_request(config, now, mails_max, number == 0);
-            let page = reserve_page(world.database(), &request)
+            let bulk_rows_max = bulk_page_size(config, mails_max);
+            let page = reserve_page(world.database(), config, now, bulk_rows_max, number == 0)
                 .await
                 .map_err(|error| error.code())?;
             let bulk = admit(&page, config, now, mails_max.saturating_sub(page.reserved.len()));
@@ -237,18 +232,10 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
         let space = world.database_object().map(|object| object.space());
         let megabytes = space.map(|space| space.bytes / 1_000_000);
         let large_mb = megabytes.filter(|size| *size >= config.database_alarm_mb);
-        let guarded = config.policy.families().filter(|family| family.pause_on_bounces);
         let record = TickRecord {
             published: self.tick.published,
             moved: self.tick.moved,
-            broker_error: self.queue_error,
-            prune_settled_until: now.minus(config.timing.retention),
-            deletes: config.timing.delete_after.is_some(),
-            held_families: config.policy.held_families(),
-            providers: &Vec::from_iter(config.providers.open()),
-            provider_scope: &config.provider_scope,
-            pause_scopes: &config.providers.pause_scopes(),
-            guarded_families: &guarded.map(|family| family.name).collect::<Vec<_>>(),
+            queue_error: self.queue_error,
             alarm_settings: AlarmSettings {
                 quarantined_alarm_at: config.quarantined_alarm_at,
                 several_providers: config.providers.are_several(),
@@ -256,10 +243,8 @@ impl<'a, W: World, B: Broker> Relay<'a, W, B> {
                 large_mb: large_mb.map_or(0, az::saturating_cast),
                 is_full: space.is_some_and(|space| space.is_full),
             },
-            daily_limits: &config.daily_limits,
-            has_webhook: !config.app_endpoints.is_empty(),
         };
-        match record_tick(world.database(), now, &record).await {
+        match record_tick(world.database(), config, now, &record).await {
             Ok(follow_up) => {
                 self.tick.remaining = Some(follow_up.remaining);
                 self.follow_up(&follow_up, now).await;
@@ -328,22 +313,4 @@ fn log_tick<W: World>(world: &W, tick: &Tick) {
             ("stoppedBy", Field::Code(tick.stopped_by.unwrap_or("nothing_due"))),
         ],
     );
-}
-
-fn page_request(config: &Config, now: Millis, bulk_max: usize, is_first: bool) -> PageRequest<'_> {
-    let timing = &config.timing;
-    PageRequest {
-        now,
-        rows_max: BATCH_MAX,
-        bulk_rows_max: bulk_page_size(config, bulk_max),
-        // The waits are capped by the configured ones, so that a profile with short times also republishes soon.
-        republish_base: REPUBLISH_BASE.min(timing.pending_grace),
-        republish_cap: REPUBLISH_CAP.min(timing.enqueued_patience),
-        known_templates: config.policy.known_templates(),
-        releases: is_first.then(|| Release {
-            limits: &config.daily_limits,
-            tokens: config.producers.usable_names(),
-            held_families: config.policy.held_families(),
-        }),
-    }
 }

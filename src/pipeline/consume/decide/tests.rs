@@ -7,8 +7,8 @@
 //! The expected text is `attempt's outcome: next state, cause and flags; signal`. The flags are:
 //!
 //! - `counted`: the attempt counts towards the retry limit.
-//! - `discard=`: why the stored request is discarded and rendered again. It is `Outdated`, or a `Refused` batch is split
-//!   up, or the `Copies` (`cc` and `bcc`) are dropped, or a second copy follows the `FirstCopy`.
+//! - `discard=`: why the stored request is discarded and rendered again. It is `Outdated`, or a `Refused` batch is
+//!   split up, or the `Copies` (`cc` and `bcc`) are dropped, or a second copy follows the `FirstCopy`.
 //! - `refusal=`: the kind of refusal that is stored with the mail.
 //! - `proven_unsent`: the response proves that no earlier call was accepted.
 //!
