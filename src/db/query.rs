@@ -42,7 +42,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "earlier_invitation",
     "email",
     "erase_from_requests",
-    "event_is_about_one",
+    "recipient_is_certain",
     "failing_deliveries",
     "mail_by_former_send_id",
     "found_mail",
@@ -53,16 +53,16 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "import_stops_more",
     "imported",
     "reported_mail_seq",
-    "is_callers",
+    "belongs_to_caller",
     "is_for_app",
     "is_in_stored_request",
     "is_of_app",
-    "is_of_renamed_app_apart",
+    "is_of_renamed_isolated_app",
     "is_partial_pause",
-    "known_mail",
+    "mail_by_key",
     "known_mails",
     "content_size",
-    "limit_of_mail",
+    "quota_of_mail",
     "limited_people",
     "listed_content",
     "live_copies",
@@ -71,12 +71,12 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "mails_about_person",
     "mails_to_forget",
     "mails_to_recipient",
-    "may_be_callers",
+    "has_unknown_app",
     "may_end_alone",
     "near_limits",
     "new_events",
     "oldest_due",
-    "other_fingerprint",
+    "fingerprint_differs",
     "other_suppression_sources",
     "fingerprint_conflict",
     "passes_filter",
@@ -89,7 +89,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "is_based_on_import",
     "revisions",
     "sent_twice",
-    "shared_mail",
+    "mail_by_shared_key",
     "shows_acceptance",
     "state",
     "state_for_recipient",
@@ -224,7 +224,7 @@ mod tests {
         );
         // This fragment includes another one, which must be expanded too.
         let nested = statement_text("{fingerprint_conflict}");
-        assert!(nested.contains("before.fingerprint_version") && !nested.contains(['{', '}']));
+        assert!(nested.contains("existing.fingerprint_version") && !nested.contains(['{', '}']));
     }
 
     #[test]

@@ -8,7 +8,7 @@ iif(
   (
     SELECT count(*)
     -- This view has the attempts that were, or may have been, accepted.
-    FROM possible_attempts own
-    WHERE own.outbox_id = o.id AND own.request_id = o.request_id AND own.outcome IS NOT 'accepted'
+    FROM possible_attempts attempt
+    WHERE attempt.outbox_id = o.id AND attempt.request_id = o.request_id AND attempt.outcome IS NOT 'accepted'
   )
 )

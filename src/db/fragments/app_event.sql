@@ -29,7 +29,7 @@ iif(
 -- assumed for every mail with several recipients, since only those have rows in `outbox_recipients`.
 CASE
   WHEN e.receipt_id IS NULL THEN 0
-  -- {event_is_about_one} is true if `r` is certainly about the recipient that it names.
-  WHEN r.event_id IS NOT NULL THEN NOT {event_is_about_one}
-  ELSE EXISTS (SELECT 1 FROM outbox_recipients several WHERE several.outbox_id = o.id)
+  -- {recipient_is_certain} is true if `r` is certainly about the recipient that it names.
+  WHEN r.event_id IS NOT NULL THEN NOT {recipient_is_certain}
+  ELSE EXISTS (SELECT 1 FROM outbox_recipients recipient WHERE recipient.outbox_id = o.id)
 END AS recipient_unclear

@@ -2,19 +2,19 @@
 -- second invitation when the id, which is a hash, has changed: for example, after the app `shop` was renamed to
 -- `store`.
 --
--- `j.value` describes the person to invite. `before` is the mail of the earlier invitation.
+-- `j.value` describes the person to invite. `existing` is the mail of the earlier invitation.
 coalesce(
   -- A stored `programme_id` may begin with an app's name and a slash, which are ignored. If the mail's app is
   -- uncertain, the programme's name must match too.
   (
     SELECT i.id
     FROM invitations i
-    CROSS JOIN outbox before ON before.id = i.outbox_id
+    CROSS JOIN outbox existing ON existing.id = i.outbox_id
     WHERE i.email = j.value ->> 'email'
       AND substr(i.programme_id, instr(i.programme_id, '/') + 1) = :programme_id
-      -- {is_callers} is true if the mail `before` belongs to the calling app.
-      -- {may_be_callers} is true if it is unknown which app that mail belongs to.
-      AND ({is_callers} OR ({may_be_callers} AND i.programme = :programme))
+      -- {belongs_to_caller} is true if the mail `existing` belongs to the calling app.
+      -- {has_unknown_app} is true if it is unknown which app that mail belongs to.
+      AND ({belongs_to_caller} OR ({has_unknown_app} AND i.programme = :programme))
     ORDER BY i.seq
     LIMIT 1
   ),
@@ -24,9 +24,10 @@ coalesce(
     SELECT f.value ->> 'id'
     FROM json_each(j.value, '$.former') f, json_each(f.value, '$.keys') k
     CROSS JOIN intent_keys known ON known.key = k.value
-    CROSS JOIN outbox before ON before.id = known.outbox_id
-    WHERE ({is_callers} OR {may_be_callers}) AND NOT EXISTS (SELECT 1 FROM invitations WHERE id = f.value ->> 'id')
-    ORDER BY before.seq
+    CROSS JOIN outbox existing ON existing.id = known.outbox_id
+    WHERE ({belongs_to_caller} OR {has_unknown_app})
+      AND NOT EXISTS (SELECT 1 FROM invitations WHERE id = f.value ->> 'id')
+    ORDER BY existing.seq
     LIMIT 1
   )
 )

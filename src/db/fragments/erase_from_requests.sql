@@ -19,10 +19,11 @@ FROM (
   GROUP BY o.request_id
 ) AS finished
 WHERE provider_requests.id = finished.request_id
-  -- A request may change only if it will never be sent again: each of its mails (`mate`) is final or `unknown`.
+  -- A request may change only if it will never be sent again: each of its mails is final or `unknown`.
   AND NOT EXISTS (
     SELECT 1
-    FROM outbox mate
-    WHERE mate.request_id = finished.request_id AND mate.settled_at IS NULL AND mate.status <> 'unknown'
+    FROM outbox batch_mail
+    WHERE batch_mail.request_id = finished.request_id AND batch_mail.settled_at IS NULL
+      AND batch_mail.status <> 'unknown'
   )
   AND iif(json_valid(body), json_type(body) = 'array', 0)

@@ -3,5 +3,9 @@
 -- still matches after the app is renamed.
 (
   :app IS NULL
-  OR EXISTS (SELECT 1 FROM json_each(:app) own WHERE own.value = app OR instr(app_tokens, json_quote(own.value)))
+  OR EXISTS (
+    SELECT 1
+    FROM json_each(:app) app_name
+    WHERE app_name.value = app OR instr(app_tokens, json_quote(app_name.value))
+  )
 )

@@ -1,13 +1,13 @@
 -- Defines the recursive table `mail`: the stored mails that a request repeats, and any mails that operators sent in
--- their place (`again`, whose `first_id` is the original's id). Each item `j` of the JSON list :intents is one
+-- their place (`replacement`, whose `first_id` is the original's id). Each item `j` of the JSON list :intents is one
 -- requested mail.
 --
--- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+-- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
 mail (id) AS (
-  SELECT {known_mail}
+  SELECT {mail_by_key}
   FROM json_each(:intents) j
   UNION
-  SELECT again.id
+  SELECT replacement.id
   FROM mail
-  JOIN outbox again ON again.first_id = mail.id
+  JOIN outbox replacement ON replacement.first_id = mail.id
 )

@@ -13,9 +13,9 @@ coalesce(
   ),
   (
     SELECT o.id
-    -- Finally try every account that has sent a mail. accounts.sql defines that list, `s`.
-    FROM s
+    -- Finally try every account that has sent a mail. accounts.sql defines that list, `account`.
+    FROM account
     CROSS JOIN outbox o
-      ON o.provider = event.provider AND o.provider_scope = s.scope AND o.provider_message_id = event.message_id
+      ON o.provider = event.provider AND o.provider_scope = account.scope AND o.provider_message_id = event.message_id
   )
 )

@@ -4,10 +4,10 @@
 (
   -- The mail has no request yet (`request_id` is NULL), or a request of its own, which is named after its key.
   coalesce(o.request_id = o.idempotency_key, 1)
-  -- Or no mail of the batch (`mate`) may have been accepted. `doubts` counts attempts with an unknown outcome.
+  -- Or no mail of the batch may have been accepted. `doubts` counts attempts with an unknown outcome.
   OR NOT EXISTS (
     SELECT 1
-    FROM outbox mate
-    WHERE mate.request_id = o.request_id AND (mate.doubts > 0 OR mate.status IN ('sent', 'unknown'))
+    FROM outbox batch_mail
+    WHERE batch_mail.request_id = o.request_id AND (batch_mail.doubts > 0 OR batch_mail.status IN ('sent', 'unknown'))
   )
 )

@@ -18,20 +18,21 @@ o.provider IS 'smtp' AND o.left_out IS NOT NULL AND o.first_copy_provider IS NUL
     json_object('hash', hash, 'news', news, 'detail', detail, 'is_refusal', is_refusal, 'at', at)
   )
   FROM (
-    -- The latest event of each type for each recipient (`one`). `detail` is the kind of bounce, and `is_refusal` marks
-    -- one that is certainly not an out-of-office reply.
+    -- The latest event of each type for each recipient (`addressee`). `detail` is the kind of bounce, and `is_refusal`
+    -- marks one that is certainly not an out-of-office reply.
     SELECT r.recipient_hash AS hash, r.news, r.detail, r.is_refusal, max(r.at) AS at
-    FROM outbox_recipients one
+    FROM outbox_recipients addressee
     -- {counts_for_delivery} filters out irrelevant events about another copy of the mail.
-    CROSS JOIN receipts r ON r.outbox_id = o.id AND r.recipient_hash = one.recipient_hash AND {counts_for_delivery}
-    -- {event_is_about_one} is true if `r` is certainly about the recipient that it names.
-    WHERE one.outbox_id = o.id AND {event_is_about_one}
+    CROSS JOIN receipts r ON r.outbox_id = o.id AND r.recipient_hash = addressee.recipient_hash
+      AND {counts_for_delivery}
+    -- {recipient_is_certain} is true if `r` is certainly about the recipient that it names.
+    WHERE addressee.outbox_id = o.id AND {recipient_is_certain}
     GROUP BY 1, 2, 3, 4
     UNION ALL
     -- A bounce or complaint that suppressed somebody stays in the history after its provider event is deleted.
     SELECT h.recipient_hash, h.reason, NULL, 0, h.at
-    FROM outbox_recipients one
-    CROSS JOIN suppression_history h ON h.recipient_hash = one.recipient_hash
-    WHERE one.outbox_id = o.id AND h.outbox_id = o.id AND h.change = 'suppressed' AND h.reason = o.delivery
+    FROM outbox_recipients addressee
+    CROSS JOIN suppression_history h ON h.recipient_hash = addressee.recipient_hash
+    WHERE addressee.outbox_id = o.id AND h.outbox_id = o.id AND h.change = 'suppressed' AND h.reason = o.delivery
   )
 ) AS provider_events

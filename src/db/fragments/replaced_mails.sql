@@ -3,12 +3,12 @@
 --
 -- {revisions} lists the stored revisions for the current request. Those of the same mail have the same `fact`.
 mail (id) AS (
-  SELECT page.id
-  FROM (SELECT id, revision, max(revision) OVER (PARTITION BY fact) AS highest FROM ({revisions})) AS page
-  WHERE page.revision < page.highest
+  SELECT revised.id
+  FROM (SELECT id, revision, max(revision) OVER (PARTITION BY fact) AS highest FROM ({revisions})) AS revised
+  WHERE revised.revision < revised.highest
   UNION
   -- Add the mails that operators sent in place of an obsolete one. Their `first_id` is the original's id.
-  SELECT again.id
+  SELECT replacement.id
   FROM mail
-  JOIN outbox again ON again.first_id = mail.id
+  JOIN outbox replacement ON replacement.first_id = mail.id
 )

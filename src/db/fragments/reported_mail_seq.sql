@@ -6,5 +6,5 @@
 -- accepted, then unfinished, then the last that ended.
 iif(
   o.first_id IS NULL, o.seq,
-  (SELECT again.seq FROM outbox_weights again WHERE {belongs_to_id} ORDER BY again.weight DESC LIMIT 1)
+  (SELECT related.seq FROM outbox_weights related WHERE {belongs_to_id} ORDER BY related.weight DESC LIMIT 1)
 )

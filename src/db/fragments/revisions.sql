@@ -1,14 +1,14 @@
--- Query: the stored revisions (`before`) of the mails in the current request. For example, an app submits revision 1 of
--- a mail with the key `order-7`, and corrects it with revision 2.
+-- Query: the stored revisions (`existing`) of the mails in the current request. For example, an app submits revision 1
+-- of a mail with the key `order-7`, and corrects it with revision 2.
 --
 -- Each item `j` of :keys has a hashed `key` under which a revision may be stored, and a number, `fact`, that is the
 -- same for all revisions of one mail. `intent_keys` maps the hashes to mails.
 --
--- {is_callers} is true if the mail `before` belongs to the calling app.
-SELECT j.value ->> 'fact' AS fact, before.id, before.revision
+-- {belongs_to_caller} is true if the mail `existing` belongs to the calling app.
+SELECT j.value ->> 'fact' AS fact, existing.id, existing.revision
 FROM json_each(:keys) j
 CROSS JOIN intent_keys known ON known.key = j.value ->> 'key'
 -- A revision that was stopped because its recipient has had too many mails must not replace another.
-CROSS JOIN outbox before ON before.id = known.outbox_id AND before.cause <> 'recipient_limit'
+CROSS JOIN outbox existing ON existing.id = known.outbox_id AND existing.cause <> 'recipient_limit'
 -- A key marked `is_shared` dates from when the app shared its keys with other apps, so it could match their mails.
-WHERE NOT j.value ->> 'is_shared' OR {is_callers}
+WHERE NOT j.value ->> 'is_shared' OR {belongs_to_caller}

@@ -5,9 +5,9 @@
   OR EXISTS (
     SELECT 1
     -- This view has the attempts that were, or may have been, accepted.
-    FROM possible_attempts sign
+    FROM possible_attempts attempt
     -- Its outcomes other than 'ambiguous' mean "accepted" or "this idempotency key is already in use". An ambiguous
     -- attempt is a sign only if it got a 2xx status.
-    WHERE sign.outbox_id = m.id AND (sign.outcome <> 'ambiguous' OR sign.http_status < 300)
+    WHERE attempt.outbox_id = m.id AND (attempt.outcome <> 'ambiguous' OR attempt.http_status < 300)
   )
 )

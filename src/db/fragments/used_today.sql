@@ -5,6 +5,7 @@
 -- the count when the app is renamed or a token is replaced.
 (
   SELECT coalesce(max(counted.used), 0)
-  FROM json_each(rule.value, '$.names') own
-  CROSS JOIN outbox_daily_counts counted ON counted.kind = 'app' AND counted.day = :day AND counted.name = own.value
+  FROM json_each(rule.value, '$.names') app_name
+  CROSS JOIN outbox_daily_counts counted ON counted.kind = 'app' AND counted.day = :day
+    AND counted.name = app_name.value
 )

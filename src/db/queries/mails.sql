@@ -40,42 +40,43 @@ SELECT
     )
     FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r
   ) AS recipients,
-  -- Whether an operator sent this mail in place of a mail `e` with an unknown outcome, which has since turned out to be
-  -- sent. An original and its replacements share a `first_id`.
+  -- Whether an operator sent this mail in place of a mail `earlier` with an unknown outcome, which has since turned out
+  -- to be sent. An original and its replacements share a `first_id`.
   EXISTS (
     SELECT 1
-    FROM outbox e
-    WHERE e.first_id = o.first_id
-      AND +e.recipient_hash = o.recipient_hash
-      AND +e.seq < o.seq
-      AND +e.resolved_at IS NOT NULL
-      AND +e.status = 'sent'
+    FROM outbox earlier
+    WHERE earlier.first_id = o.first_id
+      AND +earlier.recipient_hash = o.recipient_hash
+      AND +earlier.seq < o.seq
+      AND +earlier.resolved_at IS NOT NULL
+      AND +earlier.status = 'sent'
   ) AS earlier_was_sent,
   -- How many of the recipients have got, or may still get, an operator's copy of this mail.
   (
-    -- `own` is a recipient of this mail. A sole recipient has no such row, and counts as position 0.
-    SELECT count(DISTINCT coalesce(own.position, 0))
+    -- `recipient` is a recipient of this mail. A sole recipient has no such row, and counts as position 0.
+    SELECT count(DISTINCT coalesce(recipient.position, 0))
     FROM (
       SELECT recipient_hash
       -- {live_copies} lists the recipients of the copies of `o` that were sent or still may be.
       FROM ({live_copies})
       UNION ALL
-      -- If this mail is itself a copy, add the other copies (`again`) of its original (`mail`): earlier releases could
-      -- make several for one person. They count only once sent to all recipients, because until then they may fail.
-      SELECT coalesce(named.recipient_hash, again.recipient_hash)
-      FROM outbox mail
-      CROSS JOIN outbox again ON again.copy_of = mail.id
-      LEFT JOIN outbox_recipients named ON named.outbox_id = again.id
-      WHERE mail.id = o.copy_of
-        AND again.id <> o.id
-        AND again.first_id = o.first_id
+      -- If this mail is itself a copy, add the other copies (`sibling`) of its original (`original`): earlier releases
+      -- could make several for one person. They count only once sent to all recipients, because until then they may
+      -- fail.
+      SELECT coalesce(sibling_recipient.recipient_hash, sibling.recipient_hash)
+      FROM outbox original
+      CROSS JOIN outbox sibling ON sibling.copy_of = original.id
+      LEFT JOIN outbox_recipients sibling_recipient ON sibling_recipient.outbox_id = sibling.id
+      WHERE original.id = o.copy_of
+        AND sibling.id <> o.id
+        AND sibling.first_id = o.first_id
         -- The original was closed by being copied, or had not ended when the other copy was made.
-        AND (mail.cause = 'replaced_by_copy' OR coalesce(mail.settled_at > again.created_at, 1))
-        AND again.status = 'sent'
-        AND again.left_out IS NULL
+        AND (original.cause = 'replaced_by_copy' OR coalesce(original.settled_at > sibling.created_at, 1))
+        AND sibling.status = 'sent'
+        AND sibling.left_out IS NULL
     ) AS live
-    LEFT JOIN outbox_recipients own ON own.outbox_id = o.id
-    WHERE live.recipient_hash = coalesce(own.recipient_hash, o.recipient_hash)
+    LEFT JOIN outbox_recipients recipient ON recipient.outbox_id = o.id
+    WHERE live.recipient_hash = coalesce(recipient.recipient_hash, o.recipient_hash)
   ) AS copied_recipients
 FROM outbox o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) OR o.claim_token = :token

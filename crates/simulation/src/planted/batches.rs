@@ -56,7 +56,7 @@ pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
             "0 AS may_be_accepted",
         ),
         (
-            "NOT given_up.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing')",
+            "NOT discarded.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing')",
             "false)",
         ),
     ],

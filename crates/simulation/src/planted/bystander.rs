@@ -105,6 +105,6 @@ pub static ALL: [Planted; 11] = [
     in_sql(
         "bystander: every refused recipient is suppressed",
         I7,
-        &[("IS NULL AND one.value ->> 'is_unknown'", "IS NULL")],
+        &[("IS NULL AND bounce.value ->> 'is_unknown'", "IS NULL")],
     ),
 ];

@@ -28,8 +28,8 @@ pub static ALL: [Planted; 11] = [
         I2,
         &[
             (
-                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox before ON ",
-                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox before ON NOT before.via_emails AND ",
+                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
+                "SELECT 'meaning' FROM json_each(:intents) j CROSS JOIN outbox existing ON NOT existing.via_emails AND ",
             ),
             ("WHERE known NOT IN (0, mails)", "WHERE false"),
         ],
@@ -47,8 +47,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: the intake refuses before it looks for the key",
         D1,
         &[(
-            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox before ON ",
-            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox before ON false AND ",
+            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON ",
+            "AS is_own FROM json_each(:intents) j CROSS JOIN outbox existing ON false AND ",
         )],
     ),
     // Here and below, `$.none` is a JSON path that does not exist, so the list that it replaces reads as empty.
@@ -82,7 +82,10 @@ pub static ALL: [Planted; 11] = [
                 "json_each(:owners, '$.own')",
                 "json_each(:owners, '$.own') WHERE key = 0",
             ),
-            ("coalesce(before.app, '') NOT IN", "before.app IS NULL AND '' NOT IN"),
+            (
+                "coalesce(existing.app, '') NOT IN",
+                "existing.app IS NULL AND '' NOT IN",
+            ),
         ],
     ),
     // A request is looked up under several keys, to cover earlier settings. Those marked `is_sought` are only looked
@@ -117,6 +120,6 @@ pub static ALL: [Planted; 11] = [
     in_sql(
         "deploys: an app takes another's mail for its own",
         I2,
-        &[("'$.others'", "'$.none'"), ("before.app_tokens IS NULL AND ", "")],
+        &[("'$.others'", "'$.none'"), ("existing.app_tokens IS NULL AND ", "")],
     ),
 ];

@@ -32,7 +32,7 @@ pub static ALL: [Planted; 16] = [
                     " AS doubts, o.first_copy_provider",
                     " * (NOT EXISTS (SELECT 1 FROM pauses WHERE scope LIKE 'provider:%')) AS doubts, o.first_copy_provider",
                 ),
-                ("NOT given_up.is_first_copy", "false"),
+                ("NOT discarded.is_first_copy", "false"),
             ],
         )
     },
@@ -108,7 +108,7 @@ pub static ALL: [Planted; 16] = [
     in_sql(
         "second copy: the first request is never given up",
         A3,
-        &[("NOT given_up.is_first_copy", "true")],
+        &[("NOT discarded.is_first_copy", "true")],
     ),
     // An SMTP attempt starts with `ruled_out_at` set, meaning "certainly not sent", and the handover clears it. This
     // bug never sets it, and the next one never clears it.

@@ -2,7 +2,7 @@
 //! Resend-compatible API.
 //!
 //! The "sweep" deletes stored files that no mail refers to. "Requested" mail is mail that its recipient asked for,
-//! which a spam complaint about another family (kind of mail) must not stop. In the SQL, `news` holds provider events.
+//! which a spam complaint about another family (kind of mail) must not stop. In the SQL, `report` is a provider event.
 //!
 //! Each bug is introduced on purpose, to prove that the simulation detects it. `in_sql` takes the bug's name, the
 //! invariant that it must violate, and (old, new) replacements in the Worker's SQL. The invariants are:
@@ -29,7 +29,7 @@ pub const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Pla
 /// The sweep's condition that no attachment refers to a stored file.
 const IS_UNREFERENCED: &str = "NOT EXISTS (SELECT 1 FROM attachments a WHERE a.object = j.value)";
 /// The expression that exempts requested mail from a suppression that only complaints caused.
-const EXEMPTS_REQUESTED: &str = "iif(min(news.complained), 0, NULL)";
+const EXEMPTS_REQUESTED: &str = "iif(min(report.complained), 0, NULL)";
 
 pub static ALL: [Planted; 13] = [
     in_sql(
@@ -80,8 +80,8 @@ pub static ALL: [Planted; 13] = [
         &[
             (EXEMPTS_REQUESTED, "0"),
             (
-                "group_concat(DISTINCT news.family), NULL)",
-                "group_concat(DISTINCT news.family), '')",
+                "group_concat(DISTINCT report.family), NULL)",
+                "group_concat(DISTINCT report.family), '')",
             ),
         ],
     ),
@@ -89,7 +89,7 @@ pub static ALL: [Planted; 13] = [
     in_sql(
         "a complaint spares its own family",
         I7,
-        &[("group_concat(DISTINCT news.family)", "''")],
+        &[("group_concat(DISTINCT report.family)", "''")],
     ),
     // Every idempotency key counts as expired, because the timestamp alone is always true.
     in_sql(

@@ -28,7 +28,10 @@ static KEY_OF_THE_ROW: Planted = Planted {
     breaks: Invariant::I2,
     sql: &[
         ("k.value ->> 'key'", "((j.value ->> 'id') || (k.value ->> 'key'))"),
-        ("own.value ->> 'key'", "((j.value ->> 'id') || (own.value ->> 'key'))"),
+        (
+            "hashed.value ->> 'key'",
+            "((j.value ->> 'id') || (hashed.value ->> 'key'))",
+        ),
         ("j.value ->> 'idempotency_key'", "'sealpost-' || (j.value ->> 'id')"),
     ],
     ..BASE
@@ -49,19 +52,22 @@ static KEY_BEFORE_ROW: Planted = Planted {
         ),
         // The key is inserted although its mail does not exist yet.
         (
-            "own.value ->> 'secret_id', before.id FROM json_each(:intents) j CROSS JOIN",
-            "own.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
+            "hashed.value ->> 'secret_id', existing.id FROM json_each(:intents) j CROSS JOIN",
+            "hashed.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
                JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')
              FROM json_each(:intents) j LEFT JOIN",
         ),
         // The remaining replacements build the response from the key alone.
         (
-            "SELECT j.key AS position, o.id, o.seq, mail.status, mail.cause",
+            "SELECT j.key AS position, o.id, o.seq, reported.status, reported.cause",
             "SELECT j.key AS position,
                (SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') AS id,
-               coalesce(o.seq, 0) AS seq, coalesce(mail.status, 'pending') AS status, coalesce(mail.cause, '')",
+               coalesce(o.seq, 0) AS seq, coalesce(reported.status, 'pending') AS status, coalesce(reported.cause, '')",
         ),
-        ("LIMIT 1)) CROSS JOIN outbox mail", "LIMIT 1)) LEFT JOIN outbox mail"),
+        (
+            "LIMIT 1)) CROSS JOIN outbox reported",
+            "LIMIT 1)) LEFT JOIN outbox reported",
+        ),
         (
             "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(",
             "FROM json_each(:intents) j LEFT JOIN outbox o ON o.id = coalesce(",

@@ -59,7 +59,7 @@ static NAME_OUTRANKS_KEY: Planted = Planted {
 static LINK_MINTED_AGAIN: Planted = Planted {
     name: "a resend mints a new link",
     breaks: Invariant::I5,
-    sql: &[("page.secret IS NOT NULL AND letters.body", "0 AND letters.body")],
+    sql: &[("inherited.secret IS NOT NULL AND letters.body", "0 AND letters.body")],
     ..BASE
 };
 

@@ -84,7 +84,7 @@ pub static ALL: [Planted; 15] = [
     in_sql(
         "limits: mails wait on when the limit is removed",
         L4,
-        &[("under_way, has_token)", "under_way, false)")],
+        &[("reserved, has_token)", "reserved, false)")],
     ),
     // Bounces from before an operator lifted the pause still count.
     in_sql(

@@ -90,7 +90,7 @@ static LAST_ARRIVAL_WINS: Planted = Planted {
             "WHERE r.outbox_id IN (SELECT id FROM touched)",
             "WHERE (r.processed_at IS NULL OR instr(:event_ids, json_quote(r.event_id))) AND r.outbox_id IN (SELECT id FROM touched)",
         ),
-        ("AND delivery IS NOT NULL), weighed", "AND false), weighed"),
+        ("AND delivery IS NOT NULL), ranked", "AND false), ranked"),
     ],
     ..BASE
 };
@@ -199,7 +199,7 @@ static OF_ANOTHER_MAIL: Planted = Planted {
 static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
     name: "a transient bounce undoes delivered",
     breaks: Invariant::I1,
-    sql: &[("FROM weighed WHERE NOT is_void", "FROM weighed")],
+    sql: &[("FROM ranked WHERE NOT is_disproved", "FROM ranked")],
     ..BASE
 };
 
@@ -207,7 +207,7 @@ static OUT_OF_OFFICE_BOUNCES: Planted = Planted {
 static FULL_MAILBOX: Planted = Planted {
     name: "every transient bounce is an absence note",
     breaks: Invariant::I1,
-    sql: &[(" AND NOT said.is_refusal", "")],
+    sql: &[(" AND NOT report.is_refusal", "")],
     ..BASE
 };
 
@@ -216,8 +216,8 @@ static ONLY_THIS_ACCOUNT: Planted = Planted {
     name: "an event finds no mail of a former account",
     breaks: Invariant::I1,
     sql: &[(
-        "AND o.provider_scope = s.scope",
-        "AND o.provider_scope = s.scope AND false",
+        "AND o.provider_scope = account.scope",
+        "AND o.provider_scope = account.scope AND false",
     )],
     ..BASE
 };

@@ -99,7 +99,7 @@ static PRIORITY_IGNORED: Planted = Planted {
     name: "the priority is not looked at",
     breaks: Invariant::P2,
     sql: &[
-        ("(ORDER BY yields, priority, seq)", "(ORDER BY seq)"),
+        ("(ORDER BY is_surplus, priority, seq)", "(ORDER BY seq)"),
         (
             "OR o.claim_token = :token ORDER BY o.priority, o.seq",
             "OR o.claim_token = :token ORDER BY o.seq",
@@ -193,8 +193,8 @@ static LIFT_LEFT_TO_THE_RELAY: Planted = Planted {
     name: "a lift leaves its mails to a later tick",
     breaks: Invariant::P4,
     sql: &[(
-        "relay_at = min(relay_at, :now), updated_at = :now WHERE seq IN (SELECT o.seq FROM freed",
-        "updated_at = :now WHERE seq IN (SELECT o.seq FROM freed",
+        "relay_at = min(relay_at, :now), updated_at = :now WHERE seq IN (SELECT o.seq FROM resumed_families",
+        "updated_at = :now WHERE seq IN (SELECT o.seq FROM resumed_families",
     )],
     ..BASE
 };

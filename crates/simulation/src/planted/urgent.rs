@@ -38,11 +38,11 @@ pub static ALL: [Planted; 7] = [
         P5,
         &[(FREE_SLOT_CHECK, "(:slot_by IS NULL AND :expires_at - :now > 25000 OR ")],
     ),
-    // `yields` sorts surplus urgent mails to the back, so that ordinary mails get a turn.
+    // `is_surplus` sorts surplus urgent mails to the back, so that ordinary mails get a turn.
     in_sql(
         "urgent: a flood takes every call of a claim",
         P5,
-        &[("ORDER BY yields, ", "ORDER BY ")],
+        &[("ORDER BY is_surplus, ", "ORDER BY ")],
     ),
     // Urgent calls inherit the delay of the ordinary lane.
     in_sql(
@@ -51,11 +51,13 @@ pub static ALL: [Planted; 7] = [
         &[("max(iif(urgent_lane, ms, 0))", "max(ms)")],
     ),
     // A batch in doubt must be retried unchanged. This bug and the next end one of its mails, which blocks that retry.
-    // In the SQL, `mate` is any mail of the same batch.
     in_sql(
         "shared: a mail of a call in doubt is canceled",
         P6,
-        &[("(mate.doubts > 0 OR mate.status IN ('sent', 'unknown'))", "false")],
+        &[(
+            "(batch_mail.doubts > 0 OR batch_mail.status IN ('sent', 'unknown'))",
+            "false",
+        )],
     ),
     in_sql(
         "shared: an unsubscribe ends a mail of a call in doubt",

@@ -24,7 +24,7 @@ FROM (
     -- {is_for_app} keeps the events that apps are notified of: provider events, unsubscriptions, and outcomes such as
     -- 'sent' or 'failed'.
     AND {is_for_app}
-    -- {is_of_renamed_app_apart} is true if the mail was recorded under a former name of an isolated app.
-    AND NOT {is_of_renamed_app_apart}
+    -- {is_of_renamed_isolated_app} is true if the mail was recorded under a former name of an isolated app.
+    AND NOT {is_of_renamed_isolated_app}
 )
 WHERE endpoint IN (SELECT value FROM json_each(:endpoints))

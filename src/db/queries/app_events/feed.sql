@@ -17,8 +17,8 @@ found AS MATERIALIZED (
     -- events of all apps except the isolated ones in :kept_apart.
     AND iif(
       :owner = 'null',
-      -- {is_of_renamed_app_apart} is true if the mail was recorded under a former name of an isolated app.
-      coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart)) AND NOT {is_of_renamed_app_apart},
+      -- {is_of_renamed_isolated_app} is true if the mail was recorded under a former name of an isolated app.
+      coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart)) AND NOT {is_of_renamed_isolated_app},
       o.app IN (SELECT value FROM json_each(:owner))
     )
     AND (:families = '[]' OR o.family IN (SELECT value FROM json_each(:families)))

@@ -41,10 +41,10 @@ WITH mails AS MATERIALIZED (
     SELECT id
     FROM outbox
     WHERE request_id IN (
-      SELECT x.request_id
+      SELECT requested.request_id
       FROM json_each(:ids) j
-      JOIN outbox x ON x.id = j.value
-      WHERE x.relay_at IS NOT NULL AND x.request_id IS NOT NULL
+      JOIN outbox requested ON requested.id = j.value
+      WHERE requested.relay_at IS NOT NULL AND requested.request_id IS NOT NULL
     )
     UNION
     -- The other mails that the app submitted in the same batch.
@@ -53,9 +53,9 @@ WITH mails AS MATERIALIZED (
     WHERE relay_at IS NOT NULL
       AND +request_id IS NULL
       AND goes_alone = 0
-      AND batch_of IN (SELECT x.batch_of FROM json_each(:ids) j JOIN outbox x ON x.id = j.value WHERE NOT :alone)
-  ) AS wanted
-  JOIN outbox o ON o.id = wanted.id
+      AND batch_of IN (SELECT requested.batch_of FROM json_each(:ids) j JOIN outbox requested ON requested.id = j.value WHERE NOT :alone)
+  ) AS candidate
+  JOIN outbox o ON o.id = candidate.id
   WHERE o.relay_at IS NOT NULL
 ),
 units AS (
@@ -77,23 +77,23 @@ ranked AS (
   -- Step 3: keep urgent or large mails from starving the others.
   SELECT
     *,
-    -- Urgent units (priority 0) go first until they fill half of :calls_max. The rest (`yields`) go last.
-    priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS yields,
+    -- Urgent units (priority 0) go first until they fill half of :calls_max. The rest (`is_surplus`) go last.
+    priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS is_surplus,
     -- Attachments in the file store have a separate budget of :bytes_max. The first unit with such files always fits.
     stored = 0 OR sum(stored) OVER (ORDER BY priority, seq) <= max(stored, :bytes_max) AS files_fit
   FROM units
 ),
-in_turn AS (
+running_totals AS (
   -- Step 4: compute running totals in the order of claiming.
   SELECT
     unit,
-    row_number() OVER turn AS place,
-    sum(bytes) OVER turn AS bytes,
-    sum(hundredths) OVER turn AS hundredths,
-    sum(mails) OVER turn AS mails
+    row_number() OVER claim_order AS place,
+    sum(bytes) OVER claim_order AS bytes,
+    sum(hundredths) OVER claim_order AS hundredths,
+    sum(mails) OVER claim_order AS mails
   FROM ranked
   WHERE files_fit
-  WINDOW turn AS (ORDER BY yields, priority, seq)
+  WINDOW claim_order AS (ORDER BY is_surplus, priority, seq)
 )
 UPDATE outbox
 SET
@@ -109,16 +109,16 @@ SET
 WHERE
   id IN (
     SELECT mails.id
-    FROM in_turn
-    JOIN mails ON mails.unit = in_turn.unit
+    FROM running_totals
+    JOIN mails ON mails.unit = running_totals.unit
     WHERE
       -- The first unit is claimed whatever its size, and the others while the totals fit.
       place = 1
       OR (
-        in_turn.bytes <= :bytes_max
-        AND in_turn.mails <= :mails_max
+        running_totals.bytes <= :bytes_max
+        AND running_totals.mails <= :mails_max
         -- :calls_beside_poison leaves capacity for the isolated run of a possible poison mail.
-        AND in_turn.hundredths <= 100 * iif(
+        AND running_totals.hundredths <= 100 * iif(
           (SELECT max(is_poison AND is_due) FROM mails), :calls_beside_poison, :calls_max
         )
       )

@@ -21,10 +21,10 @@ SET
     FROM outbox_recipients r
     LEFT JOIN outbox_recipient_counts c ON c.outbox_id = r.outbox_id AND c.recipient_hash = r.recipient_hash
     WHERE r.outbox_id = outbox.id
-      AND (c.stopped_at IS NOT NULL OR r.position IN (SELECT value FROM json_each(given_up.leaves_out)))
+      AND (c.stopped_at IS NOT NULL OR r.position IN (SELECT value FROM json_each(discarded.leaves_out)))
   ),
   -- After a refusal or a first copy, the mail is not batched again.
-  goes_alone = max(goes_alone, given_up.was_refused, given_up.is_first_copy)
+  goes_alone = max(goes_alone, discarded.was_refused, discarded.is_first_copy)
 FROM (
   SELECT
     o.request_id,
@@ -36,14 +36,14 @@ FROM (
   -- Only mails that change.sql has just updated count, because a late repetition would find newer requests.
   WHERE o.updated_at = :now AND o.cause = c.value ->> 'cause'
   GROUP BY o.request_id
-) AS given_up
-WHERE outbox.request_id = given_up.request_id
+) AS discarded
+WHERE outbox.request_id = discarded.request_id
   AND outbox.settled_at IS NULL
   -- Keep a request that is being sent or may have been accepted. Only 'first_copy' overrides an uncertain attempt.
   AND NOT EXISTS (
     SELECT 1
     FROM outbox o
-    WHERE o.request_id = given_up.request_id
+    WHERE o.request_id = discarded.request_id
       -- {ambiguous_attempts} counts the attempts with the mail's current request that may have been accepted.
-      AND (({ambiguous_attempts} > 0 AND NOT given_up.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing'))
+      AND (({ambiguous_attempts} > 0 AND NOT discarded.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing'))
   )

@@ -8,12 +8,12 @@
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
 SELECT
   m.value ->> 'attempt', o.id, :token, :now,
-  (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', late.urgent, late.ordinary),
+  (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', delay.urgent, delay.ordinary),
   o.request_id, o.provider,
   -- An SMTP attempt (`has_dialogue`) starts as "certainly not accepted", until hand_over.sql clears this column.
   iif(m.value ->> 'has_dialogue', :now, NULL)
 -- Other Workers may have used the rate limits since the calls were planned. :takes has each limit (`bucket`) with the
--- time from which the plan uses it (`begins_at`), and `pace` has the time at which it is really free. `late` is the
+-- time from which the plan uses it (`begins_at`), and `pace` has the time at which it is really free. `delay` is the
 -- largest difference in ms, by which all urgent or all ordinary calls are delayed.
 FROM
   (
@@ -25,7 +25,7 @@ FROM
       FROM json_each(:takes) t
       JOIN pace p ON p.name = t.value ->> 'bucket'
     )
-  ) late,
+  ) delay,
   json_each(:mails) m
 -- CROSS JOIN fixes the join order, so that the list is read once.
 CROSS JOIN outbox o ON o.id = m.value ->> 'id'
@@ -36,14 +36,14 @@ WHERE o.claim_token = :token
   AND o.request_id = m.value ->> 'request'
   AND o.request_sha256 = m.value ->> 'sha256'
   -- Even with the delay, the call must start by the deadline :latest.
-  AND (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', late.urgent, late.ordinary) <= :latest
+  AND (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', delay.urgent, delay.ordinary) <= :latest
   -- The claim must hold every unfinished mail of the request.
   AND o.request_id NOT IN (
-    SELECT mate.request_id
-    FROM outbox mate
-    WHERE mate.request_id IN (SELECT value ->> 'request' FROM json_each(:mails))
-      AND mate.relay_at IS NOT NULL
-      AND mate.claim_token IS NOT :token
+    SELECT batch_mail.request_id
+    FROM outbox batch_mail
+    WHERE batch_mail.request_id IN (SELECT value ->> 'request' FROM json_each(:mails))
+      AND batch_mail.relay_at IS NOT NULL
+      AND batch_mail.claim_token IS NOT :token
   )
   -- Sending must not be paused for all mail ('*'), this kind of mail or this provider, unless this Worker makes the
   -- test call for that pause (`probe_token`). A pause of only bulk mail and retries ({is_partial_pause}) is not checked

@@ -22,17 +22,17 @@ SET
   mail_probes_at = :mail_probes_at,
   (strikes, until, created_at) = (
     SELECT
-      iif(goes_on, strikes + 1, 1),
-      :now + coalesce(:waits ->> iif(goes_on, strikes, 0), :waits ->> '$[#-1]'),
-      iif(goes_on, created_at, :now)
-    -- The existing pause continues (`goes_on`) if it was automatic and is like the new one: both full or both partial,
+      iif(continues, strikes + 1, 1),
+      :now + coalesce(:waits ->> iif(continues, strikes, 0), :waits ->> '$[#-1]'),
+      iif(continues, created_at, :now)
+    -- The existing pause continues if it was automatic and is like the new one: both full or both partial,
     -- and both transient (a reason in :passing) or both lasting. Otherwise the count restarts.
     FROM (
       SELECT set_by = 'system'
         AND {is_partial_pause} <> :is_full
         AND (reason IN (SELECT value FROM json_each(:passing))) = (
           :reason IN (SELECT value FROM json_each(:passing))
-        ) AS goes_on
+        ) AS continues
     )
   )
 WHERE

@@ -20,5 +20,5 @@ FROM (
   FROM outbox o
   JOIN outbox_recipients r ON r.outbox_id = o.id
   WHERE o.claim_token = :token
-) taken
-JOIN pace p ON p.name = taken.name
+) bucket
+JOIN pace p ON p.name = bucket.name

@@ -1,17 +1,17 @@
 -- Blocks all further mail ('*') to addresses that an SMTP server has refused as nonexistent, as a hard bounce would. It
 -- runs when a Worker saves its results.
 --
--- Each item `c` of :changes is the result for one mail. Its `bounces` (`one`) are the refused addresses, with
+-- Each item `c` of :changes is the result for one mail. Its `bounces` are the refused addresses, with
 -- `is_unknown` set if the mailbox does not exist. `fact_at` is when the cause of a suppression occurred, and `news_at`
 -- is the time of the latest report about it.
 INSERT INTO suppressions (recipient_hash, family, reason, created_at, fact_at, news_at, outbox_id)
-SELECT one.value ->> 'hash', '*', 'bounced', :now, :now, :now, c.value ->> 'id'
+SELECT bounce.value ->> 'hash', '*', 'bounced', :now, :now, :now, c.value ->> 'id'
 FROM json_each(:changes) c
 CROSS JOIN attempts a ON a.id = c.value ->> 'attempt'
-CROSS JOIN json_each(c.value -> 'bounces') one
+CROSS JOIN json_each(c.value -> 'bounces') bounce
 -- Only an unfinished attempt counts, and this transaction later sets its `closed_at`. So if the transaction is
 -- repeated, it does not block an address again that was unblocked meanwhile.
-WHERE a.closed_at IS NULL AND one.value ->> 'is_unknown'
+WHERE a.closed_at IS NULL AND bounce.value ->> 'is_unknown'
 ON CONFLICT (recipient_hash, family) DO UPDATE
 SET
   -- An existing suppression becomes permanent, and loses its exemption for mail that the person asks for

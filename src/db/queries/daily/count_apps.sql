@@ -18,8 +18,8 @@ WITH totals AS MATERIALIZED (
   GROUP BY rule.key
 )
 -- The total is stored under each of `names`, the app's name and API token ids, so that it survives a change of either.
-SELECT 'app', :day, one.value, used
-FROM totals, json_each(names) one
+SELECT 'app', :day, app_name.value, used
+FROM totals, json_each(names) app_name
 WHERE true
 ON CONFLICT DO UPDATE
 SET used = excluded.used

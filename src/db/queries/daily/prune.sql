@@ -21,12 +21,12 @@ WHERE (kind, day, name) IN (
     -- Obsolete reservations. The subquery finds the mail that still needs one: it is unfinished, not yet charged, and
     -- not waiting on purpose. :kept_back lists the reason codes (`cause`) of such intentional waits.
     SELECT kind, day, name
-    FROM outbox_daily_counts noted
+    FROM outbox_daily_counts reservation
     WHERE kind = 'released'
       AND NOT EXISTS (
         SELECT 1
         FROM outbox o
-        WHERE o.id = noted.name
+        WHERE o.id = reservation.name
           AND o.relay_at IS NOT NULL
           AND o.cause NOT IN (SELECT value FROM json_each(:kept_back))
           -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.

@@ -9,7 +9,7 @@
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
 WITH owners AS MATERIALIZED (
   -- Step 1: each app with waiting mails, its usage, and the recipients that were released earlier but are not yet
-  -- counted in that usage (`under_way`). Outside the subquery for `under_way`, `o` is the app's first waiting mail.
+  -- counted in that usage (`reserved`). Outside the subquery for `reserved`, `o` is the app's first waiting mail.
   SELECT
     -- {daily_ceiling} is the usage at which `o` has to wait: the quota minus a reserve for more urgent mail.
     -- {used_today} is how much of the quota `rule` the app has used today.
@@ -17,11 +17,11 @@ WITH owners AS MATERIALIZED (
     (
       -- {daily_weight} is the mail's number of recipients, or 0 if it has already been counted today.
       SELECT coalesce(sum({daily_weight}), 0)
-      FROM outbox_daily_counts noted
-      CROSS JOIN outbox o ON o.id = noted.name
-      -- {limit_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
-      WHERE noted.kind = 'released' AND {limit_of_mail} = rule.key
-    ) AS under_way,
+      FROM outbox_daily_counts reservation
+      CROSS JOIN outbox o ON o.id = reservation.name
+      -- {quota_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
+      WHERE reservation.kind = 'released' AND {quota_of_mail} = rule.key
+    ) AS reserved,
     -- Whether one of the API tokens that the app had for this mail is still valid (in :tokens).
     EXISTS (
       SELECT 1
@@ -31,14 +31,14 @@ WITH owners AS MATERIALIZED (
   -- {apps_over_quota} lists the apps with waiting mails, each with the `seq` of its next mail.
   FROM {apps_over_quota} waiting
   CROSS JOIN outbox o ON o.seq = waiting.seq
-  LEFT JOIN json_each(:limits) rule ON rule.key = {limit_of_mail}
+  LEFT JOIN json_each(:limits) rule ON rule.key = {quota_of_mail}
 ),
-in_turn AS (
-  -- Step 2: the apps' next mails, each with the free quota (`room`) and the recipients `ahead` of it.
+candidates AS (
+  -- Step 2: the apps' next mails, each with the free quota and the recipients `ahead` of it.
   SELECT
     o.seq,
     -- :rows_max caps the recipients that one run releases for an app, with or without a quota.
-    coalesce(min(:rows_max, {daily_ceiling} - used) - under_way, :rows_max) AS room,
+    coalesce(min(:rows_max, {daily_ceiling} - used) - reserved, :rows_max) AS free_quota,
     sum({daily_weight}) OVER (
       PARTITION BY owners.position
       ORDER BY o.bulk, o.priority, o.seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING
@@ -55,10 +55,10 @@ in_turn AS (
     )
   -- Skip an app if not even its first mail fits. The comparison is NULL if the app has no quota any more. The app may
   -- then have been removed because its token leaked, so its mails are released only if the token is still valid.
-  WHERE coalesce(first_ceiling > used + under_way, has_token)
+  WHERE coalesce(first_ceiling > used + reserved, has_token)
 )
 UPDATE outbox
 SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
 -- The first condition skips all the work in the usual case that no mail waits.
 WHERE EXISTS (SELECT 1 FROM outbox_over_limit WHERE owner > '')
-  AND seq IN (SELECT seq FROM in_turn WHERE coalesce(ahead, 0) < room)
+  AND seq IN (SELECT seq FROM candidates WHERE coalesce(ahead, 0) < free_quota)

@@ -8,14 +8,14 @@
 -- - `place` is how much of the quota was used before this mail, if the mail has been charged already.
 -- - `doubts` counts the attempts that the provider may have accepted. A mail with any was charged before.
 -- - `> ''` matches every value, and makes SQLite search an index instead of scanning.
-WITH own_mails AS MATERIALIZED (
-  -- {limit_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
+WITH claimed_mails AS MATERIALIZED (
+  -- {quota_of_mail} is the index in :limits of the quota that applies to `o`, or NULL if none does.
   -- {daily_used_before} is the app's usage before `o` was charged today, or NULL if it has not been charged.
-  SELECT o.id, {limit_of_mail} AS position, {daily_used_before} AS place
+  SELECT o.id, {quota_of_mail} AS position, {daily_used_before} AS place
   FROM outbox o
   WHERE o.claim_token = :token
 ),
-gone AS MATERIALIZED (
+app_usage AS MATERIALIZED (
   -- For each app: the quota already charged (`counted`), and what other Workers may add (`claimed`).
   SELECT
     -- {used_today} is how much of the quota `rule` the app has used today.
@@ -24,14 +24,14 @@ gone AS MATERIALIZED (
       -- {daily_weight} is the mail's number of recipients, or 0 if it has already been charged today.
       SELECT coalesce(sum({daily_weight}), 0)
       FROM outbox o INDEXED BY outbox_claimed
-      WHERE o.claim_token > '' AND o.claim_token <> :token AND o.doubts = 0 AND {limit_of_mail} = rule.key
+      WHERE o.claim_token > '' AND o.claim_token <> :token AND o.doubts = 0 AND {quota_of_mail} = rule.key
     ) AS claimed
   FROM json_each(:limits) rule
-  WHERE rule.key IN (SELECT position FROM own_mails)
+  WHERE rule.key IN (SELECT position FROM claimed_mails)
 )
 -- {daily_ceiling} is the usage at which `o` has to wait: the quota minus a reserve for more urgent mail.
 SELECT o.id, position AS app, :day AS day, {daily_ceiling} AS ceiling, counted, counted + claimed AS used, place
-FROM own_mails
-JOIN gone USING (position)
-CROSS JOIN outbox o ON o.id = own_mails.id
+FROM claimed_mails
+JOIN app_usage USING (position)
+CROSS JOIN outbox o ON o.id = claimed_mails.id
 CROSS JOIN json_each(:limits) rule ON rule.key = position

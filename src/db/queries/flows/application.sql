@@ -1,11 +1,12 @@
 -- Reads one application that a person has submitted through a form to join a programme, with the state of the mail `o`
 -- that notifies them of the latest decision. `round` counts the decisions made about it.
 --
--- {reported_mail_seq} picks `told`, the mail whose state is reported: `o`, or one that an operator sent in its place.
+-- {reported_mail_seq} picks `reported`, the mail whose state is reported: `o`, or one that an operator sent in its
+-- place.
 SELECT
   a.seq, a.id, a.email, a.name, a.programme, a.message, a.received_at, a.decision, a.round, a.decided_at,
-  a.outbox_id, o.seq AS mail_seq, told.status, told.delivery
+  a.outbox_id, o.seq AS mail_seq, reported.status, reported.delivery
 FROM applications a
 LEFT JOIN outbox o ON o.id = a.outbox_id
-LEFT JOIN outbox told ON told.seq = {reported_mail_seq}
+LEFT JOIN outbox reported ON reported.seq = {reported_mail_seq}
 WHERE a.id = :id

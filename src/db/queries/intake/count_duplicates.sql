@@ -5,14 +5,14 @@
 -- that id exists only if `j` was new. The first item's id also identifies the request.
 INSERT INTO tallies (name, family, value, request)
 WITH intents AS MATERIALIZED (SELECT value FROM json_each(:intents))
-SELECT page.name, page.family, sum(page.times), :intents ->> '$[0].id'
+SELECT increment.name, increment.family, sum(increment.times), :intents ->> '$[0].id'
 FROM (
   -- Duplicates, by how they were recognised.
   SELECT
     CASE
       WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
-      -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
-      WHEN o.id IS NOT NULL OR {known_mail} IS NOT NULL THEN 'duplicate'
+      -- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+      WHEN o.id IS NOT NULL OR {mail_by_key} IS NOT NULL THEN 'duplicate'
       -- The key is new, but the app gave `j` the same identifier (`send_id`) as a mail that is still waiting.
       ELSE 'send_id_duplicate'
     END AS name,
@@ -36,10 +36,10 @@ FROM (
   FROM intents j
   CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed' AND o.not_after <= :now
-) AS page
+) AS increment
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 WHERE true
-GROUP BY page.name, page.family
+GROUP BY increment.name, increment.family
 ON CONFLICT (name, family) DO UPDATE
 SET value = value + excluded.value, request = excluded.request
 -- A counter stores the last request that it counted, so a repeated transaction adds nothing.

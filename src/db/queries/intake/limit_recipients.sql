@@ -14,10 +14,10 @@ SELECT
   -- The lower revisions that this mail is certain to cancel do not count against it.
   (
     SELECT json_group_array(waiting.id)
-    FROM revised own
-    JOIN revised earlier ON earlier.fact = own.fact AND earlier.revision < own.revision
+    FROM revised correction
+    JOIN revised earlier ON earlier.fact = correction.fact AND earlier.revision < correction.revision
     CROSS JOIN outbox waiting ON waiting.id = earlier.id
-    WHERE own.id = o.id
+    WHERE correction.id = o.id
       AND waiting.status IN ('pending', 'enqueued', 'retry')
       -- Cancellation is certain only if no attempt may have been accepted (`doubts`), and the mail is not part of a
       -- batch request, whose `request_id` would differ from the mail's key.

@@ -2,17 +2,17 @@
 -- between. It runs before a request's mails are stored.
 --
 -- Example: the app `shop` sends a code under the key `signup-7`. `letter_secrets` maps a hash of that key, called
--- `fact`, to the mail (`before`). After the app is renamed to `store`, the key has another hash, so this statement adds
--- a row for the new hash.
+-- `fact`, to the mail (`existing`). After the app is renamed to `store`, the key has another hash, so this statement
+-- adds a row for the new hash.
 --
 -- Each item `j` of the JSON list :intents is one requested mail. `facts[0]` is a current hash of its key, and
 -- `former_facts` lists the earlier hashes.
 --
--- {is_callers} is true if the mail `before` belongs to the calling app.
+-- {belongs_to_caller} is true if the mail `existing` belongs to the calling app.
 INSERT INTO letter_secrets (fact, outbox_id)
-SELECT j.value ->> '$.facts[0]', before.id
+SELECT j.value ->> '$.facts[0]', existing.id
 FROM json_each(:intents) j, json_each(j.value, '$.former_facts') h
-CROSS JOIN letter_secrets kept ON kept.fact = h.value
-CROSS JOIN outbox before ON before.id = kept.outbox_id
-WHERE {is_callers}
+CROSS JOIN letter_secrets secret_link ON secret_link.fact = h.value
+CROSS JOIN outbox existing ON existing.id = secret_link.outbox_id
+WHERE {belongs_to_caller}
 ON CONFLICT (fact, outbox_id) DO NOTHING

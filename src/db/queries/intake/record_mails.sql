@@ -46,15 +46,15 @@ WHERE
         )
         AND NOT EXISTS (
           SELECT 1
-          FROM outbox named
-          WHERE named.send_id = h.value ->> 'send_id' AND named.relay_at IS NOT NULL
+          FROM outbox unfinished
+          WHERE unfinished.send_id = h.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
         )
         -- Nor insert one if an earlier run of this transaction, whose response was lost, has already done so.
         AND h.value ->> 'send_id' NOT IN (
-          SELECT own.send_id
-          FROM intents s
-          JOIN outbox own ON own.id = s.value ->> 'id'
-          WHERE own.send_id IS NOT NULL
+          SELECT inserted.send_id
+          FROM intents item
+          JOIN outbox inserted ON inserted.id = item.value ->> 'id'
+          WHERE inserted.send_id IS NOT NULL
         )
       -- Items that end at once, such as expired ones, are grouped separately so that they displace no sendable mail.
       GROUP BY h.value ->> 'send_id', h.value ->> 'relay_at' IS NULL

@@ -2,9 +2,9 @@
 -- list :intents is one requested mail. `o` is the mail that it resulted in: a new one, or the existing one if `j` is a
 -- duplicate.
 SELECT
-  j.key AS position, o.id, o.seq, mail.status, mail.cause AS status_cause, mail.not_before,
-  -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
-  {known_mail} IS NOT NULL AS by_key,
+  j.key AS position, o.id, o.seq, reported.status, reported.cause AS status_cause, reported.not_before,
+  -- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+  {mail_by_key} IS NOT NULL AS by_key,
   -- Set if the recipient's limit has stopped the mail, or the app's daily quota delays it.
   iif(o.cause IN ('recipient_limit', 'app_limit'), o.cause, NULL) AS cause,
   -- {fingerprint_conflict} is true if the key was used before for a different mail. That is reported for a submitted
@@ -16,7 +16,7 @@ SELECT
     WHEN EXISTS (
       SELECT 1
       FROM json_each(j.value, '$.facts') h
-      JOIN letter_secrets kept ON kept.fact = h.value AND kept.outbox_id = o.id
+      JOIN letter_secrets secret_link ON secret_link.fact = h.value AND secret_link.outbox_id = o.id
     )
       THEN (
         SELECT CASE WHEN l.body -> '$.secret' = json(j.value ->> 'secret') THEN 'stored' ELSE 'reused' END
@@ -28,25 +28,25 @@ FROM json_each(:intents) j
 -- Find the mail by its key, or else by `send_id`, an optional label that merges a request into a waiting mail.
 JOIN outbox o
   ON o.id = coalesce(
-    {known_mail},
+    {mail_by_key},
     (
       -- The oldest unfinished mail (`relay_at` is set) with that label.
-      SELECT named.id
-      FROM outbox named
-      WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
-      ORDER BY named.seq
+      SELECT unfinished.id
+      FROM outbox unfinished
+      WHERE unfinished.send_id = j.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
+      ORDER BY unfinished.seq
       LIMIT 1
     ),
     (
       -- Or a mail of this request that has already ended, preferably one that was sendable when it was stored.
-      SELECT own.id
-      FROM json_each(:intents) s
-      JOIN outbox own ON own.id = s.value ->> 'id'
-      WHERE own.send_id = j.value ->> 'send_id'
-      ORDER BY s.value ->> 'relay_at' IS NULL, s.key
+      SELECT inserted.id
+      FROM json_each(:intents) item
+      JOIN outbox inserted ON inserted.id = item.value ->> 'id'
+      WHERE inserted.send_id = j.value ->> 'send_id'
+      ORDER BY item.value ->> 'relay_at' IS NULL, item.key
       LIMIT 1
     )
   )
 -- {reported_mail_seq} picks the mail whose state is reported: `o`, or one that an operator sent in its place.
-CROSS JOIN outbox mail ON mail.seq = {reported_mail_seq}
+CROSS JOIN outbox reported ON reported.seq = {reported_mail_seq}
 ORDER BY j.key

@@ -8,19 +8,19 @@
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO intent_keys (key, secret_id, outbox_id)
-WITH page AS MATERIALIZED (
+WITH highest AS MATERIALIZED (
   -- With max(), SQLite takes `id` from the row that has the maximum.
   SELECT fact, id, max(revision) FROM ({revisions}) GROUP BY fact
 ),
-k AS MATERIALIZED (
+key_hashes AS MATERIALIZED (
   -- The hashes without a revision that are to be stored. Rust gives only these a `secret_id` (their hashing secret).
   SELECT j.value ->> 'fact' AS fact, j.value ->> 'key' AS key, j.value ->> 'secret_id' AS secret_id
   FROM json_each(:keys) j
   WHERE j.value ->> 'secret_id' IS NOT NULL
 )
-SELECT k.key, k.secret_id, page.id
-FROM k
-JOIN page ON page.fact = k.fact
+SELECT key_hashes.key, key_hashes.secret_id, highest.id
+FROM key_hashes
+JOIN highest ON highest.fact = key_hashes.fact
 WHERE true
 ON CONFLICT (key) DO UPDATE
 SET outbox_id = excluded.outbox_id

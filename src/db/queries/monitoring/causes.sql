@@ -1,9 +1,9 @@
 -- Lists why mails are not being sent, for the dashboard and `sealpost causes`. A result row says, for example, "40
 -- mails have been paused since 09:00, and here is the id of one".
 --
--- `kept` collects a row for each affected mail, reading at most :rows_max from each source, and the final SELECT groups
--- them. `scope` is what is paused or switched off: a family (kind of mail), a provider, or '*' for all mail. Only
--- pauses have `reason` and `until`.
+-- `affected` collects a row for each affected mail, reading at most :rows_max from each source, and the final SELECT
+-- groups them. `scope` is what is paused or switched off: a family (kind of mail), a provider, or '*' for all mail.
+-- Only pauses have `reason` and `until`.
 --
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
@@ -13,19 +13,19 @@
 --
 -- These are views of `outbox`, the table of mails: `open_mails` has the unfinished mails, `owed_mails` those of them
 -- that are not held back on purpose, and `paused_mails` those that a pause holds.
-WITH kept (category, cause, scope, reason, until, family, id, since, failed_at) AS (
+WITH affected (category, cause, scope, reason, until, family, id, since, failed_at) AS (
   -- Due mails. A mail that hit a provider error counts under that error, whatever it is waiting for. Any other counts
   -- once it is late, or at once if a provider's sandbox refused it ('testing_recipient').
   SELECT
-    iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
-    iif(fails, coalesce(window_anchor_at, owed_since), owed_since),
+    iif(is_failing, 'failing', 'late'), iif(is_failing, last_error, cause), NULL, NULL, NULL, family, id,
+    iif(is_failing, coalesce(window_anchor_at, owed_since), owed_since),
     -- `failed_at` is known only if the error was the mail's latest change.
     iif(cause = last_error, updated_at, NULL)
   FROM (
-    SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS fails
+    SELECT *, last_error IN (SELECT value FROM json_each(:provider_errors)) AS is_failing
     FROM (SELECT * FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT :rows_max)
   )
-  WHERE fails OR cause = 'testing_recipient' OR owed_since <= :late_since
+  WHERE is_failing OR cause = 'testing_recipient' OR owed_since <= :late_since
   UNION ALL
   -- Pauses, with the mails that they hold.
   SELECT 'paused', 'paused', p.scope, p.reason, p.until, mail.family, mail.id, p.created_at, NULL
@@ -82,7 +82,7 @@ SELECT
     -- The mail whose failure began an automatic pause.
     SELECT outbox_id
     FROM pauses p
-    WHERE category = 'paused' AND p.scope = kept.scope AND set_by = 'system'
+    WHERE category = 'paused' AND p.scope = affected.scope AND set_by = 'system'
   ) AS caused_by,
   coalesce(until <= :now, 0) AS has_run_out,
   -- Whether a provider has responded to another mail since the last of these failed.
@@ -93,7 +93,7 @@ SELECT
     ORDER BY seq DESC
     LIMIT 1
   ) AS responds_again
-FROM kept
+FROM affected
 GROUP BY category, cause, scope
 ORDER BY since, cause, scope
 LIMIT 100

@@ -9,7 +9,7 @@
 -- - `receipts` holds the provider events: reports about a mail, such as a delivery or a bounce. `news` is their type.
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 -- - `window_anchor_at` is when the provider may first have seen the request.
-WITH suspects (family, lifted_at) AS MATERIALIZED (
+WITH affected_families (family, lifted_at) AS MATERIALIZED (
   -- Step 1: the families with a bounce or complaint since the last run that are not paused for their rates yet, each
   -- with the time when such a pause was last lifted.
   SELECT
@@ -43,10 +43,10 @@ periods AS MATERIALIZED (
     max(lifted_at, rule.value ->> 'since') AS since,
     rule.value ->> 'code' AS code, rule.value ->> 'sent_min' AS sent_min, rule.value ->> 'mails_min' AS mails_min,
     rule.value ->> 'per_10000' AS per_10000
-  FROM suspects
+  FROM affected_families
   CROSS JOIN json_each(:rules) rule
 ),
-doubtful AS MATERIALIZED (
+candidate_periods AS MATERIALIZED (
   -- Step 3: cheaply drop the periods that cannot break their rule. `outbox_rates` has whole days and includes soft
   -- bounces, so it cannot make the final decision.
   SELECT *
@@ -65,7 +65,7 @@ INSERT INTO pauses (scope, reason, until, created_at)
 -- The rule's code becomes the reason. min() picks one if several rules are broken. :until is ten years away, so the
 -- pause lasts until an operator lifts it.
 SELECT family, min(code), :until, :now
-FROM doubtful p
+FROM candidate_periods p
 -- Step 4: count exactly, among the period's newest :mails_max mails that were first attempted after the lift. `person`
 -- is the recipient who bounced or complained, and NULL for an unaffected mail.
 WHERE (

@@ -1,6 +1,6 @@
--- Raises or updates every alarm whose condition holds. It runs every minute. `found` computes a figure for each alarm,
--- usually a count or a delay in ms; 0 or NULL means no alarm. Most counts stop at 1000 to bound their cost. The terms
--- are nested only because a Durable Object allows five in one compound SELECT.
+-- Raises or updates every alarm whose condition holds. It runs every minute. `measured` computes a figure for each
+-- alarm, usually a count or a delay in ms; 0 or NULL means no alarm. Most counts stop at 1000 to bound their cost. The
+-- terms are nested only because a Durable Object allows five in one compound SELECT.
 --
 -- :late_since is the time before which anything still waiting is late, and :told_since is a day ago. `told_at` and
 -- `told_figure` are when the alarm was last reported, and its lowest figure since. `unheard` is 0 if nothing is left to
@@ -10,7 +10,7 @@
 -- - `parking` is the quarantine for unreadable input, and 'parked' marks an open entry.
 -- - `strikes` counts a pause's consecutive failures, and is 0 once an operator has lifted the pause.
 -- - `relay_at` is the time of a mail's next periodic check. It is set only while the mail is waiting or being sent.
-WITH found (code, figure) AS MATERIALIZED (
+WITH measured (code, figure) AS MATERIALIZED (
   -- How long the oldest due mail has waited.
   -- {oldest_due} is when the longest-waiting unsent mail became due, or NULL.
   SELECT 'rows_late', :now - {oldest_due}
@@ -263,11 +263,11 @@ WITH found (code, figure) AS MATERIALIZED (
   )
 )
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)
-SELECT code, figure, :now, :now, iif(waits, NULL, :now), figure, iif(waits, 0, 2)
--- `waits` delays the report of a queue error until it has lasted, unless the queue is not configured (:no_queue).
+SELECT code, figure, :now, :now, iif(is_deferred, NULL, :now), figure, iif(is_deferred, 0, 2)
+-- `is_deferred` delays the report of a queue error until it has lasted, unless the queue is not configured (:no_queue).
 FROM (
-  SELECT *, code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS waits
-  FROM found
+  SELECT *, code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS is_deferred
+  FROM measured
 )
 WHERE figure <> 0
   -- A delay raises its alarm only once it is long enough to count as late.
@@ -276,26 +276,26 @@ WHERE figure <> 0
 ON CONFLICT (code) DO UPDATE
 SET
   figure = excluded.figure, seen_at = :now,
-  -- An alarm `is_known`, and not reported again, until a day has passed or its figure has doubled. Delays grow by
+  -- An alarm that `is_reported` is not reported again until a day has passed or its figure has doubled. Delays grow by
   -- themselves, so their doubling does not count.
   (told_figure, told_at, unheard) = (
     SELECT
-      iif(is_known, min(told_figure, excluded.figure), excluded.figure),
+      iif(is_reported, min(told_figure, excluded.figure), excluded.figure),
       CASE
-        WHEN is_known THEN told_at
-        WHEN waits THEN NULL
+        WHEN is_reported THEN told_at
+        WHEN is_deferred THEN NULL
         ELSE :now
       END,
       CASE
         WHEN unheard IN (1, 2) THEN unheard
-        WHEN is_known OR waits THEN 0
+        WHEN is_reported OR is_deferred THEN 0
         ELSE 2
       END
     FROM (
       SELECT
         -- A queue error that is still too recent to report.
-        excluded.told_at IS NULL AND since > :late_since AS waits,
+        excluded.told_at IS NULL AND since > :late_since AS is_deferred,
         told_at > :told_since
-        AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late')) AS is_known
+        AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late')) AS is_reported
     )
   )

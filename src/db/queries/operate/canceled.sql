@@ -9,12 +9,12 @@ SELECT
   -- Whether the mail shares one provider request with other mails. Only then do these two columns differ.
   coalesce(o.request_id <> o.idempotency_key, 0) AS together,
   -- The state that is reported for :id as a whole.
-  told.status AS id_status, told.cause AS id_cause
+  reported.status AS id_status, reported.cause AS id_cause
 FROM mail
 CROSS JOIN outbox o ON o.id = mail.id
--- {reported_mail_seq} picks the mail (`told`) whose state is reported for `o`: itself, or one that an operator sent in
--- its place.
-CROSS JOIN outbox told ON told.seq = (SELECT {reported_mail_seq} FROM outbox o WHERE o.id = :id)
+-- {reported_mail_seq} picks the mail (`reported`) whose state is reported for `o`: itself, or one that an operator sent
+-- in its place.
+CROSS JOIN outbox reported ON reported.seq = (SELECT {reported_mail_seq} FROM outbox o WHERE o.id = :id)
 -- The caller bases its response on the last row. This order makes that a mail that is still unfinished (`relay_at` is
 -- set), or else a canceled one, or else the newest.
 ORDER BY o.relay_at IS NOT NULL, o.cause = :cause, o.seq

@@ -3,8 +3,8 @@
 -- :recipient_hash, :ids, :texts and :keys.
 --
 -- - A family is a kind of mail, such as a password reset.
--- - {accounts} defines `s`: every account (`scope`) ever used at the providers in `event`. A message id can only be
---   looked up together with an account.
+-- - {accounts} defines `account`: every account (`scope`) ever used at the providers in `event`. A message id can only
+--   be looked up together with an account.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
 -- {found_mail} is the columns of a search result: the ids, kind, times and state of the mail `o`.
 -- {recipient_outcomes} is the columns with the mail's recipients, those who were excluded, and the provider's events
@@ -37,10 +37,10 @@ WHERE
     UNION ALL
     -- By the provider's message id.
     SELECT o.seq
-    FROM s
+    FROM account
     CROSS JOIN json_each(:texts) j
     CROSS JOIN outbox o
-      ON o.provider = s.provider AND o.provider_scope = s.scope AND o.provider_message_id = j.value
+      ON o.provider = account.provider AND o.provider_scope = account.scope AND o.provider_message_id = j.value
     UNION ALL
     -- By key. An app may derive a key from a one-time code, so a match could confirm a guess. A key therefore finds
     -- only mails without a secret, in families that are not sensitive (:readable).

@@ -1,7 +1,7 @@
 -- Finds the mail that one of :texts identifies, and reads it with its content (`letters`). Each text is tried as our
 -- mail id, and as a message id at each of :providers.
 --
--- {accounts} defines `s`: every account (`scope`) ever used at the providers in `event`. A message id can only be
+-- {accounts} defines `account`: every account (`scope`) ever used at the providers in `event`. A message id can only be
 -- looked up together with an account.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)), {accounts}
 -- {stored_mail} is the columns needed to display the mail `o`, such as its id and template.
@@ -15,7 +15,8 @@ WHERE o.seq IN (
   UNION ALL
   SELECT o.seq
   FROM json_each(:texts) j
-  CROSS JOIN s
-  CROSS JOIN outbox o ON o.provider = s.provider AND o.provider_scope = s.scope AND o.provider_message_id = j.value
+  CROSS JOIN account
+  CROSS JOIN outbox o ON o.provider = account.provider AND o.provider_scope = account.scope
+    AND o.provider_message_id = j.value
 )
 LIMIT 1

@@ -11,10 +11,10 @@ WITH RECURSIVE unsent (id, copy_of) AS (
   -- sent (by another system, if 'external'), because a copy of that is meant as a second mail.
   SELECT :new_id, :id
   UNION ALL
-  SELECT first.id, first.copy_of
+  SELECT original.id, original.copy_of
   FROM unsent
-  CROSS JOIN outbox first ON first.id = unsent.copy_of
-  WHERE first.status NOT IN ('sent', 'external')
+  CROSS JOIN outbox original ON original.id = unsent.copy_of
+  WHERE original.status NOT IN ('sent', 'external')
 )
 SELECT 'copied'
 FROM unsent

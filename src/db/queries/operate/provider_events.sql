@@ -6,12 +6,12 @@ SELECT
   news AS event_type, detail, at, received_at, is_refusal,
   -- Which recipient the event is about, if the mail has several.
   (
-    SELECT min(one.position)
-    FROM outbox_recipients one
-    -- {event_is_about_one} is true if it is certain which of the mail's recipients the event `r` concerns.
-    WHERE one.outbox_id = r.outbox_id AND one.recipient_hash = r.recipient_hash AND {event_is_about_one}
+    SELECT min(addressee.position)
+    FROM outbox_recipients addressee
+    -- {recipient_is_certain} is true if it is certain which of the mail's recipients the event `r` concerns.
+    WHERE addressee.outbox_id = r.outbox_id AND addressee.recipient_hash = r.recipient_hash AND {recipient_is_certain}
   ) AS position,
   -- A complaint or permanent bounce would normally block the address, but this one does not show whose.
-  (news = 'complained' OR detail IS 'permanent') AND NOT {event_is_about_one} AS recipient_unclear
+  (news = 'complained' OR detail IS 'permanent') AND NOT {recipient_is_certain} AS recipient_unclear
 FROM (SELECT * FROM receipts WHERE outbox_id = :id ORDER BY at DESC LIMIT :rows_max) r
 ORDER BY at, received_at, position

@@ -31,9 +31,9 @@ WITH texts (kind, id, edits, body) AS (
     SELECT :team_hash
     UNION
     SELECT team.recipient_hash
-    FROM outbox own
-    CROSS JOIN outbox team ON team.seq = own.seq + 1
-    WHERE own.recipient_hash = :recipient_hash AND team.family = 'demo_request_team'
+    FROM outbox confirmation
+    CROSS JOIN outbox team ON team.seq = confirmation.seq + 1
+    WHERE confirmation.recipient_hash = :recipient_hash AND team.family = 'demo_request_team'
   )
 )
 SELECT kind, id, edits, bytes, text

@@ -20,15 +20,15 @@ WITH touched (id) AS MATERIALIZED (
   UNION ALL
   SELECT :id
 ),
-said (id, person, news, at, detail, is_refusal) AS (
+report (id, person, news, at, detail, is_refusal) AS (
   -- Step 2: their events. `person` is NULL unless an event is clearly about one of several recipients.
   SELECT
     r.outbox_id,
     (
-      SELECT one.recipient_hash
-      FROM outbox_recipients one
-      -- {event_is_about_one} is true if it is certain which of the mail's recipients the event `r` concerns.
-      WHERE one.outbox_id = r.outbox_id AND one.recipient_hash = r.recipient_hash AND {event_is_about_one}
+      SELECT addressee.recipient_hash
+      FROM outbox_recipients addressee
+      -- {recipient_is_certain} is true if it is certain which of the mail's recipients the event `r` concerns.
+      WHERE addressee.outbox_id = r.outbox_id AND addressee.recipient_hash = r.recipient_hash AND {recipient_is_certain}
     ),
     r.news, r.at, r.detail, r.is_refusal
   FROM receipts r
@@ -44,35 +44,36 @@ said (id, person, news, at, detail, is_refusal) AS (
   WHERE id IN (SELECT id FROM touched)
     AND NOT EXISTS (
       SELECT 1
-      FROM receipts kept
-      WHERE kept.outbox_id = outbox.id AND kept.at = delivery_at AND :ranks -> kept.news ->> 'word' = delivery
+      FROM receipts stored
+      WHERE stored.outbox_id = outbox.id AND stored.at = delivery_at AND :ranks -> stored.news ->> 'word' = delivery
     )
     AND delivery IS NOT NULL
 ),
-weighed AS (
-  -- Step 3: mark the bounces that other events disprove (`is_void`). An event without a person counts for everybody.
+ranked AS (
+  -- Step 3: mark the bounces that other events disprove (`is_disproved`). An event without a person counts for
+  -- everybody.
   SELECT
-    said.id, said.at, said.detail, k.value ->> 'word' AS word, k.value ->> 'rank' AS rank,
+    report.id, report.at, report.detail, k.value ->> 'word' AS word, k.value ->> 'rank' AS rank,
     k.value ->> 'worse' AS worse,
     CASE
       -- A transient bounce that is not a refusal may be an out-of-office reply, so a delivery disproves it.
-      WHEN said.detail = 'transient' AND NOT said.is_refusal
-        -- `max(condition) OVER` means "for any event": of this recipient (`own`), or of the whole `mail`.
-        THEN max(k.value ->> 'word' = 'delivered') OVER own
-          OR max(k.value ->> 'word' = 'delivered' AND said.person IS NULL) OVER mail
+      WHEN report.detail = 'transient' AND NOT report.is_refusal
+        -- `max(condition) OVER` means "for any event": of this recipient, or of the whole mail.
+        THEN max(k.value ->> 'word' = 'delivered') OVER same_recipient
+          OR max(k.value ->> 'word' = 'delivered' AND report.person IS NULL) OVER same_mail
       -- An open or a click disproves any bounce but a permanent one.
-      WHEN said.detail <> 'permanent'
-        THEN max(said.news IN ('opened', 'clicked')) OVER own
-          OR max(said.news IN ('opened', 'clicked') AND said.person IS NULL) OVER mail
+      WHEN report.detail <> 'permanent'
+        THEN max(report.news IN ('opened', 'clicked')) OVER same_recipient
+          OR max(report.news IN ('opened', 'clicked') AND report.person IS NULL) OVER same_mail
       ELSE 0
-    END AS is_void
-  FROM said
-  CROSS JOIN json_each(:ranks) k ON k.key = said.news
-  WINDOW own AS (PARTITION BY said.id, said.person), mail AS (PARTITION BY said.id)
+    END AS is_disproved
+  FROM report
+  CROSS JOIN json_each(:ranks) k ON k.key = report.news
+  WINDOW same_recipient AS (PARTITION BY report.id, report.person), same_mail AS (PARTITION BY report.id)
 )
 UPDATE outbox
 SET
-  delivery = news.word, delivery_at = news.at, delivery_rank = news.rank, delivery_detail = news.detail,
+  delivery = worst.word, delivery_at = worst.at, delivery_rank = worst.rank, delivery_detail = worst.detail,
   updated_at = :now
 -- Step 4: choose each mail's worst event. Among equally bad ones, prefer a permanent bounce, then the latest, then the
 -- highest rank.
@@ -82,13 +83,13 @@ FROM (
     row_number() OVER (
       PARTITION BY id ORDER BY worse DESC, detail IS 'permanent' DESC, at DESC, rank DESC, detail DESC
     ) AS place
-  FROM weighed
-  WHERE NOT is_void
-) AS news
-WHERE outbox.id = news.id
-  AND news.place = 1
+  FROM ranked
+  WHERE NOT is_disproved
+) AS worst
+WHERE outbox.id = worst.id
+  AND worst.place = 1
   AND outbox.status = 'sent'
   -- This condition is redundant, but without it the planner scans the whole outbox.
   AND outbox.id IN (SELECT id FROM touched)
   -- Write only if something has changed.
-  AND (outbox.delivery, outbox.delivery_at, outbox.delivery_detail) IS NOT (news.word, news.at, news.detail)
+  AND (outbox.delivery, outbox.delivery_at, outbox.delivery_detail) IS NOT (worst.word, worst.at, worst.detail)

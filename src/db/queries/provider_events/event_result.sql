@@ -18,8 +18,8 @@ SELECT
     FROM events e
     WHERE e.outbox_id = o.id AND e.cause = 'duplicate_seen' AND e.at = :now
   ) AS second_mail,
-  -- {event_is_about_one} is true if it is certain which of the mail's recipients the event `r` concerns.
-  NOT {event_is_about_one} AS recipient_unclear
+  -- {recipient_is_certain} is true if it is certain which of the mail's recipients the event `r` concerns.
+  NOT {recipient_is_certain} AS recipient_unclear
 FROM json_each(:event_ids) j
 CROSS JOIN receipts r ON r.event_id = j.value
 LEFT JOIN outbox o ON o.id = r.outbox_id

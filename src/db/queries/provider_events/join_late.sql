@@ -9,7 +9,7 @@ WITH RECURSIVE event AS MATERIALIZED (
   ORDER BY received_at DESC
   LIMIT :rows_max
 ),
--- {accounts} defines `s`: every account (`scope`) ever used at the providers in `event`. A message id can only be
+-- {accounts} defines `account`: every account (`scope`) ever used at the providers in `event`. A message id can only be
 -- looked up together with an account.
 {accounts}
 UPDATE receipts

@@ -3,5 +3,5 @@
 --
 -- `seq > 0` is always true, and makes SQLite search an index instead of scanning.
 SELECT 1 AS due
-FROM (SELECT created_at FROM outbox WHERE seq > 0 ORDER BY seq LIMIT 1) AS page
+FROM (SELECT created_at FROM outbox WHERE seq > 0 ORDER BY seq LIMIT 1) AS first_mail
 WHERE created_at < :end AND NOT EXISTS (SELECT 1 FROM reconciliations WHERE day >= :day)

@@ -1,7 +1,7 @@
 -- Runs when the results of sends are recorded. An SMTP server can refuse some recipients and accept the mail for the
 -- rest; this statement stores a bounce event for each refused recipient.
 --
--- Each item `c` of :changes is the result for one mail. Each item `one` of its `bounces` has a recipient's `hash` and
+-- Each item `c` of :changes is the result for one mail. Each item of its `bounces` has a recipient's `hash` and
 -- the server's `reply`. If the server's final response was lost, the event has no message id, and so proves no
 -- acceptance.
 --
@@ -13,19 +13,19 @@ INSERT INTO receipts (
 )
 SELECT
   -- The event's id is made of attempt and recipient, so a repeated transaction adds nothing.
-  (c.value ->> 'attempt') || '.' || (one.value ->> 'hash'),
+  (c.value ->> 'attempt') || '.' || (bounce.value ->> 'hash'),
   'bounced',
   -- Apps drop an address after a permanent bounce, so only a nonexistent address (`is_unknown`) gets one.
-  iif(one.value ->> 'is_unknown', 'permanent', 'transient'),
+  iif(bounce.value ->> 'is_unknown', 'permanent', 'transient'),
   -- Apps order events by time, so the bounce is dated a millisecond after the acceptance.
   :now + 1,
   -- `1, 1`: the event is certainly about this recipient (`is_exact`), and is no out-of-office reply (`is_refusal`).
-  :now, o.provider, o.provider_scope, o.provider_message_id, o.id, one.value ->> 'hash', 1, 1, o.id,
+  :now, o.provider, o.provider_scope, o.provider_message_id, o.id, bounce.value ->> 'hash', 1, 1, o.id,
   -- The server's text is personal data, so it is stored only while the content exists.
-  (SELECT json_object('message', one.value ->> 'reply') FROM letters WHERE outbox_id = o.id)
+  (SELECT json_object('message', bounce.value ->> 'reply') FROM letters WHERE outbox_id = o.id)
 FROM json_each(:changes) c
 CROSS JOIN outbox o ON o.id = c.value ->> 'id'
-CROSS JOIN json_each(c.value -> 'bounces') one
+CROSS JOIN json_each(c.value -> 'bounces') bounce
 -- Only if this result was applied to the mail: its row has the same excluded recipients and message id.
 WHERE c.value ->> 'leaves_out' = o.left_out
   AND o.provider_message_id IS c.value ->> 'message_id'

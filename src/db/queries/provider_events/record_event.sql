@@ -6,8 +6,8 @@
 -- - {new_events} unpacks the incoming JSON into the table `event`, whose columns are those below up to `is_refusal`.
 --   `of_the_row` is 1 if the event names no recipient, and so means the mail's only one. `is_exact` is 1 if it names
 --   which of several recipients it is about.
--- - {accounts} defines `s`: every account (`scope`) ever used at the providers in `event`. A message id can only be
---   looked up together with an account.
+-- - {accounts} defines `account`: every account (`scope`) ever used at the providers in `event`. A message id can only
+--   be looked up together with an account.
 WITH RECURSIVE {new_events}, {accounts}
 INSERT INTO receipts (
   event_id, news, detail, at, provider, provider_scope, message_id, tagged_id, recipient_hash, of_the_row, is_exact,

@@ -5,8 +5,7 @@
 -- password resets. `spares_from` is when that exemption begins (0 for at once, NULL for never), and `complained_about`
 -- lists the families that stay blocked anyway.
 --
--- `receipts` holds the provider events. The name `news` has two uses: the column is an event's type, and the subquery
--- lists the events that call for a suppression.
+-- `receipts` holds the provider events, and `news` is their type. `report` lists those that call for a suppression.
 --
 -- `fact_at` is when the cause of a suppression occurred, and `news_at` is the time of the latest provider event applied
 -- to it. They are equal here, but an operator's suppression sets only `fact_at`.
@@ -16,13 +15,13 @@ INSERT INTO suppressions (
   recipient_hash, family, reason, until, created_at, fact_at, news_at, outbox_id, spares_from, complained_about
 )
 SELECT
-  news.recipient_hash, '*',
+  report.recipient_hash, '*',
   -- Over a recipient's events, max() means "any is a complaint", and min() "all are".
-  iif(max(news.complained), 'complained', 'bounced'),
-  NULL, :now, max(news.at), max(news.at), min(news.outbox_id),
+  iif(max(report.complained), 'complained', 'bounced'),
+  NULL, :now, max(report.at), max(report.at), min(report.outbox_id),
   -- The exemption applies only if there is no bounce.
-  iif(min(news.complained), 0, NULL),
-  iif(min(news.complained), group_concat(DISTINCT news.family), NULL)
+  iif(min(report.complained), 0, NULL),
+  iif(min(report.complained), group_concat(DISTINCT report.family), NULL)
 FROM (
   -- Unprocessed events with a mail. An event that names nobody (`of_the_row`) is about the mail's only recipient,
   -- unless recipients were excluded from the mail (`left_out`).
@@ -33,8 +32,8 @@ FROM (
   JOIN outbox o ON o.id = r.outbox_id
   WHERE r.outbox_id IS NOT NULL
     AND r.processed_at IS NULL
-    -- {event_is_about_one} is true if it is certain which of the mail's recipients the event `r` concerns.
-    AND {event_is_about_one}
+    -- {recipient_is_certain} is true if it is certain which of the mail's recipients the event `r` concerns.
+    AND {recipient_is_certain}
     AND (r.news = 'complained' OR (r.news = 'bounced' AND r.detail = 'permanent'))
   UNION ALL
   -- Events that have just arrived and match no stored mail. A complaint counts if it carries a Sealpost mail id
@@ -62,9 +61,9 @@ FROM (
       ),
       0
     )
-) AS news
-WHERE news.recipient_hash IS NOT NULL
-GROUP BY news.recipient_hash
+) AS report
+WHERE report.recipient_hash IS NOT NULL
+GROUP BY report.recipient_hash
 -- If the recipient has a suppression already, `excluded.news_at > coalesce(news_at, 0)` means that this event is newer
 -- than all those applied. Only then is a suppression renewed that was lifted or given an end, so a repeated or older
 -- event cannot undo an operator's change.

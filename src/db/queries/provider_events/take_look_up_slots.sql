@@ -5,7 +5,7 @@
 -- `pace.next_free_at` is when the provider may next be called, and each reserved call advances it by :interval_ms. For
 -- example, 2 mails with up to 3 calls each (:calls_max) at 500 ms advance it by 3 seconds.
 INSERT INTO pace (name, next_free_at)
-SELECT asked.provider, max(:now, coalesce(p.next_free_at, 0)) + asked.calls * :interval_ms
+SELECT needed.provider, max(:now, coalesce(p.next_free_at, 0)) + needed.calls * :interval_ms
 FROM (
   -- {look_up_provider} is the name of the provider to query about the mail `o`. Only Resend offers look-ups, so min()
   -- merely reduces the rows to one name.
@@ -13,10 +13,10 @@ FROM (
   FROM json_each(:ids) j
   JOIN outbox o ON o.id = j.value
   WHERE o.status = 'unknown' AND o.resolved_at IS NULL AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now)
-) AS asked
-LEFT JOIN pace p ON p.name = asked.provider
-WHERE asked.calls > 0
-  AND asked.provider IS NOT NULL
+) AS needed
+LEFT JOIN pace p ON p.name = needed.provider
+WHERE needed.calls > 0
+  AND needed.provider IS NOT NULL
   -- Nothing is reserved if there is no rate limit, or if the first call would have to wait more than :latest_ms.
   AND :interval_ms > 0
   AND coalesce(p.next_free_at, 0) <= :now + :latest_ms

@@ -30,9 +30,9 @@ domains (family, domain) AS (
   WHERE domain IS NOT NULL
   LIMIT :domains_max
 ),
-next (seq) AS (
+candidates (seq) AS (
   -- Step 3: the first mails of each family and of each domain. The JSON array allows a LIMIT for each of them.
-  SELECT one.value
+  SELECT mail_seq.value
   FROM families
   JOIN json_each(
     (
@@ -45,9 +45,9 @@ next (seq) AS (
         LIMIT :rows_max
       )
     )
-  ) one
+  ) mail_seq
   UNION
-  SELECT one.value
+  SELECT mail_seq.value
   FROM domains
   JOIN json_each(
     (
@@ -60,13 +60,13 @@ next (seq) AS (
         LIMIT :rows_max / :domains_max
       )
     )
-  ) one
+  ) mail_seq
 )
 SELECT
   -- `goes_alone` means that the mail cannot share a provider call with others. The two counts say how often it has been
   -- queued, and how often a Worker has taken it for sending.
   o.id, o.seq, o.priority, o.family, o.domain_hash, o.goes_alone, o.publish_count, o.claim_count,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)) AS due_at
-FROM next
-JOIN outbox o ON o.seq = next.seq
+FROM candidates
+JOIN outbox o ON o.seq = candidates.seq
 ORDER BY o.priority, o.relay_at, o.seq

@@ -4,7 +4,7 @@
 WITH page AS MATERIALIZED (
   SELECT
     o.seq, o.id, o.created_at,
-    -- `goes` is whether the mail can be deleted. Each WHEN is a reason to keep it.
+    -- `is_deletable` is whether the mail can be deleted. Each WHEN is a reason to keep it.
     CASE
       -- Its content has not been removed yet, or it ended or was scheduled after the age cutoff :ended_until.
       WHEN o.pruned_at IS NULL OR max(o.settled_at, coalesce(o.not_before, 0)) > :ended_until THEN 0
@@ -38,7 +38,7 @@ WITH page AS MATERIALIZED (
             OR EXISTS (SELECT 1 FROM outbox_deliveries WHERE event_seq = e.seq)
           )
       )
-    END AS goes
+    END AS is_deletable
   FROM outbox o
   WHERE o.seq > (SELECT after_seq FROM outbox_deletion WHERE id = 1)
     -- Nothing is deleted during a backup, which would have to track each deletion.
@@ -51,7 +51,7 @@ SET
   (chosen, deleted, highest_seq) = (
     SELECT json_group_array(page.id), deleted + count(*), max(highest_seq, coalesce(max(seq), 0))
     FROM page
-    WHERE goes
+    WHERE is_deletable
   ),
   -- Continue after this page. If it is short or has no old mail, reset the position to 0, which ends the walk.
   after_seq = (SELECT iif(count(*) = :rows_max AND min(created_at) <= :ended_until, max(seq), 0) FROM page)

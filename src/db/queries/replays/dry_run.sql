@@ -11,15 +11,16 @@ SELECT
 FROM json_each(:intents) j
 LEFT JOIN outbox o
   ON o.id = coalesce(
-    -- {known_mail} is the id of the stored mail with the same deduplication key as `j`, or NULL.
-    -- {shared_mail} finds the mail for `j` by the hash that its key had while the app shared keys with other apps.
-    {known_mail}, {shared_mail},
+    -- {mail_by_key} is the id of the stored mail with the same deduplication key as `j`, or NULL.
+    -- {mail_by_shared_key} finds the mail for `j` by the hash that its key had while the app shared keys with other
+    -- apps.
+    {mail_by_key}, {mail_by_shared_key},
     (
       -- Or an unfinished mail (`relay_at` is set) with the same `send_id`, an optional label that merges requests.
-      SELECT named.id
-      FROM outbox named
-      WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
-      ORDER BY named.seq
+      SELECT unfinished.id
+      FROM outbox unfinished
+      WHERE unfinished.send_id = j.value ->> 'send_id' AND unfinished.relay_at IS NOT NULL
+      ORDER BY unfinished.seq
       LIMIT 1
     ),
     -- {mail_by_former_send_id} finds the app's unfinished mail whose `send_id` is an earlier hash of the label of `j`.

@@ -10,7 +10,7 @@
 --
 -- `WHERE true` lets SQLite parse ON CONFLICT after a SELECT.
 INSERT INTO replays (request, batch, mode, fresh, known, changed, at)
-WITH page AS MATERIALIZED (
+WITH item AS MATERIALIZED (
   SELECT
     o.id IS NOT NULL AS is_new, j.value ->> 'copies' AS copies,
     -- {fingerprint_conflict} is true if `j` reuses a deduplication key for a different mail.
@@ -20,11 +20,11 @@ WITH page AS MATERIALIZED (
 )
 SELECT
   -- The first item's id identifies the request, so a repeated transaction keeps the first counts.
-  :intents ->> '$[0].id', :batch, :mode, sum(page.is_new),
+  :intents ->> '$[0].id', :batch, :mode, sum(item.is_new),
   -- Duplicates: an item's copies, plus the item itself unless it was new.
-  sum(iif(page.changed, 0, page.copies + NOT page.is_new)),
+  sum(iif(item.changed, 0, item.copies + NOT item.is_new)),
   -- A changed item counts together with its copies.
-  sum(iif(page.changed, page.copies + 1, 0)), :now
-FROM page
+  sum(iif(item.changed, item.copies + 1, 0)), :now
+FROM item
 WHERE true
 ON CONFLICT (request) DO NOTHING

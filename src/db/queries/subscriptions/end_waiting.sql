@@ -16,16 +16,16 @@ WHERE id IN (
   SELECT o.id
   -- {subscriber} is one row with the recipient and the family, from parameters or from the mail that had the
   -- unsubscribe link.
-  FROM {subscriber} known
+  FROM {subscriber} subscriber
   CROSS JOIN outbox o
     ON o.seq IN (
       SELECT seq
       FROM outbox
-      WHERE recipient_hash = known.recipient_hash
+      WHERE recipient_hash = subscriber.recipient_hash
       ORDER BY seq DESC
       LIMIT :rows_max
     )
-  WHERE o.family = known.family
+  WHERE o.family = subscriber.family
     AND o.relay_at IS NOT NULL
     AND coalesce(o.claim_expires_at, 0) <= :now
     -- Skip a non-bulk mail in a batch request (its `request_id` is not its own key) that may have been accepted. The

@@ -5,8 +5,8 @@
 -- link.
 UPDATE suppressions
 SET lifted_at = :now
-FROM {subscriber} AS w
-WHERE suppressions.recipient_hash = w.recipient_hash
-  AND suppressions.family = w.family
+FROM {subscriber} AS subscriber
+WHERE suppressions.recipient_hash = subscriber.recipient_hash
+  AND suppressions.family = subscriber.family
   AND reason = 'unsubscribed'
   AND lifted_at IS NULL

@@ -5,7 +5,7 @@
 --   unsubscribe link.
 -- - {suppression_in_force} is true if the suppression has neither expired nor been lifted.
 SELECT s.reason
-FROM {subscriber} w
-CROSS JOIN suppressions s ON s.recipient_hash = w.recipient_hash AND s.family IN ('*', w.family)
+FROM {subscriber} subscriber
+CROSS JOIN suppressions s ON s.recipient_hash = subscriber.recipient_hash AND s.family IN ('*', subscriber.family)
 WHERE {suppression_in_force}
 LIMIT 1
